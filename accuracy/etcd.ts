@@ -42,7 +42,7 @@ const checks = (await loadChecks(SESSION)).filter(
 );
 let failed = 0;
 for (let run = 0; run < Number(args.runs); run++) {
-  const { verdict, results, ms, seed, patience } = await verifySolution({
+  const { verdict, results, ms, seed, timeoutScale } = await verifySolution({
     session: SESSION,
     languages: ['typescript'],
     runtime: 'process',
@@ -53,7 +53,9 @@ for (let run = 0; run < Number(args.runs); run++) {
   });
   failed += results.filter(({ outcome }) => isProblem(outcome)).length;
   const seconds = (ms / 1000).toFixed(1);
-  console.log(`run ${run + 1}: ${verdict} in ${seconds} s, seed ${seed}, patience ${patience.toFixed(1)}`);
+  console.log(
+    `run ${run + 1}: ${verdict} in ${seconds} s, seed ${seed}, timeout scale ${timeoutScale.toFixed(1)}`,
+  );
 }
 process.exitCode = failed > 0 || checks.length === 0 ? 1 : 0;
 

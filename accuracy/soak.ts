@@ -53,13 +53,13 @@ async function soakOnce({ session, run }: { session: number; run: number }): Pro
   const runtime = runtimeOf(run);
   const languages = parseLanguages(cluster);
   const result = await verifySolution({ session, languages, runtime, seed: Number(args.seed) + run });
-  const { verdict, seed, patience, results } = result;
+  const { verdict, seed, timeoutScale, results } = result;
   checks += results.length;
   const name = `session ${session} ${cluster} ${runtime}`;
   const seconds = (result.ms / 1000).toFixed(1);
   const again = results.filter(({ attempts }) => attempts > 1).map(({ id }) => id);
   console.log(
-    `${name} run ${run + 1}: ${verdict} in ${seconds} s, patience ${patience.toFixed(1)}`,
+    `${name} run ${run + 1}: ${verdict} in ${seconds} s, timeout scale ${timeoutScale.toFixed(1)}`,
     again.length > 0 ? `(tried twice: ${again.join(', ')})` : '',
   );
   if (verdict === 'pass' || (args.stop && verdict === 'inconclusive')) return;

@@ -228,7 +228,7 @@ export class Day {
       let sentAt = Date.now();
       const isOver = () => {
         // The response may have been room_unavailable, which a client that doesn't read never finds out.
-        if (this.#chat.keepsMessages && Date.now() - sentAt > this.#context.patience(RESEND_MS)) {
+        if (this.#chat.keepsMessages && Date.now() - sentAt > this.#context.scaleTimeout(RESEND_MS)) {
           this.#chat.say(speaker, room, draft);
           sentAt = Date.now();
         }

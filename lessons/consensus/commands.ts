@@ -9,7 +9,7 @@ import { NODES } from './nodes.ts';
 /** More than the 64 KiB that many buffers hold. */
 const MAX_VALUE_BYTES = 70_000;
 /** A node can name a leader that's silent. A client gives up on it after this many ms. */
-const IMPATIENCE_MS = 1_000;
+const SHORT_TIMEOUT_MS = 1_000;
 
 /** The node that acknowledged a command, and how long that took, ms. */
 export interface Acknowledgement extends Acknowledged {
@@ -124,7 +124,7 @@ export function startCommandClients(
     acknowledged,
     ...startClients(context, clients, 'commands are acknowledged', send, pauseMs),
     async sendVia(node) {
-      const options = { timeoutMs: context.patience(IMPATIENCE_MS) };
+      const options = { timeoutMs: context.scaleTimeout(SHORT_TIMEOUT_MS) };
       const { isDone, leader } = await sendTo(node, options);
       return isDone || (leader !== undefined && (await sendTo(leader, options)).isDone);
     },

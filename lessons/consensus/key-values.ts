@@ -13,7 +13,7 @@ export interface Numbered {
 /** The options of a request. */
 export interface RequestOptions {
   numbered?: Numbered;
-  /** Default: patience(5000) ms. */
+  /** Default: scaleTimeout(5000) ms. */
   timeoutMs?: number;
 }
 

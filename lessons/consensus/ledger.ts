@@ -2,7 +2,7 @@ import type { CheckContext } from '../../src/verify/authoring.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
 import { headersOf, KeyValues, pathOf } from './key-values.ts';
 
-const IMPATIENCE_MS = 300;
+const SHORT_TIMEOUT_MS = 300;
 
 /** Clients that number their requests, and repeat each one until it's done. */
 export interface LedgerClients extends RunningClients {
@@ -30,7 +30,7 @@ export function startLedgerClients(
     const request = (numbers.get(client) ?? 0) + 1;
     const node = nodes[n % nodes.length]!;
     const headers = headersOf({ client: `${mark}-${client}`, request });
-    const options = { headers, timeoutMs: context.patience(IMPATIENCE_MS) };
+    const options = { headers, timeoutMs: context.scaleTimeout(SHORT_TIMEOUT_MS) };
     const body = { append: `${client}.${request} ` };
     const { response } = await context.node(node).try('POST', pathOf(key), body, options);
     if (response)

@@ -32,7 +32,7 @@ export async function expectMaybeWhenReplaced(
   const index = base.index + 1;
   voters.fallSilent();
   const key = context.unique('waiting');
-  const waiting = send(context.node(SUBJECT), key, context.patience(8_000));
+  const waiting = send(context.node(SUBJECT), key, context.scaleTimeout(8_000));
   let refused = false;
   void waiting.then(({ response }) => {
     refused = response !== undefined && response.status !== 504;

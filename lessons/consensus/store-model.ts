@@ -7,7 +7,7 @@ import { UNAVAILABLE } from '../shared/repeat-until.ts';
 import { padded, timeoutOf } from '../shared/swarm.ts';
 import { headersOf, KeyValues, type Numbered, pathOf } from './key-values.ts';
 
-const IMPATIENCE_MS = 1_000;
+const SHORT_TIMEOUT_MS = 1_000;
 const CLIENTS = 3;
 /** More than the 64 KiB that many buffers hold. */
 const MAX_VALUE_BYTES = 70_000;
@@ -74,7 +74,7 @@ export class StoreModel {
   async step(node: string): Promise<boolean> {
     this.#pending ??= this.#choose();
     const { method, key, raw, numbered, json, writes, expected } = this.#pending;
-    const timeoutMs = timeoutOf(this.#context, IMPATIENCE_MS);
+    const timeoutMs = timeoutOf(this.#context, SHORT_TIMEOUT_MS);
     const options = { timeoutMs, ...(raw && { raw }), ...(numbered && { headers: headersOf(numbered) }) };
     const { response } = await this.#context.node(node).try(method, pathOf(key), undefined, options);
     if (!response || UNAVAILABLE.includes(response.status)) return false;

@@ -95,7 +95,7 @@ export class MessageModel {
     const status = oneOf(this.#dice, [500, 502, 503, 504]);
     this.#fakePeers.set(data.mark, () => ({ status, body: { error: 'internal', message: 'Not now.' } }));
     await context.proxy.intercept({ from, to, contains: `"${data.mark}"`, action, times });
-    const deadlineMs = times * FAILURE_MS + context.patience(5_000);
+    const deadlineMs = times * FAILURE_MS + context.scaleTimeout(5_000);
     // There's no telling which of two additions comes first.
     const clients = type === 'add' ? [1] : oneOf(this.#dice, [[1], [1, 2]]);
     const sent = await Promise.all(

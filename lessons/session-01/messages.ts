@@ -32,9 +32,9 @@ export class Messages {
     to: string,
     type: string,
     data: unknown,
-    deadlineMs = this.#context.patience(GENEROUS_MS),
+    deadlineMs = this.#context.scaleTimeout(GENEROUS_MS),
   ): Promise<NodeResponse> {
-    const timeoutMs = deadlineMs + this.#context.patience(GRACE_MS);
+    const timeoutMs = deadlineMs + this.#context.scaleTimeout(GRACE_MS);
     return this.#context.node(from).call('POST', '/send', { to, type, data, deadlineMs }, { timeoutMs });
   }
 
@@ -44,7 +44,7 @@ export class Messages {
     to: string,
     type: string,
     data: unknown,
-    deadlineMs = this.#context.patience(GENEROUS_MS),
+    deadlineMs = this.#context.scaleTimeout(GENEROUS_MS),
   ): Promise<{ id: string; reply: any; attempts: number }> {
     const response = await this.send(from, to, type, data, deadlineMs);
     this.#context.expectStatus(response, 200, `POST /send of ${type} from ${from} to ${to}`);

@@ -114,7 +114,7 @@ export async function seeAllWorkers(context: CheckContext, queue: Queue): Promis
   const workers = context.services.filter((name) => name.startsWith('worker'));
   const silent = new Set(workers);
   const given: string[] = [];
-  const until = performance.now() + context.patience(5_000);
+  const until = performance.now() + context.scaleTimeout(5_000);
   await context.eventually(
     `${workers.join(', ')} ask the broker for tasks with POST /lease`,
     async () => {

@@ -157,11 +157,11 @@ export class Queue {
 
   /** Asks for a task. There must be one within the given time, scaled to this machine. */
   async expectLease(worker: string, why: string, withinMs = 3_000): Promise<Grant> {
-    const grant = await this.lease(worker, Math.min(30_000, this.#context.patience(withinMs)));
+    const grant = await this.lease(worker, Math.min(30_000, this.#context.scaleTimeout(withinMs)));
     if (grant) return grant;
     return this.#context.broken({
       expected: `${worker} is given a task: ${why}`,
-      seen: `POST /lease returned no task for ${(this.#context.patience(withinMs) / 1000).toFixed(1)} s`,
+      seen: `POST /lease returned no task for ${(this.#context.scaleTimeout(withinMs) / 1000).toFixed(1)} s`,
       damage: `a task is waiting, but ${worker} never gets it`,
     });
   }
@@ -244,7 +244,7 @@ export class Queue {
    */
   async lease(worker: string, waitMs = 0): Promise<Grant | undefined> {
     const askedAt = performance.now();
-    const timeoutMs = waitMs + this.#context.patience(5_000);
+    const timeoutMs = waitMs + this.#context.scaleTimeout(5_000);
     const response = await this.broker.call('POST', '/lease', { worker, waitMs }, { timeoutMs });
     const gotAt = performance.now();
     this.#context.expectStatus(response, [200, 204], 'POST /lease');

@@ -43,7 +43,7 @@ export class Store extends KeyValues {
   }
 
   async changeRing(node: string, nodes: readonly string[]): Promise<number> {
-    const timeoutMs = this.context.patience(20_000);
+    const timeoutMs = this.context.scaleTimeout(20_000);
     const response = await this.context.node(node).call('PUT', '/_ring', { nodes }, { timeoutMs });
     const what = `PUT /_ring of ${nodes.join(', ')} at ${node}`;
     this.context.expectStatus(response, 200, what);

@@ -92,7 +92,7 @@ export class Elections {
     }
     let isOver = false;
     const ask = async (node: string) => {
-      for (; !isOver; await context.elapse(context.patience(ASK_EVERY_MS))) {
+      for (; !isOver; await context.elapse(context.scaleTimeout(ASK_EVERY_MS))) {
         const { response } = await context.node(node).try('GET', '/health');
         if (response?.body?.leader) this.#said.push({ ...response.body, at: Date.now() });
       }

@@ -49,7 +49,7 @@ export class Cluster {
    * Asks a node about itself. Returns undefined if it's silent. Breaks the promise if a term has two leaders.
    */
   async health(node: string): Promise<Health | undefined> {
-    const timeoutMs = this.context.patience(HEALTH_WITHIN_MS);
+    const timeoutMs = this.context.scaleTimeout(HEALTH_WITHIN_MS);
     const { response } = await this.context.node(node).try('GET', '/health', undefined, { timeoutMs });
     if (!response) return undefined;
     this.context.expectStatus(response, 200, `GET /health at ${node}`);

@@ -13,7 +13,7 @@ export async function postAndHangUp(
   const client = context.node(node);
   const hangUp = new AbortController();
   const posting = client.try('POST', path, body, { hangUp: hangUp.signal });
-  await context.elapse(context.patience(ARRIVES_MS));
+  await context.elapse(context.scaleTimeout(ARRIVES_MS));
   // Even a slow node has received that request once it responds to a later one.
   await client.call('GET', '/health');
   hangUp.abort();

@@ -20,7 +20,7 @@ const BUDGET_MS = 5_000;
  */
 const PAUSE_MS = 5;
 /** After this long without a response, a client tries another node, ms. Its request may still take effect. */
-const IMPATIENCE_MS = 300;
+const SHORT_TIMEOUT_MS = 300;
 
 const CLIENT_NAMES = ['Ann', 'Ben', 'Cho', 'Dev', 'Eva'];
 
@@ -61,7 +61,7 @@ export function startRecordedClients(
     const node = nodes[Math.floor(context.random() * nodes.length)]!;
     const input = workload.choose(() => context.random(), key, nthValue(writes));
     if (input.kind !== 'get') writes++;
-    const options = { timeoutMs: context.patience(IMPATIENCE_MS) };
+    const options = { timeoutMs: context.scaleTimeout(SHORT_TIMEOUT_MS) };
     const request: SentRequest = { node };
     const open = history.begin(CLIENT_NAMES[client - 1] ?? String(client), input, request);
     const { response, silence } = await workload.send(context.node(node), input, options);
@@ -102,7 +102,7 @@ async function expectLinearizable(
   workload: Workload,
   history: KeyValueHistory,
 ): Promise<number> {
-  const budgetMs = context.patience(BUDGET_MS);
+  const budgetMs = context.scaleTimeout(BUDGET_MS);
   const judgment = await history.judge(budgetMs);
   if (judgment.verdict === 'unknown') {
     tooBusy(

@@ -12,7 +12,7 @@ const MISHAPS = ['lose-request', 'lose-response', 'hold-request', 'hold-response
 const MAX_MISHAPS = 4;
 const MAX_DELAY_MS = 150;
 /** How long to wait when asking a node whether it leads, ms. It may be paused. */
-const IMPATIENCE_MS = 20;
+const SHORT_TIMEOUT_MS = 20;
 /** How soon a healthy node has to serve a request, ms, and how often that time starts over during an election. */
 const PROGRESS_WITHIN_MS = 15_000;
 const ELECTION_EXTENSIONS = 3;
@@ -185,7 +185,7 @@ export class Nemesis {
   /** What these nodes say about themselves, unless they're silent. */
   async #healths(nodes = this.#nodes): Promise<any[]> {
     const context = this.#context;
-    const options = { timeoutMs: context.virtual ? IMPATIENCE_MS : context.slackMs };
+    const options = { timeoutMs: context.virtual ? SHORT_TIMEOUT_MS : context.slackMs };
     const requests = nodes.map((node) => context.node(node).try('GET', '/health', undefined, options));
     return (await Promise.all(requests)).map(({ response }) => response?.body);
   }

@@ -15,7 +15,7 @@ const AWKWARD = 'größe "日本語" \\ 🙂\n\u2028';
 export function timeoutOf(context: CheckContext, usualMs: number): number {
   const dice = streamOf(context, 'hanging up');
   const hangsUp = context.turnsOn('clients that hang up') && below(dice, 4) === 0;
-  return hangsUp ? Math.ceil(HANGS_UP_MS ** dice.random()) : context.patience(usualMs);
+  return hangsUp ? Math.ceil(HANGS_UP_MS ** dice.random()) : context.scaleTimeout(usualMs);
 }
 
 /**

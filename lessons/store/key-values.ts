@@ -12,7 +12,7 @@ export interface RequestOptions {
   /** From session 5 on. */
   level?: Level;
   ack?: Ack;
-  /** Default: patience(5000) ms. */
+  /** Default: scaleTimeout(5000) ms. */
   timeoutMs?: number;
 }
 

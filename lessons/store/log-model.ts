@@ -117,7 +117,9 @@ export async function surviveBadDay(
   await nemesis.rage(FAULTS, 1.5 * Number(context.settings.ELECTION_MAX_MS));
   await nemesis.expectProgress('reads and writes succeed', async (node) => {
     for (const what of [...levels, { writes: context.unique('after') }]) {
-      if (!(await model.send({ node, key: 'progress', client: -1, ...what }, context.patience(PROMPT_MS))))
+      if (
+        !(await model.send({ node, key: 'progress', client: -1, ...what }, context.scaleTimeout(PROMPT_MS)))
+      )
         return false;
     }
     return true;

@@ -6,7 +6,7 @@ import { padded, timeoutOf } from '../shared/swarm.ts';
 import { pathOf, type RequestOptions } from './key-values.ts';
 
 /** After this long without a response, a client goes on, ms. Its request may still take effect. */
-const IMPATIENCE_MS = 600;
+const SHORT_TIMEOUT_MS = 600;
 const MAX_VALUE_BYTES = 100_000;
 /** Clients move on to a new key after this many requests, so that the last write of many keys has to survive. */
 const REQUESTS_PER_KEY = 12;
@@ -72,7 +72,7 @@ export abstract class StoreModel {
       const writes = kind === 'put' ? padded(context, `v${client}.${n}`, MAX_VALUE_BYTES) : null;
       const what = { key, ...(kind !== 'read' && { writes }), ...options?.(dice, kind === 'read') };
       const send = (client?: number) =>
-        this.send({ ...what, node: anyNode(), client }, timeoutOf(context, IMPATIENCE_MS));
+        this.send({ ...what, node: anyNode(), client }, timeoutOf(context, SHORT_TIMEOUT_MS));
       if (context.turnsOn('bursts of equal requests') && below(dice, 8) === 0)
         await Promise.all(Array.from({ length: BURST }, () => send()));
       return (await send(client)) || (context.turnsOn('clients that hang up') && send(client));
@@ -132,7 +132,7 @@ export abstract class StoreModel {
   async insist(request: Request): Promise<void> {
     await this.context.eventually(
       `after the faults, ${describe(request)} succeeds`,
-      () => this.send(request, this.context.patience(5_000)),
+      () => this.send(request, this.context.scaleTimeout(5_000)),
       {
         seen: () => 'it got nothing but a 503, a 504, or no response',
         damage: `the faults are over, but ${request.node} doesn't serve its clients`,

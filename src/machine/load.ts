@@ -32,12 +32,12 @@ function contention(ms: number): number | undefined {
 }
 
 /** Waiting times are extended by at most this factor. */
-export const MAX_PATIENCE = 12;
+export const MAX_TIMEOUT_SCALE = 12;
 
 /**
- * How many times longer than usual to wait, from 1 to `MAX_PATIENCE`. The environment variable DSC_PATIENCE sets a
+ * How many times longer than usual to wait, from 1 to `MAX_TIMEOUT_SCALE`. The environment variable DSC_TIMEOUT_SCALE sets a
  * lower bound.
  */
-export function patienceFactor(slowness = measureSlowness(MAX_PATIENCE)): number {
-  return Math.min(MAX_PATIENCE, Math.max(1, Number(process.env.DSC_PATIENCE) || 1, slowness));
+export function timeoutScaleFactor(slowness = measureSlowness(MAX_TIMEOUT_SCALE)): number {
+  return Math.min(MAX_TIMEOUT_SCALE, Math.max(1, Number(process.env.DSC_TIMEOUT_SCALE) || 1, slowness));
 }

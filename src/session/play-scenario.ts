@@ -6,7 +6,7 @@ import { completeWorkspace } from '../course/workspace/scaffold.ts';
 import { parseScenario } from '../scenario/scenario.ts';
 import { proxyMissing } from '../stack/faults/faults.ts';
 import { attemptCheck } from '../verify/context/attempt.ts';
-import { MeasuredPatience } from '../verify/context/patience.ts';
+import { MeasuredTimeoutScale } from '../verify/context/timeout-scale.ts';
 import { LOCAL } from '../verify/local/platform.ts';
 import { planFor, usualNodes } from '../verify/on-call/incident-checks.ts';
 import { readSettings } from '../verify/on-call/read-work.ts';
@@ -69,9 +69,9 @@ export async function playLive({ target, file, source, seed, signal }: ScenarioO
   parseScenario(source, venueOf(target.lesson, plan.nodes, true), file);
   const played: PlayedStep[] = [];
   const check = await scenarioCheck(plan, played);
-  const patience = new MeasuredPatience();
-  const run = { lesson: target.lesson, stack, patience, seed, signal, keepsNodes: true, onEvent() {} };
-  const attempt = await attemptCheck(check, run).finally(() => patience.stop());
+  const timeoutScale = new MeasuredTimeoutScale();
+  const run = { lesson: target.lesson, stack, timeoutScale, seed, signal, keepsNodes: true, onEvent() {} };
+  const attempt = await attemptCheck(check, run).finally(() => timeoutScale.stop());
   return withStubs({ ...attempt, played }, target);
 }
 

@@ -27,7 +27,7 @@ export interface Silence {
 }
 
 export interface CallOptions {
-  /** Default: patience(5000) ms. */
+  /** Default: scaleTimeout(5000) ms. */
   timeoutMs?: number;
   headers?: Record<string, string>;
   /** Sent unchanged, instead of a JSON body. */
@@ -265,10 +265,10 @@ export interface CheckContext {
    * Scales a time in ms from an idle machine to this one. Use it only to wait for something, never for what
    * must not happen.
    */
-  patience(ms: number): number;
+  scaleTimeout(ms: number): number;
   /**
    * How late everything is on this machine right now, in ms. Add it to every upper limit on time. On a busy
-   * machine, that can be seconds, which would hide a bug that causes a shorter delay. So use `patience` to
+   * machine, that can be seconds, which would hide a bug that causes a shorter delay. So use `timeoutScale` to
    * make the bug's delay longer, too.
    */
   readonly slackMs: number;

@@ -5,7 +5,7 @@ import type { Check } from './check.ts';
 import { attemptCheck } from './context/attempt.ts';
 import { CheckEnded, CheckInconclusive, PromiseBroken } from './context/endings.ts';
 import { PORT_TAKEN } from './context/other-causes.ts';
-import { MeasuredPatience, VIRTUAL_PATIENCE } from './context/patience.ts';
+import { MeasuredTimeoutScale, VIRTUAL_TIMEOUT_SCALE } from './context/timeout-scale.ts';
 import { canBeLive } from './decide.ts';
 import { verdictOf } from './outcome.ts';
 import { explainStart } from './report/explain.ts';
@@ -25,16 +25,16 @@ const BAD_DAYS = 3;
  * @returns the verdicts with their evidence
  */
 export async function verifyLive(options: RunOptions & { stack: Stack }): Promise<VerifyResult> {
-  const patience = new MeasuredPatience();
+  const timeoutScale = new MeasuredTimeoutScale();
   const { track } = options;
   /** The check that ran last, if its promise was kept. */
   let previous: Check | undefined;
   const judge: Judge<Check> = {
     runtime: options.stack.runtimeName,
-    patience,
+    timeoutScale,
     async judge(check) {
       const keepsNodes = track.hasExercises && canFollow(previous, check);
-      const run = { ...options, patience, keepsNodes };
+      const run = { ...options, timeoutScale, keepsNodes };
       const judgment = await (check.deepSeeds ? runBadDays(check, run, track) : runCheck(check, run));
       const isKept = judgment.outcome.kind === 'kept';
       previous = isKept ? check : undefined;
@@ -48,7 +48,7 @@ export async function verifyLive(options: RunOptions & { stack: Stack }): Promis
     return await judgeInOrder(options.checks.filter(canBeLive), judge, options);
   } finally {
     process.off('unhandledRejection', forgetLateVerdict);
-    patience.stop();
+    timeoutScale.stop();
   }
 }
 
@@ -78,7 +78,11 @@ async function runBadDays(check: Check, run: Run, { search }: Track): Promise<Ju
 /** The result if the code doesn't even build. It's the first check that fails, like when a node exits at once. */
 export function notBuilt(error: NodeDidNotStart, options: RunOptions): Promise<VerifyResult> {
   const judge = async () => explainStart(error);
-  return judgeInOrder(options.checks, { runtime: 'build', patience: VIRTUAL_PATIENCE, judge }, options);
+  return judgeInOrder(
+    options.checks,
+    { runtime: 'build', timeoutScale: VIRTUAL_TIMEOUT_SCALE, judge },
+    options,
+  );
 }
 
 /**
@@ -88,7 +92,7 @@ export function notBuilt(error: NodeDidNotStart, options: RunOptions): Promise<V
 async function runCheck(check: Check, run: Run): Promise<Judgment> {
   const began = performance.now();
   for (let attempts = 1; ; attempts++) {
-    run.patience.measure();
+    run.timeoutScale.measure();
     const attempt = await attemptCheck(check, attempts === 1 ? run : { ...run, keepsNodes: false });
     const { outcome } = attempt;
     const mightChange =

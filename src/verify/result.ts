@@ -33,7 +33,7 @@ export interface VerifyResult {
   passed: boolean;
   ms: number;
   /** The factor by which waiting was extended because this machine is busy or slow; 1 on an idle one. */
-  patience: number;
+  timeoutScale: number;
   /** One for each promise that was asked for, in order. */
   results: CheckResult[];
   phases: Phase[];

@@ -6,7 +6,7 @@ import type { BareStack } from '../stack/bare-stack.ts';
 import type { ProxyMessage } from '../stack/proxy/protocol.ts';
 import type { NoteEvent } from '../systems/events.ts';
 import type { Check, Property, Simulation } from './check.ts';
-import type { Patience } from './context/patience.ts';
+import type { TimeoutScale } from './context/timeout-scale.ts';
 import type { Outcome, ToBuild, ToWrite } from './outcome.ts';
 import { blameOf, causeOf, NOT_REACHED } from './outcome.ts';
 import { helpWith } from './report/help.ts';
@@ -50,7 +50,7 @@ export interface RunOptions extends NodeCode {
 /** A run on the nodes of a stack. */
 export interface Run extends Pick<RunOptions, 'lesson' | 'seed' | 'onEvent' | 'signal'> {
   stack: BareStack;
-  patience: Patience;
+  timeoutScale: TimeoutScale;
   /** Whether the check goes on with the nodes and the data of the one before. */
   keepsNodes?: boolean;
   /** What only virtual time can do. */
@@ -75,7 +75,7 @@ export type Judgment = Attempt & Partial<Pick<CheckResult, 'ms' | 'attempts'>>;
 /** What differs between virtual time and live nodes. */
 export interface Judge<Judged extends Property> {
   runtime: string;
-  patience: Patience;
+  timeoutScale: TimeoutScale;
   /** Whether a promise has to wait for a later run, given this run's results so far. */
   waits?(promise: Judged, earlier: readonly CheckResult[]): boolean;
   /** @param earlier the run's results so far */
@@ -88,7 +88,7 @@ export interface Judge<Judged extends Property> {
  */
 export async function judgeInOrder<Judged extends Property>(
   promises: readonly Judged[],
-  { runtime, patience, waits, judge }: Judge<Judged>,
+  { runtime, timeoutScale, waits, judge }: Judge<Judged>,
   options: RunOptions,
 ): Promise<VerifyResult> {
   const { lesson, languages, seed, onEvent, signal } = options;
@@ -122,7 +122,7 @@ export async function judgeInOrder<Judged extends Property>(
     verdict: overallVerdict(results),
     passed: false,
     ms,
-    patience: patience.factor,
+    timeoutScale: timeoutScale.factor,
     results,
     phases: [{ runtime, checks: judged.length, ms }],
     needLive: [],

@@ -76,7 +76,7 @@ export function madeUpResult(
     verdict: overallVerdict(results),
     passed: false,
     ms: 1,
-    patience: 1,
+    timeoutScale: 1,
     results,
     phases: [],
     needLive: [],

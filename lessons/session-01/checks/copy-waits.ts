@@ -41,7 +41,7 @@ export const check: Check = {
 /** Some frameworks cancel a handler when its client hangs up. */
 async function expectWorkGoesOn(context: CheckContext, messages: Messages): Promise<void> {
   const id = context.unique('hung-up');
-  const ms = context.patience(SLOW_MS);
+  const ms = context.scaleTimeout(SLOW_MS);
   const envelope = { id, type: 'slow', from: 'node1', data: { ms } };
   await postAndHangUp(context, 'node2', '/message', { to: 'node2', ...envelope });
   const hints = [

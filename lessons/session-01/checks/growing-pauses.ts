@@ -28,7 +28,7 @@ export const check: Check = {
   settings: brisk,
   async run(context: CheckContext) {
     const messages = new Messages(context);
-    const deadlineMs = Math.min(context.patience(DEADLINE_MS), MAX_DEADLINE_MS);
+    const deadlineMs = Math.min(context.scaleTimeout(DEADLINE_MS), MAX_DEADLINE_MS);
     // A connection that's reset fails the attempt at once, so the time between two attempts is the pause alone.
     await context.proxy.intercept({
       from: 'node1',
@@ -118,7 +118,7 @@ function judgeMaximum(context: CheckContext, pauses: number[][]): void {
   const late = pauses.flatMap((gaps) => gaps.slice(FAR_LEVEL)).sort((a, b) => a - b);
   if (late.length < SENDS / 2) return;
   const middle = late[Math.floor(late.length / 2)]!;
-  context.expect(middle <= Math.max(2 * MAX_MS, context.patience(MAX_MS)), () => ({
+  context.expect(middle <= Math.max(2 * MAX_MS, context.scaleTimeout(MAX_MS)), () => ({
     expected: `the pauses stop growing at ${MAX_MS} ms (BACKOFF_MAX_MS)`,
     seen: `after ${FAR_LEVEL + 1} or more failed attempts, half of the pauses were longer than ${Math.round(middle)} ms`,
     damage: `senders pause for ${Math.round(middle)} ms and more, so they're slow to notice that a peer is back`,

@@ -31,7 +31,7 @@ export const check: Check = {
       action: 'reset',
       times: 0,
     });
-    const busyMs = context.patience(BUSY_MS);
+    const busyMs = context.scaleTimeout(BUSY_MS);
     const slow = messages.message('node2', {
       id: context.unique('slow'),
       type: 'slow',

@@ -23,7 +23,9 @@ export const check: Check = {
     await context.faults.loss(LOSS, 'node1', 'node2');
     const marks = Array.from({ length: ADDS }, () => context.unique('lossy'));
     const responses = await Promise.all(
-      marks.map((mark) => messages.send('node1', 'node2', 'add', { n: 1, mark }, context.patience(20_000))),
+      marks.map((mark) =>
+        messages.send('node1', 'node2', 'add', { n: 1, mark }, context.scaleTimeout(20_000)),
+      ),
     );
     await context.faults.heal();
     await messages.requireTraffic('node1', 'node2');

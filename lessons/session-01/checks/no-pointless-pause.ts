@@ -34,7 +34,7 @@ export const check: Check = {
       action: 'reset',
       times: 0,
     });
-    const deadlineMs = context.patience(DEADLINE_MS);
+    const deadlineMs = context.scaleTimeout(DEADLINE_MS);
     const times: number[] = [];
     do {
       const response = await messages.send('node1', 'node2', 'echo', 1, deadlineMs);

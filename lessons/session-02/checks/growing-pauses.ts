@@ -73,7 +73,8 @@ async function failAll(context: CheckContext, queue: Queue): Promise<Pause[]> {
       const grant = await queue.lease(worker, 50);
       if (grant) await handle(grant);
       if (grant) lastAt = performance.now();
-      if (performance.now() - lastAt > context.patience(4_000)) await neverBack(context, queue, [...open]);
+      if (performance.now() - lastAt > context.scaleTimeout(4_000))
+        await neverBack(context, queue, [...open]);
     }
   }
   await Promise.all(Array.from({ length: TASKS }, (_, index) => work(`w${index + 1}`)));
@@ -84,7 +85,7 @@ async function neverBack(context: CheckContext, queue: Queue, open: string[]): P
   const tasks = await Promise.all(open.map((id) => queue.task(id)));
   return context.broken({
     expected: `a failed task comes back after at most ${MAX_MS} ms, ${MAX_RETRIES} times (MAX_RETRIES)`,
-    seen: `${open.length} of the tasks didn't come back for ${context.patience(4_000)} ms`,
+    seen: `${open.length} of the tasks didn't come back for ${context.scaleTimeout(4_000)} ms`,
     evidence: tasks.map(({ id, status, retries }) => `${id} is ${status}, retries ${retries}`),
   });
 }

@@ -37,7 +37,7 @@ async function waitsInVain(context: CheckContext, queue: Queue): Promise<void> {
 }
 
 async function hearsOfATask(context: CheckContext, queue: Queue): Promise<void> {
-  const soonMs = context.patience(4_000);
+  const soonMs = context.scaleTimeout(4_000);
   const waiting = queue.lease('waiting', LONG_MS);
   let heard = false;
   const ended = waiting.then(

@@ -21,9 +21,9 @@ export const check = step({
     let lost = '';
     for (const ms of NOTICED_MS) {
       await postAndHangUp(context, 'broker', '/lease', { worker: 'gone', waitMs: 30_000 });
-      await context.elapse(context.patience(ms));
+      await context.elapse(context.scaleTimeout(ms));
       const { id } = await queue.add('for a worker that is still there');
-      if (await queue.lease('w1', context.patience(ms))) return;
+      if (await queue.lease('w1', context.scaleTimeout(ms))) return;
       const { status } = await queue.task(id);
       lost = `w1 got a 204, and ${id} is ${status}`;
     }

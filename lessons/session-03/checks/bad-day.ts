@@ -118,7 +118,7 @@ async function isServing(
 ): Promise<boolean> {
   for (const key of keys) {
     for (const what of [{}, { writes: context.unique('after') }]) {
-      if (!(await model.send({ node, key, ...what }, context.patience(5_000)))) return false;
+      if (!(await model.send({ node, key, ...what }, context.scaleTimeout(5_000)))) return false;
     }
   }
   return true;

@@ -29,7 +29,9 @@ export const check = step({
     await store.write('node1', key, 'kept');
     await context.faults.partition([['node2'], ['node3']]);
     const change = () =>
-      context.node('node1').call('PUT', '/_ring', { nodes: NODES }, { timeoutMs: context.patience(20_000) });
+      context
+        .node('node1')
+        .call('PUT', '/_ring', { nodes: NODES }, { timeoutMs: context.scaleTimeout(20_000) });
     const response = await change();
     // Nodes that hand over their keys by way of node1 can succeed.
     context.expectStatus(response, [200, 503], "PUT /_ring at node1, while node2 can't reach node3,");

@@ -45,7 +45,7 @@ export const check: Check = {
 };
 
 async function expectRefused(context: CheckContext, store: Store, node: string, key: string): Promise<void> {
-  const options = { timeoutMs: context.patience(BOUND_MS) };
+  const options = { timeoutMs: context.scaleTimeout(BOUND_MS) };
   const write = await store.put(node, key, `from ${node} alone`, options);
   const read = await store.get(node, key, options);
   const half = `at ${node}, which reaches one of two owners`;

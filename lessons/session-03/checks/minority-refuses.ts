@@ -24,7 +24,7 @@ export const check: Check = {
     const key = context.unique('account');
     await store.write('node2', key, 'before');
     await context.faults.partition([['node1'], ['node2', 'node3']]);
-    const timeoutMs = context.patience(BOUND_MS);
+    const timeoutMs = context.scaleTimeout(BOUND_MS);
     const write = await store.put('node1', key, 'from the minority', { timeoutMs });
     const read = await store.get('node1', key, { timeoutMs });
     for (const [response, what] of [

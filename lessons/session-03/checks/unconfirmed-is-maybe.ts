@@ -28,11 +28,11 @@ export const check: Check = {
         context.proxy.intercept({ from: 'node1', to, contains: value, action: 'lose-request', times: 0 }),
       ),
     );
-    const response = await store.put('node1', key, value, { timeoutMs: context.patience(10_000) });
+    const response = await store.put('node1', key, value, { timeoutMs: context.scaleTimeout(10_000) });
     const caught = async () =>
       (await Promise.all(interceptors.map((interceptor) => interceptor.caught()))).flat().length;
     // If node1 doesn't wait for the other nodes, its response may arrive before its messages leave.
-    const until = performance.now() + context.patience(NOTICED_WITHIN_MS);
+    const until = performance.now() + context.scaleTimeout(NOTICED_WITHIN_MS);
     while ((await caught()) === 0 && performance.now() < until) await context.elapse(20);
     const lost = await caught();
     if (lost === 0 && response.status === 503)

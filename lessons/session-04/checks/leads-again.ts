@@ -59,7 +59,7 @@ export const check = step({
           conclusive: true,
         };
       },
-      { forMs: context.patience(MOMENT_MS) },
+      { forMs: context.scaleTimeout(MOMENT_MS) },
     );
     for (const response of responses)
       context.expectStatus(
@@ -117,11 +117,11 @@ async function writeDrafts(context: CheckContext, followers: Followers, prompt: 
       ({ response }) => response && responses.push(response),
       () => {},
     );
-  await context.elapse(context.patience(MOMENT_MS));
+  await context.elapse(context.scaleTimeout(MOMENT_MS));
   written.resolve();
   await unlessDeposed(`${SUBJECT} sends its other entries`, () =>
     [...prompt, ...late].every((node) => hasDrafts.has(node)),
   );
-  await context.elapse(context.patience(MOMENT_MS));
+  await context.elapse(context.scaleTimeout(MOMENT_MS));
   return { base, responses, releaseLate: released.resolve };
 }

@@ -26,7 +26,7 @@ export const check: Check = {
     const key = context.unique('account');
     await store.write(old.node, key, 'before');
     await context.faults.isolate(old.node);
-    const timeoutMs = context.patience(BOUND_MS);
+    const timeoutMs = context.scaleTimeout(BOUND_MS);
     const write = store.put(old.node, key, 'from the minority', { timeoutMs });
     const next = await cluster.successorOf(old);
     const { version } = await store.write(next.node, key, 'from the majority');

@@ -26,7 +26,7 @@ export const check = step({
     const released = Promise.withResolvers<void>();
     followers.onReplicate = (message) => released.promise.then(() => followers.take(message));
     await followers.leads(term);
-    const timeoutMs = context.patience(WAITS_MS);
+    const timeoutMs = context.scaleTimeout(WAITS_MS);
     const { response } = await context.node(SUBJECT).try('GET', pathOf(entry.key!), undefined, { timeoutMs });
     if (response)
       context.expectStatus(

@@ -29,7 +29,7 @@ export const check: Check = {
     await ann.write(leader, key, 'first', { ack: 'all' });
     const first = ann.token;
     ben.token = first;
-    const timeoutMs = context.patience(BOUND_MS);
+    const timeoutMs = context.scaleTimeout(BOUND_MS);
     const session = { level: 'session', timeoutMs } as const;
     await ben.expectValue(away, key, 'first', 'before it was isolated', session);
     // Another node may have served that read, so wait until this one has its own copy.

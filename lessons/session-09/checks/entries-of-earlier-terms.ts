@@ -46,7 +46,9 @@ export const check: Check = {
       () => {
         const sentTogether = voters.appends.some(({ message: { data } }) => data.entries.length > 1);
         return (
-          holders.size >= MAJORITY - 1 || sentTogether || performance.now() - began > context.patience(3_000)
+          holders.size >= MAJORITY - 1 ||
+          sentTogether ||
+          performance.now() - began > context.scaleTimeout(3_000)
         );
       },
       { about: { nodes: [SUBJECT], fields: { index: old.index } } },

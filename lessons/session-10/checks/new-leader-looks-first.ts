@@ -42,7 +42,7 @@ export const check: Check = {
     };
     await voters.leads();
     const read = async (ms: number, when: string) => {
-      const timeoutMs = context.patience(ms);
+      const timeoutMs = context.scaleTimeout(ms);
       const { response } = await context.node(SUBJECT).try('GET', pathOf(key), undefined, { timeoutMs });
       const { status, body } = response ?? {};
       const isStale = response && !UNAVAILABLE.includes(response.status) && body?.value !== 'acknowledged';

@@ -30,7 +30,7 @@ export const check: Check = {
     const peer = await RaftPeer.meet(context);
     const key = context.unique('old');
     const read = () =>
-      context.node(SUBJECT).try('GET', pathOf(key), undefined, { timeoutMs: context.patience(3_000) });
+      context.node(SUBJECT).try('GET', pathOf(key), undefined, { timeoutMs: context.scaleTimeout(3_000) });
     await voters.leads();
     await store.write(SUBJECT, key, 'old');
     for (let n = 0; n < READS; n++) await store.expectValue(SUBJECT, key, 'old', 'all others follow it');

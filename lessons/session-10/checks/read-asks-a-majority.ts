@@ -50,7 +50,7 @@ export const check: Check = {
     wasRequested = true;
     const reading = context
       .node(SUBJECT)
-      .try('GET', pathOf(key), undefined, { timeoutMs: context.patience(3_000) });
+      .try('GET', pathOf(key), undefined, { timeoutMs: context.scaleTimeout(3_000) });
     await context.elapse(WAITS_MS);
     later.resolve();
     await context.eventually(

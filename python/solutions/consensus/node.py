@@ -118,8 +118,8 @@ class ConsensusNode:
 
         # @since 10
         # A node that forwards a request waits a little longer than the leader does.
-        patience_ms = self._settings.request_timeout_ms + self._settings.rpc_timeout_ms
-        forwarder = Forwarder(self._config, self._trace, patience_ms)
+        forward_timeout_ms = self._settings.request_timeout_ms + self._settings.rpc_timeout_ms
+        forwarder = Forwarder(self._config, self._trace, forward_timeout_ms)
         # @end
         return [
             Route("GET", "/health", health),

@@ -13,7 +13,7 @@ import type { OptionsOf } from '../program/program.ts';
 import { oldCodeNote } from '../session/old-code.ts';
 
 /** Longer than any deadline or long poll of the course's nodes, ms. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 /** Longer lines of JSON are hard to read, even in a wide terminal. */
 const MAX_COLUMNS = 120;
@@ -81,7 +81,7 @@ async function send(
   const began = performance.now();
   const sending = httpRequest(method, origin + path, {
     ...request,
-    timeoutMs: PATIENCE_MS,
+    timeoutMs: TIMEOUT_MS,
     signal: context.signal,
   });
   const { status, headers, body } = await sending.catch((error: unknown) => {

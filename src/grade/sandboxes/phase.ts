@@ -159,7 +159,7 @@ async function judgeSuite(
     hasCrashed: outcomes.some(
       (outcome) => outcome.kind === 'not-started' || UNKNOWN_NAME.test(errorsOf(outcome).join()),
     ),
-    wasBusy: result.patience > BUSY_SLOWNESS,
+    wasBusy: result.timeoutScale > BUSY_SLOWNESS,
     hadMachineProblem: outcomes.some((outcome) => standingOf(outcome) === 'environment'),
   };
 }

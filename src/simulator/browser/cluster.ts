@@ -48,7 +48,7 @@ export interface Command {
 const TRAVEL_MS = [15, 30] as const;
 
 /** How long the reader's client waits for a response, ms. */
-const PATIENCE_MS = 5_000;
+const TIMEOUT_MS = 5_000;
 
 /** A cluster that runs in a page, one event at a time. Between two calls, nothing happens. */
 export class PageCluster {
@@ -250,7 +250,7 @@ export class PageCluster {
 
   #call(node: string, { body = '', ...head }: Request): ReturnType<Driver['send']> {
     const link = this.#placement.links.find(({ from, to }) => from === CLIENT && to === node)!;
-    const options = { ...head, port: link.listenPort, timeout: PATIENCE_MS };
+    const options = { ...head, port: link.listenPort, timeout: TIMEOUT_MS };
     const request = new ClientRequest(this.#world.network, this.#host, options);
     return new Promise((resolve) => {
       request.on('error', () => resolve(undefined));

@@ -129,13 +129,13 @@ export class DockerContainers {
     // A paused process can't exit on its own.
     if (found.State === 'paused') await unless([304, 404, 409, 500], container.unpause());
     const began = performance.now();
-    const patience = AbortSignal.timeout(graceMs);
-    const ended = container.wait({ abortSignal: patience }).catch((error: unknown) => {
-      if (!patience.aborted && !(error as { statusCode?: number }).statusCode) throw error;
+    const timeout = AbortSignal.timeout(graceMs);
+    const ended = container.wait({ abortSignal: timeout }).catch((error: unknown) => {
+      if (!timeout.aborted && !(error as { statusCode?: number }).statusCode) throw error;
     });
     await unless([304, 404, 409], container.kill({ signal: 'SIGTERM' }));
     await ended;
-    if (patience.aborted) await this.kill(found);
+    if (timeout.aborted) await this.kill(found);
     const noticed = performance.now();
     return Math.max(0, Math.min(noticed, await this.#exitedAt(container)) - began);
   }

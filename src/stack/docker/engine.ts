@@ -125,8 +125,8 @@ function connection(address: EngineAddress, url: URL, environment: Environment):
 }
 
 /** Aborts the request on a timeout, because a pending one would keep the process alive. */
-async function ask<T>(docker: Dockerode, what: 'ping' | 'version', patienceMs: number): Promise<T> {
-  const abortSignal = AbortSignal.timeout(patienceMs);
+async function ask<T>(docker: Dockerode, what: 'ping' | 'version', timeoutMs: number): Promise<T> {
+  const abortSignal = AbortSignal.timeout(timeoutMs);
   const request = docker[what] as unknown as (options: { abortSignal: AbortSignal }) => Promise<T>;
   try {
     return await request.call(docker, { abortSignal });

@@ -1,6 +1,6 @@
 import type Dockerode from 'dockerode';
 import { isInContainer, listeningSockets } from '../../machine/listening.ts';
-import { patienceFactor } from '../../machine/load.ts';
+import { timeoutScaleFactor } from '../../machine/load.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
 import type { ComposeModel, Service } from '../compose/model.ts';
@@ -44,7 +44,7 @@ const LAST_LINE_BYTES = 128 * 1024;
  */
 export class DockerRuntime implements Runtime {
   readonly name = 'docker';
-  readonly slowness = patienceFactor;
+  readonly slowness = timeoutScaleFactor;
   readonly #engine: Engine;
   readonly #docker: Dockerode;
   readonly #project: string;

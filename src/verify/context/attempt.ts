@@ -19,13 +19,13 @@ const DEADLINE_MS = 60_000;
  * they start with empty data, so nothing that an earlier check left behind can affect it.
  */
 export async function attemptCheck(check: Check, run: Run): Promise<Attempt> {
-  const { stack, patience, seed, simulation, signal } = run;
+  const { stack, timeoutScale, seed, simulation, signal } = run;
   const deadlineMs = (check.deepSeeds ? 3 : 1) * DEADLINE_MS;
-  const deadline = AbortSignal.timeout(Math.round(patience.factor * deadlineMs));
+  const deadline = AbortSignal.timeout(Math.round(timeoutScale.factor * deadlineMs));
   const context = new StackContext({
     check,
     stack,
-    patience,
+    timeoutScale,
     seed,
     simulation,
     onEvent: run.onEvent,
@@ -77,7 +77,7 @@ async function judge(error: unknown, context: StackContext, run: Run): Promise<A
   if (listens && context.check.stage?.number === 1) return { outcome: { kind: 'kept', facts: [] } };
   const problem = await findReadOnlyFile(context);
   if (problem) return inconclusive(problem.why, problem.next);
-  await expectTimeEnough(error, context, run.patience);
+  await expectTimeEnough(error, context, run.timeoutScale);
   const isWithoutFaults = !context.record.hasFaults && !context.proxy.hasInterceptors;
   return { ...(await explain(error, context, run)), isWithoutFaults };
 }

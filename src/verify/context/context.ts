@@ -25,8 +25,8 @@ import { openClientSocket } from './client-socket.ts';
 import { describeDifference } from './difference.ts';
 import { CheckEnded, CheckInconclusive, PromiseBroken, TooLate } from './endings.ts';
 import { RecordingClient } from './node-client.ts';
-import { type Patience, patientSettings } from './patience.ts';
 import { recordedFaults, recordedVirtualFaults } from './recorded-faults.ts';
+import { scaledSettings, type TimeoutScale } from './timeout-scale.ts';
 
 const CALL_TIMEOUT_MS = 5_000;
 const EVENTUALLY_WITHIN_MS = 10_000;
@@ -38,7 +38,7 @@ const MAX_EVIDENCE = 12;
 export interface ContextOptions {
   check: Check;
   stack: BareStack;
-  patience: Patience;
+  timeoutScale: TimeoutScale;
   /** The seed of the whole run. The check context's randomness depends only on this and the check's id. */
   seed: number;
   simulation?: Simulation | undefined;
@@ -63,7 +63,7 @@ export class StackContext implements CheckContext {
   readonly record: CheckRecord;
   /** When the nodes had started and the check itself began, in epoch ms; undefined before that. */
   begunAt: number | undefined;
-  readonly #patience: Patience;
+  readonly #timeoutScale: TimeoutScale;
   readonly #seed: number;
   readonly #streams = new Map<string, () => number>();
   readonly #features = new Map<string, boolean>();
@@ -74,17 +74,17 @@ export class StackContext implements CheckContext {
   #movesBefore = Number.POSITIVE_INFINITY;
   #count = 0;
 
-  constructor({ check, stack, patience, seed, simulation, onEvent, signal }: ContextOptions) {
+  constructor({ check, stack, timeoutScale, seed, simulation, onEvent, signal }: ContextOptions) {
     this.check = check;
     this.stack = stack;
     this.services = check.services;
-    this.settings = patientSettings(check, patience);
+    this.settings = scaledSettings(check, timeoutScale);
     this.record = new CheckRecord(onEvent);
     this.faults = recordedFaults(stack, this.record);
     this.virtual = simulation && recordedVirtualFaults(simulation, this.record);
     this.isDeep = seed >= DEEP && check.deepSeeds !== undefined;
     this.proxy = new CheckProxy(stack);
-    this.#patience = patience;
+    this.#timeoutScale = timeoutScale;
     this.#seed = seed;
     this.#simulation = simulation;
     this.#signal = AbortSignal.any([signal, this.#ended.signal]);
@@ -127,14 +127,14 @@ export class StackContext implements CheckContext {
   }
 
   node(name: string): NodeClient {
-    const timeoutMs = this.patience(CALL_TIMEOUT_MS);
+    const timeoutMs = this.scaleTimeout(CALL_TIMEOUT_MS);
     this.stack.url(name); // Throws if there is no such node.
     return new RecordingClient(name, () => this.stack.url(name), this.record, timeoutMs, this.#signal);
   }
 
   connect(node: string, path: string, name: string): Promise<ClientSocket> {
     const url = this.stack.url(node) + path;
-    const timeoutMs = this.patience(CALL_TIMEOUT_MS);
+    const timeoutMs = this.scaleTimeout(CALL_TIMEOUT_MS);
     return openClientSocket({ name, node, url, record: this.record, timeoutMs, signal: this.#signal });
   }
 
@@ -178,7 +178,7 @@ export class StackContext implements CheckContext {
     probe: () => Promise<T | undefined | null | false> | T | undefined | null | false,
     options: Waiting = {},
   ): Promise<T> {
-    const withinMs = this.patience(options.withinMs ?? EVENTUALLY_WITHIN_MS);
+    const withinMs = this.scaleTimeout(options.withinMs ?? EVENTUALLY_WITHIN_MS);
     const began = this.#awakeMs();
     let deadline = began + withinMs;
     let extensions = MAX_EXTENSIONS;
@@ -247,12 +247,12 @@ export class StackContext implements CheckContext {
     this.record.note(text);
   }
 
-  patience(ms: number): number {
-    return Math.round(ms * this.#patience.factor);
+  scaleTimeout(ms: number): number {
+    return Math.round(ms * this.#timeoutScale.factor);
   }
 
   get slackMs(): number {
-    return this.#patience.slackMs;
+    return this.#timeoutScale.slackMs;
   }
 
   unique(prefix: string): string {
@@ -305,7 +305,7 @@ export class StackContext implements CheckContext {
 
   async terminate(node: string): Promise<{ exitCode: number | null; ms: number; isBySignal: boolean }> {
     this.record.shutdown(node);
-    const ending = await this.stack.terminate(node, this.patience(TERMINATE_WITHIN_MS));
+    const ending = await this.stack.terminate(node, this.scaleTimeout(TERMINATE_WITHIN_MS));
     const state = await this.stack.state(node);
     const isBySignal = state.status === 'exited' && state.signal === 'SIGTERM';
     return { ms: ending.ms, exitCode: isBySignal ? 143 : ending.exitCode, isBySignal };

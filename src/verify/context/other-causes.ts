@@ -7,7 +7,7 @@ import { describeCodeError } from '../../stack/startup/start-failure.ts';
 import type { Inconclusive } from '../outcome.ts';
 import type { StackContext } from './context.ts';
 import { type PromiseBroken, TooLate } from './endings.ts';
-import type { Patience } from './patience.ts';
+import type { TimeoutScale } from './timeout-scale.ts';
 
 /* What looks like a broken promise can have another cause that says nothing about the learner's code. */
 
@@ -65,13 +65,13 @@ export async function findReadOnlyFile(
 export async function expectTimeEnough(
   error: PromiseBroken | NodeDidNotStart,
   context: StackContext,
-  patience: Patience,
+  timeoutScale: TimeoutScale,
 ): Promise<void> {
   const waited = error instanceof TooLate || (error instanceof NodeDidNotStart && error.isLate);
   if (!waited) return;
-  const wasAtItsEnd = patience.isAtItsEnd;
-  patience.measure();
-  if (!wasAtItsEnd && !patience.isAtItsEnd) return;
+  const wasAtItsEnd = timeoutScale.isAtLimit;
+  timeoutScale.measure();
+  if (!wasAtItsEnd && !timeoutScale.isAtLimit) return;
   // No amount of time would have helped a node that has crashed.
   for (const node of context.services)
     if (!context.record.stopped.has(node) && (await context.stack.state(node)).status === 'exited') return;

@@ -7,7 +7,7 @@ import { courseLanguages, type Language } from '../../course/lessons/languages.t
 import { hasChanges } from '../../course/workspace/incident-files.ts';
 import type { FaultLines } from '../../scenario/fault-lines.ts';
 import type { Check } from '../check.ts';
-import { VIRTUAL_PATIENCE } from '../context/patience.ts';
+import { VIRTUAL_TIMEOUT_SCALE } from '../context/timeout-scale.ts';
 import type { Client, Engine, Plan, Verified } from '../engine.ts';
 import type { BrokenPromise, Outcome } from '../outcome.ts';
 import type { JobResult } from '../pool/jobs.ts';
@@ -83,7 +83,7 @@ export async function verifyIncident(engine: Engine, plan: Plan, client: Client)
     });
     const result = await judgeInOrder(
       [reproduced, { ...theirs, ...NARROWED }, ...checks],
-      { runtime: 'simulated', patience: VIRTUAL_PATIENCE, judge },
+      { runtime: 'simulated', timeoutScale: VIRTUAL_TIMEOUT_SCALE, judge },
       { ...plan, ...target, all: false, signal: client.signal, onEvent() {} },
     );
     result.incident = { id: incident.id, folder, phase, played: reproduction.run.played ?? [], text };

@@ -10,7 +10,7 @@ import type { BareStack } from '../../stack/bare-stack.ts';
 import { type ComposeModel, withNodes } from '../../stack/compose/model.ts';
 import type { Check, Simulation } from '../check.ts';
 import { attemptCheck } from '../context/attempt.ts';
-import { VIRTUAL_PATIENCE } from '../context/patience.ts';
+import { VIRTUAL_TIMEOUT_SCALE } from '../context/timeout-scale.ts';
 import { isFailure } from '../outcome.ts';
 import type { Attempt, VerifyEvent } from '../run.ts';
 import { DEEP } from '../seeds.ts';
@@ -59,7 +59,7 @@ export async function judgeCheck(
     const run = {
       lesson: setup.lesson,
       stack,
-      patience: VIRTUAL_PATIENCE,
+      timeoutScale: VIRTUAL_TIMEOUT_SCALE,
       seed,
       onEvent: (event: VerifyEvent) => void events.push(event),
       simulation,

@@ -93,7 +93,7 @@ export class ContextDriver implements Driver {
   async send(node: string, { method, path, headers, body }: Request) {
     const options = {
       headers,
-      timeoutMs: this.#context.patience(CALL_WITHIN_MS),
+      timeoutMs: this.#context.scaleTimeout(CALL_WITHIN_MS),
       ...(body && { raw: body }),
     };
     const escaped = path.replace(/[^!-~]+/g, encodeURIComponent);

@@ -200,7 +200,7 @@ export class Play {
 
   /** @returns undefined if the time is up */
   async #until<Found>(look: () => Promise<Found>): Promise<Found | undefined> {
-    const deadline = performance.now() + this.#context.patience(WAIT_WITHIN_MS);
+    const deadline = performance.now() + this.#context.scaleTimeout(WAIT_WITHIN_MS);
     while (performance.now() < deadline) {
       const found = await look();
       if (found) return found;

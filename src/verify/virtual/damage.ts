@@ -4,7 +4,7 @@ import { nameIn } from '../../course/derive/our-versions.ts';
 import { GUIDED } from '../../course/workspace/track.ts';
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import type { Check } from '../check.ts';
-import { VIRTUAL_PATIENCE } from '../context/patience.ts';
+import { VIRTUAL_TIMEOUT_SCALE } from '../context/timeout-scale.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { sameName } from '../functions/names.ts';
@@ -154,7 +154,11 @@ async function damageOf(
     const outcome = { ...(failed.outcome as BrokenPromise), blame, hints: undefined };
     const result = await judgeInOrder(
       [check],
-      { runtime: 'simulated', patience: VIRTUAL_PATIENCE, judge: async () => ({ outcome, ms: failed.ms }) },
+      {
+        runtime: 'simulated',
+        timeoutScale: VIRTUAL_TIMEOUT_SCALE,
+        judge: async () => ({ outcome, ms: failed.ms }),
+      },
       { ...search, track: GUIDED, checks: [check], all: false, onEvent() {} },
     );
     const promise = check.promise.replace(/^.(?![A-Z])/, (first) => first.toLowerCase());

@@ -1,6 +1,6 @@
 import { UserError } from '../../machine/user-error.ts';
 import type { Check } from '../check.ts';
-import { VIRTUAL_PATIENCE } from '../context/patience.ts';
+import { VIRTUAL_TIMEOUT_SCALE } from '../context/timeout-scale.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import type { Inconclusive, NotJudged } from '../outcome.ts';
 import { causeOf, isFailure, NOT_REACHED } from '../outcome.ts';
@@ -58,7 +58,7 @@ export async function unlessSimulated(
   const judge = async () => ({ outcome });
   const result = await judgeInOrder(
     [...(options.functions ?? []), ...options.checks],
-    { runtime: 'simulated', patience: VIRTUAL_PATIENCE, judge },
+    { runtime: 'simulated', timeoutScale: VIRTUAL_TIMEOUT_SCALE, judge },
     { ...options, onEvent() {} },
   );
   return { ...result, phases: [] };
@@ -81,7 +81,7 @@ function virtualJudge(
     !all && checks.length > 0 && earlier.some(({ outcome }) => outcome.kind === 'to-write');
   return {
     runtime: 'simulated',
-    patience: VIRTUAL_PATIENCE,
+    timeoutScale: VIRTUAL_TIMEOUT_SCALE,
     // The session's other functions are still judged, because learners can write them in any order. The first
     // check shows whether the nodes start.
     waits: (promise, earlier) =>

@@ -2,7 +2,7 @@ import { loadavg } from 'node:os';
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Stack } from '../../../src/stack/stack.ts';
 import type { Check } from '../../../src/verify/check.ts';
-import { patientSettings } from '../../../src/verify/context/patience.ts';
+import { scaledSettings } from '../../../src/verify/context/timeout-scale.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { standingOf } from '../../../src/verify/outcome.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
@@ -93,10 +93,10 @@ test("a wrong response is the code's failure even on an overloaded machine", asy
   expect(outcome).toMatchObject({ outcome: { kind: 'broken', seen: '1' } });
 });
 
-test("on a busy machine, the leases of the whole queue grow with dsc's patience", async () => {
+test("on a busy machine, the leases of the whole queue grow with dsc's timeout scale", async () => {
   const check = (await loadChecks(2)).find(({ id }) => id === 'broker-dies')!;
-  expect(patientSettings(check, { factor: 1.9 })).toEqual(check.settings);
-  expect(patientSettings(check, { factor: 7.5 })).toEqual({ ...check.settings, LEASE_MS: '2100' });
+  expect(scaledSettings(check, { factor: 1.9 })).toEqual(check.settings);
+  expect(scaledSettings(check, { factor: 7.5 })).toEqual({ ...check.settings, LEASE_MS: '2100' });
 });
 
 test("a failure because of a full disk is the machine's fault", async () => {

@@ -1,5 +1,5 @@
 import { beforeAll, expect, test } from 'vitest';
-import { patienceFactor } from '../../../src/machine/load.ts';
+import { timeoutScaleFactor } from '../../../src/machine/load.ts';
 import type { Stack } from '../../../src/stack/stack.ts';
 import type { NodeDidNotStart } from '../../../src/stack/startup/node-did-not-start.ts';
 import { READY_WITHIN_MS } from '../../../src/stack/startup/wait-until-ready.ts';
@@ -22,7 +22,7 @@ test('a node that responds incorrectly or listens elsewhere is reported before i
   };
   const began = performance.now();
   const [ill, lost] = await Promise.all([failureOf('node1', 'ill'), failureOf('node2', 'lost')]);
-  expect(performance.now() - began).toBeLessThan(READY_WITHIN_MS * patienceFactor());
+  expect(performance.now() - began).toBeLessThan(READY_WITHIN_MS * timeoutScaleFactor());
   expect(ill.healthCheck).toEqual({
     request: `GET ${stack.url('node1')}/health`,
     came: '500 {"error":"boom"}',

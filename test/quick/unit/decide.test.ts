@@ -6,7 +6,7 @@ import { loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { GUIDED, trackOf } from '../../../src/course/workspace/track.ts';
 import { ClusterModel } from '../../../src/observe/model/cluster-model.ts';
 import type { Check, Property } from '../../../src/verify/check.ts';
-import { VIRTUAL_PATIENCE } from '../../../src/verify/context/patience.ts';
+import { VIRTUAL_TIMEOUT_SCALE } from '../../../src/verify/context/timeout-scale.ts';
 import { conclude, decideLivePhase, type Wanted } from '../../../src/verify/decide.ts';
 import type { NotJudged, Outcome, Verdict } from '../../../src/verify/outcome.ts';
 import { isFailure, standingOf } from '../../../src/verify/outcome.ts';
@@ -66,7 +66,7 @@ function phaseOf(runtime: string, says: Says, all = true): Promise<VerifyResult>
     Object.keys(says).map(promiseOf),
     {
       runtime,
-      patience: VIRTUAL_PATIENCE,
+      timeoutScale: VIRTUAL_TIMEOUT_SCALE,
       judge: async ({ id }) => ({ outcome: outcomeOf(says[id]!) }),
     },
     { lesson, checks: [], ...SESSION.target, code, seed: 1, all, onEvent: () => {}, signal },

@@ -66,7 +66,7 @@ const RESULT: VerifyResult = {
   seed: 7,
   verdict: 'pass',
   ms: 10,
-  patience: 1,
+  timeoutScale: 1,
   phases: [],
   needLive: [],
   passed: true,

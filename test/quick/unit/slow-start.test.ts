@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { patienceFactor } from '../../../src/machine/load.ts';
+import { timeoutScaleFactor } from '../../../src/machine/load.ts';
 import type { StartingNode } from '../../../src/stack/startup/explain-failure.ts';
 import { waitUntilReady } from '../../../src/stack/startup/wait-until-ready.ts';
 
@@ -57,8 +57,8 @@ test('a node can respond with 503 for longer on a busy machine', async () => {
   expect(await start(10, refuse, () => 5)).toBe('ready');
 });
 
-test('DSC_PATIENCE counts for a start, too', () => {
-  vi.stubEnv('DSC_PATIENCE', '11');
+test('DSC_TIMEOUT_SCALE counts for a start, too', () => {
+  vi.stubEnv('DSC_TIMEOUT_SCALE', '11');
   onTestFinished(() => void vi.unstubAllEnvs());
-  expect(patienceFactor()).toBeGreaterThanOrEqual(11);
+  expect(timeoutScaleFactor()).toBeGreaterThanOrEqual(11);
 });

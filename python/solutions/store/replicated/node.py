@@ -62,8 +62,8 @@ class StoreNode:
         journal, remembered = Journal.open(self._config.data_dir)
         replica = Replica(self._config, self._settings, self._trace, journal, remembered, self.send)
         # A node that forwards a request waits a little longer than the leader does.
-        patience_ms = self._settings.request_timeout_ms + self._settings.rpc_timeout_ms
-        forwarder = Forwarder(self._config, self._trace, patience_ms)
+        forward_timeout_ms = self._settings.request_timeout_ms + self._settings.rpc_timeout_ms
+        forwarder = Forwarder(self._config, self._trace, forward_timeout_ms)
         store = Store(
             state=replica.state,
             key_values=replica.key_values,

@@ -1,5 +1,5 @@
 import { monitorEventLoopDelay } from 'node:perf_hooks';
-import { MAX_PATIENCE, measureSlowness, patienceFactor } from '../../machine/load.ts';
+import { MAX_TIMEOUT_SCALE, measureSlowness, timeoutScaleFactor } from '../../machine/load.ts';
 import type { Check } from '../check.ts';
 
 /**
@@ -9,11 +9,11 @@ import type { Check } from '../check.ts';
 const IDLE_SLACK_MS = 250;
 
 /** How long to wait for things, relative to an idle machine. */
-export interface Patience {
+export interface TimeoutScale {
   /** 1 on an idle machine, more on a busy one. */
   readonly factor: number;
   /** Whether the machine is so slow that a missing response says nothing about the nodes. */
-  readonly isAtItsEnd: boolean;
+  readonly isAtLimit: boolean;
   /** How late things can be on this machine without it being the node's fault, in ms. */
   readonly slackMs: number;
   /** Measures again. */
@@ -21,9 +21,9 @@ export interface Patience {
 }
 
 /** In virtual time, no machine is ever busy. */
-export const VIRTUAL_PATIENCE: Patience = {
+export const VIRTUAL_TIMEOUT_SCALE: TimeoutScale = {
   factor: 1,
-  isAtItsEnd: false,
+  isAtLimit: false,
   slackMs: IDLE_SLACK_MS,
   measure: () => {},
 };
@@ -32,9 +32,9 @@ export const VIRTUAL_PATIENCE: Patience = {
  * A check's settings, with its `timeLimits` extended for this machine. They grow in whole steps, because nodes are
  * restarted whenever their settings change.
  */
-export function patientSettings(
+export function scaledSettings(
   { settings = {}, timeLimits = [] }: Pick<Check, 'settings' | 'timeLimits'>,
-  { factor }: Pick<Patience, 'factor'>,
+  { factor }: Pick<TimeoutScale, 'factor'>,
 ): Record<string, string> {
   const extended = timeLimits.map((name) => [name, String(Number(settings[name]) * Math.floor(factor))]);
   return { ...settings, ...Object.fromEntries(extended) };
@@ -44,7 +44,7 @@ export function patientSettings(
  * How slow this machine is right now, so that waiting can be scaled, and no correct solution fails for lack
  * of CPU time.
  */
-export class MeasuredPatience implements Patience {
+export class MeasuredTimeoutScale implements TimeoutScale {
   readonly #delay = monitorEventLoopDelay({ resolution: 10 });
   #slowness = 1;
 
@@ -54,11 +54,11 @@ export class MeasuredPatience implements Patience {
   }
 
   get factor(): number {
-    return patienceFactor(this.#slowness);
+    return timeoutScaleFactor(this.#slowness);
   }
 
-  get isAtItsEnd(): boolean {
-    return this.#slowness > MAX_PATIENCE;
+  get isAtLimit(): boolean {
+    return this.#slowness > MAX_TIMEOUT_SCALE;
   }
 
   get slackMs(): number {
@@ -67,7 +67,7 @@ export class MeasuredPatience implements Patience {
   }
 
   measure(): void {
-    this.#slowness = measureSlowness(MAX_PATIENCE);
+    this.#slowness = measureSlowness(MAX_TIMEOUT_SCALE);
   }
 
   stop(): void {
