@@ -46,7 +46,7 @@ export async function registeredStacks(): Promise<RegisteredStack[]> {
   const entries = (await Promise.all(folders)).flat();
   const stacks: RegisteredStack[] = [];
   for (const file of entries) {
-    // For a stack of processes, the keeper corrects a damaged entry. dsc finds containers by their labels.
+    // For a stack of processes, the reaper corrects a damaged entry. dsc finds containers by their labels.
     const corrected = { withinMs: CORRECTED_WITHIN_MS, what: file };
     const read = async () => (await readEntry(file)) ?? !existsSync(file);
     const stack = await until(read, corrected).catch(rethrowIfBug);

@@ -115,7 +115,7 @@ export class Stack extends BareStack {
     const record = await readStackRecord(home);
     if (!record) return undefined;
     const { model } = record;
-    // Its home folder might have moved. For a stack of processes, the keeper notices that.
+    // Its home folder might have moved. For a stack of processes, the reaper notices that.
     if (record.runtime === 'docker') await registerStack({ project: model.project, home, runtime: 'docker' });
     const runtime = await makeRuntime(record.runtime, model.project);
     const stack = new Stack(home, model, record, runtime);

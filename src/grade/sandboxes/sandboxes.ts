@@ -217,7 +217,7 @@ function inProcess(program: string, python: string | undefined, folders: Package
       if (identity) killOrphans(identity);
       for (const stream of child.stdio) stream?.destroy();
       if (user) await endProcessesOf(user);
-      // If live nodes are left, this makes their keeper stop them.
+      // If live nodes are left, this makes their reaper stop them.
       await removeFolder(home);
     }
   };

@@ -1,6 +1,6 @@
-/** A stack's background process: the proxy between its nodes, and the keeper. */
+/** A stack's background process: the proxy between its nodes, and the reaper. */
 import '../proxy/main.ts';
 
 // Imported after the proxy has started, because a new stack waits only for the proxy.
-const { keep } = await import('./keeper.ts');
+const { keep } = await import('./reaper.ts');
 await keep(process.argv[2]!);

@@ -1,6 +1,6 @@
 /**
- * Slows down a process. Limiting its CPU time would need special rights on most systems, so the keeper pauses
- * it for a part of every period instead. A file tells the keeper what to do.
+ * Slows down a process. Limiting its CPU time would need special rights on most systems, so the reaper pauses
+ * it for a part of every period instead. A file tells the reaper what to do.
  */
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -14,7 +14,7 @@ import { pause, resume, stillRuns } from '../../machine/processes/processes.ts';
 const PERIOD_MS = 100;
 
 export interface Throttle {
-  /** How much of the time the process can run, from 0 to 1. At 1, the keeper removes the throttle. */
+  /** How much of the time the process can run, from 0 to 1. At 1, the reaper removes the throttle. */
   share: number;
   /** Whether the process has also been paused as a fault. */
   isPaused: boolean;

@@ -7,13 +7,13 @@ import { registerStack, unregisterStack } from '../registry.ts';
 import { readProcessRecords } from './records.ts';
 import { enforceThrottle } from './throttle.ts';
 
-/** How often the keeper checks the stack, ms. */
-const KEEPER_INTERVAL_MS = 250;
+/** How often the reaper checks the stack, ms. */
+const REAPER_INTERVAL_MS = 250;
 
 /** Logs with more bytes than this are emptied. */
 const LOG_CAP = 16 * 2 ** 20;
 
-/** How long to wait for dsc to record this keeper, ms. */
+/** How long to wait for dsc to record this reaper, ms. */
 const RECORDED_WITHIN_MS = 10_000;
 
 /**
@@ -23,7 +23,7 @@ const RECORDED_WITHIN_MS = 10_000;
  * - Logs that grow too large are emptied, so they can't fill the disk.
  * - The registry is kept up to date, so `dsc stop --all` finds the stack even after its home has been moved.
  *
- * The keeper's working directory is the stack's home, so it notices when the home is renamed.
+ * The reaper's working directory is the stack's home, so it notices when the home is renamed.
  * @param project the stack's name in the registry
  */
 export async function keep(project: string): Promise<never> {
@@ -31,8 +31,8 @@ export async function keep(project: string): Promise<never> {
   const ended = new Set<string>();
   const enforcing = new Set<string>();
   let isRecorded = false;
-  for (let waitedMs = 0; ; waitedMs += KEEPER_INTERVAL_MS) {
-    await pause(KEEPER_INTERVAL_MS);
+  for (let waitedMs = 0; ; waitedMs += REAPER_INTERVAL_MS) {
+    await pause(REAPER_INTERVAL_MS);
     const home = workingDirectory();
     const records = await readProcessRecords('.');
     const own = records.some(({ pid }) => pid === process.pid);
@@ -54,7 +54,7 @@ export async function keep(project: string): Promise<never> {
       const done = () => enforcing.delete(key);
       enforceThrottle('.', node).then(done, done);
     }
-    // A full or read-only disk must not stop the keeper.
+    // A full or read-only disk must not stop the reaper.
     await Promise.all([capLogs(), registerStack({ project, home, runtime: 'process' })]).catch(() => {});
   }
   for (const node of running.values()) killOrphans(node);
