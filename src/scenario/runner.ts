@@ -4,7 +4,7 @@ import type { Fault } from '../stack/faults/fault.ts';
 import type { Interceptor } from '../stack/proxy/protocol.ts';
 import type { Screen } from './chat-screen.ts';
 import type { Request } from './request-items.ts';
-import { type Cast, CLIENT, type Deed } from './step.ts';
+import { type Action, type Cast, CLIENT } from './step.ts';
 
 /** Like a browser with a cookie, the client sends this header back. */
 const SESSION_TOKEN = 'x-session-token';
@@ -45,14 +45,14 @@ export class Runner {
   }
 
   /** Doesn't wait for a call's response. @returns for a call, a promise that resolves when it has ended */
-  async perform(deed: Deed): Promise<{ call?: Promise<ClientCall> }> {
+  async perform(action: Action): Promise<{ call?: Promise<ClientCall> }> {
     const driver = this.#driver;
-    switch (deed.kind) {
+    switch (action.kind) {
       case 'call':
-        return { call: this.#call(deed.node, deed.request) };
+        return { call: this.#call(action.node, action.request) };
       case 'fault':
-        this.#faults.push({ fault: deed.fault, at: driver.now() });
-        await driver.inject(deed.fault);
+        this.#faults.push({ fault: action.fault, at: driver.now() });
+        await driver.inject(action.fault);
         break;
       case 'heal':
         this.#endFaults(({ kind }) => kind !== 'kill');
@@ -60,26 +60,26 @@ export class Runner {
         await driver.heal();
         break;
       case 'resume':
-        this.#endFaults((fault) => fault.kind === 'pause' && fault.node === deed.name);
-        await driver.resume(deed.name);
+        this.#endFaults((fault) => fault.kind === 'pause' && fault.node === action.name);
+        await driver.resume(action.name);
         break;
       case 'restart':
-        await this.#restart(deed.names, deed.wipe);
+        await this.#restart(action.names, action.wipe);
         break;
       case 'power-cut':
         // In virtual time, a node that's killed loses whatever it hasn't synced.
         await this.#restart(driver.nodes, false);
         break;
       case 'timeout':
-        driver.fireElectionTimer(deed.node);
+        driver.fireElectionTimer(action.node);
         break;
       case 'lose-reply':
-        if (deed.to === CLIENT) this.#unheard.set(deed.from, deed.path);
-        else await driver.intercept(interceptorFor(deed));
+        if (action.to === CLIENT) this.#unheard.set(action.from, action.path);
+        else await driver.intercept(interceptorFor(action));
         break;
       case 'say':
-        this.#said.push(deed);
-        driver.say(deed.person, deed.text);
+        this.#said.push(action);
+        driver.say(action.person, action.text);
     }
     return {};
   }
@@ -142,7 +142,7 @@ export class Runner {
 }
 
 /** What loses the next reply from one node to another. */
-export function interceptorFor({ from, to, path }: Deed & { kind: 'lose-reply' }): Interceptor {
+export function interceptorFor({ from, to, path }: Action & { kind: 'lose-reply' }): Interceptor {
   return { from: to, to: from, path, action: 'lose-response', times: 1 };
 }
 

@@ -7,7 +7,7 @@ import { FaultArguments } from '../stack/faults/fault-arguments.ts';
 import { buildRequest, type Request } from './request-items.ts';
 
 /** Something that's done to a cluster. */
-export type Deed =
+export type Action =
   | { kind: 'fault'; fault: Fault }
   | { kind: 'heal' }
   | { kind: 'resume'; name: string }
@@ -23,7 +23,7 @@ export type Wait =
   | { kind: 'wait'; until: 'leader' }
   | { kind: 'wait'; until: 'message'; from: string; to: string; text: string };
 
-export type Step = Deed | Wait;
+export type Step = Action | Wait;
 
 /** The names that steps can use. */
 export interface Cast {

@@ -2,14 +2,14 @@
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { ROLES } from '../../scenario/scenario.ts';
-import { CLIENT, type Deed, parseWords } from '../../scenario/step.ts';
+import { type Action, CLIENT, parseWords } from '../../scenario/step.ts';
 import { LIVE_STEPS } from '../../scenario/usage.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { CHAOS_USAGE } from './chaos-usage.ts';
 import { chooseVictim, findFollower, findLeader } from './choose-victim.ts';
 
 export interface ChaosStep {
-  step: Extract<Deed, { kind: 'fault' | 'lose-reply' | 'restart' | 'resume' | 'heal' }>;
+  step: Extract<Action, { kind: 'fault' | 'lose-reply' | 'restart' | 'resume' | 'heal' }>;
   /** If dsc has chosen the node to kill: a sentence that says which and why, and what to try next. */
   choice?: { did: string; tryNow?: string };
 }

@@ -3,7 +3,7 @@ import { Queue } from '../../machine/queue.ts';
 import type { Screen } from '../../scenario/chat-screen.ts';
 import type { Request } from '../../scenario/request-items.ts';
 import { type Driver, jsonOf, Runner } from '../../scenario/runner.ts';
-import { badStep, CLIENT, type Deed, parseStep } from '../../scenario/step.ts';
+import { type Action, badStep, CLIENT, parseStep } from '../../scenario/step.ts';
 import { definitionOf } from '../../stack/faults/fault.ts';
 import { Faults, type LinkFaults } from '../../stack/faults/faults.ts';
 import { type InjectedFault, PassingLedger } from '../../stack/faults/ledger.ts';
@@ -153,7 +153,7 @@ export class PageCluster {
   }
 
   /** @throws UserError if a command makes no sense */
-  check({ do: verb, args }: Command): Deed {
+  check({ do: verb, args }: Command): Action {
     const step = parseStep([verb, ...args].join(' '), this.#driver);
     if (step.kind === 'wait') throw badStep('Here, you wait by letting the cluster run.');
     return step;
