@@ -8,8 +8,8 @@ import { below, type Dice, oneOf, shuffled, streamOf } from './dice.ts';
 import { silence, slowDown } from './swarm.ts';
 
 /** What can happen to individual requests between two nodes. */
-const MISHAPS = ['lose-request', 'lose-response', 'hold-request', 'hold-response'] as const;
-const MAX_MISHAPS = 4;
+const MESSAGE_FAULTS = ['lose-request', 'lose-response', 'hold-request', 'hold-response'] as const;
+const MAX_MESSAGE_FAULTS = 4;
 const MAX_DELAY_MS = 150;
 /** How long to wait when asking a node whether it leads, ms. It may be paused. */
 const SHORT_TIMEOUT_MS = 20;
@@ -114,7 +114,7 @@ export class Nemesis {
     const context = this.#context;
     const { proxy } = context;
     const { ownPath = '/' } = this.#options;
-    const times = () => 1 + below(this.#dice, MAX_MISHAPS);
+    const times = () => 1 + below(this.#dice, MAX_MESSAGE_FAULTS);
     const drawn = ({ draw, feature }: RandomFault): Kind => [() => this.#inject(draw), feature];
     const ofNodes = randomFaultsOn('nodes')
       .map(drawn)
@@ -124,7 +124,7 @@ export class Nemesis {
       [() => this.#heal()],
       [() => this.#heal()],
       [
-        () => proxy.intercept({ ...this.#ends(), action: oneOf(this.#dice, MISHAPS), times: times() }),
+        () => proxy.intercept({ ...this.#ends(), action: oneOf(this.#dice, MESSAGE_FAULTS), times: times() }),
         'bad links',
       ],
       [

@@ -7,7 +7,7 @@ import { packagePath } from '../../../src/machine/package-root.ts';
 const { ChatClient } = await import(packagePath('solutions/chat/page/chat-client.js'));
 
 /** What can happen to the first attempt to send a message. */
-const MISHAPS: Record<string, (socket: WebSocket, clientMessageId: string) => void> = {
+const MESSAGE_FAULTS: Record<string, (socket: WebSocket, clientMessageId: string) => void> = {
   'the room is unavailable': (socket, clientMessageId) =>
     socket.send(
       JSON.stringify({ type: 'error', code: 'room_unavailable', clientMessageId, retryAfterMs: 20 }),
@@ -18,7 +18,7 @@ const MISHAPS: Record<string, (socket: WebSocket, clientMessageId: string) => vo
 };
 
 /** Sends three messages at once, and returns those that a server has numbered, in order. */
-async function numberedAfter(mishap: string): Promise<string[]> {
+async function numberedAfter(messageFault: string): Promise<string[]> {
   const server = new WebSocketServer({ port: 0, host: '127.0.0.1' });
   await once(server, 'listening');
   const numbered: string[] = [];
@@ -29,7 +29,7 @@ async function numberedAfter(mishap: string): Promise<string[]> {
       const send = (frame: object) => socket.send(JSON.stringify(frame));
       if (type === 'join') send({ type: 'joined', messages: [], sequenceNumber: 0, presence: [] });
       if (type !== 'message') return;
-      if (++attempts === 1) return MISHAPS[mishap]!(socket, clientMessageId);
+      if (++attempts === 1) return MESSAGE_FAULTS[messageFault]!(socket, clientMessageId);
       if (!numbered.includes(content)) numbered.push(content);
       send({
         type: 'ack',
@@ -53,8 +53,8 @@ async function numberedAfter(mishap: string): Promise<string[]> {
 
 test.each(['the room is unavailable', 'the connection breaks'])(
   "a person's messages keep their order if %s",
-  async (mishap) => {
-    expect(await numberedAfter(mishap)).toEqual(['one', 'two', 'three']);
+  async (messageFault) => {
+    expect(await numberedAfter(messageFault)).toEqual(['one', 'two', 'three']);
   },
 );
 
