@@ -31,7 +31,7 @@ import { diagnose, reproducerOf, verifyIncident } from '../src/verify/on-call/ve
 import { outcomeWords } from '../src/verify/report/wording.ts';
 import { firstToExplain } from '../src/verify/result.ts';
 import { SCENARIO_SEEDS } from '../src/verify/scenario/scenario-check.ts';
-import { showsHarm } from '../src/verify/virtual/damage.ts';
+import { showsImpact } from '../src/verify/virtual/impact.ts';
 import { copyTimeline } from './on-call/copy-timeline.ts';
 import { WRONG_FIXES } from './on-call/wrong-fixes.ts';
 
@@ -90,7 +90,7 @@ async function checkScenarios(incident: LoadedIncident, language: Language): Pro
   const broken = await brokenDeployment(incident, language);
   for (const seed of [1, 2, 3]) {
     assert(
-      showsHarm(await play(incident.scenario, broken, seed, 1)),
+      showsImpact(await play(incident.scenario, broken, seed, 1)),
       `our scenario does no harm with seed ${seed}`,
     );
   }
@@ -100,7 +100,7 @@ async function checkScenarios(incident: LoadedIncident, language: Language): Pro
   for (const { scenario, ...rest } of incident.variations) {
     const plan = { ...ours, ...rest, source: scenario.join('\n') };
     const run = await reproducer.play(plan, broken, incident, signal, { count: 1 });
-    assert(showsHarm(run), `this variation does no harm: ${scenario}`);
+    assert(showsImpact(run), `this variation does no harm: ${scenario}`);
   }
   for (const lines of [[], Object.values(incident.examples)]) {
     const { outcome, played } = await play(lines, broken, 1, lines.length > 0 ? SCENARIO_SEEDS : 1);
@@ -141,9 +141,9 @@ async function checkNight(incident: LoadedIncident, language: Language, folder: 
     played.flatMap(({ problem }) => problem ?? []),
     [],
   );
-  const harmful = episodeOf(played.find((step) => step.showsHarm)?.line ?? 0, incident);
-  assert(harmful > 0 && harmful < episodes.length - 1, "the harmful episode isn't in the middle");
-  const { outcome } = await play(episodes.toSpliced(harmful, 1));
+  const withImpact = episodeOf(played.find((step) => step.showsImpact)?.line ?? 0, incident);
+  assert(withImpact > 0 && withImpact < episodes.length - 1, "the harmful episode isn't in the middle");
+  const { outcome } = await play(episodes.toSpliced(withImpact, 1));
   assert.equal(outcome.kind, 'kept', `the other episodes do harm, too: ${outcomeWords(outcome)}`);
   if (language !== 'typescript') return;
 
@@ -152,10 +152,10 @@ async function checkNight(incident: LoadedIncident, language: Language, folder: 
     return (await diagnose(engine, { folder, scenario, language }, { signal })).phase;
   };
   const timeline = await readFile(join(folder, LAST_NIGHT_FILE), 'utf8');
-  for (const source of [timeline, timeline.split('\n\n')[harmful]!].map(copyTimeline)) {
+  for (const source of [timeline, timeline.split('\n\n')[withImpact]!].map(copyTimeline)) {
     assert.notEqual(await phaseWith(source), 'fix', `this copy of the timeline is narrowed down:\n${source}`);
   }
-  const exactCopy = episodes[harmful]!.join('\n');
+  const exactCopy = episodes[withImpact]!.join('\n');
   assert.equal(await phaseWith(exactCopy), 'narrow', 'the harmful episode has no spare fault');
 }
 

@@ -8,7 +8,7 @@ import { Engine } from '../src/verify/engine.ts';
 import { LOCAL } from '../src/verify/local/platform.ts';
 import type { Code } from '../src/verify/pool/platform.ts';
 import { loadSuite } from '../src/verify/suite.ts';
-import { findDamage, showsHarm } from '../src/verify/virtual/damage.ts';
+import { findImpact, showsImpact } from '../src/verify/virtual/impact.ts';
 import { median } from './median.ts';
 import { eachSession, seconds, table } from './sessions.ts';
 
@@ -19,7 +19,7 @@ const { signal } = new AbortController();
 
 interface Search {
   ms: number;
-  showsHarm: boolean;
+  showsImpact: boolean;
 }
 
 /** @returns the lines of the report */
@@ -32,8 +32,8 @@ export async function measureStory(): Promise<string[]> {
       const solution = { session, languages: [language], alteration } as const;
       searches.push(await withCode(solution, (code) => search(code, name)));
     }
-    const found = searches.filter(({ showsHarm }) => showsHarm).map(({ ms }) => ms);
-    const notFound = searches.filter(({ showsHarm }) => !showsHarm).map(({ ms }) => ms);
+    const found = searches.filter(({ showsImpact }) => showsImpact).map(({ ms }) => ms);
+    const notFound = searches.filter(({ showsImpact }) => !showsImpact).map(({ ms }) => ms);
     return [seconds(phaseMs), summary(found, phaseMs), summary(notFound, phaseMs)];
   });
   return [
@@ -61,8 +61,11 @@ async function sampleBugs(session: number, language: Language) {
 
 async function search(code: Code, name: string): Promise<Search> {
   const began = performance.now();
-  const damage = await findDamage({ ...code, name, seed: SEED, signal }, LOCAL);
-  return { ms: performance.now() - began, showsHarm: typeof damage === 'object' && showsHarm(damage.failed) };
+  const impact = await findImpact({ ...code, name, seed: SEED, signal }, LOCAL);
+  return {
+    ms: performance.now() - began,
+    showsImpact: typeof impact === 'object' && showsImpact(impact.failed),
+  };
 }
 
 /** `4 bugs: 3.4 s (0.86), 13.1 s` @param times ms */

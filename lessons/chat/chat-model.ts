@@ -112,7 +112,7 @@ export class ChatModel {
       this.#context.expect(wasSilent || isSlow || (window.mayBreak && code === 1006), {
         expected: `${window.who} stays connected: it got a pong ${Math.round(at - window.heardAt)} ms before`,
         seen: code === 1006 ? 'its connection was broken' : `it was closed with ${code}`,
-        damage: `${window.user} gets disconnected`,
+        impact: `${window.user} gets disconnected`,
         about: { nodes: [window.socket.name] },
       });
       this.windows = this.windows.filter((each) => each !== window);
@@ -141,7 +141,7 @@ export class ChatModel {
       () => window.pending.length + window.pings.length === 0,
       {
         seen: () => `its ${window.pending[0]?.type ?? 'ping'} got none`,
-        damage: `${window.user} waits for a response forever`,
+        impact: `${window.user} waits for a response forever`,
       },
     );
   }
@@ -167,7 +167,7 @@ export class ChatModel {
     };
     await this.until(window, `can use ${room.id}, whose sequencer is up and within reach`, isDone, {
       seen: () => `its ${window.rooms.has(room) ? "messages don't get through" : "join doesn't succeed"}`,
-      damage: `${room.id} doesn't work at ${server}, although nothing is in the way`,
+      impact: `${room.id} doesn't work at ${server}, although nothing is in the way`,
     });
     const hasLasted = this.windows.includes(window);
     this.close(window);
@@ -210,7 +210,7 @@ export class ChatModel {
       () => known().has >= room.last,
       {
         seen: () => `it has them up to ${known().has}`,
-        damage: `${window.user} misses messages in ${room.id}`,
+        impact: `${window.user} misses messages in ${room.id}`,
         about,
       },
     );
@@ -218,7 +218,7 @@ export class ChatModel {
     const isRight = () => this.#usersIn(room).join() === [...known().online].sort().join();
     await this.until(window, `knows who is online in ${room.id}: ${brief(this.#usersIn(room))}`, isRight, {
       seen: () => `it was told: ${told()}`,
-      damage: `${window.user} sees the wrong users online in ${room.id}`,
+      impact: `${window.user} sees the wrong users online in ${room.id}`,
       about: { nodes: about.nodes, fields: { type: 'presence', roomId: room.id } },
     });
     if (this.keepsMessages && this.windows.includes(window))
@@ -236,7 +236,7 @@ export class ChatModel {
     if (this.keepsMessages)
       await this.#context.eventually(`${server} lists the ${room.last} messages of ${room.id}`, hasAll, {
         seen: () => `it lists ${seen}`,
-        damage: `a message in ${room.id} was seen, and then lost`,
+        impact: `a message in ${room.id} was seen, and then lost`,
       });
     const isRight = async () => {
       seen = await presenceOf(this.#context, server, room.id);

@@ -211,7 +211,7 @@ export class ChatClient {
     this.#context.broken({
       expected,
       seen: `the connection of ${this.who} ${how}`,
-      damage: `${this.user} gets disconnected`,
+      impact: `${this.user} gets disconnected`,
     });
   }
 
@@ -226,7 +226,7 @@ export class ChatClient {
     this.#context.expect(messages.length === 0 && presence.length === 0, {
       expected: `${this.who} gets no messages from ${roomId}, which it hasn't joined`,
       seen: brief(messages[0] ?? presence[0]),
-      damage: `${this.user} sees what happens in ${roomId} without having joined it`,
+      impact: `${this.user} sees what happens in ${roomId} without having joined it`,
     });
   }
 
@@ -256,7 +256,7 @@ export class ChatClient {
     this.#context.broken({
       expected: `${this.who} gets the messages of ${roomId} in order from ${before + 1} on, each once: the next is ${before + 1 + wrong}`,
       seen: wrong > 0 ? `${numbers[wrong]} came after ${numbers[wrong - 1]}` : `${numbers[wrong]} came first`,
-      damage: `${this.user} gets message ${numbers[wrong]} of ${roomId} when message ${before + 1 + wrong} is next`,
+      impact: `${this.user} gets message ${numbers[wrong]} of ${roomId} when message ${before + 1 + wrong} is next`,
       about: { nodes: [this.socket.name], fields: { roomId, sequenceNumber: numbers[wrong] } },
       evidence: [`${this.who} got ${runs(numbers)}`],
       conclusive: true,
@@ -281,7 +281,7 @@ export class ChatClient {
       {
         withinMs,
         seen: () => `it got ${runs(this.view(roomId).messages.map(({ sequenceNumber }) => sequenceNumber))}`,
-        damage: `${this.user} misses messages in ${roomId}`,
+        impact: `${this.user} misses messages in ${roomId}`,
         about: { nodes: [this.socket.name], values: [roomId] },
       },
     );
@@ -300,7 +300,7 @@ export class ChatClient {
       {
         withinMs: WITHIN_MS,
         seen: () => `it was told: ${this.view(roomId).statusesOf(userId).join(', ') || 'nothing'}`,
-        damage: `${userId} is ${status}, but ${this.user} never finds out`,
+        impact: `${userId} is ${status}, but ${this.user} never finds out`,
         about: { nodes: [this.socket.name, userId], values: [roomId] },
       },
     );
@@ -336,7 +336,7 @@ export class ChatClient {
       {
         withinMs: WITHIN_MS,
         seen: () => this.#seenSince(from),
-        damage: `${this.user} never gets ${what}`,
+        impact: `${this.user} never gets ${what}`,
         about: { nodes: [this.socket.name] },
       },
     );

@@ -192,7 +192,7 @@ export class Day {
     };
     await this.#chat.until(window, `is closed after ${timeoutMs} ms without a ping`, othersTalk, {
       withinMs: 1.3 * timeoutMs,
-      damage: `${window.user} is gone, but stays online`,
+      impact: `${window.user} is gone, but stays online`,
     });
   }
 
@@ -222,7 +222,7 @@ export class Day {
       this.#context.expect(last * MAX_CONTENT_BYTES < megabytes * 1e6, {
         expected: `${hog.who}, which doesn't read, is dropped when more than MAX_BUFFER_BYTES are waiting for it`,
         seen: `it's still in ${room.id} after ${megabytes} MB`,
-        damage: "one client stops reading, and the server's memory fills up with its messages",
+        impact: "one client stops reading, and the server's memory fills up with its messages",
       });
       const draft = this.#chat.say(speaker, room, 'z'.repeat(MAX_CONTENT_BYTES));
       let sentAt = Date.now();

@@ -67,7 +67,7 @@ async function sameHistory(context: CheckContext, room: string, atLeast: number)
       context.expect(first < 0, () => ({
         expected: `number ${first + 1} of ${room} is the same message at both servers`,
         seen: `chat1: "${one![first]!.content}", chat2: "${two![first]!.content}"`,
-        damage: `chat1 and chat2 show different messages as number ${first + 1} of ${room}`,
+        impact: `chat1 and chat2 show different messages as number ${first + 1} of ${room}`,
         about: { values: [one![first]!.content, two![first]!.content] },
         conclusive: true,
       }));

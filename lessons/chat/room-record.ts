@@ -83,19 +83,19 @@ export class RoomRecord {
     const what = `message ${sequenceNumber} of ${this.id}`;
     const drafts = this.drafts.filter((draft) => roomId === this.id && isOf(draft, message));
     if (drafts.length === 0) {
-      const damage = `${this.id} shows a message that nobody sent there`;
-      this.#broken(message, `${what} is exactly what somebody sent there`, brief(message), damage);
+      const impact = `${this.id} shows a message that nobody sent there`;
+      this.#broken(message, `${what} is exactly what somebody sent there`, brief(message), impact);
     }
     const others = [...this.#seen.values()].map((each) => each.message);
     const copies = others.filter((other) => isOf(other, message));
     if (copies.length >= drafts.length) {
       const seen = `it's number ${copies.at(-1)!.sequenceNumber} and number ${sequenceNumber}`;
-      const damage = `a message from ${userId} was said once, and shows up twice`;
+      const impact = `a message from ${userId} was said once, and shows up twice`;
       this.#broken(
         message,
         `${brief(content)} is in ${this.id} once, however often it was sent`,
         seen,
-        damage,
+        impact,
       );
     }
     if (others.some((other) => other.id === id))
@@ -109,9 +109,9 @@ export class RoomRecord {
     }
   }
 
-  #broken({ sequenceNumber }: ChatMessage, expected: string, seen: string, damage?: string): never {
+  #broken({ sequenceNumber }: ChatMessage, expected: string, seen: string, impact?: string): never {
     const about = { fields: { roomId: this.id, sequenceNumber } };
-    return this.#context.broken({ expected, seen, damage, about, conclusive: true });
+    return this.#context.broken({ expected, seen, impact, about, conclusive: true });
   }
 }
 

@@ -106,9 +106,9 @@ export class Window {
     const [room, membership] = [...this.rooms].find(([{ id }]) => id === roomId) ?? [];
     if (!room || !membership) {
       const isJoining = this.pending.some(({ type, room }) => type === 'join' && room.id === roomId);
-      const damage = `${this.user} sees what happens in ${roomId} without being in it`;
+      const impact = `${this.user} sees what happens in ${roomId} without being in it`;
       const isOwn = body.userId === this.user;
-      this.#expect(isJoining || isOwn, body, `gets nothing from ${roomId}, which it isn't in`, damage);
+      this.#expect(isJoining || isOwn, body, `gets nothing from ${roomId}, which it isn't in`, impact);
       if (body.type === 'message') this.#early = body;
       else if (isOwn && body.status === 'online') this.#welcomed.add(roomId);
     } else if (body.type === 'presence') note(membership.online, body);
@@ -117,8 +117,8 @@ export class Window {
         membership.has = Math.min(membership.has, sequenceNumber - 1);
       membership.earliest = Infinity;
       const next = ++membership.has;
-      const damage = `${this.user} gets message ${sequenceNumber} of ${roomId} when message ${next} is next`;
-      this.#expect(sequenceNumber === next, body, `gets message ${next} of ${roomId} next`, damage);
+      const impact = `${this.user} gets message ${sequenceNumber} of ${roomId} when message ${next} is next`;
+      this.#expect(sequenceNumber === next, body, `gets message ${next} of ${roomId} next`, impact);
       room.see(body.message, this.who);
     }
   }
@@ -166,8 +166,8 @@ export class Window {
     const from = this.#keepsMessages ? (after ?? Math.max(0, last - LATEST)) : last;
     const wanted = Array.from({ length: Math.min(last - from, room.drafts.length) }, (_, n) => from + n + 1);
     const numbers = messages.map((message: unknown) => room.see(message, this.who));
-    const damage = `${this.user} gets the wrong history of ${room.id}`;
-    this.#expect(numbers.join() === wanted.join(), body, `gets ${runs(wanted)} as the history`, damage);
+    const impact = `${this.user} gets the wrong history of ${room.id}`;
+    this.#expect(numbers.join() === wanted.join(), body, `gets ${runs(wanted)} as the history`, impact);
     const online = new Set(this.#welcomed.delete(room.id) || this.rooms.has(room) ? [this.user] : []);
     for (const each of presence) note(online, each);
     const before = this.#keepsMessages ? undefined : this.rooms.get(room);
@@ -175,11 +175,11 @@ export class Window {
     this.rooms.set(room, { has: Math.max(last, after ?? 0), earliest, ...before, online });
   }
 
-  #expect(condition: boolean, frame: any, expected: string, damage?: string): asserts condition {
+  #expect(condition: boolean, frame: any, expected: string, impact?: string): asserts condition {
     this.#context.expect(condition, () => ({
       expected: `${this.who} ${expected}`,
       seen: `it got ${describeFrame(frame)}`,
-      damage,
+      impact,
       about: { nodes: [this.socket.name], values: [frame?.roomId ?? frame?.message?.roomId] },
       at: this.socket.frames[this.#read - 1]!.at,
       conclusive: true,

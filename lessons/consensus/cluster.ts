@@ -78,7 +78,7 @@ export class RaftCluster extends LogCluster<LogEntry> {
         this.context.expect(known === undefined || isDeepStrictEqual(known.entry, entry), () => ({
           expected: `entry ${entry.index}, which is committed, stays the same on every node`,
           seen: `${known!.node} had ${brief(known!.entry)}, ${node} has ${brief(entry)}`,
-          damage: `entry ${entry.index} was committed at ${known!.node}, but ${node} has committed a different one`,
+          impact: `entry ${entry.index} was committed at ${known!.node}, but ${node} has committed a different one`,
           about: { nodes: [known!.node, node], fields: { index: entry.index } },
           conclusive: true,
         }));

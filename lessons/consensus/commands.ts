@@ -45,7 +45,7 @@ export async function command(
       node = among.includes(leaderHint) ? leaderHint : among[(among.indexOf(node) + 1) % among.length]!;
       return undefined;
     },
-    { seen: () => seen, damage: `a client's write of ${key} is never acknowledged, however often it tries` },
+    { seen: () => seen, impact: `a client's write of ${key} is never acknowledged, however often it tries` },
   );
 }
 
@@ -136,7 +136,7 @@ export function startCommandClients(
         context.expect(entries.length === 1 && !refused.has(key), {
           expected: `the command for ${key}, which ${what}, is ${refused.has(key) ? 'not in the log' : 'in the log at most once'}`,
           seen: `it's entry ${entries.map(({ index }) => index).join(' and ')}`,
-          damage: `a command ${what}, but takes effect ${refused.has(key) ? 'anyway' : 'twice'}`,
+          impact: `a command ${what}, but takes effect ${refused.has(key) ? 'anyway' : 'twice'}`,
           about: { values: [key] },
           conclusive: true,
         });

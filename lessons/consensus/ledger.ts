@@ -54,7 +54,7 @@ export function startLedgerClients(
         context.expect(fits, {
           expected: `requests 1 to ${last} of client ${client} are in the ledger, each once and in order`,
           seen: own.join(' '),
-          damage: `client ${client}'s requests don't take effect exactly once and in order`,
+          impact: `client ${client}'s requests don't take effect exactly once and in order`,
           about: { values: [client] },
         });
       }

@@ -184,7 +184,7 @@ export class StoreModel {
     this.#context.broken({
       expected: `${describe(request, node)} gets ${wanted}, because ${wrong ? why : 'it comes after that write'}`,
       seen: `${response.status} ${brief(response.body)}`,
-      damage: isRepeated
+      impact: isRepeated
         ? `a client repeats a write of ${key}, and gets a different result`
         : `${node} responds as if ${key} held something other than what was last written`,
       about: { values: [key], message: response },

@@ -1,7 +1,7 @@
-import type { Harm, Incident } from '../../src/verify/authoring.ts';
+import type { Impact, Incident } from '../../src/verify/authoring.ts';
 
 /** A node has added up more than clients have asked for. */
-const chargedTwice: Harm = ({ calls }) => {
+const chargedTwice: Impact = ({ calls }) => {
   const sum = (messages: any[]) =>
     messages.reduce((all, each) => all + (each?.type === 'add' ? Number(each.data?.n) || 0 : 0), 0);
   for (const { node, path, body, response } of calls) {
@@ -76,7 +76,7 @@ replies with the total that it has charged. \`GET /inbox\` lists what a node has
       settings: { BACKOFF_BASE_MS: '20' },
     },
   ],
-  harm: chargedTwice,
+  impact: chargedTwice,
   scenario: ['lose-reply node2 node1', 'call node1 POST /send to=node2 type=add data.n:=30'],
   variations: [
     {

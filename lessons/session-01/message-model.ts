@@ -144,7 +144,7 @@ export class MessageModel {
       context.expect(status === 200, {
         expected: `${from}'s message to ${third} doesn't wait for its many messages to the silent ${to}`,
         seen: `it got a ${status}`,
-        damage: `${to} is silent, and so ${from} can't reach ${third} either`,
+        impact: `${to} is silent, and so ${from} can't reach ${third} either`,
       });
     };
     await Promise.all(isCrowd ? [...Array.from({ length: CROWD }, giveUp), other()] : [giveUp()]);
@@ -153,7 +153,7 @@ export class MessageModel {
     context.expect(length <= attempts, {
       expected: `${from} stops trying when it responds with a 504, after ${attempts} attempts`,
       seen: `it made ${length}`,
-      damage: `${from} tells its client that it gave up, and keeps sending the message`,
+      impact: `${from} tells its client that it gave up, and keeps sending the message`,
       about: { values: [data.mark] },
     });
   }
@@ -189,7 +189,7 @@ export class MessageModel {
     this.#context.expect(!this.#ids.has(id), {
       expected: 'each send has a new id, even after a restart',
       seen: `${from} used ${id}, which an earlier message had`,
-      damage: `${from} gives two messages the same id, so one can be taken for a copy`,
+      impact: `${from} gives two messages the same id, so one can be taken for a copy`,
       about: { values: [id] },
       conclusive: true,
     });

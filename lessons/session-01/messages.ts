@@ -84,7 +84,7 @@ export class Messages {
     this.#context.expect(ms > deadlineMs - Number(brisk.BACKOFF_MAX_MS) - 20, {
       expected: `the sender keeps trying until its next pause would last beyond the deadline of ${deadlineMs} ms`,
       seen: `it gave up after ${Math.round(ms)} ms`,
-      damage: `a client is willing to wait ${deadlineMs} ms, but its node gives up after ${Math.round(ms)} ms`,
+      impact: `a client is willing to wait ${deadlineMs} ms, but its node gives up after ${Math.round(ms)} ms`,
       about: { message: response },
     });
   }
@@ -117,7 +117,7 @@ export class Messages {
     this.#context.expect(entries.length === times, () => ({
       expected: `${node} handles the message ${times === 1 ? 'once' : `${times} times`}: ${why}`,
       seen: `its inbox has it ${entries.length} times`,
-      damage:
+      impact:
         entries.length > times
           ? `a message is sent once, and ${node} handles it ${entries.length} times`
           : undefined,

@@ -1,8 +1,8 @@
-import type { Harm, Incident } from '../../src/verify/authoring.ts';
+import type { Impact, Incident } from '../../src/verify/authoring.ts';
 
 const MAX_RETRIES = 1;
 
-const neverGivenUp: Harm = ({ calls }) => {
+const neverGivenUp: Impact = ({ calls }) => {
   const tasks = calls.flatMap(({ response }) => response?.body?.task ?? response?.body ?? []);
   const task = tasks.find(({ retries, status }) => retries > MAX_RETRIES && status !== 'failed');
   return (
@@ -87,7 +87,7 @@ keeps extending its lease while it works. With \`data.op=sleep\`, a job takes \`
       python: [['workqueue/worker.py', '/ 3 / 1000', '/ 4 / 1000']],
     },
   ],
-  harm: neverGivenUp,
+  impact: neverGivenUp,
   scenario: [
     'call broker POST /task id=report data.op=sleep data.ms:=60000',
     'wait 1s',

@@ -232,7 +232,7 @@ export class QueueModel {
       this.#context.expect(response.status === 204 ? ready.length < count : task !== undefined, () => ({
         expected: `a worker that asks gets ${ready.map(({ id }) => id).join(' or ') || 'a 204, because no task is ready'}`,
         seen: `it got ${response.status === 204 ? 'a 204' : this.#describe(response.body?.task?.id)}`,
-        damage:
+        impact:
           response.status === 204
             ? `${ready[0]?.id} is ready, but a worker is told that there's nothing to do`
             : `a worker gets ${this.#describe(response.body?.task?.id)}`,
@@ -244,7 +244,7 @@ export class QueueModel {
       this.#context.expect(count > 1 || !older, () => ({
         expected: `a worker gets the task that has been ready the longest: ${older!.id}`,
         seen: `it got ${task.id}`,
-        damage: `${task.id} jumps the queue, ahead of ${older!.id}`,
+        impact: `${task.id} jumps the queue, ahead of ${older!.id}`,
         about: { values: [older!.id, task.id] },
         conclusive: true,
       }));
@@ -256,7 +256,7 @@ export class QueueModel {
       this.#context.expect(!task.leases.includes(leaseId), {
         expected: `each lease of ${task.id} has a new number`,
         seen: `${leaseId} was given out twice`,
-        damage: `two workers get the same lease, ${leaseId}, so the broker can't tell them apart`,
+        impact: `two workers get the same lease, ${leaseId}, so the broker can't tell them apart`,
         about: { values: [leaseId] },
         conclusive: true,
       });
@@ -371,7 +371,7 @@ export class QueueModel {
         retries: body?.retries,
         result: body?.result ?? null,
       };
-      const damage =
+      const impact =
         seen.status === status
           ? undefined
           : `${when}, ${id} is ${seen.status}, though it should be ${status}`;
@@ -381,7 +381,7 @@ export class QueueModel {
         { payload, status, retries, result: result ?? null },
         `task ${id} ${when}`,
         about,
-        damage,
+        impact,
       );
       const isOwn = typeof body.error === 'string' && !body.error.startsWith('burnt');
       if (error && status !== 'completed' && retries > 0)
@@ -401,8 +401,8 @@ export class QueueModel {
       path === '/task'
         ? 'other data for a task that it has'
         : `POST ${path} from a worker that no longer holds the task`;
-    const damage = status === 409 && response.status === 200 ? `the broker accepts ${wrong}` : undefined;
-    this.#context.expectStatus(response, status, `POST ${path} with ${brief(body)}`, damage);
+    const impact = status === 409 && response.status === 200 ? `the broker accepts ${wrong}` : undefined;
+    this.#context.expectStatus(response, status, `POST ${path} with ${brief(body)}`, impact);
   }
 
   /** Posts a request whose response depends on these tasks. A 404 or a 5xx is wrong however late it is. */

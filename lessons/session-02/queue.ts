@@ -82,7 +82,7 @@ export class Queue {
       expected: `${when}, the broker has all ${ids.length} tasks that got a 201`,
       seen:
         lost.length === 1 ? `${lost[0]} is gone` : `${lost.length} of them are gone, for example ${lost[0]}`,
-      damage: `${lost[0]} was accepted, and then lost`,
+      impact: `${lost[0]} was accepted, and then lost`,
       about: { values: [lost[0]] },
       conclusive: true,
     }));
@@ -114,7 +114,7 @@ export class Queue {
         seen: () =>
           open.map(({ id, status, retries }) => `${id} is ${status} (retries ${retries})`).join(', ') ||
           'some are not in GET /tasks, or are there twice',
-        damage: 'the broker accepts tasks that never get done',
+        impact: 'the broker accepts tasks that never get done',
       },
     );
   }
@@ -162,7 +162,7 @@ export class Queue {
     return this.#context.broken({
       expected: `${worker} is given a task: ${why}`,
       seen: `POST /lease returned no task for ${(this.#context.scaleTimeout(withinMs) / 1000).toFixed(1)} s`,
-      damage: `a task is waiting, but ${worker} never gets it`,
+      impact: `a task is waiting, but ${worker} never gets it`,
     });
   }
 
@@ -290,7 +290,7 @@ export class Queue {
     this.#context.expect(done === undefined || grant.number < done.number, () => ({
       expected: `${id} is never given out again: it was completed under the lease ${done?.leaseId}`,
       seen: `${grant.worker} got it again, under the lease ${grant.leaseId}`,
-      damage: `${id} was completed, and then ${grant.worker} gets it again`,
+      impact: `${id} was completed, and then ${grant.worker} gets it again`,
       about: { values: [done?.leaseId, grant.leaseId] },
       conclusive: true,
     }));
@@ -309,7 +309,7 @@ export class Queue {
     this.#context.expect(!overlap, () => ({
       expected: `no other worker gets ${grant.task.id} while ${first.worker} holds it under the lease ${first.leaseId} (${this.#leaseMs} ms)`,
       seen: `${Math.round(grant.gotAt - since)} ms later, ${grant.worker} had it too, under the lease ${grant.leaseId}`,
-      damage: `${first.worker} and ${grant.worker} both work on ${grant.task.id} at the same time`,
+      impact: `${first.worker} and ${grant.worker} both work on ${grant.task.id} at the same time`,
       about: { values: [first.leaseId, grant.leaseId] },
       conclusive: true,
     }));

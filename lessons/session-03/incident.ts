@@ -1,5 +1,5 @@
 import type { Incident } from '../../src/verify/authoring.ts';
-import { lostWrite } from '../shared/harms.ts';
+import { lostWrite } from '../shared/impacts.ts';
 
 export const incident: Incident = {
   title: 'My deleted account is back',
@@ -68,7 +68,7 @@ copies once a second.`,
       python: [['store/partitioned/replica.py', 'MAX_CONFLICTS = 1000', 'MAX_CONFLICTS = 500']],
     },
   ],
-  harm: lostWrite,
+  impact: lostWrite,
   scenario: [
     'call node1 PUT /ann value=active',
     'isolate node3',

@@ -55,7 +55,7 @@ export class RingModel extends StoreModel {
       {
         seen: () =>
           `${wrong} belongs to ${this.ownersOf(wrong!).join(', ')}. ${nodes.map((node) => `${node}: ${held(node, wrong!)}`).join('; ')}`,
-        damage: 'the faults are over, but the nodes keep different values for one key',
+        impact: 'the faults are over, but the nodes keep different values for one key',
         about: () => ({ nodes, values: [wrong] }),
       },
     );

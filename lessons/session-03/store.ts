@@ -78,7 +78,7 @@ export class Store extends KeyValues {
         }
         return true;
       },
-      { seen: () => seen, damage: `the nodes never agree that ${key} is ${brief(value)}` },
+      { seen: () => seen, impact: `the nodes never agree that ${key} is ${brief(value)}` },
     );
   }
 }

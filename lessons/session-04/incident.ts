@@ -1,5 +1,5 @@
 import type { Incident } from '../../src/verify/authoring.ts';
-import { lostWrite } from '../shared/harms.ts';
+import { lostWrite } from '../shared/impacts.ts';
 
 export const incident: Incident = {
   title: 'My confirmed order is gone',
@@ -60,7 +60,7 @@ The shop says thank you only after a \`PUT\` has returned 200. No disk has faile
       settings: { HEARTBEAT_MS: '150' },
     },
   ],
-  harm: lostWrite,
+  impact: lostWrite,
   scenario: [
     'isolate node1',
     'call node1 PUT /order value=paid',

@@ -1,8 +1,8 @@
-import type { Harm, Incident } from '../../src/verify/authoring.ts';
-import { lostWrite } from '../shared/harms.ts';
+import type { Impact, Incident } from '../../src/verify/authoring.ts';
+import { lostWrite } from '../shared/impacts.ts';
 
 /** The last read fails, or takes longer than this many ms. */
-function slowerThan(ms: number): Harm {
+function slowerThan(ms: number): Impact {
   return ({ calls }) => {
     const read = calls.findLast(({ method }) => method === 'GET');
     if (!read) return undefined;
@@ -102,7 +102,7 @@ def parse_level(key: str, query`,
           'isolate node3',
           'call node3 GET /profile',
         ],
-        harm: slowerThan(1000),
+        impact: slowerThan(1000),
       },
       {
         id: 'catalog-is-fast',
@@ -114,7 +114,7 @@ def parse_level(key: str, query`,
           'call node1 PUT /profile value=Boston',
           'call node3 GET /catalog',
         ],
-        harm: slowerThan(150),
+        impact: slowerThan(150),
       },
       {
         id: 'stock-is-current',
@@ -126,11 +126,11 @@ def parse_level(key: str, query`,
           'call node1 PUT /stock value:=0',
           'call node3 GET /stock X-Session-Token:0',
         ],
-        harm: lostWrite,
+        impact: lostWrite,
       },
     ],
   },
-  harm: lostWrite,
+  impact: lostWrite,
   scenario: ['isolate node3', 'call node1 PUT /profile value=Boston', 'call node3 GET /profile'],
   variations: [
     {

@@ -1,9 +1,9 @@
-import type { Harm, Incident } from '../../src/verify/authoring.ts';
+import type { Impact, Incident } from '../../src/verify/authoring.ts';
 
 /** The timeout, one more sweep, and some slack. */
 const GONE_WITHIN_MS = 5000;
 
-const stillOnline: Harm = ({ people }) => {
+const stillOnline: Impact = ({ people }) => {
   for (const { name, goneMs } of people) {
     const other = people.find((each) => each.goneMs === 0 && each.present.includes(name));
     if (other && goneMs > GONE_WITHIN_MS)
@@ -76,8 +76,8 @@ after 3 s of silence. Support has shut a laptop to try it, and its user went off
       ],
     },
   ],
-  harm: stillOnline,
-  harmIsDelay: true,
+  impact: stillOnline,
+  impactIsDelay: true,
   scenario: ['pause alice', 'wait 1500ms', 'say bob hello', 'wait 2s', 'say bob anyone?', 'wait 2s'],
   variations: [
     {

@@ -1,6 +1,6 @@
-import type { Harm, Incident } from '../../src/verify/authoring.ts';
+import type { Impact, Incident } from '../../src/verify/authoring.ts';
 
-const postedTwice: Harm = ({ people, calls }) => {
+const postedTwice: Impact = ({ people, calls }) => {
   const histories = calls.filter(
     ({ path, response }) => path.endsWith('/messages') && response?.status === 200,
   );
@@ -77,7 +77,7 @@ a message again until it's acknowledged.`,
       ],
     },
   ],
-  harm: postedTwice,
+  impact: postedTwice,
   scenario: ['lose-reply chat2 chat1 /_publish', 'say alice sell', 'restart chat2'],
   variations: [
     { scenario: ['cut chat2 bob', 'say bob hurry', 'wait 500ms', 'restart chat2', 'heal'] },

@@ -52,7 +52,7 @@ export class Elections {
       {
         withinMs: 2 * ELECTION_MAX_MS,
         seen: () => `${silent.join(' and ')} sent nothing for twice that long`,
-        damage: 'a node that has no leader stops trying to become one',
+        impact: 'a node that has no leader stops trying to become one',
         about: () => ({ nodes: silent }),
       },
     );
@@ -76,7 +76,7 @@ export class Elections {
       context.expect(response.term >= term, {
         expected: `${to} enters term ${term} when it hears from that term's leader`,
         seen: `it responds in term ${response.term}`,
-        damage: `${to} can't follow a leader whose term is far ahead`,
+        impact: `${to} can't follow a leader whose term is far ahead`,
       });
     }
     await context.faults.heal();
@@ -121,7 +121,7 @@ export class Elections {
       {
         withinMs: LASTING_WITHIN_MS,
         seen: () => `the leaders of terms ${ended.join(', ')} were all gone sooner`,
-        damage: `${names} can reach each other, but hold one election after another`,
+        impact: `${names} can reach each other, but hold one election after another`,
         about: { nodes: among },
       },
     );
@@ -151,7 +151,7 @@ export class Elections {
       context.expect((data.lastLogTerm - own.term || data.lastLogIndex - own.index) >= 0, {
         expected: `${to}, whose log ends with entry ${own.index} from term ${own.term}, votes for no log that's behind`,
         seen: `it voted for ${from}, whose log ends with entry ${data.lastLogIndex} from term ${data.lastLogTerm}`,
-        damage: `${to} votes for ${from}, which lacks entries that may be committed`,
+        impact: `${to} votes for ${from}, which lacks entries that may be committed`,
         ...evidence,
       });
     }
@@ -161,7 +161,7 @@ export class Elections {
       context.expect(hasLed || term <= this.#unseenTerm, {
         expected: `in term ${term}, ${id} names the leader of that term, or none`,
         seen: `it named ${leader}, which never led in term ${term}`,
-        damage: `${id} says that ${leader} leads in term ${term}, but it doesn't`,
+        impact: `${id} says that ${leader} leads in term ${term}, but it doesn't`,
         about: { nodes: [id, leader!], fields: { term } },
         at,
         conclusive: true,

@@ -1,13 +1,13 @@
-import type { Harm, Incident } from '../../src/verify/authoring.ts';
+import type { Impact, Incident } from '../../src/verify/authoring.ts';
 
-const noLeader: Harm = ({ calls }) => {
+const noLeader: Impact = ({ calls }) => {
   const asked = calls.find(
     ({ response, isDuringOutage }) => response?.body?.leader === null && !isDuringOutage,
   );
   return asked && `${asked.node} has no leader to run the job`;
 };
 
-const stillDeadLeader: Harm = ({ calls }) => {
+const stillDeadLeader: Impact = ({ calls }) => {
   const asked = calls.find(({ response }) => !['node2', 'node3'].includes(response?.body.leader));
   return asked && `${asked.node} has no new leader yet`;
 };
@@ -47,7 +47,7 @@ names.`,
         id: 'fails-over-in-time',
         promise: "If the leader dies, there's another within 3 s",
         scenario: ['kill node1', 'wait 3s', 'call node2 GET /status'],
-        harm: stillDeadLeader,
+        impact: stillDeadLeader,
       },
       {
         id: 'survives-a-slow-network',
@@ -61,12 +61,12 @@ names.`,
           'wait 2s',
           'call node1 GET /status',
         ],
-        harm: noLeader,
+        impact: noLeader,
       },
     ],
   },
-  harm: noLeader,
-  harmIsDelay: true,
+  impact: noLeader,
+  impactIsDelay: true,
   scenario: ['delay 250ms', 'wait 3s', 'call node2 GET /status'],
   variations: [
     { scenario: ['delay 300ms', 'restart node1', 'wait 15s', 'call node3 GET /status'] },

@@ -1,6 +1,6 @@
-import type { Harm, Incident } from '../../src/verify/authoring.ts';
+import type { Impact, Incident } from '../../src/verify/authoring.ts';
 
-const lostCommand: Harm = ({ calls }) => {
+const lostCommand: Impact = ({ calls }) => {
   const answered = calls.filter(({ response }) => response?.status === 200);
   for (const { body, response } of answered.filter(({ path }) => path === '/command')) {
     const { index, term } = response!.body;
@@ -75,7 +75,7 @@ All disks are fine. We kill a node in every week's drill, and have never lost an
       ],
     },
   ],
-  harm: lostCommand,
+  impact: lostCommand,
   scenario: [
     'call node1 POST /command key=order value=paid',
     'restart node1 node2 node3',

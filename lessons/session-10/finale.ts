@@ -1,7 +1,7 @@
-import type { Harm, Incident } from '../../src/verify/authoring.ts';
-import { lostWrite } from '../shared/harms.ts';
+import type { Impact, Incident } from '../../src/verify/authoring.ts';
+import { lostWrite } from '../shared/impacts.ts';
 
-const wrongConfirmation: Harm = (seen) => {
+const wrongConfirmation: Impact = (seen) => {
   for (const { method, path, body, response } of seen.calls) {
     if (method !== 'PUT' || response?.status !== 200) continue;
     const [sent, confirmed] = [body.value, response.body.value].map((value) => JSON.stringify(value));
@@ -105,7 +105,7 @@ at once: a call that ends in \`&\` doesn't wait for its response.`,
       settings: { MAX_ENTRIES_PER_APPEND: '32' },
     },
   ],
-  harm: wrongConfirmation,
+  impact: wrongConfirmation,
   scenario: [
     'isolate node1',
     'call node1 PUT /kv/ann value=Rome &',

@@ -1,7 +1,7 @@
-import type { Harm, Incident } from '../../src/verify/authoring.ts';
+import type { Impact, Incident } from '../../src/verify/authoring.ts';
 
 /** A value is longer than all the different requests for its key can explain. */
-const billedTwice: Harm = ({ calls }) => {
+const billedTwice: Impact = ({ calls }) => {
   for (const { path, response } of calls) {
     const texts = new Map<string, string>();
     for (const [index, { headers, body }] of calls.filter((call) => call.path === path).entries()) {
@@ -20,7 +20,7 @@ const billedTwice: Harm = ({ calls }) => {
 };
 
 /** The same request was confirmed with two versions. */
-const writtenTwice: Harm = ({ calls }) => {
+const writtenTwice: Impact = ({ calls }) => {
   const versions = new Map<string, number>();
   for (const { method, path, headers, response } of calls) {
     if (method === 'GET' || !headers['x-request-id'] || response?.status !== 200) continue;
@@ -93,7 +93,7 @@ A \`POST\` appends an item to the bill, and returns the whole bill.`,
       ],
     },
   ],
-  harm: (seen) => billedTwice(seen) ?? writtenTwice(seen),
+  impact: (seen) => billedTwice(seen) ?? writtenTwice(seen),
   scenario: [
     'call node1 POST /kv/bill append=lamp X-Client-Id:ann X-Request-Id:1',
     'kill node1',

@@ -33,7 +33,7 @@ export function expectInLog(
     context.expect(isThere, () => ({
       expected: `the write of ${key}, acknowledged as entry ${index}${term === undefined ? '' : ` of term ${term}`}, is that entry in ${where}`,
       seen: entry === undefined ? 'the log ends before it' : `entry ${index} is ${brief(entry)}`,
-      damage: `${key} = ${brief(value)} was acknowledged, and then lost`,
+      impact: `${key} = ${brief(value)} was acknowledged, and then lost`,
       about: { values: [key], fields: { index } },
       evidence: [`writes acknowledged in total: ${acknowledged.length}`],
       conclusive: true,
@@ -55,7 +55,7 @@ export function expectOnDisks(
     context.expect(count > logs.length / 2, {
       expected: `more than half of ${logs.length} nodes had entry ${index}, the write of ${key}, on disk when a client got a 200 for it`,
       seen: `after the power failure, ${count === 1 ? 'only one node has' : count === 0 ? 'no node has' : `only ${count} nodes have`} it`,
-      damage: `the write of ${key} was acknowledged, but after a power failure, most nodes don't have it`,
+      impact: `the write of ${key} was acknowledged, but after a power failure, most nodes don't have it`,
       about: { values: [key], fields: { index } },
       conclusive: true,
     });

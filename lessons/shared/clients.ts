@@ -57,7 +57,7 @@ export function startClients(
       const reached = new Promise<void>((resolve) => waiting.set(goal, resolve));
       const inTime = context.eventually(`${count} more ${what}`, () => succeeded >= goal, {
         seen: () => `${succeeded - goal + count} of ${count}`,
-        damage: `clients keep trying, but hardly any ${what}`,
+        impact: `clients keep trying, but hardly any ${what}`,
       });
       await Promise.race([reached, inTime, running.then(() => inTime)]);
     },

@@ -85,7 +85,7 @@ export class Cluster {
       {
         withinMs,
         seen: () => among.map((node, index) => `${node}: ${describe(seen[index])}`).join('; '),
-        damage: `${new Intl.ListFormat('en').format(among)} can reach each other, but can't agree on a leader`,
+        impact: `${new Intl.ListFormat('en').format(among)} can reach each other, but can't agree on a leader`,
         // If candidates ask a silent peer first, and the others only after that, nine elections in ten end in a split
         // vote. That's slow, but correct.
         isTrying: () =>
@@ -115,7 +115,7 @@ export class Cluster {
     this.context.expect(known === node, {
       expected: `only one node leads in term ${term}`,
       seen: `${known} and ${node} both did`,
-      damage: `${known} and ${node} both lead in term ${term}`,
+      impact: `${known} and ${node} both lead in term ${term}`,
       about: { nodes: [known, node], fields: { term } },
       conclusive: true,
     });
@@ -188,7 +188,7 @@ export class LogCluster<Entry extends Position> extends Cluster {
       {
         withinMs: EQUAL_WITHIN_MS,
         seen: () => describeDifference(nodes, logs),
-        damage: 'the nodes can reach each other, but their logs stay different',
+        impact: 'the nodes can reach each other, but their logs stay different',
         about: () => ({ nodes, fields: { index: firstDifference(logs) } }),
       },
     );
@@ -203,7 +203,7 @@ export class LogCluster<Entry extends Position> extends Cluster {
         this.context.expect(isDeepStrictEqual(other, entry), {
           expected: 'two entries with the same index and term are the same on every node',
           seen: `${nodes[0]} has ${brief(other)}, ${nodes[n]} has ${brief(entry)}`,
-          damage: `${nodes[0]} and ${nodes[n]} disagree about what entry ${entry.index} is`,
+          impact: `${nodes[0]} and ${nodes[n]} disagree about what entry ${entry.index} is`,
           about: { nodes: [nodes[0]!, nodes[n]!], fields: { index: entry.index } },
           conclusive: true,
         });

@@ -140,7 +140,7 @@ function expectRemembered(
     context.expect(isKept, {
       expected: `${id} remembers what it told another node: that it was in term ${term}${vote ? `, and voted for ${vote}` : ''}`,
       seen: `later, it was in term ${currentTerm}, and had voted for ${votedFor ?? 'no node'}`,
-      damage: vote && `${id} votes for ${vote} in term ${term}, and then forgets it, so it could vote twice`,
+      impact: vote && `${id} votes for ${vote} in term ${term}, and then forgets it, so it could vote twice`,
       about: { nodes: [id], fields: { term } },
       at,
       conclusive: true,
@@ -158,7 +158,7 @@ function expectLeadersComplete(context: CheckContext, terms: readonly [number, T
       context.expect(known === undefined || known.entry.term === entry.term, () => ({
         expected: `entry ${index}, which the leader of term ${known!.by} had committed, stays the same: ${brief(known!.entry)}`,
         seen: `the leader of term ${number} has ${brief(entry)}`,
-        damage: `entry ${index} was committed, and then the leader of term ${number} replaced it`,
+        impact: `entry ${index} was committed, and then the leader of term ${number} replaced it`,
         about: { fields: { index } },
         at,
         conclusive: true,
@@ -181,7 +181,7 @@ function expectMajorities(context: CheckContext, terms: readonly [number, Term][
     context.expect(place < UNSEEN_TERMS || isMajority(voters), () => ({
       expected: `${leader}, which leads in term ${number}, was elected by more than half of ${size} nodes`,
       seen: `by then, it had the votes of ${voters.join(' and ') || 'no node'}`,
-      damage: `${leader} leads in term ${number} with only ${voters.length} of ${size} votes`,
+      impact: `${leader} leads in term ${number} with only ${voters.length} of ${size} votes`,
       about: { nodes: [leader], fields: { type: 'RequestVote', term: number } },
       at: ledAt,
       conclusive: true,
@@ -197,7 +197,7 @@ function expectMajorities(context: CheckContext, terms: readonly [number, Term][
       context.expect(commitIndex <= safe, () => ({
         expected: `${leader}, which leads in term ${number}, commits only what more than half of ${size} nodes have: up to entry ${safe}`,
         seen: `it told the others that everything up to entry ${commitIndex} was committed`,
-        damage: `${leader} commits entry ${commitIndex} before a majority has it, so one crash could lose it`,
+        impact: `${leader} commits entry ${commitIndex} before a majority has it, so one crash could lose it`,
         about: { nodes: [leader], fields: { index: commitIndex } },
         at,
         conclusive: true,
@@ -219,14 +219,14 @@ class Settled {
    * @param what names the fact: "the leader of term 3"
    * @param at when a message showed it, epoch ms
    */
-  once(what: string, value: unknown, at: number, about: Subject, damage?: (before: unknown) => string): void {
+  once(what: string, value: unknown, at: number, about: Subject, impact?: (before: unknown) => string): void {
     if (!this.#facts.has(what)) this.#facts.set(what, value);
     const before = this.#facts.get(what);
     // The fields of an entry can be in any order.
     this.#context.expect(isDeepStrictEqual(before, value), () => ({
       expected: `${what} never changes: ${brief(before)}`,
       seen: brief(value),
-      damage: damage?.(before),
+      impact: impact?.(before),
       about,
       at,
       conclusive: true,

@@ -114,7 +114,7 @@ async function expectLinearizable(
     context.broken({
       expected: `${workload.name} look as if there were one copy of ${judgment.key}`,
       seen: judgment.sentence,
-      damage: judgment.isSpecific
+      impact: judgment.isSpecific
         ? judgment.sentence.slice(0, -1)
         : `clients get responses about ${judgment.key} that can't all be true`,
       about: { values: [judgment.key] },

@@ -175,7 +175,7 @@ export class Nemesis {
     };
     await this.#context.eventually(`${what} at ${node}, because ${when}`, probe, {
       withinMs: PROGRESS_WITHIN_MS,
-      damage: `${when}, but ${node} doesn't serve its clients`,
+      impact: `${when}, but ${node} doesn't serve its clients`,
       about: { nodes: [node, ...this.#nodes.filter((other) => !healthy.includes(other))] },
       // Votes can split many times in a row.
       isTrying: () => healths.some((health) => health?.role === 'candidate') && extensions-- > 0,

@@ -17,7 +17,7 @@ export function repeatUntil(
   expected: string,
   send: () => Promise<NodeResponse>,
   isPromised: (response: NodeResponse) => boolean,
-  { withinMs = 10_000, damage }: Pick<Waiting, 'withinMs' | 'damage'> = {},
+  { withinMs = 10_000, impact }: Pick<Waiting, 'withinMs' | 'impact'> = {},
 ): Promise<NodeResponse> {
   let seen = '';
   return context.eventually(
@@ -27,7 +27,7 @@ export function repeatUntil(
       seen = `${response.status} ${brief(response.body)}`;
       return isPromised(response) && response;
     },
-    { withinMs, seen: () => seen, damage },
+    { withinMs, seen: () => seen, impact },
   );
 }
 
@@ -53,6 +53,6 @@ export function decided(
       context.expectStatus(response, statuses, what);
       return true;
     },
-    { damage: `${what} fails, however often the client tries` },
+    { impact: `${what} fails, however often the client tries` },
   );
 }

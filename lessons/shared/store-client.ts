@@ -46,14 +46,14 @@ export abstract class StoreClient<Options> {
     const response = await decided(this.context, what, [200, 404], () => this.get(node, key, options));
     const found =
       response.status === 404 ? "says that there's no such key" : `returns ${brief(response.body?.value)}`;
-    const damage = `${key} should be ${brief(value)}, but ${node} ${found}`;
-    this.context.expectStatus(response, 200, what, damage);
+    const impact = `${key} should be ${brief(value)}, but ${node} ${found}`;
+    this.context.expectStatus(response, 200, what, impact);
     this.context.expectEqual(
       response.body?.value,
       value,
       `the value that ${what} returns`,
       undefined,
-      damage,
+      impact,
     );
     return response.body;
   }
@@ -79,7 +79,7 @@ export abstract class StoreClient<Options> {
     this.context.expect(UNAVAILABLE.includes(status) || (status === 200 && body?.value === value), {
       expected: `${this.describe('GET', node, key, options)} (${why}) returns ${JSON.stringify(value)}, or 503 or 504, and nothing older`,
       seen: `${status} ${brief(body)}`,
-      damage: `${key} = ${brief(value)} was acknowledged, but ${node} still returns ${brief(body?.value ?? status)}`,
+      impact: `${key} = ${brief(value)} was acknowledged, but ${node} still returns ${brief(body?.value ?? status)}`,
       about: { message: response },
       conclusive: true,
     });

@@ -26,14 +26,14 @@ export class Guarantees {
     this.#context.expect(version >= written, {
       expected: `${this.#client} reads its own write: ${key} with version ${written} or later`,
       seen: `version ${version}, ${where}`,
-      damage: `a client writes version ${written} of ${key}, and then reads the older version ${version}`,
+      impact: `a client writes version ${written} of ${key}, and then reads the older version ${version}`,
       about: { values: [key] },
       conclusive: true,
     });
     const read = this.#read.get(key) ?? 0;
     this.#context.expect(version >= read, {
       expected: `${this.#client} never goes back: after version ${read} of ${key}, every read returns that or a later one`,
-      damage: `a client reads version ${read} of ${key}, and then the older version ${version}`,
+      impact: `a client reads version ${read} of ${key}, and then the older version ${version}`,
       seen: `version ${version}, ${where}`,
       about: { values: [key] },
       conclusive: true,

@@ -80,7 +80,7 @@ class LogModel extends StoreModel {
       this.context.expect(at >= 0, () => ({
         expected: 'each write is in the log at most once, and one that was refused never is',
         seen: `no write accounts for ${brief(entry)}`,
-        damage: `a write of ${entry.key} takes effect twice, or although it was refused`,
+        impact: `a write of ${entry.key} takes effect twice, or although it was refused`,
         about: { values: [entry.key], fields: { index: entry.index } },
         conclusive: true,
       }));

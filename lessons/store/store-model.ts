@@ -135,7 +135,7 @@ export abstract class StoreModel {
       () => this.send(request, this.context.scaleTimeout(5_000)),
       {
         seen: () => 'it got nothing but a 503, a 504, or no response',
-        damage: `the faults are over, but ${request.node} doesn't serve its clients`,
+        impact: `the faults are over, but ${request.node} doesn't serve its clients`,
       },
     );
   }
@@ -165,7 +165,7 @@ export abstract class StoreModel {
         () => has(write),
         {
           seen: () => `it doesn't have version ${write.served.version} of ${write.key}`,
-          damage: `${away} never catches up`,
+          impact: `${away} never catches up`,
           about: { nodes: [away], values: [write.key] },
         },
       );
@@ -208,12 +208,12 @@ export abstract class StoreModel {
   }
 
   /** @param expected what the operation should have done: "gets at least version 7" */
-  protected fail(operation: Served, expected: string, damage: string): never {
+  protected fail(operation: Served, expected: string, impact: string): never {
     const { key, node, served } = operation;
     this.context.broken({
       expected: `${describe(operation)} ${expected}`,
       seen: `${served.response.status} with version ${served.version}${served.value === null ? '' : ` and ${short(served.value)}`}, served by ${served.servedBy}`,
-      damage,
+      impact,
       about: { nodes: [node, served.servedBy], values: [key], message: served.response },
       conclusive: true,
     });

@@ -1,4 +1,4 @@
-/** Plays a scenario on the code in a course folder. Only an incident's folder has a harm to look for. */
+/** Plays a scenario on the code in a course folder. Only an incident's folder has an impact to look for. */
 
 import { loadIncident } from '../course/incidents/incidents.ts';
 import { courseLanguages } from '../course/lessons/languages.ts';

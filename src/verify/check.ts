@@ -170,10 +170,10 @@ export interface Broken {
   /** What happened instead. */
   seen: string;
   /**
-   * The harm that's done, as a short clause that makes sense to a client without the check: `node1 and node3 both lead
+   * The impact that's done, as a short clause that makes sense to a client without the check: `node1 and node3 both lead
    * in term 4`. Leave it out if only a peer would notice. It's what learners read about a bug in one of their functions.
    */
-  damage?: string | undefined;
+  impact?: string | undefined;
   /** Default: the last response or frame that a client got. */
   about?: Subject | undefined;
   /** Rows that prove it: requests, responses, states. At most twelve are shown. */
@@ -201,7 +201,7 @@ export interface Waiting {
   /** Describes what was seen instead. */
   seen?: () => string;
   /** See `Broken`. */
-  damage?: string | undefined;
+  impact?: string | undefined;
   /** See `Broken`. */
   hints?: Hints;
   /** See `Broken`. A function is called when the time is up. */
@@ -236,9 +236,9 @@ export interface CheckContext {
   /** Calls `broken` unless the condition holds. */
   expect(condition: boolean, how: Broken | (() => Broken)): asserts condition;
   /** The response's status must be one of these; `what` names the request in a learner's words. */
-  expectStatus(response: NodeResponse, statuses: number | number[], what: string, damage?: string): void;
-  /** Deep equality of JSON values. For `about` and `damage`, see `Broken`. */
-  expectEqual(actual: unknown, expected: unknown, what: string, about?: Subject, damage?: string): void;
+  expectStatus(response: NodeResponse, statuses: number | number[], what: string, impact?: string): void;
+  /** Deep equality of JSON values. For `about` and `impact`, see `Broken`. */
+  expectEqual(actual: unknown, expected: unknown, what: string, about?: Subject, impact?: string): void;
   /**
    * Polls until the probe returns something other than undefined, null, or false, and returns that. After
    * `withinMs` (scaled for a slow machine), the promise is broken. An error from the probe ends the polling.

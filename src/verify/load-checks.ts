@@ -71,14 +71,14 @@ export async function loadBenchmark(session: number): Promise<Benchmark> {
   return (await importFrom<{ benchmark: Benchmark }>(folder, 'benchmark')).benchmark;
 }
 
-/** For each function's name in TypeScript, the runs in which its listed mutants did harm, most useful first. */
-export type HarmfulRuns = Record<string, { id: string; seed: number }[]>;
+/** For each function's name in TypeScript, the runs in which its listed mutants did impact, most useful first. */
+export type ImpactRuns = Record<string, { id: string; seed: number }[]>;
 
-/** Reads `harmful-runs.ts` in the session's folder. Without one, the search for damage is only slower. */
-export async function loadHarmfulRuns(session: number): Promise<HarmfulRuns> {
+/** Reads `impact-runs.ts` in the session's folder. Without one, the search for impact is only slower. */
+export async function loadImpactRuns(session: number): Promise<ImpactRuns> {
   const folder = join(lessonsPath(), sessionFolder(session));
-  if (!hasLessonModule(join(folder, 'harmful-runs.ts'))) return {};
-  return (await importFrom<{ harmfulRuns: HarmfulRuns }>(folder, 'harmful-runs')).harmfulRuns;
+  if (!hasLessonModule(join(folder, 'impact-runs.ts'))) return {};
+  return (await importFrom<{ impactRuns: ImpactRuns }>(folder, 'impact-runs')).impactRuns;
 }
 
 async function loadCheck(folder: string, id: string): Promise<Check> {

@@ -77,8 +77,8 @@ export interface BrokenPromise extends Mismatch {
   timeline: Timeline;
   /** The last lines that the nodes printed, each after its node's name. */
   output: string[];
-  /** The harm to a client, as a clause: `node1 and node3 both lead in term 4`. */
-  damage?: string | undefined;
+  /** The impact to a client, as a clause: `node1 and node3 both lead in term 4`. */
+  impact?: string | undefined;
   blame?: Blame;
   /** Help for this particular mistake. */
   hints?: Hints | undefined;
@@ -223,7 +223,7 @@ export function causeOf(outcome: Outcome): Exclude<Outcome, ToBuild> {
 }
 
 /** The id of the function whose bug is worth showing in a cluster. A crash would only happen there again. */
-export function damageCulpritOf(outcome: Outcome): string | undefined {
+export function impactCulpritOf(outcome: Outcome): string | undefined {
   return outcome.kind === 'wrong-function' && !outcome.hasCrashed ? outcome.blame.culprit?.id : undefined;
 }
 

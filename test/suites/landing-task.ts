@@ -50,7 +50,7 @@ export function landingTask(browser: BrowserName, language: Language): void {
     expect(await verify()).toContain('SyntaxError');
     await replaceLine(wrong);
     expect(await verify()).toContain('should be');
-    // In Python, the search for the bug's damage takes too long to wait for, so the next run has to end it.
+    // In Python, the search for the bug's impact takes too long to wait for, so the next run has to end it.
     if (language === 'typescript')
       await expect.poll(() => textOf('.work-verdict')).not.toContain('Looking for');
     await replaceLine(crash);

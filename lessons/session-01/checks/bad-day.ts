@@ -67,7 +67,7 @@ export const check: Check = {
         context.expect(times === 1 || (times === 0 && !isKept), () => ({
           expected: `${node} handles ${mark} ${isKept ? 'once: the sender got its reply' : 'at most once'}`,
           seen: `its inbox has it ${times} times`,
-          damage:
+          impact:
             times > 1
               ? `a client adds 1 once, and ${node} adds it ${times} times`
               : `${mark} was acknowledged, but ${node} never handled it`,

@@ -65,14 +65,14 @@ async function expectWorkGoesOn(context: CheckContext, messages: Messages): Prom
   context.expect(response?.status === 200 && response.body?.reply?.ms === ms, {
     expected: `a copy of ${id} gets the reply, although the first sender has hung up`,
     seen: response ? `${response.status} ${brief(response.body)}` : 'it got no response',
-    damage: `a sender gives up on one attempt, and then ${id} never gets a reply`,
+    impact: `a sender gives up on one attempt, and then ${id} never gets a reply`,
     hints,
   });
   const times = await count();
   context.expect(times === 1, {
     expected: `node2 handles ${id} once: the first sender hung up, and then a copy arrived`,
     seen: `its inbox has it ${times} times`,
-    damage: `a message is sent once, and node2 handles it ${times} times`,
+    impact: `a message is sent once, and node2 handles it ${times} times`,
     about: { nodes: ['node2'], values: [id] },
     conclusive: true,
     hints,

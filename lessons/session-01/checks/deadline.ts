@@ -34,7 +34,7 @@ export const check: Check = {
       context.expect(last <= DEADLINE_MS + context.slackMs, {
         expected: `no attempt starts after the deadline of ${DEADLINE_MS} ms`,
         seen: `the last attempt to ${to} started ${Math.round(last)} ms after the first`,
-        damage: `node1 is still sending a message ${Math.round(last)} ms later, though its deadline was ${DEADLINE_MS} ms`,
+        impact: `node1 is still sending a message ${Math.round(last)} ms later, though its deadline was ${DEADLINE_MS} ms`,
         about: { nodes: ['node1', to], fields: { to } },
       });
     }
@@ -60,7 +60,7 @@ async function sendInVain(context: CheckContext, to: string, type: string, data:
     context.broken({
       expected: `the response about ${whom} comes after ${DEADLINE_MS} ms`,
       seen: `it came after ${ms} ms, even allowing for ${Math.round(context.slackMs)} ms of delay on this machine`,
-      damage: `a client with a deadline of ${DEADLINE_MS} ms has to wait for ${ms} ms`,
+      impact: `a client with a deadline of ${DEADLINE_MS} ms has to wait for ${ms} ms`,
     });
   }
 }

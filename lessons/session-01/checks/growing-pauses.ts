@@ -85,7 +85,7 @@ async function expectOutOfStep(context: CheckContext, messages: Messages, deadli
   context.expect(count < ENOUGH_PAUSES || !areEqual, {
     expected: 'two nodes that send to the same peer pause for different times, so that they get out of step',
     seen: `node1 and node3 both paused for ${list(one.slice(0, count))} ms`,
-    damage: 'node1 and node3 retry in lockstep, so they hit a struggling peer at the same moments',
+    impact: 'node1 and node3 retry in lockstep, so they hit a struggling peer at the same moments',
     hints: [
       'Both nodes run the same code. What could make their pauses different?',
       'Look at the random numbers for the pauses. With a fixed seed, every node draws the same ones.',
@@ -108,7 +108,7 @@ function judgeGrowth(context: CheckContext, pauses: number[][], level: number): 
   context.expect(Math.max(...gaps) >= least - GRAIN_MS, () => ({
     expected: `after ${level + 1} failed attempts, the pause is at least ${least} ms`,
     seen: `the longest of ${gaps.length} pauses was ${Math.round(Math.max(...gaps))} ms`,
-    damage: `after ${level + 1} failures in a row, senders still hammer their peer every ${Math.round(Math.max(...gaps))} ms`,
+    impact: `after ${level + 1} failures in a row, senders still hammer their peer every ${Math.round(Math.max(...gaps))} ms`,
     evidence: pauses.map(row),
   }));
 }
@@ -121,7 +121,7 @@ function judgeMaximum(context: CheckContext, pauses: number[][]): void {
   context.expect(middle <= Math.max(2 * MAX_MS, context.scaleTimeout(MAX_MS)), () => ({
     expected: `the pauses stop growing at ${MAX_MS} ms (BACKOFF_MAX_MS)`,
     seen: `after ${FAR_LEVEL + 1} or more failed attempts, half of the pauses were longer than ${Math.round(middle)} ms`,
-    damage: `senders pause for ${Math.round(middle)} ms and more, so they're slow to notice that a peer is back`,
+    impact: `senders pause for ${Math.round(middle)} ms and more, so they're slow to notice that a peer is back`,
     evidence: pauses.map(row),
   }));
 }
@@ -154,7 +154,7 @@ function judgeJitter(context: CheckContext, pauses: number[][]): void {
   context.expect(spread >= MAX_MS / 4, () => ({
     expected: `the ${longest.length} longest pauses of ${SENDS} senders are spread over about ${MAX_MS / 2} ms`,
     seen: `most of them are within ${spread.toFixed(1)} ms of each other`,
-    damage: `${SENDS} senders retry in lockstep, so they all hit a struggling peer at once`,
+    impact: `${SENDS} senders retry in lockstep, so they all hit a struggling peer at once`,
     evidence: pauses.map(row),
   }));
 }

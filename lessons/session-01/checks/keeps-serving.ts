@@ -55,7 +55,7 @@ export const check: Check = {
     context.expect(ended === undefined, {
       expected: `node2 responds to ${SENDS} echoes while one message keeps it busy for ${busyMs} ms and ${IN_VAIN} of its own sends wait for a peer`,
       seen: `the echoes were still waiting when ${ended} ended`,
-      damage: 'one slow message keeps all other clients of node2 waiting',
+      impact: 'one slow message keeps all other clients of node2 waiting',
     });
     const tookMs = Math.round(performance.now() - began);
     await messages.requireTraffic('node2', 'node3');

@@ -40,7 +40,7 @@ export const check: Check = {
     context.expect(grown >= ADDS - unknown && grown <= ADDS, {
       expected: `node2's counter grows by ${ADDS}${unknown > 0 ? `, less up to ${unknown} of unknown outcome` : ''}`,
       seen: `it grew by ${grown}`,
-      damage: `clients add 1 to a counter ${ADDS} times, and it grows by ${grown}`,
+      impact: `clients add 1 to a counter ${ADDS} times, and it grows by ${grown}`,
     });
     const attempts = responses.reduce((sum, response) => sum + (response.body?.attempts ?? 0), 0);
     context.fact(

@@ -52,7 +52,7 @@ export const check: Check = {
     context.expect(repeated === undefined, {
       expected: 'each send has a new id, even with the same content, or after a restart',
       seen: `node1 used ${repeated} twice`,
-      damage: 'node1 gives two messages the same id, so the second one is taken for a copy',
+      impact: 'node1 gives two messages the same id, so the second one is taken for a copy',
       about: { values: [repeated] },
       conclusive: true,
       hints: [

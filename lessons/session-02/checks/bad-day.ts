@@ -53,7 +53,7 @@ async function workOffBacklog(context: CheckContext): Promise<void> {
   while (ids.length < BACKLOG) ids.push((await queue.add(null)).id);
   for (const id of ids) {
     const { task } = await queue.expectLease('w1', `${id} is waiting`);
-    const damage = `${task.id} jumps the queue, ahead of ${id}`;
-    context.expectEqual(task.id, id, 'the next task of a long backlog', { values: [id] }, damage);
+    const impact = `${task.id} jumps the queue, ahead of ${id}`;
+    context.expectEqual(task.id, id, 'the next task of a long backlog', { values: [id] }, impact);
   }
 }

@@ -69,7 +69,7 @@ async function deliverUntilFailed(
       context.expect(rows.length <= MAX_RETRIES + 1, {
         expected: `${id} is given out ${MAX_RETRIES + 1} times, and then its status is "failed" (MAX_RETRIES is ${MAX_RETRIES})`,
         seen: `it was given out again, in delivery ${rows.length}`,
-        damage: `${id} keeps failing, and the broker doesn't give up on it when it should`,
+        impact: `${id} keeps failing, and the broker doesn't give up on it when it should`,
         about: { values: [id] },
         evidence: rows,
       });

@@ -39,7 +39,7 @@ export const check: Check = {
     context.expect(second !== undefined, {
       expected: `${behind.id}, which is ready, is given out while the failed ${failing.id} waits out its pause`,
       seen: 'POST /lease returned 204: no task is ready',
-      damage: `${failing.id} fails, and holds up ${behind.id}, which is ready`,
+      impact: `${failing.id} fails, and holds up ${behind.id}, which is ready`,
       about: { values: [behind.id, failing.id] },
     });
     await expectPause(second.task.id, second.gotAt);

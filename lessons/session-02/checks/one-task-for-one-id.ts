@@ -53,7 +53,7 @@ async function allAtOnce(context: CheckContext, queue: Queue): Promise<void> {
   context.expect(created === 1, {
     expected: `of ${COPIES} simultaneous posts of ${id}, one creates the task (201), and the others find it (200)`,
     seen: `${created} got a 201`,
-    damage: `a client posts ${id} ${COPIES} times, and is told ${created} times that it's new`,
+    impact: `a client posts ${id} ${COPIES} times, and is told ${created} times that it's new`,
     about: { values: [id] },
   });
   await expectOne(context, queue, id);

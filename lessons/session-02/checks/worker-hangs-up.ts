@@ -30,7 +30,7 @@ export const check = step({
     context.broken({
       expected: 'w1 gets a new task, because the only other worker has hung up',
       seen: lost,
-      damage: 'a task waits for a whole lease, because the broker gave it to a worker that was gone',
+      impact: 'a task waits for a whole lease, because the broker gave it to a worker that was gone',
     });
   },
 });

@@ -106,7 +106,7 @@ async function expectPlaces(
       seen: () => seen,
       about: () => ({ values: [wrong] }),
       withinMs: 5_000,
-      damage: 'after the ring changes, some keys end up on the wrong node',
+      impact: 'after the ring changes, some keys end up on the wrong node',
     },
   );
 }

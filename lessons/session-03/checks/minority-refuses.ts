@@ -34,7 +34,7 @@ export const check: Check = {
       context.expect(response.status === 503 || (response.status === 504 && response === write), {
         expected: `${what} is refused: 503 no_quorum (504 if an owner already got the write)`,
         seen: `${response.status} ${brief(response.body)}`,
-        damage:
+        impact:
           response.status === 200
             ? `node1 is cut off, and still serves ${key} as if it were up to date`
             : undefined,
@@ -78,7 +78,7 @@ async function healed(
     context.expect(body?.value !== 'from the minority', {
       expected: 'a write that was refused never shows up',
       seen: `${node} returned ${brief(body)}`,
-      damage: `a write was refused, but ${node} returns it anyway`,
+      impact: `a write was refused, but ${node} returns it anyway`,
     });
     return status === 200;
   };

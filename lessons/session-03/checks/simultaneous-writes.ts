@@ -25,7 +25,7 @@ export const check: Check = {
     context.expect(versions.size === WRITES, {
       expected: `${WRITES} simultaneous writes of ${key} at node1 have ${WRITES} different versions`,
       seen: `only ${versions.size}, so nobody can tell which write came last`,
-      damage: `different writes of ${key} get the same version, so no node can tell which came last`,
+      impact: `different writes of ${key} get the same version, so no node can tell which came last`,
       about: { nodes: ['node1'], values: [key] },
     });
     const last = written.reduce((one, other) => (one.version > other.version ? one : other));

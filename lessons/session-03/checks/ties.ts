@@ -54,7 +54,7 @@ export const check: Check = {
       {
         seen: () => seen,
         about: () => ({ values: [differing] }),
-        damage: 'the network heals, but the nodes keep different values for one key',
+        impact: 'the network heals, but the nodes keep different values for one key',
       },
     );
     context.fact(`${PAIRS} keys were written on both sides at once, and all owners agree on each of them`);

@@ -54,7 +54,7 @@ export const check = step({
         return {
           expected: `${SUBJECT} commits nothing after entry ${other.index}, because no majority has confirmed that in term ${term}`,
           seen: `its commitIndex is ${commitIndex}: in term ${base.term}, followers confirmed other entries at that index`,
-          damage: `entry ${commitIndex} counts as committed, although most nodes don't have it`,
+          impact: `entry ${commitIndex} counts as committed, although most nodes don't have it`,
           about: { nodes: [SUBJECT], fields: { type: 'Replicate' } },
           conclusive: true,
         };

@@ -49,7 +49,7 @@ export const check: Check = {
     context.expect(won.node === survivor, {
       expected: `${survivor} is elected: its log is shorter (${short.length} entries), but ends in term ${short.at(-1)?.term} and has the acknowledged write of ${key}`,
       seen: `${won.node} leads in term ${won.term}: its log is longer (${long.length} entries), ends in term ${long.at(-1)?.term}, and lacks that write`,
-      damage: `${won.node} is elected without the acknowledged write of ${key}`,
+      impact: `${won.node} is elected without the acknowledged write of ${key}`,
       about: { nodes: [survivor, won.node], fields: { type: 'RequestVote', term: won.term } },
     });
     const log = await cluster.logsAgree(among);

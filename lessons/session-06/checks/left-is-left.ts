@@ -35,7 +35,7 @@ export const check: Check = {
     context.expect(heard === 1, {
       expected: `bob, who left ${room}, gets none of its messages`,
       seen: `he got ${brief(bob.view(room).messages.at(-1))}`,
-      damage: `bob has left ${room}, and still gets its messages`,
+      impact: `bob has left ${room}, and still gets its messages`,
       about: { nodes: ['bob'], values: [room] },
     });
     const stillThere = alice.view(hall).statusesOf('bob').at(-1);

@@ -66,7 +66,7 @@ export const check: Check = {
     context.expect(!alice.view(room).statusesOf('bob').includes('offline'), {
       expected: 'bob closes one of his two connections and is still online',
       seen: 'alice was told that he is offline',
-      damage: 'bob closes one of his two windows, and alice sees him go offline',
+      impact: 'bob closes one of his two windows, and alice sees him go offline',
       about: { nodes: ['alice'], fields: { userId: 'bob' } },
     });
     expectOnline(context, await presenceOf(context, 'chat1', room), ['alice', 'bob'], path);

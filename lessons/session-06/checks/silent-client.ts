@@ -32,7 +32,7 @@ export const check: Check = {
     context.expect(silentMs >= TIMEOUT_MS - GRAIN_MS, {
       expected: `bob stays online until he has been silent for ${TIMEOUT_MS} ms`,
       seen: `alice was told that he is offline ${silentMs} ms after his last ping`,
-      damage: `bob is shown as offline only ${silentMs} ms after his last ping`,
+      impact: `bob is shown as offline only ${silentMs} ms after his last ping`,
       about: { nodes: ['alice'], fields: { userId: 'bob' } },
     });
     context.expect(lastSeen >= pingedAt - GRAIN_MS && lastSeen <= respondedAt + GRAIN_MS, {

@@ -35,7 +35,7 @@ export const check: Check = {
       context.expect(sent * MESSAGE_BYTES < MAX_BYTES, {
         expected: `the server gives up on a client that doesn't read when more than MAX_BUFFER_BYTES (${LIMIT_BYTES}) are waiting for it`,
         seen: `${Math.round((sent * MESSAGE_BYTES) / 1e6)} MB were sent to the room, and the client is still in it, so the server keeps them in memory`,
-        damage: "one client stops reading, and the server's memory fills up with its messages",
+        impact: "one client stops reading, and the server's memory fills up with its messages",
       });
       const began = performance.now();
       await alice.say(room, content);

@@ -60,7 +60,7 @@ function expectOnceEach(
   context.expect(new Set(list).size === list.length, {
     expected: 'no append takes effect twice',
     seen: list.filter((token, n) => list.indexOf(token) !== n).join(' '),
-    damage: 'a client appends once, and it takes effect twice',
+    impact: 'a client appends once, and it takes effect twice',
     about: { values: list.filter((token, n) => list.indexOf(token) !== n) },
     hints: [
       'The client sent this append only once. What could have carried it out again?',

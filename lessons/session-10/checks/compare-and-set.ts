@@ -80,7 +80,7 @@ async function race(context: CheckContext, store: KeyValues, round: number): Pro
   context.expect(winners.length <= 1, {
     expected: `of ${CLIENTS} clients that expect ${key} not to exist, at most one is told that it was first`,
     seen: `clients ${winners.join(', ')} were told so`,
-    damage: `${winners.length} clients are each told that they were the first to set ${key}`,
+    impact: `${winners.length} clients are each told that they were the first to set ${key}`,
     about: { values: [key] },
   });
   if (winners.length === 0 || responses.some(({ status }) => status === 504)) return;

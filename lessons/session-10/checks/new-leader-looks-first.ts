@@ -49,7 +49,7 @@ export const check: Check = {
       context.expect(!isStale, {
         expected: `${SUBJECT}, which leads ${when}, returns "acknowledged" for a read, or no value`,
         seen: `${status} ${JSON.stringify(body)}`,
-        damage: `a write was acknowledged, but the new leader doesn't return it`,
+        impact: `a write was acknowledged, but the new leader doesn't return it`,
       });
       return status;
     };

@@ -77,7 +77,7 @@ export async function incidentScripts(ids: readonly string[]): Promise<[file: st
         plan: ${JSON.stringify((await storyWith(fixed, loaded)).plan)},
       };
       const program = ${await programForPages(broken.code, system)};
-      program.addition = incidentDesk({ id: '${id}', harm: incident.harm, fixed });
+      program.addition = incidentDesk({ id: '${id}', impact: incident.impact, fixed });
       (globalThis.dscPrograms ??= {})['${id}'] = program;`;
     const own = await bundle({ stdin: { contents, resolveDir: packagePath('src/web/player') } });
     scripts.push([`incident-${id}.js`, (await systemScript(system)) + own]);

@@ -64,7 +64,7 @@ async function packOf(lesson: Lesson, lessons: readonly Lesson[]): Promise<strin
     ...find(ofSystem, 'lesson.ts'),
     ...find(soFar, 'functions/order.ts'),
     ...find([lesson], 'checks/*.ts'),
-    ...find([lesson], 'harmful-runs.ts'),
+    ...find([lesson], 'impact-runs.ts'),
   ];
   const pages = ['lessons/shared/slips.md', ...find(ofSystem, 'exercises.md'), ...find(soFar, 'hints.md')];
   const texts = Object.fromEntries(pages.map((path) => [path, readFileSync(packagePath(path), 'utf8')]));

@@ -47,7 +47,7 @@ export async function run(
 
 function endingOf(outcome: Outcome): string[] {
   if (outcome.kind === 'kept') return [];
-  return outcome.kind === 'broken' && outcome.damage
-    ? [`The harm: ${outcome.damage}.`]
+  return outcome.kind === 'broken' && outcome.impact
+    ? [`The impact: ${outcome.impact}.`]
     : outcomeWords(outcome);
 }

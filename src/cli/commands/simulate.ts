@@ -8,7 +8,7 @@ import { removeFolder } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { installPackages } from '../../session/packages.ts';
 import { planVerify, requireCode, useLanguages } from '../../session/plan.ts';
-import { recordDamage } from '../../session/record-damage.ts';
+import { recordImpact } from '../../session/record-impact.ts';
 import { findTarget, type SessionTarget, solutionTarget } from '../../session/session-target.ts';
 import { requireUsableCode } from '../../session/usable-code.ts';
 import { recordVirtual } from '../../session/verify-session.ts';
@@ -20,7 +20,7 @@ import type { VerifyResult } from '../../verify/result.ts';
 import { factsOf } from '../../verify/result.ts';
 import { DEEP } from '../../verify/seeds.ts';
 import { type Simulation, simulate } from '../../verify/virtual/bad-days.ts';
-import type { Damage, NoDamage } from '../../verify/virtual/damage.ts';
+import type { Impact, NoImpact } from '../../verify/virtual/impact.ts';
 import { Reference } from '../../verify/virtual/reference.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
@@ -34,7 +34,7 @@ const SEEDS = 100;
 /** Without a terminal, reports progress after this many runs. */
 const REPORT_EVERY = 250;
 
-const NO_DAMAGE: Record<NoDamage, (name: string) => string> = {
+const NO_IMPACT: Record<NoImpact, (name: string) => string> = {
   passes: (name) => `${name} passes when dsc calls it, so there's no bug to show.`,
   unclear: (name) => `dsc can't judge ${name} on its own yet, so there's no bug to show.`,
   'not-found': (name) =>
@@ -137,26 +137,26 @@ async function simulateFunction(options: OptionsOf<'simulate'>, context: Context
   const onProgress = (run: number, of: number) => {
     if (context.isTTY) progress.step(`${searching}: run ${run} of at most ${of}`);
   };
-  const onBroken = ({ check }: Damage) => {
+  const onBroken = ({ check }: Impact) => {
     searching = `it breaks ${check.id}; looking for a clearer run`;
     if (context.isTTY) progress.step(searching);
   };
   const search = { name, seed, onProgress, onBroken, signal: context.signal };
-  const damage = await recordDamage(target, search).finally(() => progress.stop());
-  if (typeof damage === 'string') {
-    const why = paragraph('', NO_DAMAGE[damage](name), context.width);
-    if (json) context.print(JSON.stringify({ damage: null, why: damage, seed }));
+  const impact = await recordImpact(target, search).finally(() => progress.stop());
+  if (typeof impact === 'string') {
+    const why = paragraph('', NO_IMPACT[impact](name), context.width);
+    if (json) context.print(JSON.stringify({ impact: null, why: impact, seed }));
     else context.print(why, row('Next', commandLine('verify', typed), context));
-    return damage === 'passes' ? ExitCode.ok : ExitCode.inconclusive;
+    return impact === 'passes' ? ExitCode.ok : ExitCode.inconclusive;
   }
-  const { result, sentence, run, culprit } = damage;
+  const { result, sentence, run, culprit } = impact;
   const headline = paragraph('', `Here's what your ${culprit} does: ${sentence}.`, context.width);
   const page = pageFor(result, run, commandLine('simulate', typed), options, context);
   // The sentence takes the place of the count of promises, at the end, where it's always on the screen.
   const height = page.height - heightOf([headline], context.width) + 1;
   const book = (await findServer(target.workspace))?.url;
   const story = explainResult(result, target.lesson, { ...page, own: true, height, book });
-  if (json) context.print(JSON.stringify({ ...toJson(result), damage: sentence, run }));
+  if (json) context.print(JSON.stringify({ ...toJson(result), impact: sentence, run }));
   else context.print('', ...story, '', context.paint.bold(headline));
   await context.written();
   return ExitCode.checksFailed;

@@ -8,14 +8,14 @@ import { renderError } from '../output/error.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
 import { heightOf, stacked } from '../output/rows.ts';
 import type { Activity } from './after-pass.ts';
-import { damagePage, damageSentence } from './damage-text.ts';
+import { impactPage, impactSentence } from './impact-text.ts';
 import { keysOf } from './keys.ts';
 import { goodNews, verdictLines } from './pages.ts';
 import type { Judged, LoopState } from './state.ts';
 import type { Frame } from './terminal.ts';
 
-/** The damage has its room from the start, so that the verdict doesn't change when it's found. */
-const DAMAGE_LINES = 3;
+/** The impact has its room from the start, so that the verdict doesn't change when it's found. */
+const IMPACT_LINES = 3;
 
 export function frameOf(state: LoopState, context: Context): Frame {
   const { judged, previous, activity, page, error, busy } = state.view;
@@ -31,7 +31,7 @@ export function frameOf(state: LoopState, context: Context): Frame {
   return {
     title: `${place.filter(Boolean).join(', ')} · ${title}`,
     body: (room) => bodyOf(state, room, context),
-    fromEnd: page ? page.content.name === 'damage' : Boolean(error || activity || endsWithVerdict),
+    fromEnd: page ? page.content.name === 'impact' : Boolean(error || activity || endsWithVerdict),
     busy,
     keys: keysOf(state).map(({ name, does }) => [name, does]),
   };
@@ -40,15 +40,15 @@ export function frameOf(state: LoopState, context: Context): Frame {
 function bodyOf(state: LoopState, room: number, context: Context): string[] {
   const { view, lastingNotes, options } = state;
   const { paint, width, cwd, verbose } = context;
-  const { judged, error, damage, activity, page, notes, link } = view;
+  const { judged, error, impact, activity, page, notes, link } = view;
   const text = (sentence: string) => paragraph('', sentence, width);
-  if (page) return page.content.name === 'damage' && damage ? damagePage(damage, room, context) : page.lines;
+  if (page) return page.content.name === 'impact' && impact ? impactPage(impact, room, context) : page.lines;
   const top = judged
-    ? verdictLines(judged, options, room - (damage ? DAMAGE_LINES : 0), context)
+    ? verdictLines(judged, options, room - (impact ? IMPACT_LINES : 0), context)
     : linesWhileChecking(state, room, context);
   return stacked(
     top,
-    damage ? damageSentence(damage, context) : [],
+    impact ? impactSentence(impact, context) : [],
     activity ? [stepsLine(activity, context)] : [],
     activity ? [paint.bold(activity.title), ...activity.lines(context)] : [],
     ...[...new Set([...lastingNotes, ...notes])].map((note) => [paint.yellow(text(note))]),

@@ -32,7 +32,7 @@ export function keysOf(state: LoopState): Key[] {
     keys.push({ name: 't', does: 'types', press: () => openPage(state, { name: 'types', of: task }) });
   if (page?.content.name !== 'read') keys.push(readKey(state, check));
   if (judged && !page) keys.push(...verdictKeys(state, judged, check));
-  const stepThrough = page?.content.name === 'damage' && replayOfDamage(state);
+  const stepThrough = page?.content.name === 'impact' && replayOfImpact(state);
   if (stepThrough) keys.push({ name: 's', does: 'step by step', press: stepThrough });
   if (page?.content.name !== 'list') {
     keys.push({ name: 'l', does: 'list', press: () => openPage(state, { name: 'list' }) });
@@ -148,8 +148,8 @@ function readKey(state: LoopState, check: CheckResult | undefined): Key {
 function verdictKeys(state: LoopState, judged: Judged, check: CheckResult | undefined): Key[] {
   const { run, result } = judged;
   const keys: Key[] = [];
-  if (state.view.damage) {
-    const press = replayOfDamage(state) ?? (() => openPage(state, { name: 'damage' }));
+  if (state.view.impact) {
+    const press = replayOfImpact(state) ?? (() => openPage(state, { name: 'impact' }));
     keys.push({ name: 's', does: 'see it break', press });
   } else if (check?.outcome.kind === 'broken' && run && stepsOf(check).length > 0) {
     keys.push({ name: 's', does: 'see it break', press: () => replay(state, run, check) });
@@ -167,11 +167,11 @@ function verdictKeys(state: LoopState, judged: Judged, check: CheckResult | unde
   return keys;
 }
 
-/** What replays a function's damage. Undefined until there's a run to replay. */
-function replayOfDamage(state: LoopState): Key['press'] | undefined {
-  const { damage } = state.view;
-  if (damage?.state !== 'found') return undefined;
-  const { run, check } = damage;
+/** What replays a function's impact. Undefined until there's a run to replay. */
+function replayOfImpact(state: LoopState): Key['press'] | undefined {
+  const { impact } = state.view;
+  if (impact?.state !== 'found') return undefined;
+  const { run, check } = impact;
   return run && stepsOf(check).length > 0 ? () => replay(state, run, check) : undefined;
 }
 
@@ -186,6 +186,6 @@ function handOver(state: LoopState, to: Foreground): Effect[] {
   // A run that has no verdict yet would hold the lock, so it starts over afterward.
   const postponed = state.view.judged ? [] : requestRun(state, 'asked');
   // The search would slow down a debugger's start, so it starts over, too.
-  if (state.view.damage?.state === 'searching') postponed.push({ type: 'cancel-search' });
+  if (state.view.impact?.state === 'searching') postponed.push({ type: 'cancel-search' });
   return [...postponed, { type: 'leave', to }];
 }

@@ -38,7 +38,7 @@ import { frameOf } from './frame.ts';
 import { farewell, pageLines } from './pages.ts';
 import { Saves } from './saves.ts';
 import { saveLastRun, takeSnapshot } from './snapshot.ts';
-import type { BrokenRun, DamageSearch, Effect, Foreground, LoopEvent, LoopState } from './state.ts';
+import type { BrokenRun, Effect, Foreground, ImpactSearch, LoopEvent, LoopState } from './state.ts';
 import { initialState } from './state.ts';
 import { step } from './step.ts';
 import type { Terminal } from './terminal.ts';
@@ -77,7 +77,7 @@ class Loop {
   readonly #saves = new Saves();
   /** Aborts with an error that ends the loop. */
   readonly #crash = new AbortController();
-  /** Cancels the latest run, and its search for damage. */
+  /** Cancels the latest run, and its search for impact. */
   #cancel = new AbortController();
   /** Cancels only that search. */
   #cancelSearch = new AbortController();
@@ -146,9 +146,9 @@ class Loop {
         return this.#cancelSearch.abort();
       case 'save-last-run':
         return this.#runs.run(() => saveLastRun(target.workspace, effect.run));
-      case 'find-damage':
+      case 'find-impact':
         this.#cancelSearch = new AbortController();
-        return this.#findDamage(
+        return this.#findImpact(
           effect.name,
           effect.seed,
           AbortSignal.any([signal, this.#cancelSearch.signal]),
@@ -332,19 +332,19 @@ class Loop {
     this.#send({ type: 'run-ended', result });
   }
 
-  async #findDamage(name: string, seed: number, signal: AbortSignal): Promise<void> {
-    const report = (search: DamageSearch) => {
-      if (!signal.aborted) this.#send({ type: 'damage', search });
+  async #findImpact(name: string, seed: number, signal: AbortSignal): Promise<void> {
+    const report = (search: ImpactSearch) => {
+      if (!signal.aborted) this.#send({ type: 'impact', search });
     };
     const onProgress = (run: number, of: number) => report({ state: 'searching', progress: { run, of } });
     const onBroken = (first: BrokenRun) => report({ state: 'searching', first });
-    const { recordDamage } = await import('../../session/record-damage.ts');
+    const { recordImpact } = await import('../../session/record-impact.ts');
     // The verdict stands, whatever happens to this search.
-    const damage = await recordDamage(this.#state.target, { name, seed, signal, onProgress, onBroken }).catch(
+    const impact = await recordImpact(this.#state.target, { name, seed, signal, onProgress, onBroken }).catch(
       rethrowIfBug,
     );
-    if (typeof damage === 'object') report({ state: 'found', ...damage });
-    else report({ state: damage === 'not-found' ? 'nothing-found' : 'impossible' });
+    if (typeof impact === 'object') report({ state: 'found', ...impact });
+    else report({ state: impact === 'not-found' ? 'nothing-found' : 'impossible' });
   }
 
   async #openBrowser(place: string): Promise<void> {

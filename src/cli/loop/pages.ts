@@ -54,7 +54,7 @@ export async function pageLines(
       return (await import('../on-call/documents.ts')).documentLines(content, target, context);
     case 'list':
       return listLines(target, context);
-    case 'damage':
+    case 'impact':
       // This page follows the search, so the frame draws it.
       return [];
   }

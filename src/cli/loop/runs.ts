@@ -3,7 +3,7 @@
 import { describeIgnored } from '../../course/workspace/compose-folder.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionEvent } from '../../session/verify-session.ts';
-import { causeOf, damageCulpritOf } from '../../verify/outcome.ts';
+import { causeOf, impactCulpritOf } from '../../verify/outcome.ts';
 import { worksWords } from '../../verify/report/wording.ts';
 import type { VerifyResult } from '../../verify/result.ts';
 import { firstToExplain, subjectOf } from '../../verify/result.ts';
@@ -82,20 +82,20 @@ export function onResult({ run, view }: LoopState, delivered: Delivered): Effect
   // Someone who comes back to a solved incident doesn't need its ticket.
   if (result.incident?.phase === 'solved') view.page = undefined;
   view.busy = result.passed ? 'Saving your progress' : undefined;
-  const search = searchForDamage(result);
-  if (search.length > 0) view.damage = { state: 'searching' };
+  const search = searchForImpact(result);
+  if (search.length > 0) view.impact = { state: 'searching' };
   return search;
 }
 
-/** Begins the search for damage again, if it had to make way for something else. */
-export function resumeSearch({ judged, damage }: View): Effect[] {
-  return judged && damage?.state === 'searching' ? searchForDamage(judged.result) : [];
+/** Begins the search for impact again, if it had to make way for something else. */
+export function resumeSearch({ judged, impact }: View): Effect[] {
+  return judged && impact?.state === 'searching' ? searchForImpact(judged.result) : [];
 }
 
-function searchForDamage({ results, seed }: VerifyResult): Effect[] {
+function searchForImpact({ results, seed }: VerifyResult): Effect[] {
   const first = firstToExplain(results);
-  const name = first && damageCulpritOf(first.outcome);
-  return name ? [{ type: 'find-damage', name, seed }] : [];
+  const name = first && impactCulpritOf(first.outcome);
+  return name ? [{ type: 'find-impact', name, seed }] : [];
 }
 
 export function onRunEnded(state: LoopState, result: VerifyResult | undefined): Effect[] {

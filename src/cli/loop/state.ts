@@ -6,7 +6,7 @@ import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
 import type { SessionEvent, SessionResult } from '../../session/verify-session.ts';
 import type { CheckResult, VerifyResult } from '../../verify/result.ts';
-import type { Damage } from '../../verify/virtual/damage.ts';
+import type { Impact } from '../../verify/virtual/impact.ts';
 import type { Hint } from '../commands/hint.ts';
 import type { IncidentDocument } from '../on-call/documents.ts';
 import type { OptionsOf } from '../program/program.ts';
@@ -61,7 +61,7 @@ export interface View {
   /** The last run, if it didn't pass. It's shown until this run gets past its problem, or has a verdict. */
   previous?: Judged | undefined;
   error?: unknown;
-  damage?: DamageSearch;
+  impact?: ImpactSearch;
   /** What to do next, after a pass. */
   activity?: Activity;
   /** Text that's shown in place of the verdict. Its lines are empty until they're loaded. */
@@ -85,14 +85,14 @@ export interface Delivered extends SessionResult {
 }
 
 /** The search for a cluster that a function's bug breaks. */
-export type DamageSearch =
+export type ImpactSearch =
   | { state: 'searching'; progress?: { run: number; of: number }; first?: BrokenRun }
   | ({ state: 'found'; run: string | undefined } & BrokenRun)
   | { state: 'nothing-found' }
   /** The code couldn't be run in a simulated cluster. */
   | { state: 'impossible' };
 
-export type BrokenRun = Pick<Damage, 'sentence' | 'check'>;
+export type BrokenRun = Pick<Impact, 'sentence' | 'check'>;
 
 export type PageContent =
   | { name: 'hint'; hint?: Hint }
@@ -103,8 +103,8 @@ export type PageContent =
   | { name: 'types'; of: Named }
   | { name: 'list' }
   | ({ name: 'incident' } & IncidentDocument)
-  /** What the search for damage has found so far. */
-  | { name: 'damage' };
+  /** What the search for impact has found so far. */
+  | { name: 'impact' };
 
 export type LoopEvent =
   /** The loop has the terminal, for the first time or again. */
@@ -121,7 +121,7 @@ export type LoopEvent =
   | { type: 'result'; delivered: Delivered }
   /** There's no result if the run was canceled, or ended with an error. */
   | { type: 'run-ended'; result: VerifyResult | undefined }
-  | { type: 'damage'; search: DamageSearch }
+  | { type: 'impact'; search: ImpactSearch }
   | { type: 'activity-loaded'; activity: Activity }
   | { type: 'hint-taken'; hint: Hint }
   | { type: 'incident-hints-taken'; hints: IncidentHints }
@@ -136,11 +136,11 @@ export type Effect =
   | { type: 'plan' }
   /** Ends with `run-ended`. */
   | { type: 'verify'; plan: SessionPlan; liveDelayMs: number }
-  /** Cancels the run, and its search for damage. */
+  /** Cancels the run, and its search for impact. */
   | { type: 'cancel' }
   | { type: 'cancel-search' }
   | { type: 'save-last-run'; run: LastRun }
-  | { type: 'find-damage'; name: string; seed: number }
+  | { type: 'find-impact'; name: string; seed: number }
   | { type: 'read-session' }
   | { type: 'load-activity'; stepsBack: number }
   | { type: 'skip-activity'; activity: Activity }

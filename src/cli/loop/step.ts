@@ -55,9 +55,9 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
       return onResult(state, event.delivered);
     case 'run-ended':
       return onRunEnded(state, event.result);
-    case 'damage':
+    case 'impact':
       // While the search goes on, each report adds to the earlier ones.
-      view.damage = event.search.state === 'searching' ? { ...view.damage, ...event.search } : event.search;
+      view.impact = event.search.state === 'searching' ? { ...view.impact, ...event.search } : event.search;
       return [];
     case 'activity-loaded':
       if (!view.judged?.result.passed) return [];

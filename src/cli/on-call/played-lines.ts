@@ -16,7 +16,7 @@ type Options = Page & { verbose?: boolean };
 /** Each step with its response, and the nodes and the people whenever they've changed. */
 export function playedLines(played: readonly PlayedStep[], { paint, width, verbose }: Options): string[] {
   return played.flatMap(
-    ({ line, text, result, nodes, screens, showsHarm, isInBackground, endedAt = 0 }, index) => {
+    ({ line, text, result, nodes, screens, showsImpact, isInBackground, endedAt = 0 }, index) => {
       const before = played[index - 1];
       const step = paint.bold(isInBackground ? `${text} &` : text);
       const isLate = isInBackground && endedAt > (played[index + 1]?.at ?? endedAt);
@@ -24,7 +24,7 @@ export function playedLines(played: readonly PlayedStep[], { paint, width, verbo
       const lines = index === 0 ? [] : [paragraph(`${String(line || '').padStart(2)}  `, step, width)];
       if (result)
         lines.push(paragraph(INDENT + arrow, verbose ? result : cut(result, RESULT_COLUMNS), width));
-      if (showsHarm) lines.push(paint.red(`${INDENT}✖ A client sees the harm during this step.`));
+      if (showsImpact) lines.push(paint.red(`${INDENT}✖ A client sees the harm during this step.`));
       const states = Object.entries(nodes).map((each) => each.join(' '));
       if (JSON.stringify(nodes) !== JSON.stringify(before?.nodes))
         lines.push(paint.dim(paragraph(INDENT, states.join(', '), width)));

@@ -1,7 +1,7 @@
 import { replayAddress } from '../../book/server/served-book.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Inconclusive, Outcome, ToWrite } from '../../verify/outcome.ts';
-import { blameOf, causeOf, damageCulpritOf, isFailure, standingOf, verdictOf } from '../../verify/outcome.ts';
+import { blameOf, causeOf, impactCulpritOf, isFailure, standingOf, verdictOf } from '../../verify/outcome.ts';
 import {
   countWords,
   inconclusiveWords,
@@ -237,10 +237,10 @@ function functionRows(
   if (!options.own) return [];
   const typed = { session: String(session), lang: options.flags?.lang, seed };
   const debug = row('Debug', commandLine('verify', { ...typed, check: [id], debug: true }), options);
-  const culprit = damageCulpritOf(outcome);
+  const culprit = impactCulpritOf(outcome);
   if (!culprit) return [debug];
   const simulate = commandLine('simulate', { ...typed, function: culprit });
-  return [debug, row('Damage', `${simulate} ${options.paint.dim('(in a cluster)')}`, options)];
+  return [debug, row('Impact', `${simulate} ${options.paint.dim('(in a cluster)')}`, options)];
 }
 
 function replayRows(check: CheckResult, options: SummaryOptions): string[] {

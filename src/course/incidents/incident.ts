@@ -21,9 +21,9 @@ export interface Incident {
   /** Set if the fix is a choice, so that undoing a change isn't enough. */
   choice?: Choice;
   /** Recognizes the customer's complaint. */
-  harm: Harm;
+  impact: Impact;
   /** Set if the complaint is that something takes too long. On live nodes, a busy machine can cause that, too. */
-  harmIsDelay?: true;
+  impactIsDelay?: true;
   /** A scenario that needs each of its faults. It also has to work on live nodes. */
   scenario: readonly string[];
   /** The same bug with other timings, names, and sizes. A fix has to survive these, too. */
@@ -85,7 +85,7 @@ export interface Need {
   id: string;
   promise: string;
   scenario: readonly string[];
-  harm: Harm;
+  impact: Impact;
 }
 
 export interface Question {
@@ -94,7 +94,7 @@ export interface Question {
 }
 
 /** @returns what went wrong for a client, as a clause with this run's values; undefined if nothing has so far */
-export type Harm = (seen: Seen) => string | undefined;
+export type Impact = (seen: Seen) => string | undefined;
 
 /** What clients have seen. It says nothing about the nodes' insides. */
 export interface Seen {

@@ -21,6 +21,6 @@ export function answerText({ answer, scenario, realCase }: Incident): string {
   ].join('\n\n');
 }
 
-/** Follows the harm that a scenario does even to correct code. */
+/** Follows the impact that a scenario does even to correct code. */
 export const PROVES_NOTHING =
   'So it proves nothing about the recent changes: the system never promised to survive that. Use milder faults, or give the nodes time to recover.';

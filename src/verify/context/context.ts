@@ -155,21 +155,21 @@ export class StackContext implements CheckContext {
     if (!condition) this.broken(typeof how === 'function' ? how() : how);
   }
 
-  expectStatus(response: NodeResponse, statuses: number | number[], what: string, damage?: string): void {
+  expectStatus(response: NodeResponse, statuses: number | number[], what: string, impact?: string): void {
     const wanted = [statuses].flat();
     this.expect(wanted.includes(response.status), () => ({
       expected: `${what} gets a ${wanted.join(' or ')}`,
       seen: `${response.status} ${JSON.stringify(response.body)}`,
-      damage: damage ?? (response.status >= 500 ? `${what} fails with a ${response.status}` : undefined),
+      impact: impact ?? (response.status >= 500 ? `${what} fails with a ${response.status}` : undefined),
       about: { message: response },
     }));
   }
 
-  expectEqual(actual: unknown, expected: unknown, what: string, about?: Subject, damage?: string): void {
+  expectEqual(actual: unknown, expected: unknown, what: string, about?: Subject, impact?: string): void {
     this.expect(isDeepStrictEqual(actual, expected), () => ({
       ...describeDifference(actual, expected, what),
       about,
-      damage,
+      impact,
     }));
   }
 
@@ -207,8 +207,8 @@ export class StackContext implements CheckContext {
           options.seen?.() ??
           `it still hadn't happened after ${((this.#awakeMs() - began) / 1000).toFixed(1)} s`;
         const about = typeof options.about === 'function' ? options.about() : options.about;
-        const { damage, hints } = options;
-        const how = this.#withEvidence({ expected: what, seen, about, damage, ...(hints && { hints }) });
+        const { impact, hints } = options;
+        const how = this.#withEvidence({ expected: what, seen, about, impact, ...(hints && { hints }) });
         throw isSettled ? new PromiseBroken({ ...how, conclusive: true }) : new TooLate(how);
       }
       await this.#wait(pauseMs);

@@ -51,7 +51,7 @@ export class RecordingClient implements NodeClient {
     throw new Broken({
       expected: `${this.name} responds to ${method} ${path}`,
       seen: responseWords(message),
-      damage: `${this.name} never responds to a client's ${method} ${path}`,
+      impact: `${this.name} never responds to a client's ${method} ${path}`,
       about: { message },
       evidence: body === undefined ? [] : [`request: ${JSON.stringify(body)}`],
     });

@@ -15,7 +15,7 @@ import type { Workers } from '../pool/workers.ts';
 import { SCENARIO_SEEDS, venueOf } from '../scenario/scenario-check.ts';
 import type { ScenarioPlan } from '../scenario/scenario-plan.ts';
 import { trySeeds } from '../seeds.ts';
-import { showsHarm } from '../virtual/damage.ts';
+import { showsImpact } from '../virtual/impact.ts';
 import { unlessAborted } from '../virtual/virtual-phase.ts';
 
 /** The first seed of everything on call. The same scenario has to get the same verdict after every save. */
@@ -25,7 +25,7 @@ export const ON_CALL_SEED = 1;
 const MAX_VERDICTS = 12;
 
 export interface Reproduction {
-  /** A scenario is `unfair` if it harms clients even with correct code. If it's `unfinished`, that isn't its fault. */
+  /** A scenario is `unfair` if it impacts clients even with correct code. If it's `unfinished`, that isn't its fault. */
   kind: 'reproduced' | 'harmless' | 'unfair' | 'too-long' | 'unfinished';
   /** The run that shows it. */
   run: JobResult;
@@ -61,10 +61,10 @@ export class Reproducer {
     const decide = async (): Promise<Reproduction> => {
       const run = await play(brokenDeployment);
       if (run.outcome.kind === 'kept') return { kind: 'harmless', run };
-      if (!showsHarm(run)) return { kind: whyUnfinished(run), run };
+      if (!showsImpact(run)) return { kind: whyUnfinished(run), run };
       const control = await play(fixedDeployment);
       if (control.outcome.kind === 'kept') return { kind: 'reproduced', run };
-      return { kind: showsHarm(control) ? 'unfair' : whyUnfinished(control), run: control };
+      return { kind: showsImpact(control) ? 'unfair' : whyUnfinished(control), run: control };
     };
     const found = await decide();
     // The machine might be the reason for that.

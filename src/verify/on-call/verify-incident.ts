@@ -16,7 +16,7 @@ import type { VerifyResult } from '../result.ts';
 import { firstToExplain } from '../result.ts';
 import { judgeInOrder, resultOf } from '../run.ts';
 import type { IncidentReport, PlayedStep, ScenarioPlan } from '../scenario/scenario-plan.ts';
-import { showsHarm } from '../virtual/damage.ts';
+import { showsImpact } from '../virtual/impact.ts';
 import { NARROWED, OLD_SETTINGS, REPRODUCED, YOUR_SCENARIO } from './incident-checks.ts';
 import { faultsOfPlan, Reproducer, type Reproduction } from './reproducer.ts';
 
@@ -112,17 +112,17 @@ function askToNarrow(faults: readonly FaultLines[]): string {
 
 /** The verdict on a scenario, in a few sentences. */
 export function describeReproduction({ kind, run }: Reproduction, { goal }: LoadedIncident): string {
-  const harm = 'seen' in run.outcome ? run.outcome.seen : '';
+  const impact = 'seen' in run.outcome ? run.outcome.seen : '';
   switch (kind) {
     case 'reproduced':
-      return `Reproduced: ${harm}.`;
+      return `Reproduced: ${impact}.`;
     case 'harmless': {
       const problem = run.played?.find((step) => step.problem)?.problem;
       const reminder = isEndUnseen(run.played ?? []) ? ' No client has looked since your last step.' : '';
       return `Not reproduced yet. ${problem ?? `It counts once ${goal}.${reminder}`}`;
     }
     case 'unfair':
-      return `This run is with correct code, and even there, ${harm}. ${PROVES_NOTHING}`;
+      return `This run is with correct code, and even there, ${impact}. ${PROVES_NOTHING}`;
     case 'too-long':
       return "Your scenario didn't end within a minute of virtual time. Remove the calls and waits that get no response.";
     case 'unfinished':
@@ -143,7 +143,7 @@ function describeFix(
   { choice }: LoadedIncident,
 ): Pick<IncidentReport, 'played' | 'text'> {
   const first = firstToExplain(results);
-  if (!failed?.played || !showsHarm(failed) || first?.outcome.kind !== 'broken')
+  if (!failed?.played || !showsImpact(failed) || first?.outcome.kind !== 'broken')
     return { played: [], text: '' };
   const { played } = failed;
   const { seen } = first.outcome;

@@ -74,7 +74,7 @@ export async function judgeCheck(
   if ('evidence' in outcome) outcome.evidence.unshift(...describeEndless(world, endless));
   const stuck = [...world.endless.values()].find(Boolean);
   if (outcome.kind === 'broken' && stuck)
-    outcome.damage = `${stuck} hangs in an endless loop, and serves no one`;
+    outcome.impact = `${stuck} hangs in an endless loop, and serves no one`;
   const recording = (record || isFailure(outcome)) && { recording: cluster.recording() };
   const ms = realNow() - began;
   return {

@@ -44,17 +44,17 @@ export async function explain(
   const lines = [...outputs].flatMap(([node, texts]) => texts.map((text) => ({ node, text })));
   const printed = lines.map(({ text }) => text);
   const unwritten = stubsIn([how.seen]) ?? stubsIn(printed);
-  let { damage } = how;
+  let { impact } = how;
   for (const node of context.services) {
     if (!record.stopped.has(node) && (await stack.state(node)).status === 'exited')
-      damage = `${node} crashes`;
+      impact = `${node} crashes`;
   }
   const trouble = await troubleIn(outputs, context);
   const outcome: BrokenPromise = {
     kind: 'broken',
     expected: how.expected,
     seen: how.seen,
-    ...(damage && { damage }),
+    ...(impact && { impact }),
     ...(how.hints && { hints: how.hints }),
     evidence: [...trouble, ...(how.evidence ?? [])],
     history: how.history ?? [],

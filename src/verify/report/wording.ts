@@ -14,7 +14,7 @@ export const TITLES = {
   story: 'What happened',
   settings: 'The check started the nodes with',
   output: 'The nodes printed',
-  damage: "Here's what that does:",
+  impact: "Here's what that does:",
 };
 
 /** How every list shows a promise. Counts come in this order. */
@@ -28,18 +28,18 @@ export const STANDINGS: Readonly<Record<Standing, { mark: string; words: string 
   'not-judged': { mark: '·', words: 'not judged' },
 };
 
-/** What the search for a function's damage is doing, before and after a promise has broken. */
+/** What the search for a function's impact is doing, before and after a promise has broken. */
 export function searchWords(hasBroken: boolean, progress?: { run: number; of: number }): string {
   const goal = hasBroken ? 'a run that shows the harm more clearly' : 'a cluster that this bug breaks';
   return `Looking for ${goal}${progress ? `: run ${progress.run} of at most ${progress.of}` : ''}`;
 }
 
-/** What to say if the search for a function's damage ends without any. */
-export const NO_DAMAGE_FOUND =
+/** What to say if the search for a function's impact ends without any. */
+export const NO_IMPACT_FOUND =
   "This bug didn't break any cluster that dsc tried. Some bugs take rare timing to do harm.";
 
 /** What to say if there couldn't be a search. */
-export const NO_DAMAGE_SEARCH =
+export const NO_IMPACT_SEARCH =
   "dsc couldn't run this code in a simulated cluster, so it can't show what the bug does.";
 
 /** More promises than this are counted rather than named. */

@@ -1,5 +1,5 @@
 /** Goes through a scenario line by line, and notes what came of each step. */
-import type { Bulk, ClientCall, Harm, Seen } from '../../course/incidents/incident.ts';
+import type { Bulk, ClientCall, Impact, Seen } from '../../course/incidents/incident.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { Runner } from '../../scenario/runner.ts';
 import { type Line, withNames } from '../../scenario/scenario.ts';
@@ -19,22 +19,22 @@ const LOOK_EVERY_MS = 50;
 const MESSAGES_AT_EACH_END = 4;
 
 export class Play {
-  /** The first harm that a client has seen. */
-  harm: string | undefined;
+  /** The first impact that a client has seen. */
+  impact: string | undefined;
   readonly #context: CheckContext;
   readonly #driver: ContextDriver;
   readonly #runner: Runner;
-  readonly #findHarm: Harm;
+  readonly #findImpact: Impact;
   readonly #played: PlayedStep[];
   readonly #losses: { played: PlayedStep; isLost(): Promise<boolean> }[] = [];
   readonly #openCalls: Promise<void>[] = [];
 
   /** @param played each step is added to it as soon as it begins */
-  constructor(context: CheckContext, driver: ContextDriver, findHarm: Harm, played: PlayedStep[]) {
+  constructor(context: CheckContext, driver: ContextDriver, findImpact: Impact, played: PlayedStep[]) {
     this.#context = context;
     this.#driver = driver;
     this.#runner = new Runner(driver);
-    this.#findHarm = findHarm;
+    this.#findImpact = findImpact;
     this.#played = played;
   }
 
@@ -86,12 +86,12 @@ export class Play {
     }
   }
 
-  /** Looks for the harm in what clients have seen so far. */
+  /** Looks for the impact in what clients have seen so far. */
   async #watch(): Promise<Seen> {
     const seen = await this.#runner.seen();
-    if (this.harm) return seen;
-    this.harm = this.#findHarm(seen);
-    if (this.harm) this.#played.at(-1)!.showsHarm = true;
+    if (this.impact) return seen;
+    this.impact = this.#findImpact(seen);
+    if (this.impact) this.#played.at(-1)!.showsImpact = true;
     return seen;
   }
 

@@ -26,9 +26,9 @@ export async function scenarioCheck(plan: ScenarioPlan, played: PlayedStep[] = [
   const lesson = await loadLesson(plan.session);
   const incident = plan.incident === undefined ? undefined : await loadIncident(plan.incident);
   const need = incident?.choice?.needs.find((each) => each.id === id);
-  const { harm = () => undefined } = need ?? incident ?? {};
+  const { impact = () => undefined } = need ?? incident ?? {};
   // A pause of dsc's own can look like a delay, and most needs are about delays.
-  const conclusive = !need && !incident?.harmIsDelay;
+  const conclusive = !need && !incident?.impactIsDelay;
   const venue = venueOf(lesson, nodes);
   const lines = parseScenario(plan.source, venue);
   const gather = preparePeople(peopleOf(lesson, nodes));
@@ -46,13 +46,14 @@ export async function scenarioCheck(plan: ScenarioPlan, played: PlayedStep[] = [
     scenario: plan,
     async run(context) {
       const people = gather(context);
-      const play = new Play(context, new ContextDriver(context, people), harm, played);
+      const play = new Play(context, new ContextDriver(context, people), impact, played);
       try {
         await play.run(lines, venue.hasElections, plan.bulk);
       } finally {
         for (const person of people.values()) person.close();
       }
-      if (play.harm) context.broken({ expected: promise, seen: play.harm, damage: play.harm, conclusive });
+      if (play.impact)
+        context.broken({ expected: promise, seen: play.impact, impact: play.impact, conclusive });
     },
   };
 }

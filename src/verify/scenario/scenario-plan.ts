@@ -11,7 +11,7 @@ export interface ScenarioPlan {
   nodes: readonly string[];
   /** Environment variables that differ from the Compose file. */
   settings: Readonly<Record<string, string>>;
-  /** The incident whose harm breaks the promise. If one of its needs has this plan's id, that need's harm does. */
+  /** The incident whose impact breaks the promise. If one of its needs has this plan's id, that need's impact does. */
   incident?: string;
 }
 
@@ -32,8 +32,8 @@ export interface PlayedStep {
   endedAt?: number;
   /** Set if the step didn't do what its author wanted: a sentence that begins with its line. */
   problem?: string;
-  /** Set for the step during which a client first saw the harm. */
-  showsHarm?: true;
+  /** Set for the step during which a client first saw the impact. */
+  showsImpact?: true;
   /** Afterward, by name: `leader (term 2)`, or `dead`. */
   nodes: Record<string, string>;
   /** What each person's screen shows afterward. */

@@ -10,8 +10,8 @@ import {
   subjectOf,
   type VerifyResult,
 } from '../../verify/result.ts';
-import type { NoDamage } from '../../verify/virtual/damage.ts';
-import { COURSE, type FoundDamage, type Verified } from '../judge/protocol.ts';
+import type { NoImpact } from '../../verify/virtual/impact.ts';
+import { COURSE, type FoundImpact, type Verified } from '../judge/protocol.ts';
 import { timelineView } from '../panel/timeline.ts';
 import type { OutcomeHost } from '../verdict/outcome-view.ts';
 import { outcomeView } from '../verdict/outcome-view.ts';
@@ -108,19 +108,19 @@ export function worksView(functions: readonly CheckResult[]): HTMLElement {
 }
 
 /** What a function's bug does to a cluster. */
-export function damageView(damage: FoundDamage | NoDamage): HTMLElement {
-  if (typeof damage === 'string') {
-    const why = damage === 'not-found' ? words.NO_DAMAGE_FOUND : words.NO_DAMAGE_SEARCH;
-    return element('div', { class: 'work-damage' }, element('p', {}, why));
+export function impactView(impact: FoundImpact | NoImpact): HTMLElement {
+  if (typeof impact === 'string') {
+    const why = impact === 'not-found' ? words.NO_IMPACT_FOUND : words.NO_IMPACT_SEARCH;
+    return element('div', { class: 'work-impact' }, element('p', {}, why));
   }
-  const { sentence, check, run } = damage;
-  const said = element('p', {}, ...damageSentence(sentence));
-  return element('div', { class: 'work-damage' }, said, replay('See what your bug does', check, run));
+  const { sentence, check, run } = impact;
+  const said = element('p', {}, ...impactSentence(sentence));
+  return element('div', { class: 'work-impact' }, said, replay('See what your bug does', check, run));
 }
 
-/** A `Damage`'s sentence, after its title. */
-export function damageSentence(sentence: string): (Node | string)[] {
-  return [element('b', {}, words.TITLES.damage), ' ', prose(`${sentence}.`)];
+/** An `Impact`'s sentence, after its title. */
+export function impactSentence(sentence: string): (Node | string)[] {
+  return [element('b', {}, words.TITLES.impact), ' ', prose(`${sentence}.`)];
 }
 
 /** The line that a result points at, if any. */
@@ -161,7 +161,7 @@ function unjudged(result: VerifyResult): Part[] {
 }
 
 /** The run of a failed check, which readers can step through. */
-function replay(summary: string, check: CheckResult, events: FoundDamage['run']): HTMLElement {
+function replay(summary: string, check: CheckResult, events: FoundImpact['run']): HTMLElement {
   const figure = element('div');
   const details = folded(summary, figure);
   const show = async () => {

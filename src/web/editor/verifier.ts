@@ -1,6 +1,6 @@
 import { inLanguage } from '../../course/derive/stub.ts';
 import type { Language } from '../../course/lessons/languages.ts';
-import { blameOf, damageCulpritOf, verdictOf } from '../../verify/outcome.ts';
+import { blameOf, impactCulpritOf, verdictOf } from '../../verify/outcome.ts';
 import { searchWords } from '../../verify/report/wording.ts';
 import { type CheckResult, firstToExplain, type VerifyResult } from '../../verify/result.ts';
 import { DEEP } from '../../verify/seeds.ts';
@@ -12,8 +12,8 @@ import { codeOf, loadStarter, runnableCodeOf } from './readers-code.ts';
 import type { SiteTask } from './site-data.ts';
 import { load, save } from './storage.ts';
 import {
-  damageSentence,
-  damageView,
+  impactSentence,
+  impactView,
   type Mistake,
   mistakeIn,
   sampleView,
@@ -101,7 +101,7 @@ export class Verifier {
       const code = await runnableCodeOf(this.#task.session, this.#language, (task) => this.#canStandIn(task));
       const result = await this.#judge(code, run.signal);
       // The verdict stands, whatever happens to this search.
-      this.#findDamage(code, result, run.signal).catch(() => {});
+      this.#findImpact(code, result, run.signal).catch(() => {});
     } catch (error) {
       const why = run.signal.aborted ? 'Stopped before there was a verdict.' : (error as Error).message;
       if (this.#run === run) this.#show(headline('open', why));
@@ -165,24 +165,24 @@ export class Verifier {
     return verified.result;
   }
 
-  async #findDamage(code: ReadersCode, { results, seed }: VerifyResult, signal: AbortSignal): Promise<void> {
+  async #findImpact(code: ReadersCode, { results, seed }: VerifyResult, signal: AbortSignal): Promise<void> {
     const outcome = firstToExplain(results)?.outcome;
-    const name = outcome && damageCulpritOf(outcome);
+    const name = outcome && impactCulpritOf(outcome);
     if (!name) return;
     const status = element('span', {}, `${searchWords(false)}…`);
-    const note = element('p', { class: 'work-damage' }, status);
+    const note = element('p', { class: 'work-impact' }, status);
     let hasBroken = false;
     const onProgress = (event: Progress) => {
       if (event.type === 'searching') status.textContent = `${searchWords(hasBroken, event)}…`;
       if (event.type !== 'broken') return;
       hasBroken = true;
       status.textContent = `${searchWords(hasBroken)}…`;
-      note.prepend(...damageSentence(event.sentence), ' ');
+      note.prepend(...impactSentence(event.sentence), ' ');
     };
     this.#verdict.append(note);
     try {
-      const damage = await judge.ask('damage', { ...code, seed, name }, { onProgress, signal });
-      const view = damageView(damage);
+      const impact = await judge.ask('impact', { ...code, seed, name }, { onProgress, signal });
+      const view = impactView(impact);
       note.after(view);
       this.#spoken.textContent = view.firstChild?.textContent ?? '';
     } finally {

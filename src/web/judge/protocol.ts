@@ -3,7 +3,7 @@ import type { Language } from '../../course/lessons/languages.ts';
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import type { CheckResult, VerifyResult } from '../../verify/result.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
-import type { NoDamage } from '../../verify/virtual/damage.ts';
+import type { NoImpact } from '../../verify/virtual/impact.ts';
 
 /** Where the reader's code seems to be. Places in verdicts begin with it: `/course/python/messaging/retry.py:12`. */
 export const COURSE = '/course';
@@ -24,7 +24,7 @@ export type Progress =
   | VerifyEvent
   /** Python is being downloaded, or started if `share` is 1. */
   | { type: 'loading'; share: number }
-  /** The search for damage has begun another run. */
+  /** The search for impact has begun another run. */
   | { type: 'searching'; run: number; of: number }
   /** The search has found its first broken promise, and goes on. */
   | { type: 'broken'; sentence: string };
@@ -37,7 +37,7 @@ export interface Verified {
 }
 
 /** What a function's bug does to a cluster. */
-export interface FoundDamage {
+export interface FoundImpact {
   /** Without a capital or a period: `node1 and node3 both lead in term 4`. */
   sentence: string;
   check: CheckResult;
@@ -54,7 +54,7 @@ export interface Requests {
    */
   verify(request: ReadersCode & { seed: number; first?: string | undefined; only?: boolean }): Verified;
   /** @param request.name a failure's `culprit` */
-  damage(request: ReadersCode & { seed: number; name: string }): FoundDamage | NoDamage;
+  impact(request: ReadersCode & { seed: number; name: string }): FoundImpact | NoImpact;
 }
 
 export type ToJudge = { id: number; name: keyof Requests; request: unknown } | { id: number; name: 'cancel' };

@@ -10,7 +10,7 @@ import type { JobResult } from '../../verify/pool/jobs.ts';
 import { type Code, prepareCode } from '../../verify/pool/prepare.ts';
 import { Workers } from '../../verify/pool/workers.ts';
 import { loadSuite } from '../../verify/suite.ts';
-import { type Damage, findDamage } from '../../verify/virtual/damage.ts';
+import { findImpact, type Impact } from '../../verify/virtual/impact.ts';
 import { unlessAborted } from '../../verify/virtual/virtual-phase.ts';
 import { loadPack } from './pack.ts';
 import { PAGE, placeCode } from './platform.ts';
@@ -56,12 +56,12 @@ const handlers: Handlers = {
     return failed?.recording ? { result, run: replayOf(failed, run) } : { result };
   },
 
-  async damage({ name, seed }, run) {
+  async impact({ name, seed }, run) {
     const onProgress = (number: number, of: number) => run.onEvent({ type: 'searching', run: number, of });
-    const onBroken = ({ sentence }: Damage) => run.onEvent({ type: 'broken', sentence });
-    const damage = await findDamage({ ...run, name, seed, onProgress, onBroken }, PAGE);
-    if (typeof damage === 'string') return damage;
-    return { sentence: damage.sentence, check: damage.check, run: replayOf(damage.failed, run) };
+    const onBroken = ({ sentence }: Impact) => run.onEvent({ type: 'broken', sentence });
+    const impact = await findImpact({ ...run, name, seed, onProgress, onBroken }, PAGE);
+    if (typeof impact === 'string') return impact;
+    return { sentence: impact.sentence, check: impact.check, run: replayOf(impact.failed, run) };
   },
 };
 

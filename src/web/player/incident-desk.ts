@@ -1,5 +1,5 @@
 /** What an incident adds to a figure: a box for any step, and the verdict. It's in the incident's own script. */
-import type { Harm } from '../../course/incidents/incident.ts';
+import type { Impact } from '../../course/incidents/incident.ts';
 import { PROVES_NOTHING } from '../../course/incidents/texts.ts';
 import type { RunPlan } from '../../observe/playback/observer.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
@@ -7,18 +7,18 @@ import { element, write } from '../widgets/dom.ts';
 import { actionWords } from './action-words.ts';
 import type { FigureAddition } from './main.ts';
 
-/** The same harm can reach a client a little later with our code, so that run goes on for this much longer, virtual ms. */
+/** The same impact can reach a client a little later with our code, so that run goes on for this much longer, virtual ms. */
 const CONTROL_MS = 200;
 
 export interface PageIncident {
   id: string;
-  harm: Harm;
+  impact: Impact;
   /** Our fixed code, and the cluster with our settings. */
   fixed: { program: CompiledProgram; plan: RunPlan };
 }
 
-/** As in the terminal, the reader's steps count if a client sees the harm, and wouldn't with our fix. */
-export function incidentDesk({ id, harm, fixed }: PageIncident): FigureAddition {
+/** As in the terminal, the reader's steps count if a client sees the impact, and wouldn't with our fix. */
+export function incidentDesk({ id, impact, fixed }: PageIncident): FigureAddition {
   return ({ player, run, story, Run }) => {
     const verdict = element('p', { class: 'cluster-verdict', role: 'status' });
     const steps = element('pre');
@@ -41,17 +41,17 @@ export function incidentDesk({ id, harm, fixed }: PageIncident): FigureAddition 
       if (!seen) return 'Not reproduced yet.';
       const control = new Run(fixed.program, fixed.plan, run.actions);
       await control.goTo(run.now + CONTROL_MS);
-      const ours = harm(await control.seen());
+      const ours = impact(await control.seen());
       if (ours) return `Even with correct code, ${ours}. ${PROVES_NOTHING} Go back in time to try again.`;
       return `✔ Reproduced: ${seen}. Correct code survives the same steps. To find the cause and fix it: npx dsc oncall ${id}`;
     };
-    /** The harm that the verdict is about. */
+    /** The impact that the verdict is about. */
     let judged: string | undefined = '';
     const update = async () => {
       const own = run.actions.filter((action) => !story.actions.includes(action) && action.at <= run.now);
       const lines = own.map((action) => actionWords({ ...action, at: Math.max(0, action.at - story.begin) }));
       write(steps, [...lines, `${Math.max(0, Math.ceil(run.now - story.begin))} wait 1s`].join('\n'));
-      const seen = harm(await run.seen());
+      const seen = impact(await run.seen());
       if (seen !== judged) write(verdict, await judge(seen));
       judged = seen;
     };

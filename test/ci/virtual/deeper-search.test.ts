@@ -48,7 +48,7 @@ test('only a run from scratch searches deeply, shows its progress, and finds a n
   expect((await verifySimulated(run)).verdict).toBe('pass');
   expect(progress).toHaveLength(1);
   const { results } = await verifySimulated({ ...run, track: FROM_SCRATCH });
-  expect(outcomeAs('broken', results[0]).damage).toMatch(
+  expect(outcomeAs('broken', results[0]).impact).toMatch(
     /can reach each other, but node\d doesn't serve its clients/,
   );
   expect(progress).toContain(`Bad day 1 of ${checks[0]!.deepSeeds}`);

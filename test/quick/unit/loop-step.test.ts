@@ -158,7 +158,7 @@ test('a save waits while the debugger has the terminal', async () => {
   expect(loop.send({ type: 'shown' })).toEqual([{ type: 'plan' }]);
 });
 
-const SEARCH: Effect = { type: 'find-damage', name: 'receive', seed: 1 };
+const SEARCH: Effect = { type: 'find-impact', name: 'receive', seed: 1 };
 
 test('the search for damage makes way for the debugger', async () => {
   const loop = await openLoop();
@@ -166,7 +166,7 @@ test('the search for damage makes way for the debugger', async () => {
   expect(loop.finish({ receive: WRONG_FUNCTION })).toContainEqual(SEARCH);
   expect(loop.press('d')).toMatchObject([{ type: 'cancel-search' }, { type: 'leave' }]);
   expect(loop.send({ type: 'shown' })).toEqual([SEARCH]);
-  loop.send({ type: 'damage', search: { state: 'nothing-found' } });
+  loop.send({ type: 'impact', search: { state: 'nothing-found' } });
   expect(loop.press('d')).toMatchObject([{ type: 'leave' }]);
   expect(loop.send({ type: 'shown' })).toEqual([]);
 });
@@ -182,21 +182,21 @@ test('"see it break" shows the first broken promise while the search goes on, an
   const loop = await openLoop();
   loop.plan();
   loop.finish({ receive: WRONG_FUNCTION });
-  loop.send({ type: 'damage', search: { state: 'searching', progress: { run: 3, of: 50 } } });
+  loop.send({ type: 'impact', search: { state: 'searching', progress: { run: 3, of: 50 } } });
   expect(loop.screen()).not.toContain('Looking for');
   loop.press('s');
   expect(loop.screen()).toContain('run 3 of at most 50');
 
   const first = { sentence: 'it breaks a promise', check: resultOf(loop.suite.checks[0]!, BROKEN, []) };
-  loop.send({ type: 'damage', search: { state: 'searching', first } });
-  loop.send({ type: 'damage', search: { state: 'searching', progress: { run: 4, of: 50 } } });
+  loop.send({ type: 'impact', search: { state: 'searching', first } });
+  loop.send({ type: 'impact', search: { state: 'searching', progress: { run: 4, of: 50 } } });
   expect(loop.screen()).toMatch(/Seen +two replies.*it breaks a promise.*run 4 of at most 50/s);
   loop.press('b');
   expect(loop.screen()).toContain('it breaks a promise');
 
   const timeline = { ...BROKEN.timeline, rows: [{} as TimelineRow] };
   const check = resultOf(loop.suite.checks[0]!, { ...BROKEN, timeline }, []);
-  loop.send({ type: 'damage', search: { state: 'found', sentence: 'Ann pays twice', check, run: 'b-run' } });
+  loop.send({ type: 'impact', search: { state: 'found', sentence: 'Ann pays twice', check, run: 'b-run' } });
   expect(loop.screen()).toContain('Ann pays twice');
   expect(loop.press('s')).toMatchObject([{ type: 'leave', to: { name: 'replay', run: 'b-run' } }]);
 });

@@ -42,7 +42,7 @@ test('promises, failures, and nudges never name our code, which not every learne
   // A pair of hints is a list of two texts, each on its own line.
   const nudge = String.raw`\[\n\s*(${literal}),\n\s*${literal},\n\s*\]`;
   const shown = new RegExp(
-    String.raw`${nudge}|\b(?:promise|expected|seen|damage|hints):\s*\[?(${literal})`,
+    String.raw`${nudge}|\b(?:promise|expected|seen|impact|hints):\s*\[?(${literal})`,
     'g',
   );
   const sources = await textsIn('lessons', /^(?!.*(functions|predictions|lesson\.ts)).*\.ts$/);

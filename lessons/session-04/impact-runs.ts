@@ -1,5 +1,5 @@
-/** The runs that "see it break" tries first for each function. Written by `npm run accuracy -- harmful-runs`. */
-export const harmfulRuns = {
+/** The runs that "see it break" tries first for each function. Written by `npm run accuracy -- impact-runs`. */
+export const impactRuns = {
   majorityIndex: [
     { id: 'written-anywhere', seed: 1 },
     { id: 'promised-is-on-disk', seed: 1 },

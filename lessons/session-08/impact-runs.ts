@@ -1,5 +1,5 @@
-/** The runs that "see it break" tries first for each function. Written by `npm run accuracy -- harmful-runs`. */
-export const harmfulRuns = {
+/** The runs that "see it break" tries first for each function. Written by `npm run accuracy -- impact-runs`. */
+export const impactRuns = {
   becomeFollower: [
     { id: 'cut-off-and-back', seed: 1 },
     { id: 'bad-day', seed: 12 },

@@ -1,38 +1,38 @@
 /** Lays out what a function's bug does to a cluster, while dsc is still searching, and afterward. */
 
-import { NO_DAMAGE_FOUND, NO_DAMAGE_SEARCH, searchWords, TITLES } from '../../verify/report/wording.ts';
+import { NO_IMPACT_FOUND, NO_IMPACT_SEARCH, searchWords, TITLES } from '../../verify/report/wording.ts';
 import type { Context } from '../context.ts';
 import { inline } from '../output/inline.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { heightOf, stacked } from '../output/rows.ts';
 import { brokenPromise } from '../verify/broken-promise.ts';
 import { plainPage } from '../verify/verdict-text.ts';
-import type { BrokenRun, DamageSearch } from './state.ts';
+import type { BrokenRun, ImpactSearch } from './state.ts';
 
-/** The damage in one sentence. Empty until a promise has broken. */
-export function damageSentence(search: DamageSearch, { paint, width }: Context): string[] {
+/** The impact in one sentence. Empty until a promise has broken. */
+export function impactSentence(search: ImpactSearch, { paint, width }: Context): string[] {
   const sentence = bestRunOf(search)?.sentence;
-  return sentence ? [paragraph('', `${paint.bold(TITLES.damage)} ${inline(sentence, paint)}.`, width)] : [];
+  return sentence ? [paragraph('', `${paint.bold(TITLES.impact)} ${inline(sentence, paint)}.`, width)] : [];
 }
 
 /**
  * The best run so far, and how the search is going.
  * @param room how many lines it should take; Infinity if there's no limit
  */
-export function damagePage(search: DamageSearch, room: number, context: Context): string[] {
-  const end = [...damageSentence(search, context), ...statusLines(search, context)];
+export function impactPage(search: ImpactSearch, room: number, context: Context): string[] {
+  const end = [...impactSentence(search, context), ...statusLines(search, context)];
   const check = bestRunOf(search)?.check;
   if (check?.outcome.kind !== 'broken') return end;
   const left = room - heightOf(end, context.width) - 1;
   return stacked(brokenPromise(check.promise, check.outcome, left, plainPage(context)), end);
 }
 
-function bestRunOf(search: DamageSearch): BrokenRun | undefined {
+function bestRunOf(search: ImpactSearch): BrokenRun | undefined {
   if (search.state === 'searching') return search.first;
   return search.state === 'found' ? search : undefined;
 }
 
-function statusLines(search: DamageSearch, { paint, width, isTTY }: Context): string[] {
+function statusLines(search: ImpactSearch, { paint, width, isTTY }: Context): string[] {
   switch (search.state) {
     case 'searching': {
       // Where lines can only be appended, every number would take a line of its own.
@@ -43,8 +43,8 @@ function statusLines(search: DamageSearch, { paint, width, isTTY }: Context): st
     case 'found':
       return [];
     case 'nothing-found':
-      return [paragraph('', NO_DAMAGE_FOUND, width)];
+      return [paragraph('', NO_IMPACT_FOUND, width)];
     case 'impossible':
-      return [paragraph('', NO_DAMAGE_SEARCH, width)];
+      return [paragraph('', NO_IMPACT_SEARCH, width)];
   }
 }

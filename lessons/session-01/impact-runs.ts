@@ -1,5 +1,5 @@
-/** The runs that "see it break" tries first for each function. Written by `npm run accuracy -- harmful-runs`. */
-export const harmfulRuns = {
+/** The runs that "see it break" tries first for each function. Written by `npm run accuracy -- impact-runs`. */
+export const impactRuns = {
   backoffMs: [{ id: 'growing-pauses', seed: 1 }],
   sendWithRetry: [
     { id: 'growing-pauses', seed: 1 },

@@ -7,10 +7,10 @@ import { findFunction } from '../../../src/course/derive/our-versions.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { exerciseFile, type Language } from '../../../src/course/lessons/languages.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
-import { recordDamage } from '../../../src/session/record-damage.ts';
+import { recordImpact } from '../../../src/session/record-impact.ts';
 import { findTarget } from '../../../src/session/session-target.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
-import type { Damage } from '../../../src/verify/virtual/damage.ts';
+import type { Impact } from '../../../src/verify/virtual/impact.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -34,14 +34,14 @@ async function learner(line: string, language: Language = 'typescript') {
 test('a wrong function breaks a cluster before the others are written, and the printed command repeats that', async () => {
   const { workspace } = await learner('const isFree = true;');
   const verified = await dsc(['verify', '8', 'onRequestVote'], workspace);
-  const words = /Damage +(?:npx )?dsc (simulate .* --seed \d+)/.exec(verified.stdout)![1]!.split(' ');
+  const words = /Impact +(?:npx )?dsc (simulate .* --seed \d+)/.exec(verified.stdout)![1]!.split(' ');
   const told = await dsc(words, workspace);
   expect(told.exitCode).toBe(1);
   expect(told.stdout).toContain(words.join(' '));
   const { check } = json(await dsc(['replay', '--json'], workspace));
-  const { damage, results } = json(await dsc([...words, '--json'], workspace));
-  expect(damage).toMatch(/node\d (votes for both|and node\d both lead)/);
-  expect(told.stdout.replace(/\s+/g, ' ')).toContain(`Here's what your onRequestVote does: ${damage}.`);
+  const { impact, results } = json(await dsc([...words, '--json'], workspace));
+  expect(impact).toMatch(/node\d (votes for both|and node\d both lead)/);
+  expect(told.stdout.replace(/\s+/g, ' ')).toContain(`Here's what your onRequestVote does: ${impact}.`);
   expect(results[0].outcome.timeline).toEqual(check.outcome.timeline);
 });
 
@@ -49,9 +49,9 @@ test("the first story and the best one have the learner's paths and lines, altho
   const { workspace, place } = await learner("const isFree = true; if (from) throw new Error('oops');");
   const onBroken = vi.fn();
   const options = { seed: 1, signal: new AbortController().signal, onBroken };
-  const damage = await recordDamage(await findTarget(workspace, '8'), { ...options, name: VOTE.id });
+  const impact = await recordImpact(await findTarget(workspace, '8'), { ...options, name: VOTE.id });
   expect(onBroken).toHaveBeenCalledOnce();
-  for (const { check } of [onBroken.mock.calls[0]![0], damage] as Damage[])
+  for (const { check } of [onBroken.mock.calls[0]![0], impact] as Impact[])
     expect(JSON.stringify(check.outcome)).toContain(`${place}:`);
 });
 
@@ -78,7 +78,7 @@ test('a crash has no damage to offer', async () => {
   const { workspace } = await learner('const isFree = node.nothing.here;');
   const { stdout } = await dsc(['verify', '8', 'onRequestVote'], workspace);
   expect(stdout).toMatch(/TypeError.*Debug/s);
-  expect(stdout).not.toContain('Damage');
+  expect(stdout).not.toContain('Impact');
 });
 
 test('a correct function and an unwritten one have no damage', async () => {
@@ -94,7 +94,7 @@ test.each([
   const { workspace } = await learner(line, language);
   const saved = new AbortController();
   const judge = vi.spyOn(Workers.prototype, 'judge');
-  const search = recordDamage(await findTarget(workspace, '8'), {
+  const search = recordImpact(await findTarget(workspace, '8'), {
     name: VOTE.id,
     seed: 1,
     signal: saved.signal,

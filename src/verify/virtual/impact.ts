@@ -8,7 +8,7 @@ import { VIRTUAL_TIMEOUT_SCALE } from '../context/timeout-scale.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { sameName } from '../functions/names.ts';
-import { loadChecks, loadHarmfulRuns } from '../load-checks.ts';
+import { loadChecks, loadImpactRuns } from '../load-checks.ts';
 import { type BrokenPromise, blameOf, NOT_REACHED, verdictOf } from '../outcome.ts';
 import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
 import type { Copies, Platform } from '../pool/platform.ts';
@@ -35,7 +35,7 @@ const OTHERS_INPUTS = 25;
 /** The search runs while the learner works, so it leaves most of a large machine alone. */
 const THREADS = 2;
 
-export interface DamageOptions extends Code {
+export interface ImpactOptions extends Code {
   /** The function's name, in either language. If it fails because of another one, the search is about that one. */
   name: string;
   /** With the same code, the same seed gives the same story. */
@@ -44,11 +44,11 @@ export interface DamageOptions extends Code {
   /** Called before each run, with its number from 1, and the most runs that the search will try. */
   onProgress?: (run: number, of: number) => void;
   /** Called with the first run that breaks a promise. The search goes on for one that's shorter, or that harms a client. */
-  onBroken?: (damage: Damage) => void;
+  onBroken?: (impact: Impact) => void;
 }
 
 /** A run that breaks a promise, and keeps it with our version of the function. Its paths and lines are the learner's. */
-export interface Damage {
+export interface Impact {
   /** The id of the function with the bug. */
   culprit: string;
   /** The promise that breaks. It's the only one in `result`. */
@@ -60,15 +60,15 @@ export interface Damage {
   sentence: string;
 }
 
-/** Why there's no damage to show. It's `unclear` if the function isn't written, can't be called or simulated, or isn't to blame. */
-export type NoDamage = 'passes' | 'unclear' | 'not-found';
+/** Why there's no impact to show. It's `unclear` if the function isn't written, can't be called or simulated, or isn't to blame. */
+export type NoImpact = 'passes' | 'unclear' | 'not-found';
 
 /**
  * Looks for a cluster that the bug in this function breaks, in virtual time. Other functions that are wrong or
  * unwritten are replaced with ours, in a copy. It has its own threads, and tries a fixed number of runs.
  * @throws the signal's reason if it aborts, which ends the threads at once
  */
-export async function findDamage(options: DamageOptions, platform: Platform): Promise<Damage | NoDamage> {
+export async function findImpact(options: ImpactOptions, platform: Platform): Promise<Impact | NoImpact> {
   const { lesson, name, signal } = options;
   const { openCopies } = await platform.tools();
   signal.throwIfAborted();
@@ -99,7 +99,7 @@ export async function findDamage(options: DamageOptions, platform: Platform): Pr
       const culprit = functions.map(culpritOf).includes(named.id) ? named.id : culpritOf(named);
       const own = functions.find(({ id }) => id === culprit);
       const others = functions.filter((each) => each !== own && verdictOf(outcomeOf(each)) === 'fail');
-      if (own) return await damageOf(own, others, search);
+      if (own) return await impactOf(own, others, search);
       if (outcomeOf(named).kind !== 'kept') return 'unclear';
     }
     return 'passes';
@@ -110,7 +110,7 @@ export async function findDamage(options: DamageOptions, platform: Platform): Pr
   }
 }
 
-interface Search extends DamageOptions {
+interface Search extends ImpactOptions {
   /** The threads that run the code with the bug. */
   workers: Workers;
   /** The threads that run the same code with our version of the function. */
@@ -118,11 +118,11 @@ interface Search extends DamageOptions {
   copies: Copies;
 }
 
-async function damageOf(
+async function impactOf(
   own: FunctionCheck,
   others: FunctionCheck[],
   search: Search,
-): Promise<Damage | NoDamage> {
+): Promise<Impact | NoImpact> {
   const { lesson, workers, control, copies, seed, signal } = search;
   const theirs = { ...search, ...(await prepareCode(search, workers.platform)) };
   const withTheirs = await copyWithOurVersions(theirs, others, copies);
@@ -137,7 +137,7 @@ async function damageOf(
   workers.setUp(withBug);
   control.setUp(without);
   const checks = await loadChecks(lesson.number);
-  const known = (await loadHarmfulRuns(lesson.number))[nameIn(own.id, 'typescript')] ?? [];
+  const known = (await loadImpactRuns(lesson.number))[nameIn(own.id, 'typescript')] ?? [];
   const jobs = [
     ...known.filter((job) => checks.some(({ id }) => id === job.id)),
     ...jobsFor(own, checks, seed),
@@ -147,7 +147,7 @@ async function damageOf(
     proof: `With our version of \`${own.id}\`, the same run passes.`,
     culprit: { id: own.id, chapter: own.chapter },
   };
-  const describe = async (run: FinishedJob): Promise<Damage> => {
+  const describe = async (run: FinishedJob): Promise<Impact> => {
     const check = checks.find(({ id }) => id === run.job.id)!;
     const failed = buggy.asLearners(run.result);
     // A check's hints guess at the mistake, so they can only lead away from its place.
@@ -162,15 +162,15 @@ async function damageOf(
       { ...search, track: GUIDED, checks: [check], all: false, onEvent() {} },
     );
     const promise = check.promise.replace(/^.(?![A-Z])/, (first) => first.toLowerCase());
-    const sentence = outcome.damage ?? `it breaks the promise that ${promise}`;
+    const sentence = outcome.impact ?? `it breaks the promise that ${promise}`;
     return { sentence, culprit: own.id, check: result.results[0]!, result, failed };
   };
   const onFirst = async (run: FinishedJob) => search.onBroken?.(await describe(run));
   const found = await unlessAborted(bestRun(jobs, search, onFirst), signal);
   if (typeof found === 'string') return found;
-  const damage = await describe(found);
-  if (!showsHarm(found.result)) damage.sentence += ', although dsc found no run in which a client notices';
-  return damage;
+  const impact = await describe(found);
+  if (!showsImpact(found.result)) impact.sentence += ', although dsc found no run in which a client notices';
+  return impact;
 }
 
 /** The runs to try after those that are known to do harm, in order. Checks from the function's own section of the book are the most likely to break. */
@@ -185,14 +185,14 @@ export function jobsFor({ chapter }: FunctionCheck, checks: readonly Check[], se
 }
 
 /**
- * The first confirmed failure that says what its damage is, or else the first confirmed one, shrunk.
+ * The first confirmed failure that says what its impact is, or else the first confirmed one, shrunk.
  * @param onFirst called with the first confirmed one
  */
 async function bestRun(
   jobs: readonly Job[],
   { workers, control, onProgress }: Search,
   onFirst: (run: FinishedJob) => Promise<void>,
-): Promise<FinishedJob | NoDamage> {
+): Promise<FinishedJob | NoImpact> {
   const isOwn = async ({ job }: FinishedJob) => (await control.judge(job)).outcome.kind === 'kept';
   const running: Promise<JobResult>[] = [];
   let best: FinishedJob | undefined;
@@ -206,17 +206,17 @@ async function bestRun(
     if (result.unsimulated && index === 0) return 'unclear';
     // A bug can flood one run with messages, and still show in another. Those runs are slow, so any story will do.
     if (result.unsimulated && best) break;
-    const isBetter = best ? showsHarm(result) : isBroken(result);
+    const isBetter = best ? showsImpact(result) : isBroken(result);
     if (!isBetter || !(await isOwn({ job, result }))) continue;
     if (!best) await onFirst({ job, result });
     best = { job, result };
-    if (showsHarm(result)) break;
+    if (showsImpact(result)) break;
   }
   if (!best) return 'not-found';
   const shorter = await shrink(
     best,
     (job) => workers.judge(job),
-    showsHarm(best.result) ? showsHarm : isBroken,
+    showsImpact(best.result) ? showsImpact : isBroken,
     SHRINK_MS,
   );
   return shorter !== best && (await isOwn(shorter)) ? shorter : best;
@@ -227,6 +227,6 @@ function isBroken({ outcome }: JobResult): boolean {
 }
 
 /** Whether the run broke a promise in a way that a client would notice. */
-export function showsHarm({ outcome }: JobResult): boolean {
-  return outcome.kind === 'broken' && outcome.damage !== undefined;
+export function showsImpact({ outcome }: JobResult): boolean {
+  return outcome.kind === 'broken' && outcome.impact !== undefined;
 }
