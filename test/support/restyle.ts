@@ -10,7 +10,7 @@ import type { Language } from '../../src/course/lessons/languages.ts';
 import { writeTree } from '../../src/machine/files/files.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
-/** Everything in it looks like a slip, unless it's read as text. */
+/** Everything in it looks like a common mistake, unless it's read as text. */
 const DECOY = 'voted_for=2^3 votedFor sleep(pause_ms) Date.now()';
 
 /** Another layout: a real formatter with unusual settings for TypeScript, and tabs and other quotes for Python. */

@@ -66,7 +66,11 @@ async function packOf(lesson: Lesson, lessons: readonly Lesson[]): Promise<strin
     ...find([lesson], 'checks/*.ts'),
     ...find([lesson], 'impact-runs.ts'),
   ];
-  const pages = ['lessons/shared/slips.md', ...find(ofSystem, 'exercises.md'), ...find(soFar, 'hints.md')];
+  const pages = [
+    'lessons/shared/common-mistakes.md',
+    ...find(ofSystem, 'exercises.md'),
+    ...find(soFar, 'hints.md'),
+  ];
   const texts = Object.fromEntries(pages.map((path) => [path, readFileSync(packagePath(path), 'utf8')]));
   const launches: Record<string, unknown> = {};
   const code = { typescript: packagePath(SOLUTIONS.typescript), python: packagePath(SOLUTIONS.python) };

@@ -12,6 +12,7 @@ import { INPUTS } from '../pool/jobs.ts';
 import type { Swap } from '../pool/platform.ts';
 import { blameProvidedCode, hasChangedProvidedCode } from '../report/blame.ts';
 import { helpWith } from '../report/help.ts';
+import { findCommonMistake } from './common-mistakes.ts';
 import { isResolved } from './compare.ts';
 import { findCulprit } from './culprit.ts';
 import type { Explained } from './explain-counterexample.ts';
@@ -20,7 +21,6 @@ import type { FunctionCheck } from './function-check.ts';
 import { lookUpHint, parseHints } from './hints.ts';
 import { type Counterexample, ignoreIfNotCallable, type Judging, judgeFunction } from './judge-function.ts';
 import { findProvidedCrash, type ProvidedCrash } from './provided-crash.ts';
-import { findSlip } from './slips.ts';
 import type { Library } from './test-case.ts';
 import { isPartOf, TwoVersions } from './two-versions.ts';
 
@@ -127,13 +127,13 @@ async function explainOwnMistake(
   const provided = await blameProvidedCode({ ...setup, languages: [language] }, functions, passesWith);
   if (provided) return { outcome: { ...outcome, blame: provided, hints: undefined }, call };
 
-  const slip = await slipIn(check, check, traced, inquiry);
-  const blame = blameFunction(check, slip?.line, inquiry);
-  if (traced.place && !slip?.line) blame.place = outcome.blame.place;
+  const commonMistake = await commonMistakeIn(check, check, traced, inquiry);
+  const blame = blameFunction(check, commonMistake?.line, inquiry);
+  if (traced.place && !commonMistake?.line) blame.place = outcome.blame.place;
   // The general hint is about the task, so it would lead away from a crash or an endless loop.
   const hasEnded = found.complaint !== undefined && found.complaint.kind !== 'crash';
   const general = hasEnded ? check.hints : undefined;
-  return { outcome: { ...outcome, blame, hints: slip?.hints ?? outcome.hints ?? general }, call };
+  return { outcome: { ...outcome, blame, hints: commonMistake?.hints ?? outcome.hints ?? general }, call };
 }
 
 /** The culprit passes on its own, so only its caller shows the mistake. The caller's hints would lead away from it. */
@@ -148,9 +148,9 @@ async function explainThroughCaller(
   const { outcome, call } = explainCounterexample(caller, traced, language, setup);
   const crash = traced.place?.file === exerciseFile(culprit.file, language) ? traced.place.line : 0;
   const crashed = versions.fileOf(culprit, 'theirs').findLast(({ line }) => line <= crash);
-  const slip = await slipIn(culprit, caller, traced, inquiry);
-  const line = slip?.line ?? (crashed && isPartOf(crashed, culprit, language) ? crash : undefined);
-  const hints = line === undefined ? undefined : slip?.hints;
+  const commonMistake = await commonMistakeIn(culprit, caller, traced, inquiry);
+  const line = commonMistake?.line ?? (crashed && isPartOf(crashed, culprit, language) ? crash : undefined);
+  const hints = line === undefined ? undefined : commonMistake?.hints;
   return { outcome: { ...outcome, blame: blameFunction(culprit, line, inquiry), hints }, call };
 }
 
@@ -172,10 +172,15 @@ function blameFunction(
 }
 
 /**
- * Looks for a common slip, such as a missing `await`, that explains the failure.
+ * Looks for a common common mistake, such as a missing `await`, that explains the failure.
  * @param called the function that `found` is a counterexample for
  */
-async function slipIn(culprit: FunctionCheck, called: FunctionCheck, found: Traced, inquiry: Inquiry) {
+async function commonMistakeIn(
+  culprit: FunctionCheck,
+  called: FunctionCheck,
+  found: Traced,
+  inquiry: Inquiry,
+) {
   const { reference, versions, language } = inquiry;
   const { testCase, outcome: seen, place, providedCrash } = found;
   const [expected] = await reference.perform([testCase]);
@@ -192,15 +197,18 @@ async function slipIn(culprit: FunctionCheck, called: FunctionCheck, found: Trac
     if (typeof again !== 'object') return again === 'pass';
     return again.complaint !== undefined && isResolved(found.complaint, again.complaint);
   };
-  const slip = await findSlip(
+  const commonMistake = await findCommonMistake(
     culprit,
     versions,
     { testCase, seen, expected, found, hasCrashed: Boolean(place), called: providedCrash?.called },
     resolves,
   );
-  if (!slip) return undefined;
-  const texts = parseHints(await readFile(join(lessonsPath(), 'shared', 'slips.md'), 'utf8'));
-  return { line: slip.line, hints: helpWith({ hints: lookUpHint(texts, slip.hint) }, undefined, [language]) };
+  if (!commonMistake) return undefined;
+  const texts = parseHints(await readFile(join(lessonsPath(), 'shared', 'common-mistakes.md'), 'utf8'));
+  return {
+    line: commonMistake.line,
+    hints: helpWith({ hints: lookUpHint(texts, commonMistake.hint) }, undefined, [language]),
+  };
 }
 
 async function verdictWith(...attempt: Parameters<typeof tryAgain>): Promise<'pass' | 'fail' | undefined> {

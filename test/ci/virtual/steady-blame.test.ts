@@ -115,8 +115,11 @@ const UNCLAMPED: [string, string] = [
 ];
 
 test.each([
-  [edit(1, 'a slip', 'messaging/retry.py', IN_MS), /mixes up units/],
-  [edit(1, 'a slip behind another bug', 'messaging/retry.py', IN_MS, UNCLAMPED), /deadline|time is left/],
+  [edit(1, 'a common mistake', 'messaging/retry.py', IN_MS), /mixes up units/],
+  [
+    edit(1, 'a common mistake behind another bug', 'messaging/retry.py', IN_MS, UNCLAMPED),
+    /deadline|time is left/,
+  ],
   [
     edit(10, 'request 0', 'consensus/state-machine.ts', ['requestId === undefined', '!requestId']),
     /number 0/,

@@ -40,7 +40,7 @@ const READS: Readonly<Record<string, string>> = {
   'src/simulator/node/stack-traces.ts': 'stack traces',
   'src/stack/startup/': 'errors of Node and Python',
   'src/verify/report/explain.ts': 'what a stub of the starter throws, and errors of Node and Python',
-  'src/verify/functions/slips.ts': 'source code, and errors of Node and Python',
+  'src/verify/functions/common-mistakes.ts': 'source code, and errors of Node and Python',
   'src/verify/functions/story.ts': 'stack traces of Node and Python',
   'src/verify/virtual/patched-copy.ts': 'stack traces of Node and Python',
   'src/course/source/': 'source code',

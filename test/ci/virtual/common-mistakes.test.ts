@@ -7,24 +7,24 @@ import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { helpWith } from '../../../src/verify/report/help.ts';
+import { COMMON_MISTAKES } from '../../support/common-mistakes.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
-import { SLIPS } from '../../support/slips.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
 const workers = new Workers(LOCAL, 1);
 afterAll(() => workers.close());
 
-const texts = parseHints(await readFile(packagePath('lessons/shared/slips.md'), 'utf8'));
+const texts = parseHints(await readFile(packagePath('lessons/shared/common-mistakes.md'), 'utf8'));
 
 describe.each(LANGUAGES)('a slip in %s', (language) => {
-  /** The heading of the slip that has this nudge, with its gaps filled. */
+  /** The heading of the common mistake that has this nudge, with its gaps filled. */
   const headingOf = (nudge = '') =>
     [...texts].find(([, hints]) => {
       const parts = helpWith({ hints }, undefined, [language])[0].split(/\$\{\w+\}/);
       return parts.every((part) => nudge.includes(part));
     })?.[0];
 
-  test.each(SLIPS[language])(
+  test.each(COMMON_MISTAKES[language])(
     'session %d, %s: %j as %j has the hint %s',
     async (session, id, text, by, hint) => {
       const check = (await loadFunctions(session, language)).find((each) => each.id === id)!;

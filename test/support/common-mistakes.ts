@@ -1,9 +1,9 @@
 import type { Language } from '../../src/course/lessons/languages.ts';
 
-/** A mistake in one of our functions, and the heading of its hint in `lessons/shared/slips.md`. */
-export type Slip = [session: number, id: string, text: string, by: string, hint: string | undefined];
+/** A mistake in one of our functions, and the heading of its hint in `lessons/shared/common-mistakes.md`. */
+export type CommonMistake = [session: number, id: string, text: string, by: string, hint: string | undefined];
 
-export const SLIPS: Record<Language, Slip[]> = {
+export const COMMON_MISTAKES: Record<Language, CommonMistake[]> = {
   python: [
     [1, 'backoff_ms', '2**failures', 'backoff_ms(failures, timing)', 'recursion'],
     [1, 'send_with_retry', 'await attempt(', '(attempt or None)(', 'never-awaited'],
@@ -56,7 +56,7 @@ export const SLIPS: Record<Language, Slip[]> = {
       'data.prev_log_index - 9) != data',
       'provided-code',
     ],
-    // These lines look like slips, but the mistake is another one.
+    // These lines look like common mistakes, but the mistake is another one.
     [
       1,
       'send_with_retry',
@@ -101,7 +101,7 @@ export const SLIPS: Record<Language, Slip[]> = {
     [8, 'onRequestVoteResponse', 'node.votes.add', 'node.votes.push', 'not-a-function'],
     [5, 'strong', 'leadership.confirm()', 'this.#leadership.confirm()', 'not-called'],
     [4, 'majorityIndex', '((a, b) => b - a)', '().reverse()', 'sorted-as-text'],
-    // These lines look like slips, but the mistake is another one.
+    // These lines look like common mistakes, but the mistake is another one.
     [3, 'read', 'this.#best(replies.entries);', 'replies.entries[0];', undefined],
     [
       2,

@@ -1,4 +1,4 @@
-/** Recognizes the mistakes that have nothing to do with a lesson. Their hints are in `lessons/shared/slips.md`. */
+/** Recognizes the mistakes that have nothing to do with a lesson. Their hints are in `lessons/shared/common-mistakes.md`. */
 import type { Named } from '../../course/derive/our-versions.ts';
 import { exerciseFile, languageOfFile } from '../../course/lessons/languages.ts';
 import type { Statement } from '../../course/source/statement.ts';
@@ -9,9 +9,9 @@ import { sameName } from './names.ts';
 import type { CallResults, TestCase } from './test-case.ts';
 import { isPartOf, type TwoVersions } from './two-versions.ts';
 
-export interface Slip {
+export interface CommonMistake {
   hint: Hint;
-  /** The line in the function's file, if the source shows the slip. */
+  /** The line in the function's file, if the source shows the common mistake. */
   line?: number;
 }
 
@@ -75,7 +75,7 @@ const OTHER_ERRORS: Sign[] = [
   ['#out-of-range', /^IndexError/],
 ];
 
-/** How to correct a statement with a slip, well enough to see whether that's what the failure is about. */
+/** How to correct a statement with a common mistake, well enough to see whether that's what the failure is about. */
 const REPAIRS: Record<string, (text: string, values: Recognized['values']) => string> = {
   '#spelling': (text, { name, found }) => text.replaceAll(String(name), String(found)),
   '#power': (text) => text.replaceAll('^', '**'),
@@ -108,12 +108,12 @@ const REPAIRS: Record<string, (text: string, values: Recognized['values']) => st
 };
 
 /** Looks for a slip in a function that has failed: in its error, in its source, and in the values that it made. */
-export async function findSlip(
+export async function findCommonMistake(
   named: Named,
   versions: TwoVersions,
   evidence: Evidence,
   resolves: Resolves,
-): Promise<Slip | undefined> {
+): Promise<CommonMistake | undefined> {
   const { threw } = evidence.seen.calls.find(({ crashed }) => crashed && evidence.hasCrashed) ?? {};
   const error = threw ? `${threw.error}: ${threw.message}` : '';
   const { called } = evidence;
@@ -143,7 +143,7 @@ async function inSource(
   versions: TwoVersions,
   { testCase }: Evidence,
   resolves: Resolves,
-): Promise<Slip | undefined> {
+): Promise<CommonMistake | undefined> {
   const { theirs, functions, language } = versions;
   const others = functions.filter((each) => each !== named && each.file === named.file);
   const statements = versions
@@ -164,18 +164,18 @@ async function inSource(
 
   const source = theirs.get(exerciseFile(named.file, language)) ?? '';
   for (const alike of Map.groupBy(suspects, ({ hint }) => hint.key).values()) {
-    // The same slip can be in several statements. Either one of them causes this failure, or it takes all of them.
+    // The same common mistake can be in several statements. Either one of them causes this failure, or it takes all of them.
     const tries = [...alike.map((suspect) => [suspect]), ...(alike.length > 1 ? [alike] : [])];
     for (const some of tries) {
       const { hint, line } = some[0]!;
-      // If the complaint stays, this slip is a second bug. It gets its own screen once the first is fixed.
+      // If the complaint stays, this common mistake is a second bug. It gets its own screen once the first is fixed.
       if (await resolves(repair(source, some))) return { hint, line };
     }
   }
   return undefined;
 }
 
-/** @param suspects statements of the source, in order, each with its slip */
+/** @param suspects statements of the source, in order, each with its common mistake */
 function repair(source: string, suspects: readonly (Statement & { hint: Recognized })[]): string {
   let repaired = source;
   // Repairing the last one first keeps the offsets valid.
@@ -198,7 +198,7 @@ const BARE_CALL =
 const BARE_NAME =
   /((?<=(await |not |!|if \(?|raise |throw )([\w.#]*\.)?)|(?=#?\w+\.(?!bind|call|apply)))(?<![\w#])(?<name>#?\w+)(?![\w(])/;
 
-/** The slips that a line can show. They depend on what the rest of the learner's code does, and on what ours does. */
+/** The common mistakes that a line can show. They depend on what the rest of the learner's code does, and on what ours does. */
 function signsInSource(their: string, named: Named, versions: TwoVersions, testCase: TestCase): Sign[] {
   const { ours, language } = versions;
   const our = codeOf(versions.statementsOf(named, 'ours'));
