@@ -3,7 +3,7 @@
 (() => {
   const figures = [...document.querySelectorAll('figure.diagram')];
   if (figures.length === 0) return;
-  const STAND_INS = {
+  const PLACEHOLDERS = {
     surface: '#010203',
     node: '#010205',
     text: '#010207',
@@ -12,7 +12,7 @@
     note: '#01020d',
     group: '#01020f',
   };
-  const { surface, node, text, border, line, note, group } = STAND_INS;
+  const { surface, node, text, border, line, note, group } = PLACEHOLDERS;
   const themeVariables = {
     darkMode: false,
     useGradient: false,
@@ -194,7 +194,7 @@
    * @param {string} svg
    */
   function withVariables(svg) {
-    return Object.entries(STAND_INS).reduce((text, [name, hex]) => {
+    return Object.entries(PLACEHOLDERS).reduce((text, [name, hex]) => {
       const [r, g, b] = [1, 3, 5].map((at) => Number.parseInt(hex.slice(at, at + 2), 16));
       const variable = `var(--diagram-${name})`;
       const faded = `color-mix(in srgb, ${variable} calc($1 * 100%), transparent)`;

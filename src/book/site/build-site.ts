@@ -23,7 +23,7 @@ import { repositoryLinks } from '../mdbook/repository.ts';
 import { listPages } from '../pages/list-pages.ts';
 import { judgeFiles } from './judge-files.ts';
 import { licensesOf } from './licenses.ts';
-import { standInFor } from './stand-in.ts';
+import { referenceFunctionFor } from './reference-function.ts';
 
 /** A "Now write", up to its last line. See `directives/write.ts`. */
 const TASK =
@@ -63,17 +63,17 @@ const htmlPath = (place: string) => place.replace(/\.md(#.*)?$/, '.html');
 async function starterOf(lesson: Lesson, language: Language): Promise<Starter> {
   const { number: session, survived } = lesson;
   const ours = await solutionOf(language, session);
-  const standIns: Starter['standIns'] = {};
+  const referenceFunctions: Starter['referenceFunctions'] = {};
   const apis: Starter['apis'] = {};
   for (const task of await loadTasks([lesson])) {
-    standIns[task.name] = standInFor(
+    referenceFunctions[task.name] = referenceFunctionFor(
       findFunction(ours, { id: task.name, file: task.file }, language)!,
       language,
     );
     apis[task.name] = await apiOf(task, language);
   }
   return {
-    standIns,
+    referenceFunctions,
     apis,
     files: Object.fromEntries(await deriveTree(language, { session, kind: 'starter' })),
     hints: Object.fromEntries((await loadFunctions(session, language)).map(({ id, hints }) => [id, hints])),

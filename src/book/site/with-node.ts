@@ -6,16 +6,16 @@ import { packagePath } from '../../machine/package-root.ts';
 const UNUSUAL = /^(_|node:|sys$|punycode$|wasi$|domain$|repl$|trace_events$|constants$)/;
 
 /** The packages that stand in for Node's modules find each other by themselves. */
-const STAND_IN = /node_modules[\\/](?!ws[\\/])/;
+const SHIM = /node_modules[\\/](?!ws[\\/])/;
 
-const standIns: Plugin = {
-  name: 'stand-ins',
+const referenceFunctions: Plugin = {
+  name: 'shims',
   setup({ onResolve, onLoad }) {
     const resolveDir = packagePath('src/web/node');
     onResolve({ filter: /^[a-z]/ }, ({ path, importer }) => {
       // For browsers, this package has only an error message.
       if (path === 'ws') return { path: packagePath('node_modules/ws/wrapper.mjs') };
-      const isReplaced = path === 'process/' || (isBuiltin(path) && !STAND_IN.test(importer));
+      const isReplaced = path === 'process/' || (isBuiltin(path) && !SHIM.test(importer));
       return isReplaced ? { path: path.replace(/^node:|\/$/, ''), namespace: 'node' } : undefined;
     });
     onLoad({ filter: /./, namespace: 'node' }, ({ path }) => {
@@ -25,7 +25,7 @@ const standIns: Plugin = {
   },
 };
 
-/** esbuild's options for a worker that runs code written for Node, on the stand-ins in `web/node/`. */
+/** esbuild's options for a worker that runs code written for Node, on the shims in `web/node/`. */
 export async function withNode() {
   const names = builtinModules.filter((name) => !UNUSUAL.test(name));
   // An import would open `process.stdout`, after which mdBook's preprocessor can't write a whole book to it at once.
@@ -49,6 +49,6 @@ export async function withNode() {
       'import.meta.dirname': '"/dsc/src/machine"',
       'import.meta.filename': '"/dsc/src/machine/package-root.ts"',
     },
-    plugins: [standIns],
+    plugins: [referenceFunctions],
   } satisfies BuildOptions;
 }

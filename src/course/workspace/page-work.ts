@@ -10,7 +10,7 @@ import { deriveTree, solutionOf } from '../derive/derive-tree.ts';
 import { MAX_WORK_BYTES, type PageWork, parsePageWork, upToDate } from '../derive/edited-file.ts';
 import { withMissingImports } from '../derive/imports.ts';
 import { findFunction, placedAt } from '../derive/our-versions.ts';
-import { findStub } from '../derive/stand-ins.ts';
+import { findStub } from '../derive/reference-functions.ts';
 import { loadTasks } from '../derive/tasks.ts';
 import { exerciseFile, LANGUAGES, type Language } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';

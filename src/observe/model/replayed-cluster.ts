@@ -22,7 +22,7 @@ export function clusterAtStep(
 ): Replayed {
   const replayed = learnersNodesAt(events, steps, index);
   const { model } = replayed;
-  const standIns = played.map(
+  const fakes = played.map(
     (name): NodeView => ({
       name,
       url: '',
@@ -33,7 +33,7 @@ export function clusterAtStep(
       more: [],
     }),
   );
-  model.nodes = [...model.nodes.filter(({ name }) => !played.includes(name)), ...standIns];
+  model.nodes = [...model.nodes.filter(({ name }) => !played.includes(name)), ...fakes];
   return replayed;
 }
 

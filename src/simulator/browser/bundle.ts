@@ -38,7 +38,7 @@ const nodeFor = (importers: RegExp): Plugin => ({
   },
 });
 
-/** For a bundle that has other stand-ins for Node: puts only the proxy and the faults into the figure's world. */
+/** For a bundle that has other shims for Node: puts only the proxy and the faults into the figure's world. */
 export const PROXY_FOR_PAGES = nodeFor(IN_WORLD);
 
 /** esbuild's options for code that simulates clusters in a page. It also runs in Node, with the same results. */

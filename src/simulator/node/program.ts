@@ -144,7 +144,7 @@ async function bundle(
     outfile: file,
     format: 'esm',
     platform: 'node',
-    // Node runs the code as it's written, and esbuild's stand-in for `using` rethrows old errors in a loop.
+    // Node runs the code as it's written, and esbuild's shim for `using` rethrows old errors in a loop.
     target: 'esnext',
     // The inspector that looks for endless loops would halt there, and so would an editor's.
     drop: ['debugger'],

@@ -20,7 +20,7 @@ const SLOW_FAILURE_MS = 10_000;
 export interface BaseImages {
   /** The image of each language that was asked for. */
   variables: { NODE_IMAGE?: string; PYTHON_IMAGE?: string; GO_IMAGE?: string };
-  /** For the learner: which images are stand-ins, and why. */
+  /** For the learner: which images are fallback images, and why. */
   warnings: string[];
 }
 
@@ -33,7 +33,7 @@ export interface BaseImageOptions {
 
 /**
  * Makes sure that the engine has a base image for each language: the official one, or if that can't be pulled, a
- * stand-in made from this machine's programs. Either one gets the course's packages.
+ * fallback image made from this machine's programs. Either one gets the course's packages.
  * @throws DockerProblem; the signal's reason
  */
 export function ensureBaseImages(
@@ -53,11 +53,11 @@ export function ensureBaseImages(
     if (await hasImage(engine, ready)) return ready;
     const failure = await tryToPull(engine, official, report, signal);
     if (!failure) return addPackages(engine, language, official, report, signal);
-    const standIn = await makeStandIn(engine, language, failure, report, signal);
+    const fallbackImage = await makeReferenceFunction(engine, language, failure, report, signal);
     images.warnings.push(
-      `${failure.message} ${failure.why} ${failure.fix} For now, dsc uses a stand-in made from this machine's programs, and it'll try again later.`,
+      `${failure.message} ${failure.why} ${failure.fix} For now, dsc uses a fallback image made from this machine's programs, and it'll try again later.`,
     );
-    return addPackages(engine, language, standIn, report, signal);
+    return addPackages(engine, language, fallbackImage, report, signal);
   };
   return onEngine('getting the base images', async () => {
     for (const language of languages) images.variables[VARIABLES[language]] = await ensure(language);
@@ -86,8 +86,8 @@ async function tryToPull(
   }
 }
 
-/** @param failure why a stand-in is needed */
-async function makeStandIn(
+/** @param failure why a fallback image is needed */
+async function makeReferenceFunction(
   engine: Engine,
   language: BaseLanguage,
   failure: PullFailed,

@@ -1,5 +1,5 @@
 /**
- * Stand-ins for the official images, made from this machine's own programs. They must never be kinder than the real
+ * Fallback images for the official images, made from this machine's own programs. They must never be kinder than the real
  * ones: they have a shell and npm or pip, but neither the course's packages nor Python's bytecode.
  */
 import { createHash } from 'node:crypto';
@@ -52,7 +52,7 @@ interface HostImage {
 }
 
 /**
- * Makes a language's stand-in, unless the engine has it.
+ * Makes a language's fallback image, unless the engine has it.
  * @returns its name
  * @throws UserError if this machine lacks the language, or its programs can't run in the engine's containers
  */

@@ -41,7 +41,7 @@ export async function sharedLibraries(files: readonly string[]): Promise<SharedL
 
 /** @param why a sentence without its period */
 export function cannotMakeImage(why: string, cause?: unknown): UserError {
-  return new UserError("dsc can't make a stand-in from this machine's programs.", {
+  return new UserError("dsc can't make a fallback image from this machine's programs.", {
     code: 'no-base-image',
     why: `${why}.`,
     cause,

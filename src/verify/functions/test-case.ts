@@ -52,7 +52,7 @@ export type Special =
   /** An error from the operating system, by its code: `ENOSPC` if the disk is full. */
   | { $: 'system'; name: string }
   /**
-   * A stand-in for a function that the code calls. Its calls are recorded. It gives the first answer whose
+   * A fake for a function that the code calls. Its calls are recorded. It gives the first answer whose
    * `when` matches the arguments and whose `until` hasn't passed yet. Answers with neither are given in
    * order, and the last one repeats.
    */

@@ -1,5 +1,5 @@
 import { type EditedFile, upToDate } from '../../course/derive/edited-file.ts';
-import { findStub, withStandIn } from '../../course/derive/stand-ins.ts';
+import { findStub, withReferenceFunction } from '../../course/derive/reference-functions.ts';
 import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
 import type { ReadersCode } from '../judge/protocol.ts';
 import type { SiteTask, Starter } from './site-data.ts';
@@ -70,16 +70,16 @@ export async function codeOf(session: number, language: Language): Promise<Reade
 
 /**
  * Like `codeOf`, ready to run.
- * @param canStandIn whether ours takes this function's place if the reader hasn't begun it
+ * @param canUseReference whether ours takes this function's place if the reader hasn't begun it
  */
 export async function runnableCodeOf(
   session: number,
   language: Language,
-  canStandIn: (task: SiteTask) => boolean,
+  canUseReference: (task: SiteTask) => boolean,
 ): Promise<ReadersCode> {
   const { files } = await codeOf(session, language);
   const names: string[] = [];
-  for (const task of SITE.tasks.filter((each) => each.session <= session && canStandIn(each))) {
+  for (const task of SITE.tasks.filter((each) => each.session <= session && canUseReference(each))) {
     const path = exerciseFile(task.file, language);
     const text = files[path];
     const isOurs = task.session < session && !load('file', `${language}/${path}`);
@@ -87,10 +87,10 @@ export async function runnableCodeOf(
     const given = await loadStarter(task.session, language);
     const starter = given.files[path] ?? '';
     const stub = findStub(text, starter, { id: task.name, file: task.file }, language);
-    const standIn = given.standIns[task.name];
-    if (!stub || !standIn) continue;
-    files[path] = withStandIn(text, starter, stub, standIn, language);
+    const referenceFunction = given.referenceFunctions[task.name];
+    if (!stub || !referenceFunction) continue;
+    files[path] = withReferenceFunction(text, starter, stub, referenceFunction, language);
     names.push(stub.name);
   }
-  return { session, language, files, standIns: names };
+  return { session, language, files, referenceFunctions: names };
 }

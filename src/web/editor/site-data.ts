@@ -1,6 +1,6 @@
 /** What the site's build (`book/site/build-site.ts`) writes for the editor. */
 
-import type { StandIn } from '../../course/derive/stand-ins.ts';
+import type { ReferenceFunction } from '../../course/derive/reference-functions.ts';
 import type { TaskApi } from '../../course/derive/task-api.ts';
 import type { Task } from '../../course/derive/tasks.ts';
 import type { Hints } from '../../verify/check.ts';
@@ -30,7 +30,7 @@ export interface Starter {
   /** Each function's general hints, by its id. */
   hints: Record<string, Hints>;
   /** Our version of each function, by its name in TypeScript. */
-  standIns: Record<string, StandIn>;
+  referenceFunctions: Record<string, ReferenceFunction>;
   /** The types and helpers for each function, by the same name. */
   apis: Record<string, TaskApi>;
   /** The checks whose facts a pass shows. */

@@ -6,7 +6,7 @@ import { type CheckResult, firstToExplain, type VerifyResult } from '../../verif
 import { DEEP } from '../../verify/seeds.ts';
 import { JudgeClient } from '../judge/client.ts';
 import type { Progress, ReadersCode } from '../judge/protocol.ts';
-import { headline, standInWords } from '../verdict/parts.ts';
+import { headline, referenceFunctionWords } from '../verdict/parts.ts';
 import { button, element } from '../widgets/dom.ts';
 import { codeOf, loadStarter, runnableCodeOf } from './readers-code.ts';
 import type { SiteTask } from './site-data.ts';
@@ -98,7 +98,9 @@ export class Verifier {
     this.#spoken.textContent = 'Verifying.';
     this.#busy('Starting…');
     try {
-      const code = await runnableCodeOf(this.#task.session, this.#language, (task) => this.#canStandIn(task));
+      const code = await runnableCodeOf(this.#task.session, this.#language, (task) =>
+        this.#canUseReference(task),
+      );
       const result = await this.#judge(code, run.signal);
       // The verdict stands, whatever happens to this search.
       this.#findImpact(code, result, run.signal).catch(() => {});
@@ -113,7 +115,7 @@ export class Verifier {
   }
 
   /** In a chapter, the session's other functions are what the reader writes next. */
-  #canStandIn(task: SiteTask): boolean {
+  #canUseReference(task: SiteTask): boolean {
     return this.#editors.showSample ? task !== this.#task : task.session < this.#task.session;
   }
 
@@ -159,8 +161,8 @@ export class Verifier {
     }
     if (verdict === 'pass' || verdict === 'fail') save('done', key, verdict === 'pass' || undefined);
     this.#show(verdictView(verified, { starter, working, goTo }));
-    if (!showSample && code.standIns?.length)
-      this.#verdict.append(element('p', { class: 'ui-faint' }, standInWords(code)));
+    if (!showSample && code.referenceFunctions?.length)
+      this.#verdict.append(element('p', { class: 'ui-faint' }, referenceFunctionWords(code)));
     if (!this.#isOutdated) this.#editors.mark(mistakeIn(verified.result));
     return verified.result;
   }

@@ -17,7 +17,7 @@ export interface ReadersCode {
   /** The file that a figure's nodes start, if it isn't `main.ts`. */
   main?: string;
   /** The names of the functions that are ours, because the reader hasn't begun them. */
-  standIns?: string[];
+  referenceFunctions?: string[];
 }
 
 export type Progress =

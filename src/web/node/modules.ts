@@ -1,4 +1,4 @@
-/** Stand-ins for Node's modules, with what the judge and ordinary exercises need. The simulator adds clocks, sockets, and disks. */
+/** Shims for Node's modules, with what the judge and ordinary exercises need. The simulator adds clocks, sockets, and disks. */
 import './globals.ts';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
@@ -20,7 +20,7 @@ function lack(what: string): never {
   throw new Error(`${what} isn't available in a browser.`);
 }
 
-/** @param listener called if code uses a part of Node that has no stand-in, such as `util.parseArgs` */
+/** @param listener called if code uses a part of Node that has no shim, such as `util.parseArgs` */
 export function onLack(listener: typeof tell): void {
   tell = listener;
 }
@@ -164,7 +164,7 @@ for (const [name, members] of Object.entries(NODE_EXPORTS)) {
 }
 
 /**
- * The page's stand-in for one of Node's modules.
+ * The page's shim for one of Node's modules.
  * @param name with or without `node:`
  * @returns undefined if Node has no such module
  */

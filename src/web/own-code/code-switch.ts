@@ -1,6 +1,6 @@
 import type { Cluster } from '../../observe/model/events.ts';
 import type { ReadersCode } from '../judge/protocol.ts';
-import { standInWords } from '../verdict/parts.ts';
+import { referenceFunctionWords } from '../verdict/parts.ts';
 import { button, element, partOf, write } from '../widgets/dom.ts';
 import { WorkerPlayback } from './worker-playback.ts';
 
@@ -96,7 +96,7 @@ export class CodeSwitch {
       cluster.playIfAutomatic();
       write(
         this.#words,
-        `These nodes run your code. ${standInWords(code)} ${code.language === 'python' ? IN_PYTHON : ''}`,
+        `These nodes run your code. ${referenceFunctionWords(code)} ${code.language === 'python' ? IN_PYTHON : ''}`,
       );
     } catch (error) {
       tell((error as Error).message, true);

@@ -34,7 +34,11 @@ export function pageOf(chapter: string): string {
 }
 
 /** A sentence that names the functions that aren't the reader's. Empty if there are none. */
-export function standInWords({ standIns = [] }: { standIns?: string[] }): string {
-  if (standIns.length === 0) return '';
-  return `Our code stands in for ${new Intl.ListFormat('en').format(standIns)}, which you haven't written.`;
+export function referenceFunctionWords({
+  referenceFunctions = [],
+}: {
+  referenceFunctions?: string[];
+}): string {
+  if (referenceFunctions.length === 0) return '';
+  return `Our code stands in for ${new Intl.ListFormat('en').format(referenceFunctions)}, which you haven't written.`;
 }

@@ -60,27 +60,27 @@ async function addPackages(): Promise<void> {
 }
 
 describe('the registry', () => {
-  test('limits pulls: dsc says so, uses stand-ins that can install packages, and pulls when it can', async () => {
+  test('limits pulls: dsc says so, uses fallback images that can install packages, and pulls when it can', async () => {
     setNetwork('rate-limited');
-    expect(await expectNodes('docker', '--lang mixed')).toMatch(/\(429\).*docker login.*stand-in/);
+    expect(await expectNodes('docker', '--lang mixed')).toMatch(/\(429\).*docker login.*fallback image/);
     expect(await doctorOnDocker()).toMatchObject({ state: 'note', text: expect.stringContaining('(429)') });
-    const inStandIn = (language: string, command: string) =>
+    const inReferenceFunction = (language: string, command: string) =>
       shell(`docker run --rm $(docker images -q dsc-base-${language}) ${command} 2>&1 || true`);
-    expect(await inStandIn('node', 'node -r ws')).toContain("Cannot find module 'ws'");
-    expect(await inStandIn('python', 'python3 -m aiohttp')).toContain('No module named aiohttp');
+    expect(await inReferenceFunction('node', 'node -r ws')).toContain("Cannot find module 'ws'");
+    expect(await inReferenceFunction('python', 'python3 -m aiohttp')).toContain('No module named aiohttp');
     expect(
-      await inStandIn('node', `npm install --prefix /tmp --registry http://${GATEWAY}/npm/ ms`),
+      await inReferenceFunction('node', `npm install --prefix /tmp --registry http://${GATEWAY}/npm/ ms`),
     ).toContain('added 1');
 
     setNetwork('healthy');
-    expect(await expectNodes('docker', '--lang ts')).not.toContain('stand-in');
+    expect(await expectNodes('docker', '--lang ts')).not.toContain('fallback image');
     expect(await shell('docker images -q node')).not.toBe('');
     expect(await doctorOnDocker()).toMatchObject({ state: 'good' });
   });
 
   test('wants a login: dsc asks for docker login, and then uses it', async () => {
     setNetwork('needs-login');
-    // There's no stand-in for an image that the learner chose, just as there's none on Windows or a Mac.
+    // There's no fallback image for an image that the learner chose, just as there's none on Windows or a Mac.
     const env = { NODE_IMAGE: 'node:24' };
     expect(await expectNodes('process', '', env)).toMatch(/wants you to log in \(401\).*docker login/s);
     await shell(`docker login --username ${ACCOUNT.username} --password ${ACCOUNT.password}`);
@@ -117,7 +117,7 @@ describe('the registry', () => {
     }
     expect((await interrupted).exitCode).toBe(130);
     expect(await shell('docker images -q; docker ps -aq')).toBe('');
-    expect(await expectNodes('docker')).not.toContain('stand-in');
+    expect(await expectNodes('docker')).not.toContain('fallback image');
   });
 });
 

@@ -27,7 +27,7 @@ const SHELLS = {
   bash: { run: ['bash'], first: ['shopt -s failglob'] },
 };
 
-/** Stand-ins for the programs in the commands, which print their arguments. */
+/** Fakes for the programs in the commands, which print their arguments. */
 const PROGRAMS = ['npx', 'npm', 'node', 'git', 'docker'];
 
 /** @returns for each command, the program and the arguments that it got */

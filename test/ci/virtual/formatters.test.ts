@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { deriveTree, solutionOf } from '../../../src/course/derive/derive-tree.ts';
 import { missingImports } from '../../../src/course/derive/imports.ts';
 import { findDefinition, nameIn, type Sources } from '../../../src/course/derive/our-versions.ts';
-import { findStub } from '../../../src/course/derive/stand-ins.ts';
+import { findStub } from '../../../src/course/derive/reference-functions.ts';
 import { loadTasks } from '../../../src/course/derive/tasks.ts';
 import { exerciseFile, type Language } from '../../../src/course/lessons/languages.ts';
 import { loadLesson, loadLessons } from '../../../src/course/lessons/sessions.ts';

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { withCode } from '../../../accuracy/solution.ts';
-import { standInFor } from '../../../src/book/site/stand-in.ts';
+import { referenceFunctionFor } from '../../../src/book/site/reference-function.ts';
 import { deriveTree, solutionOf } from '../../../src/course/derive/derive-tree.ts';
 import { findFunction } from '../../../src/course/derive/our-versions.ts';
-import { findStub, withStandIn } from '../../../src/course/derive/stand-ins.ts';
+import { findStub, withReferenceFunction } from '../../../src/course/derive/reference-functions.ts';
 import { loadTasks } from '../../../src/course/derive/tasks.ts';
 import { exerciseFile, LANGUAGES } from '../../../src/course/lessons/languages.ts';
 import { loadLessons } from '../../../src/course/lessons/sessions.ts';
@@ -28,8 +28,11 @@ test.for(cases)(
       const named = { id, file };
       const stub = findStub(files.get(path)!, starter.get(path)!, named, language)!;
       expect(stub.line).toBe(findFunction(starter, named, language)?.line);
-      const standIn = standInFor(findFunction(solution, named, language)!, language);
-      files.set(path, withStandIn(files.get(path)!, starter.get(path)!, stub, standIn, language));
+      const referenceFunction = referenceFunctionFor(findFunction(solution, named, language)!, language);
+      files.set(
+        path,
+        withReferenceFunction(files.get(path)!, starter.get(path)!, stub, referenceFunction, language),
+      );
     }
     const functions = await loadFunctions(session, language);
     const { results } = await withCode({ session, languages: [language] }, async (code) => {

@@ -5,7 +5,7 @@ import { missingImports } from './imports.ts';
 import { type Definition, findDefinition, type Named, nameIn } from './our-versions.ts';
 
 /** Our version of a function, in a form that doesn't move any of the reader's lines. */
-export interface StandIn {
+export interface ReferenceFunction {
   /** Takes the place of the stub. It's a single line, because the stub might be one. */
   line: string;
   /** Goes at the end of the file. */
@@ -32,11 +32,11 @@ export function findStub(
 }
 
 /** Replaces a stub from `findStub`. @param starter has the imports that our version needs */
-export function withStandIn(
+export function withReferenceFunction(
   text: string,
   starter: string,
   stub: Definition,
-  { line, appendix }: StandIn,
+  { line, appendix }: ReferenceFunction,
   language: Language,
 ): string {
   const padding = '\n'.repeat(stub.text.split('\n').length - 1);
