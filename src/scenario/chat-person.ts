@@ -174,17 +174,17 @@ class Connection extends EventTarget {
     this.#socket = await connect().catch(() => undefined);
     if (this.readyState === WebSocket.CLOSED) return;
     if (this.#socket) this.readyState = WebSocket.OPEN;
-    this.#tell(this.#socket ? 'open' : 'close', { reason: '' });
+    this.#emit(this.#socket ? 'open' : 'close', { reason: '' });
   }
 
   #receive({ frames, ended }: ClientSocket): void {
     for (const { body } of frames.slice(this.#delivered))
-      this.#tell('message', { data: JSON.stringify(body) });
+      this.#emit('message', { data: JSON.stringify(body) });
     this.#delivered = frames.length;
-    if (ended) this.#tell('close', ended);
+    if (ended) this.#emit('close', ended);
   }
 
-  #tell(type: string, fields: object): void {
+  #emit(type: string, fields: object): void {
     this.dispatchEvent(Object.assign(new Event(type), fields));
   }
 }

@@ -17,10 +17,10 @@ export class MadeUpCluster implements PanelBackend {
     return this.#watchers.size;
   }
 
-  watch(tell: (event: ClusterEvent) => void, signal: AbortSignal): void {
-    this.#watchers.add(tell);
-    signal.addEventListener('abort', () => this.#watchers.delete(tell));
-    for (const event of this.#present) tell(event);
+  watch(emit: (event: ClusterEvent) => void, signal: AbortSignal): void {
+    this.#watchers.add(emit);
+    signal.addEventListener('abort', () => this.#watchers.delete(emit));
+    for (const event of this.#present) emit(event);
   }
 
   async act(action: PanelAction): Promise<string> {
@@ -53,10 +53,10 @@ export class MadeUpCluster implements PanelBackend {
   /** Sets the events that new watchers get first. */
   begin(events: ClusterEvent[]): void {
     this.#present = events;
-    for (const event of events) this.tell(event);
+    for (const event of events) this.emit(event);
   }
 
-  tell(event: ClusterEvent): void {
-    for (const tell of this.#watchers) tell(event);
+  emit(event: ClusterEvent): void {
+    for (const emit of this.#watchers) emit(event);
   }
 }

@@ -35,12 +35,12 @@ const MAX_MESSAGES = 100;
 /** How many characters of the errors from `dsc verify` to keep. */
 const MAX_ERROR_CHARS = 2_000;
 
-type Tell = (event: ClusterEvent) => void;
+type Emit = (event: ClusterEvent) => void;
 
 /** Connects the panel to the cluster of a workspace. It observes the nodes only while a page is watching. */
 export class WorkspaceBackend implements PanelBackend {
   readonly #workspace: string;
-  readonly #watchers = new Set<Tell>();
+  readonly #watchers = new Set<Emit>();
   readonly #faults = new Queue();
   #latest = new Latest();
   #recent: ClusterEvent[] = [];
@@ -55,13 +55,13 @@ export class WorkspaceBackend implements PanelBackend {
     this.#workspace = workspace;
   }
 
-  watch(tell: Tell, signal: AbortSignal): void {
-    for (const event of [...this.#latest.events(), ...this.#recent]) tell(event);
-    this.#watchers.add(tell);
+  watch(emit: Emit, signal: AbortSignal): void {
+    for (const event of [...this.#latest.events(), ...this.#recent]) emit(event);
+    this.#watchers.add(emit);
     clearTimeout(this.#linger);
     if (!this.#observing) this.#observe();
     signal.addEventListener('abort', () => {
-      this.#watchers.delete(tell);
+      this.#watchers.delete(emit);
       if (this.#watchers.size === 0) this.#linger = setTimeout(() => this.#rest(), LINGER_MS);
     });
   }
@@ -150,7 +150,7 @@ export class WorkspaceBackend implements PanelBackend {
 
   #observe(): void {
     this.#observing = new AbortController();
-    const tell = (event: ClusterEvent) => {
+    const emit = (event: ClusterEvent) => {
       this.#latest.take(event);
       if (event.type === 'cluster') this.#recent = [];
       if (event.type === 'message' || event.type === 'log') this.#recent.push(event);
@@ -159,9 +159,9 @@ export class WorkspaceBackend implements PanelBackend {
     };
     const find = () => findObserved(this.#workspace);
     const options = { workspace: this.#workspace, find, maxMessages: MAX_MESSAGES, lastRun: true };
-    this.#finish(observe(options, tell, this.#observing.signal)).catch((bug: unknown) => {
+    this.#finish(observe(options, emit, this.#observing.signal)).catch((bug: unknown) => {
       const text = `This view has stopped because of a bug in dsc: ${bug}. For details, run npx dsc top --verbose.`;
-      tell({ type: 'note', kind: 'note', at: Date.now(), text });
+      emit({ type: 'note', kind: 'note', at: Date.now(), text });
     });
   }
 

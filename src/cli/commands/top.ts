@@ -18,10 +18,10 @@ export async function run(options: OptionsOf<'top'>, context: Context): Promise<
   const workspace = await requireWorkspace(context.cwd);
   const { signal } = context;
   const ended = new AbortController();
-  const follow = (tell: (event: ClusterEvent) => void) =>
+  const follow = (emit: (event: ClusterEvent) => void) =>
     observe(
       { workspace, find: () => findObserved(workspace) },
-      tell,
+      emit,
       AbortSignal.any([signal, ended.signal]),
     );
   if (options.json) {

@@ -124,7 +124,7 @@ export function showRunEvent({ run, view }: LoopState, event: SessionEvent): voi
   const { plan } = run.snapshot;
   const { runtime, ids, working } = view.phase;
   const where = runtime === 'simulated' ? 'In virtual time' : 'On live nodes';
-  const tell = (text: string) => view.news.push({ text, isGood: true });
+  const emit = (text: string) => view.news.push({ text, isGood: true });
   switch (event.type) {
     case 'started':
       view.phase = {
@@ -148,8 +148,8 @@ export function showRunEvent({ run, view }: LoopState, event: SessionEvent): voi
       if (!plan.functions.some(({ id }) => id === result.id)) break;
       working.push(result);
       // The function that was just edited gets its line at once. The others share one.
-      if (result.id === ids[0]) tell(worksWords(working));
-      else if (working.length === plan.functions.length) tell(worksWords(working.slice(1)));
+      if (result.id === ids[0]) emit(worksWords(working));
+      else if (working.length === plan.functions.length) emit(worksWords(working.slice(1)));
       if (
         working.length === plan.functions.length &&
         plan.checks.length > 0 &&
@@ -160,7 +160,7 @@ export function showRunEvent({ run, view }: LoopState, event: SessionEvent): voi
     }
     case 'phase-finished':
       if (event.result.verdict !== 'pass' || run.isResumed || plan.target.track.kind === 'on-call') break;
-      tell(`${where}, your nodes kept their promises.`);
+      emit(`${where}, your nodes kept their promises.`);
       if (event.result.runtime === 'simulated') view.busy = 'Live nodes are next, once you stop typing.';
       break;
     case 'step':

@@ -34,14 +34,14 @@ export interface ObserveWorkspaceOptions {
  */
 export async function observe(
   options: ObserveWorkspaceOptions,
-  tell: (event: ClusterEvent) => void,
+  emit: (event: ClusterEvent) => void,
   signal: AbortSignal,
 ): Promise<void> {
   const crash = new AbortController();
   const ended = AbortSignal.any([signal, crash.signal]);
   const onBug = (error: unknown) => crash.abort(error);
-  const runs = new RunWatch(options, tell);
-  const stacks = new StackWatch(options, { verifying: () => runs.goesOn(), tell, onBug }, ended);
+  const runs = new RunWatch(options, emit);
+  const stacks = new StackWatch(options, { verifying: () => runs.goesOn(), emit, onBug }, ended);
   while (!ended.aborted) {
     // If a file is being written, or the engine is busy, the next poll will succeed.
     await Promise.all([stacks.poll().catch(rethrowIfBug), runs.poll().catch(rethrowIfBug)]).catch(onBug);
@@ -54,7 +54,7 @@ export async function observe(
 interface StackListener {
   /** Whether `dsc verify` is running right now. */
   verifying(): Promise<boolean>;
-  tell(event: ClusterEvent): void;
+  emit(event: ClusterEvent): void;
   onBug(error: unknown): void;
 }
 
@@ -82,12 +82,12 @@ class StackWatch {
     if (identity === this.#identity) return;
     await this.end();
     this.#identity = identity;
-    const { verifying, tell, onBug } = this.#listener;
-    if (!found) return tell({ type: 'cluster', at: Date.now(), cluster: null });
+    const { verifying, emit, onBug } = this.#listener;
+    if (!found) return emit({ type: 'cluster', at: Date.now(), cluster: null });
     const stop = new AbortController();
     const signal = AbortSignal.any([stop.signal, this.#signal]);
     const { maxMessages } = this.#options;
-    const observer = new StackObserver(found, tell, signal, {
+    const observer = new StackObserver(found, emit, signal, {
       ...(maxMessages !== undefined && { maxMessages }),
       verifying,
     });
@@ -126,7 +126,7 @@ function identityOf({ stack, lesson }: Observed): string {
 class RunWatch {
   readonly #workspace: string;
   readonly #lastRun: boolean;
-  readonly #tell: (event: ClusterEvent) => void;
+  readonly #emit: (event: ClusterEvent) => void;
   /** The newest run at the last poll; undefined before the first one. */
   #newest: string | null | undefined;
   #run: GrowingRun | undefined;
@@ -137,10 +137,10 @@ class RunWatch {
   #heardAt = 0;
   readonly #polls = new Queue();
 
-  constructor({ workspace, lastRun = false }: ObserveWorkspaceOptions, tell: (event: ClusterEvent) => void) {
+  constructor({ workspace, lastRun = false }: ObserveWorkspaceOptions, emit: (event: ClusterEvent) => void) {
     this.#workspace = workspace;
     this.#lastRun = lastRun;
-    this.#tell = tell;
+    this.#emit = emit;
   }
 
   /** Whether `dsc verify` is running right now. */
@@ -174,7 +174,7 @@ class RunWatch {
     else if (this.#run && performance.now() - this.#heardAt > RUN_SILENT_MS) this.#run = undefined;
     for (const event of events) {
       if (event.type === 'cluster' && event.cluster?.runtime === 'simulated') this.#isLive = false;
-      if (event.type === 'verify' || (event.type === 'note' && this.#isLive)) this.#tell(event);
+      if (event.type === 'verify' || (event.type === 'note' && this.#isLive)) this.#emit(event);
       if (endsRun(event)) this.#run = undefined;
     }
   }

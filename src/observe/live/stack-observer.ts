@@ -82,7 +82,7 @@ export function clusterOf({ stack, lesson, languages, track }: Observed): Cluste
  */
 export class StackObserver {
   readonly #observed: Observed;
-  readonly #tell: (event: ClusterEvent) => void;
+  readonly #emit: (event: ClusterEvent) => void;
   readonly #signal: AbortSignal;
   readonly #options: ObserveOptions;
   readonly #asker: HttpAsker;
@@ -101,13 +101,13 @@ export class StackObserver {
   /** @param signal stops it */
   constructor(
     observed: Observed,
-    tell: (event: ClusterEvent) => void,
+    emit: (event: ClusterEvent) => void,
     signal: AbortSignal,
     options: ObserveOptions = {},
   ) {
     this.#observed = observed;
-    this.#tell = (event) => {
-      if (!signal.aborted) tell(event);
+    this.#emit = (event) => {
+      if (!signal.aborted) emit(event);
     };
     this.#signal = signal;
     this.#options = options;
@@ -122,7 +122,7 @@ export class StackObserver {
    * @throws a bug in dsc, as soon as it happens. The caller still has to abort the signal.
    */
   async run(): Promise<void> {
-    this.#tell({ type: 'cluster', at: Date.now(), cluster: clusterOf(this.#observed) });
+    this.#emit({ type: 'cluster', at: Date.now(), cluster: clusterOf(this.#observed) });
     await Promise.all([
       this.#repeat(() => this.#pollNodes()),
       this.#repeat(() => this.#pollFaults()),
@@ -187,7 +187,7 @@ export class StackObserver {
     const newest = messages.at(-1)?.seq ?? 0;
     const oldestNew = messages.find(({ seq }) => seq > this.#lastSeq)?.seq;
     if (!first && oldestNew !== undefined && oldestNew > this.#lastSeq + 1) {
-      this.#tell({ type: 'left-out', at: Date.now(), messages: oldestNew - this.#lastSeq - 1 });
+      this.#emit({ type: 'left-out', at: Date.now(), messages: oldestNew - this.#lastSeq - 1 });
     }
     this.#lastSeq = Math.max(0, this.#lastSeq, newest);
     const toNotify = new Set(this.#waiting);
@@ -196,7 +196,7 @@ export class StackObserver {
     for (const message of messages) {
       const nothingNew = message.outcome === 'waiting' && toNotify.has(message.seq);
       if (nothingNew) continue;
-      this.#tell(messageEvent(message, this.#protocol));
+      this.#emit(messageEvent(message, this.#protocol));
     }
   }
 
@@ -217,8 +217,8 @@ export class StackObserver {
         lines = 0;
       }
       if (OFTEN.has(event.trace ?? '') && ++often > MAX_FREQUENT_LINES) continue;
-      if (++lines <= MAX_LINES) this.#tell(event);
-      if (lines === MAX_LINES + 1) this.#tell({ ...event, text: '... some output was left out ...' });
+      if (++lines <= MAX_LINES) this.#emit(event);
+      if (lines === MAX_LINES + 1) this.#emit({ ...event, text: '... some output was left out ...' });
     }
   }
 
@@ -227,7 +227,7 @@ export class StackObserver {
     const text = JSON.stringify(state);
     if (this.#emitted.get(type) === text) return;
     this.#emitted.set(type, text);
-    this.#tell({ type, at, ...state } as ClusterEvent);
+    this.#emit({ type, at, ...state } as ClusterEvent);
   }
 }
 

@@ -16,18 +16,18 @@ export class ClusterRun implements Playback {
   /** Absent until the first call of `goTo`. */
   #pass!: Playthrough;
 
-  /** @param tell called with important news, but not while a moment is being reached again */
+  /** @param emit called with important news, but not while a moment is being reached again */
   constructor(
     program: PageProgram,
     plan: RunPlan,
     actions: readonly Action[],
-    tell: (text: string) => void = () => {},
+    emit: (text: string) => void = () => {},
   ) {
     this.actions = [...actions];
     this.#begin = async () => {
       let pass: Playthrough | undefined;
       pass = await Playthrough.begin(plan, program, (text) => {
-        if (pass && this.#pass === pass) tell(text);
+        if (pass && this.#pass === pass) emit(text);
       });
       return pass;
     };

@@ -46,9 +46,9 @@ export interface Playback extends PlaybackState {
   act(command: Command): Promise<void>;
 }
 
-/** Begins a run. @param tell called with important news, but not while a moment is being reached again */
+/** Begins a run. @param emit called with important news, but not while a moment is being reached again */
 export type MakePlayback = (
   plan: RunPlan,
   actions: readonly Action[],
-  tell: (text: string) => void,
+  emit: (text: string) => void,
 ) => Playback;

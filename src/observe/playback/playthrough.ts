@@ -31,22 +31,22 @@ export class Playthrough {
   readonly #services: readonly string[];
   readonly #stops: number[] = [];
 
-  /** @param tell called with important news */
+  /** @param emit called with important news */
   static async begin(
     plan: RunPlan,
     program: PageProgram,
-    tell?: (text: string) => void,
+    emit?: (text: string) => void,
   ): Promise<Playthrough> {
     const cluster = new PageCluster(plan, program);
     await cluster.start();
-    return new Playthrough(plan, cluster, tell);
+    return new Playthrough(plan, cluster, emit);
   }
 
-  private constructor(plan: RunPlan, cluster: PageCluster, tell?: (text: string) => void) {
+  private constructor(plan: RunPlan, cluster: PageCluster, emit?: (text: string) => void) {
     this.#cluster = cluster;
     this.#services = plan.about.services;
     this.#observer = new PageObserver(plan, cluster);
-    this.model = new ClusterModel(tell);
+    this.model = new ClusterModel(emit);
     for (const event of this.#observer.beginning()) this.model.take(event);
     this.#takeNews();
   }

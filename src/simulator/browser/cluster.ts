@@ -27,7 +27,7 @@ export interface ClusterPlan {
 }
 
 /** What a figure needs of a node. */
-export interface PageNode extends SimulatedNode, Partial<Pick<PageProcess, 'tell'>> {
+export interface PageNode extends SimulatedNode, Partial<Pick<PageProcess, 'postMessage'>> {
   readonly waits: Set<Wait>;
   /** Brings the simulated disk up to date, if the node keeps its files elsewhere. */
   copyToDisk?(): void;
@@ -193,7 +193,7 @@ export class PageCluster {
       fireElectionTimer: (node) => this.#runtime.fireElectionTimer(node),
       intercept: (interceptor) => this.#runtime.network!.faults.setInterceptor(interceptor),
       send: (node, request) => this.#call(node, request),
-      say: (person, text) => this.#nodes.get(person)?.tell?.(text),
+      say: (person, text) => this.#nodes.get(person)?.postMessage?.(text),
       screenOf: async (person) => {
         const { status } = await this.#runtime.state(person);
         return status === 'running' ? ((await this.ask(person, '/screen')) as Screen) : undefined;

@@ -14,7 +14,7 @@ export const WHOLE_ROOM = Number.MAX_SAFE_INTEGER;
  * Tells the program what happens to the connection: an event from python/simulation/channel.py, without the
  * connection's number.
  */
-export type Tell = (event: string, ...details: unknown[]) => void;
+export type Emit = (event: string, ...details: unknown[]) => void;
 
 /** A program's end of a connection. Bytes are passed as text, one character per byte. */
 export interface Connection {
@@ -31,19 +31,19 @@ export interface Connection {
 /** A connection that carries bytes, for WebSockets and anything else that isn't plain HTTP. */
 export class SocketConnection implements Connection {
   readonly #socket: Socket;
-  readonly #tell: Tell;
+  readonly #emit: Emit;
   #delivered = 0;
 
-  constructor(socket: Socket, tell: Tell) {
+  constructor(socket: Socket, emit: Emit) {
     this.#socket = socket;
-    this.#tell = tell;
+    this.#emit = emit;
     let failure: string | null = null;
-    socket.on('data', (data: Buffer) => tell('received', data.toString('latin1')));
-    socket.on('end', () => tell('ended'));
+    socket.on('data', (data: Buffer) => emit('received', data.toString('latin1')));
+    socket.on('end', () => emit('ended'));
     socket.on('error', (error: NodeJS.ErrnoException) => {
       failure = error.code ?? 'ECONNRESET';
     });
-    socket.on('close', () => tell('closed', failure));
+    socket.on('close', () => emit('closed', failure));
   }
 
   send(text: string): void {
@@ -51,7 +51,7 @@ export class SocketConnection implements Connection {
       if (error) return;
       this.#delivered += text.length;
       if (this.#delivered < SOCKET_ROOM / 2) return;
-      this.#tell('room', this.#delivered);
+      this.#emit('room', this.#delivered);
       this.#delivered = 0;
     });
   }
@@ -82,9 +82,9 @@ export class ServerConnection implements Connection {
   readonly #arrived: ArrivedRequest;
   #sent = '';
 
-  constructor(arrived: ArrivedRequest, tell: Tell) {
+  constructor(arrived: ArrivedRequest, emit: Emit) {
     this.#arrived = arrived;
-    arrived.onAbandoned = () => tell('closed', null);
+    arrived.onAbandoned = () => emit('closed', null);
   }
 
   send(text: string): void {
@@ -121,17 +121,17 @@ export class ClientConnection implements Connection {
   readonly #network: Network;
   readonly #process: SimulatedProcess;
   readonly #port: number;
-  readonly #tell: Tell;
+  readonly #emit: Emit;
   #sent = '';
   #exchange: DirectRequest | undefined;
   /** Takes over if the program doesn't speak plain HTTP. */
   #socket: SocketConnection | undefined;
 
-  constructor(network: Network, process: SimulatedProcess, port: number, tell: Tell) {
+  constructor(network: Network, process: SimulatedProcess, port: number, emit: Emit) {
     this.#network = network;
     this.#process = process;
     this.#port = port;
-    this.#tell = tell;
+    this.#emit = emit;
   }
 
   send(text: string): void {
@@ -143,13 +143,13 @@ export class ClientConnection implements Connection {
     this.#sent = '';
     if (request === 'other') {
       const socket = new Socket(this.#network, this.#process, { allowHalfOpen: true }).connect(this.#port);
-      this.#socket = new SocketConnection(socket, this.#tell);
+      this.#socket = new SocketConnection(socket, this.#emit);
       return void this.#socket.send(sent);
     }
     this.#exchange = new DirectRequest(this.#network, this.#process, request, {
       connected: () => {},
-      responded: (response) => this.#tell('received', responseText(response)),
-      failed: () => this.#tell('closed', 'ECONNRESET'),
+      responded: (response) => this.#emit('received', responseText(response)),
+      failed: () => this.#emit('closed', 'ECONNRESET'),
     });
     this.#exchange.send(this.#port);
   }

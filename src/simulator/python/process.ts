@@ -7,10 +7,10 @@ import type { LeavingDetails, Unsimulated, World } from '../world/world.ts';
 import {
   ClientConnection,
   type Connection,
+  type Emit,
   ServerConnection,
   SOCKET_ROOM,
   SocketConnection,
-  type Tell,
   WHOLE_ROOM,
 } from './connections.ts';
 import { DataFolder } from './data-folder.ts';
@@ -77,7 +77,7 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
       const ms = files.reduce((sum) => sum + this.#world.disk.syncMs(this.name), 0);
       this.after(ms, () => {
         for (const confirm of written) confirm();
-        this.#tell('synced', number);
+        this.#emit('synced', number);
       });
     };
     this.#takeTurn();
@@ -106,7 +106,7 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
 
   terminate(): void {
     this.after(0, () => {
-      if (this.#child) this.#tell('signal', SIGTERM);
+      if (this.#child) this.#emit('signal', SIGTERM);
       else this.end(null, 'SIGTERM');
     });
   }
@@ -114,7 +114,7 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
   /**
    * Adds an event. In a single turn, the program learns about everything that happened at the same instant.
    */
-  #tell(...event: unknown[]): void {
+  #emit(...event: unknown[]): void {
     this.#events.push(event);
     if (this.#events.length === 1) queueMicrotask(() => this.#takeTurn());
   }
@@ -177,18 +177,18 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
       accept: (accepted: Socket) => {
         const socket = this.bytesOf(accepted);
         const number = --this.#accepted;
-        this.#tell('accepted', port, number, socket.remotePort, SOCKET_ROOM);
+        this.#emit('accepted', port, number, socket.remotePort, SOCKET_ROOM);
         this.#connections.set(number, new SocketConnection(socket, this.#tellAbout(number)));
       },
       serve: (arrived: ArrivedRequest) => {
         const number = --this.#accepted;
-        this.#tell('accepted', port, number, network.freePort(), WHOLE_ROOM);
-        this.#tell('received', number, requestText(arrived.request));
+        this.#emit('accepted', port, number, network.freePort(), WHOLE_ROOM);
+        this.#emit('received', number, requestText(arrived.request));
         this.#connections.set(number, new ServerConnection(arrived, this.#tellAbout(number)));
       },
     };
     const isFree = network.listen(port, listener as Listener);
-    this.after(0, () => this.#tell('listening', port, isFree ? null : 'EADDRINUSE'));
+    this.after(0, () => this.#emit('listening', port, isFree ? null : 'EADDRINUSE'));
     if (!isFree) return;
     const stop = () => network.stopListening(port, listener);
     this.#listeners.set(port, stop);
@@ -203,16 +203,16 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
       if (!this.#connections.has(number)) return;
       const error = network.listenerOn(port) ? null : 'ECONNREFUSED';
       if (error) this.#connections.delete(number);
-      this.#tell('connected', number, error, WHOLE_ROOM);
+      this.#emit('connected', number, error, WHOLE_ROOM);
     });
   }
 
   /** Tells the program what happens to a connection, until the connection is gone. */
-  #tellAbout(number: number): Tell {
+  #tellAbout(number: number): Emit {
     return (event, ...details) => {
       if (!this.#connections.has(number)) return;
       if (event === 'closed') this.#connections.delete(number);
-      this.#tell(event, number, ...details);
+      this.#emit(event, number, ...details);
     };
   }
 

@@ -106,7 +106,7 @@ export abstract class ProgramProcess extends SimulatedProcess {
   }
 
   /** Sends the program a message, like the parent of a child process. */
-  tell(message: unknown): void {
+  postMessage(message: unknown): void {
     this.after(0, () => this.events.emit('message', message));
   }
 

@@ -71,9 +71,9 @@ export class Socket extends Duplex {
     this.#unblock = done;
     this.setTimeout(this.#idleMs);
     this.#bytesUnderWay += bytes.length;
-    this.#tell((peer) => {
+    this.#deliver((peer) => {
       this.#bytesUnderWay -= bytes.length;
-      if (peer.#isGone) this.#tellBack(() => this.destroy(systemError('ECONNRESET', 'write')));
+      if (peer.#isGone) this.#deliverBack(() => this.destroy(systemError('ECONNRESET', 'write')));
       else peer.setTimeout(peer.#idleMs).push(bytes);
     });
     this.#writeOn();
@@ -100,7 +100,7 @@ export class Socket extends Duplex {
   /** Closes the connection so that the other end sees an error. */
   resetAndDestroy(): this {
     this.#isFinished = true;
-    this.#tell((peer) => peer.destroy(systemError('ECONNRESET', 'read')));
+    this.#deliver((peer) => peer.destroy(systemError('ECONNRESET', 'read')));
     return this.destroy();
   }
 
@@ -152,7 +152,7 @@ export class Socket extends Duplex {
   }
 
   #finish(): void {
-    if (!this.#isFinished) this.#tell((peer) => peer.push(null));
+    if (!this.#isFinished) this.#deliver((peer) => peer.push(null));
     this.#isFinished = true;
   }
 
@@ -163,7 +163,7 @@ export class Socket extends Duplex {
   }
 
   /** Makes something happen at the other end, after everything that was sent earlier has arrived. */
-  #tell(what: (peer: Socket) => void): void {
+  #deliver(what: (peer: Socket) => void): void {
     const peer = this.#peer;
     if (!peer) return;
     const { now } = this.#network.scheduler;
@@ -173,7 +173,7 @@ export class Socket extends Duplex {
     });
   }
 
-  #tellBack(what: () => void): void {
+  #deliverBack(what: () => void): void {
     this.#process.after(this.#network.latency(), what);
   }
 }

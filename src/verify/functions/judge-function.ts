@@ -76,9 +76,12 @@ export async function judgeFunction(
  * A test case without calls is enough to learn the learner's classes.
  */
 async function tellFinal(found: Found, { library, reference }: Judging): Promise<Counterexample> {
-  if (found.unwritten) return tell(found, []);
+  if (found.unwritten) return describeFinding(found, []);
   const { check, testCase } = found.pair;
-  return tell(found, [await watch(library, { calls: [] }, check), await watch(reference, testCase, check)]);
+  return describeFinding(found, [
+    await watch(library, { calls: [] }, check),
+    await watch(reference, testCase, check),
+  ]);
 }
 
 /** Carries out a test case in a new process, and finds out what it takes to explain it. */
@@ -119,7 +122,7 @@ async function simplest(check: FunctionDescription, first: Found, judging: Judgi
   if (found.isFinal) return tellFinal(found, judging);
   const { testCase } = found.pair;
   const theirs = await watch(judging.library, testCase, check);
-  return tell(found, [theirs, await watch(judging.reference, testCase, check)]);
+  return describeFinding(found, [theirs, await watch(judging.reference, testCase, check)]);
 }
 
 /** A violation has been found already, so it doesn't matter if other inputs can't be tried. */
@@ -149,7 +152,10 @@ async function firstSmaller(
  * Turns a failing input into the example that the learner sees.
  * @param watched the same test case again, in the learner's code and in ours, to see which fields matter
  */
-function tell({ pair, finding, isFinal, unwritten }: Found, watched: readonly CallResults[]): Counterexample {
+function describeFinding(
+  { pair, finding, isFinal, unwritten }: Found,
+  watched: readonly CallResults[],
+): Counterexample {
   const { testCase, seen } = pair;
   const fields = new Set([...watched.flatMap(({ read }) => read ?? []), ...(finding.path ?? [])]);
   const parameters = testCase.calls.map(

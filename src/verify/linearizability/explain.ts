@@ -68,7 +68,7 @@ export async function explain<State, Input, Output>(
   );
   const last = latestFirst.find((operation) => needed.includes(operation))!;
   const contradiction = { operations: needed, last, all: operations };
-  const told = model.tell?.(contradiction);
+  const told = model.summarize?.(contradiction);
   return {
     sentence: told ?? listResponses(model, contradiction),
     isSpecific: told !== undefined,

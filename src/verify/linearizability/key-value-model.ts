@@ -24,7 +24,7 @@ export const keyValueModel: Model<KeyState, KeyValueInput, KeyValueOutput> = {
   partition: ({ key }) => key,
   describe,
   relevant,
-  tell: explainContradiction,
+  summarize: explainContradiction,
   writers,
 
   step(state, input, output) {

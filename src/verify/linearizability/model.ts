@@ -32,7 +32,7 @@ export interface Model<State, Input, Output> {
    */
   relevant?(operations: readonly Operation<Input, Output>[]): readonly Operation<Input, Output>[];
   /** Tells a person why responses contradict each other. Without it, explanations only list them. */
-  tell?(contradiction: Contradiction<Input, Output>): string | undefined;
+  summarize?(contradiction: Contradiction<Input, Output>): string | undefined;
   /** The other operations that might have written what the contradicting ones saw. */
   writers?(contradiction: Contradiction<Input, Output>): Operation<Input, Output>[];
 }

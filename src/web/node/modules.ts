@@ -13,16 +13,16 @@ import { fs } from './files.ts';
 import { http } from './http.ts';
 import { process, setImmediate } from './process.ts';
 
-let tell = (_what: string) => {};
+let emit = (_what: string) => {};
 
 function lack(what: string): never {
-  tell(what);
+  emit(what);
   throw new Error(`${what} isn't available in a browser.`);
 }
 
 /** @param listener called if code uses a part of Node that has no shim, such as `util.parseArgs` */
-export function onLack(listener: typeof tell): void {
-  tell = listener;
+export function onLack(listener: typeof emit): void {
+  emit = listener;
 }
 
 function createHash(algorithm: string) {

@@ -24,7 +24,7 @@ export class WorkerPlayback implements Playback {
   lastStop = 0;
   isBusy = false;
   readonly #worker: Worker;
-  #tell = (_text: string) => {};
+  #emit = (_text: string) => {};
   #silentForS = 0;
   #limit = { afterS: STALLED_AFTER_S, problem: NOT_LOADED };
   /** What to do with the replies, in the order of the calls. */
@@ -57,8 +57,8 @@ export class WorkerPlayback implements Playback {
     return this.#call('load', code);
   }
 
-  begin(...[plan, actions, tell]: Parameters<MakePlayback>): this {
-    this.#tell = tell;
+  begin(...[plan, actions, emit]: Parameters<MakePlayback>): this {
+    this.#emit = emit;
     this.#silentForS = 0;
     this.#limit = { afterS: STUCK_AFTER_S, problem: STUCK };
     void this.#call('begin', plan, actions);
@@ -90,6 +90,6 @@ export class WorkerPlayback implements Playback {
     const { state, news, error } = await new Promise<Reply>((resolve) => this.#waiting.push(resolve));
     if (error) throw Object.assign(new Error(error.message), error);
     Object.assign(this, state);
-    for (const text of news) this.#tell(text);
+    for (const text of news) this.#emit(text);
   }
 }

@@ -34,7 +34,7 @@ export interface LearnersCode {
 /** The cluster shown next to the book. The command that serves the book implements it. */
 export interface PanelBackend {
   /** Reports the cluster's state, and then everything that happens in it, until the signal aborts. */
-  watch(tell: (event: ClusterEvent) => void, signal: AbortSignal): void;
+  watch(emit: (event: ClusterEvent) => void, signal: AbortSignal): void;
   /**
    * Does what the command of the same name does in a terminal.
    * @returns a sentence that says what was done

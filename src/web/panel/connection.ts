@@ -32,10 +32,10 @@ export class Connection {
    * @param state called with `open`, `lost` (the browser will try again), or `refused` (it won't)
    * @returns a function that stops it
    */
-  watch(tell: (batch: Batch) => void, state: (state: 'open' | 'lost' | 'refused') => void): () => void {
+  watch(emit: (batch: Batch) => void, state: (state: 'open' | 'lost' | 'refused') => void): () => void {
     const source = new EventSource(`${path_to_root}panel/events`);
     source.onopen = () => state('open');
-    source.onmessage = ({ data }) => tell(JSON.parse(data));
+    source.onmessage = ({ data }) => emit(JSON.parse(data));
     source.onerror = () => state(source.readyState === EventSource.CLOSED ? 'refused' : 'lost');
     return () => source.close();
   }

@@ -50,11 +50,11 @@ export class ClusterFigure {
     const { plan, actions, autoplay, requests, people, question } = story;
     const news = new News();
     this.#windowMs = systemNamed(plan.about.system).diagramMs;
-    this.#playback = makePlayback(plan, actions, (text) => news.tell(text));
+    this.#playback = makePlayback(plan, actions, (text) => news.announce(text));
     this.player = new Player(this.#playback, {
       moved: () => this.#draw(),
       polled: () => this.#showWords(),
-      jumped: () => news.tellState(this.#playback.model, this.#playback.now),
+      jumped: () => news.announceState(this.#playback.model, this.#playback.now),
       refused: (why) => news.refuse(why),
     });
     const makeLink = async () => {

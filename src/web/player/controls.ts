@@ -68,7 +68,7 @@ export function linkButton(makeLink: () => Promise<string>, news: News): HTMLBut
     history.replaceState(null, '', `#${await makeLink()}`);
     try {
       await navigator.clipboard.writeText(location.href);
-      news.tell('The link to this moment was copied');
+      news.announce('The link to this moment was copied');
       made.textContent = 'Copied';
       setTimeout(() => (made.textContent = 'Copy link'), COPIED_MS);
     } catch {

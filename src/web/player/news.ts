@@ -18,13 +18,13 @@ export class News {
   }
 
   /** @param text a sentence, with or without its period */
-  tell(text: string): void {
+  announce(text: string): void {
     this.#announcer.say(text);
   }
 
   /** After a jump, says what the cluster looks like. @param now virtual ms */
-  tellState(model: ClusterModel, now: number): void {
-    this.tell(`At ${(now / 1_000).toFixed(2)} seconds: ${describe(model)}`);
+  announceState(model: ClusterModel, now: number): void {
+    this.announce(`At ${(now / 1_000).toFixed(2)} seconds: ${describe(model)}`);
   }
 
   /**

@@ -262,7 +262,7 @@ describe('the panel', () => {
         term: name === leader ? 7 : 4,
       })),
     });
-    cluster.tell(nodes('node3', 'node2'));
+    cluster.emit(nodes('node3', 'node2'));
     await expect.poll(() => news.textContent()).toContain('node2 is dead. node3 leads in term 7');
   });
 
@@ -289,8 +289,8 @@ describe('the panel', () => {
     await pause.click();
     expect(await pause.getAttribute('aria-pressed')).toBe('true');
     const frozen = await drawing();
-    cluster.tell(madeUpMessage(['node1', 'node2', 'node3'], 500, Date.now()));
-    cluster.tell({ type: 'log', at: Date.now(), node: 'node1', text: 'the last line' });
+    cluster.emit(madeUpMessage(['node1', 'node2', 'node3'], 500, Date.now()));
+    cluster.emit({ type: 'log', at: Date.now(), node: 'node1', text: 'the last line' });
     await page.getByText('the last line').waitFor();
     expect(await drawing()).toBe(frozen);
     await pause.click();
@@ -346,8 +346,8 @@ test('the page keeps up with a flood of events, in limited memory', async () => 
   const flood = async (events: number) => {
     for (let told = 0; told < events; told += 200) {
       for (let at = 0; at < 200; at++) {
-        cluster.tell(madeUpMessage(names, seq++, Date.now()));
-        cluster.tell({ type: 'log', at: Date.now(), node: names[at % 5]!, text: `line ${seq}` });
+        cluster.emit(madeUpMessage(names, seq++, Date.now()));
+        cluster.emit({ type: 'log', at: Date.now(), node: names[at % 5]!, text: `line ${seq}` });
       }
       await new Promise((resolve) => setTimeout(resolve, 20));
     }

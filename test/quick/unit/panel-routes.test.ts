@@ -192,7 +192,7 @@ test('a browser that reads too slowly gets the newest events, and how many it mi
   stream.pause();
   const EVENTS = 60_000;
   for (let at = 1; at <= EVENTS; at++) {
-    cluster.tell({ type: 'note', kind: 'note', at, text: 'x'.repeat(500) });
+    cluster.emit({ type: 'note', kind: 'note', at, text: 'x'.repeat(500) });
     if (at % 1_000 === 0) await new Promise((resolve) => setTimeout(resolve, 5));
   }
   let [text, told, dropped, last] = ['', 0, 0, 0];

@@ -299,7 +299,7 @@ test('only keys that make sense are offered', () => {
 
 test('as lines of text, only changes are printed', () => {
   const lines = new PlainLines();
-  const tell = (event: ClusterEvent) => lines.take(event).map((line) => line.replace(/^\S+ /, ''));
+  const emit = (event: ClusterEvent) => lines.take(event).map((line) => line.replace(/^\S+ /, ''));
   const nodes = (status: NodeView['status']): ClusterEvent => ({
     type: 'nodes',
     at: 1,
@@ -308,15 +308,15 @@ test('as lines of text, only changes are printed', () => {
       node('node2', { status, responds: status === 'running' }),
     ],
   });
-  expect(tell(nodes('running'))).toEqual(['node1: running, leader, term 2', 'node2: running']);
-  expect(tell(nodes('running'))).toEqual([]);
-  expect(tell(nodes('exited'))).toEqual(['node2: dead']);
-  expect(tell({ type: 'faults', at: 1, faults: [madeUpFault({ kind: 'kill', node: 'node2' }, 1)] })).toEqual([
+  expect(emit(nodes('running'))).toEqual(['node1: running, leader, term 2', 'node2: running']);
+  expect(emit(nodes('running'))).toEqual([]);
+  expect(emit(nodes('exited'))).toEqual(['node2: dead']);
+  expect(emit({ type: 'faults', at: 1, faults: [madeUpFault({ kind: 'kill', node: 'node2' }, 1)] })).toEqual([
     '⚡ node2 killed',
   ]);
-  expect(tell({ type: 'faults', at: 1, faults: [] })).toEqual(['over: node2 killed']);
-  expect(tell(message(1, { outcome: 'waiting' }))).toEqual([]);
-  expect(tell(message(1, { routine: true }))).toEqual([]);
-  expect(tell(message(1))).toEqual(['node1 -> node2  200  RequestVote term=7']);
-  expect(tell({ type: 'cluster', at: 1, cluster: null })).toEqual(['No nodes are running here.']);
+  expect(emit({ type: 'faults', at: 1, faults: [] })).toEqual(['over: node2 killed']);
+  expect(emit(message(1, { outcome: 'waiting' }))).toEqual([]);
+  expect(emit(message(1, { routine: true }))).toEqual([]);
+  expect(emit(message(1))).toEqual(['node1 -> node2  200  RequestVote term=7']);
+  expect(emit({ type: 'cluster', at: 1, cluster: null })).toEqual(['No nodes are running here.']);
 });
