@@ -48,11 +48,11 @@ export class Views {
   }
 
   of(roomId: string): RoomView {
-    for (; this.#read < this.#frames.length; this.#read++) this.#take(this.#frames[this.#read]!.body);
+    for (; this.#read < this.#frames.length; this.#read++) this.#handle(this.#frames[this.#read]!.body);
     return this.#room(roomId);
   }
 
-  #take(body: any): void {
+  #handle(body: any): void {
     if (body?.type === 'joined')
       this.#room(body.roomId).joined(body, this.#requested.get(body.roomId)?.shift());
     if (body?.type === 'message') this.#room(body.message?.roomId).messages.push(body.message);

@@ -6,7 +6,7 @@ export class FollowerLog {
   /** Whether a refusal tells the leader where to try next. */
   hints = false;
 
-  take({ prevLogIndex, prevLogTerm, entries }: AppendEntries): AppendResult {
+  handle({ prevLogIndex, prevLogTerm, entries }: AppendEntries): AppendResult {
     if (this.termAt(prevLogIndex) !== prevLogTerm) return this.#refuse(prevLogIndex);
     for (const entry of entries) {
       if (this.termAt(entry.index) === entry.term) continue;

@@ -38,7 +38,7 @@ export class Voters {
   /** What the peers have accepted from node1. */
   readonly logs: ReadonlyMap<string, FollowerLog>;
   onVote: Responder<RequestVote, { voteGranted: boolean }> = () => ({ data: { voteGranted: true } });
-  onAppend: Responder<AppendEntries, AppendResult> = ({ message }) => ({ data: this.take(message) });
+  onAppend: Responder<AppendEntries, AppendResult> = ({ message }) => ({ data: this.handle(message) });
   readonly #context: CheckContext;
   readonly #cluster: RaftCluster;
 
@@ -70,8 +70,8 @@ export class Voters {
   }
 
   /** Adds the entries of an AppendEntries to its recipient's log, like a correct follower. */
-  take({ to, data }: Message<AppendEntries>): AppendResult {
-    return this.logs.get(to)!.take(data);
+  handle({ to, data }: Message<AppendEntries>): AppendResult {
+    return this.logs.get(to)!.handle(data);
   }
 
   /** Stops responding, except to pre-votes, or there would be no election to look at. */

@@ -23,7 +23,7 @@ export class Followers {
   readonly names: readonly string[];
   /** With undefined there's no response, and with a promise it's late. */
   onReplicate: (message: Message<Replicate>) => Reply | undefined | Promise<Reply | undefined> = (message) =>
-    this.take(message);
+    this.handle(message);
   readonly #context: CheckContext;
   /** By follower: the terms of the entries in its log. */
   readonly #logs: ReadonlyMap<string, number[]>;
@@ -44,7 +44,7 @@ export class Followers {
   }
 
   /** Adds the entries of a `Replicate` to its recipient's log if they fit, like a correct follower. */
-  take({ to, data: { prevIndex, prevTerm, entries } }: Pick<Message<Replicate>, 'to' | 'data'>): Reply {
+  handle({ to, data: { prevIndex, prevTerm, entries } }: Pick<Message<Replicate>, 'to' | 'data'>): Reply {
     const terms = this.#logs.get(to)!;
     if (prevIndex > 0 && terms[prevIndex - 1] !== prevTerm) return { ok: false, lastLogIndex: terms.length };
     for (const { index, term } of entries)

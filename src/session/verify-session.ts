@@ -143,7 +143,7 @@ class SessionRun {
     const client: Client = {
       signal,
       onEvent: (event) => {
-        this.#recorder?.take(event);
+        this.#recorder?.handle(event);
         onEvent(event);
       },
       withNodes: async (judge, { canWait }) => {

@@ -85,7 +85,7 @@ export interface Inspector<View> {
   /** The timers that a figure draws around its nodes. */
   timers?(nodes: readonly NodeState[]): TimerView[];
   /** Called with each message, and again once it has a response. */
-  take?(message: ProxyMessage): void;
+  handle?(message: ProxyMessage): void;
   /** Whether a routine message belongs to the story after all. */
   isNews?(message: ProxyMessage): boolean;
   /** What a message means for the story, once its fate is known. */

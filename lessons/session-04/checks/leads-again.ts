@@ -42,8 +42,8 @@ export const check = step({
     const { base, responses, releaseLate } = await writeDrafts(context, followers, prompt, late);
     const other = await (await StorePeer.meet(context)).overrule(base, others[short]!);
     for (const to of loyal)
-      followers.take({ to, data: { prevIndex: base.index, prevTerm: base.term, entries: [other] } });
-    followers.onReplicate = (message) => (loyal.includes(message.to) ? followers.take(message) : undefined);
+      followers.handle({ to, data: { prevIndex: base.index, prevTerm: base.term, entries: [other] } });
+    followers.onReplicate = (message) => (loyal.includes(message.to) ? followers.handle(message) : undefined);
     const { term } = await followers.leads(other.term);
     releaseLate();
     await context.holds(
@@ -89,7 +89,7 @@ async function writeDrafts(context: CheckContext, followers: Followers, prompt: 
     const { to, data } = message;
     const end = data.prevIndex + data.entries.length;
     if (end > base.index && ![...prompt, ...late].includes(to)) return undefined;
-    const reply = followers.take(message);
+    const reply = followers.handle(message);
     if (!reply.ok || end < base.index) return reply;
     (end > base.index ? hasDrafts : hasBase).add(to);
     // A leader that waits for each response then sends all drafts in one message.

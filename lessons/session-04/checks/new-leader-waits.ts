@@ -24,7 +24,7 @@ export const check = step({
     await peer.expectAccepted('its first entry', BEGINNING, [entry], { term });
     const followers = await Followers.play(context, without(SUBJECT));
     const released = Promise.withResolvers<void>();
-    followers.onReplicate = (message) => released.promise.then(() => followers.take(message));
+    followers.onReplicate = (message) => released.promise.then(() => followers.handle(message));
     await followers.leads(term);
     const timeoutMs = context.scaleTimeout(WAITS_MS);
     const { response } = await context.node(SUBJECT).try('GET', pathOf(entry.key!), undefined, { timeoutMs });

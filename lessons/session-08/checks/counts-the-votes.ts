@@ -48,7 +48,7 @@ export const check: Check = {
 
     // Just enough nodes for a majority, together with node1's own vote.
     const { needed } = divided(SUBJECT);
-    voters.onAppend = ({ message }) => ({ data: voters.take(message) });
+    voters.onAppend = ({ message }) => ({ data: voters.handle(message) });
     voters.onVote = ({ message }) => ({ data: { voteGranted: needed.includes(message.to) } });
     const { currentTerm: term } = await voters.leads(late);
     await context.eventually(
@@ -104,7 +104,7 @@ async function leadsOn(
   term: number,
 ): Promise<void> {
   voters.onAppend = ({ message }) =>
-    needed.includes(message.to) ? { data: voters.take(message) } : undefined;
+    needed.includes(message.to) ? { data: voters.handle(message) } : undefined;
   const ended: number[] = [];
   for (let led = term; ended.length < TRIES; led = (await voters.leads(led)).currentTerm) {
     await context.elapse(3 * CAMPAIGNING_MAX_MS);

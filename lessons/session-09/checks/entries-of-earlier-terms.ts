@@ -31,7 +31,7 @@ export const check: Check = {
       const tooFar = prevLogIndex + entries.length > old.index;
       const known = voters.logs.get(message.to)!;
       if (tooFar && known.termAt(prevLogIndex) !== undefined) return undefined;
-      const data = voters.take(message);
+      const data = voters.handle(message);
       if (data.success && data.matchIndex >= old.index) holders.add(message.to);
       return { data };
     };
@@ -73,7 +73,7 @@ export const check: Check = {
       },
       { forMs: HOLDS_MS },
     );
-    voters.onAppend = ({ message }) => ({ data: voters.take(message) });
+    voters.onAppend = ({ message }) => ({ data: voters.handle(message) });
     const { commitIndex } = await context.eventually(
       `${SUBJECT} commits the old entry together with one from its own term`,
       async () => {

@@ -37,7 +37,7 @@ export const check = step({
       if (below(context, 4) === 0 && log.at(-1)?.term === term) leaderCommit = log.length;
       const prev = endAt(Math.max(0, Math.min(log.length, model.entries.length + 1) - below(context, 4)));
       const entries = log.slice(prev.index, prev.index + below(context, 5));
-      const taken = model.take({ prevLogIndex: prev.index, prevLogTerm: prev.term, entries, leaderCommit });
+      const taken = model.handle({ prevLogIndex: prev.index, prevLogTerm: prev.term, entries, leaderCommit });
       const what = `a message with prevLogIndex ${prev.index}, ${entries.length} entries, and leaderCommit ${leaderCommit}`;
       const options = { term, leaderCommit, from: `node${2 + (term % 2)}` };
       await peer[taken.success ? 'expectAccepted' : 'expectRefused'](what, prev, entries, options);

@@ -58,7 +58,7 @@ async function replicateOldEntries(
     const { term, to, data } = message;
     if (term <= after || !needed.includes(to)) return undefined;
     const fits = voters.logs.get(to)!.termAt(data.prevLogIndex) === data.prevLogTerm;
-    if (!fits || data.prevLogIndex + data.entries.length <= count) return { data: voters.take(message) };
+    if (!fits || data.prevLogIndex + data.entries.length <= count) return { data: voters.handle(message) };
     done.add(to);
     return undefined;
   };

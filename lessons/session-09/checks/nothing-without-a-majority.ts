@@ -25,7 +25,7 @@ export const check: Check = {
     // No other node has accepted the new entries. Silence doesn't mean that a node has them.
     voters.onAppend = ({ message }) => {
       const { prevLogIndex, entries } = message.data;
-      return prevLogIndex + entries.length <= before ? { data: voters.take(message) } : undefined;
+      return prevLogIndex + entries.length <= before ? { data: voters.handle(message) } : undefined;
     };
     const waiting = tryCommand(context, SUBJECT, context.unique('c'), 'alone');
     let acknowledged = false;
@@ -48,7 +48,7 @@ export const check: Check = {
     // Together with the leader, just enough nodes for a majority confirm the entries.
     const { needed } = divided(SUBJECT);
     voters.onAppend = ({ message }) =>
-      needed.includes(message.to) ? { data: voters.take(message) } : undefined;
+      needed.includes(message.to) ? { data: voters.handle(message) } : undefined;
     const response = await waiting;
     await context.eventually(
       `${SUBJECT} commits the entries that ${needed.join(' and ')} accepted`,

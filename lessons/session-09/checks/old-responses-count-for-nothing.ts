@@ -83,7 +83,7 @@ async function holdResponses(
   voters.onVote = () => undefined;
   voters.onAppend = async ({ message }) => {
     if (!needed.includes(message.to) || message.term > currentTerm) return undefined;
-    const data = voters.take(message);
+    const data = voters.handle(message);
     if (data.matchIndex <= lastLogIndex) {
       beaten.add(message.to);
       await written.promise;

@@ -35,7 +35,7 @@ export const check: Check = {
     // The other nodes follow, but can't write anything new to disk for now.
     voters.onAppend = async ({ message }) => {
       const { prevLogIndex, entries } = message.data;
-      if (prevLogIndex + entries.length <= old.length) return { data: voters.take(message) };
+      if (prevLogIndex + entries.length <= old.length) return { data: voters.handle(message) };
       // This slows down leaders that try again at once.
       await context.elapse(REFUSES_AFTER_MS);
       return { data: { success: false, matchIndex: 0 } };
@@ -58,7 +58,7 @@ export const check: Check = {
     const waiting = read(3_000, 'and has just committed the first entry of its own term');
     waiting.catch(() => {});
     await context.elapse(ASKED_MS);
-    voters.onAppend = ({ message }) => ({ data: voters.take(message) });
+    voters.onAppend = ({ message }) => ({ data: voters.handle(message) });
     await waiting;
     await store.expectValue(SUBJECT, key, 'acknowledged', 'its first entry can now be committed');
     context.fact(

@@ -41,7 +41,7 @@ export const check: Check = {
     const held = new Set<string>();
     let silent = false;
     voters.onAppend = async ({ message }) => {
-      if (message.term > before) return silent ? undefined : { data: voters.take(message) };
+      if (message.term > before) return silent ? undefined : { data: voters.handle(message) };
       held.add(message.to);
       return { term: await later.promise, data: { success: false, matchIndex: 0 } };
     };

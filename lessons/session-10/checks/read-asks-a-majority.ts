@@ -40,7 +40,7 @@ export const check: Check = {
     voters.onAppend = async ({ message }) => {
       if (wasRequested) return undefined;
       held.add(message.to);
-      const data = voters.take(message);
+      const data = voters.handle(message);
       await later.promise;
       responded += 1;
       return { data };
@@ -67,7 +67,7 @@ export const check: Check = {
       expected: "a read that can't be confirmed gets a 503 or 504 before long",
       seen: `no response (${silence?.kind})`,
     });
-    voters.onAppend = ({ message }) => ({ data: voters.take(message) });
+    voters.onAppend = ({ message }) => ({ data: voters.handle(message) });
     await store.expectValue(SUBJECT, key, 'old', 'all others follow it again');
     context.fact(
       `responses to heartbeats from before the read proved nothing, and the read got a ${response?.status}`,

@@ -151,7 +151,7 @@ export class WorkspaceBackend implements PanelBackend {
   #observe(): void {
     this.#observing = new AbortController();
     const emit = (event: ClusterEvent) => {
-      this.#latest.take(event);
+      this.#latest.handle(event);
       if (event.type === 'cluster') this.#recent = [];
       if (event.type === 'message' || event.type === 'log') this.#recent.push(event);
       if (this.#recent.length > MAX_RECENT) this.#recent.splice(0, MAX_RECENT / 4);

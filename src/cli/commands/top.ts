@@ -28,7 +28,7 @@ export async function run(options: OptionsOf<'top'>, context: Context): Promise<
     await follow((event) => context.print(JSON.stringify(event)));
   } else if (context.isTTY) {
     const view = new TopScreen(changed(context, { signal: AbortSignal.any([signal, ended.signal]) }));
-    const following = follow((event) => view.take(event));
+    const following = follow((event) => view.handle(event));
     // The error is shown once the screen is closed.
     following.catch(() => ended.abort());
     try {
@@ -39,7 +39,7 @@ export async function run(options: OptionsOf<'top'>, context: Context): Promise<
     }
   } else {
     const lines = new PlainLines();
-    await follow((event) => context.print(...lines.take(event)));
+    await follow((event) => context.print(...lines.handle(event)));
   }
   return ExitCode.ok;
 }
@@ -65,8 +65,8 @@ class TopScreen {
     });
   }
 
-  take(event: ClusterEvent): void {
-    this.#model.take(event);
+  handle(event: ClusterEvent): void {
+    this.#model.handle(event);
     this.#screen.refresh();
   }
 

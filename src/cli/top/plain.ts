@@ -18,7 +18,7 @@ export class PlainLines {
   #viewAt = 0;
 
   /** @returns lines without color, or none if the event isn't worth mentioning */
-  take(event: ClusterEvent): string[] {
+  handle(event: ClusterEvent): string[] {
     return this.#words(event).map((words) => `${clock(event.at)} ${words}`);
   }
 

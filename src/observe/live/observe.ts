@@ -198,7 +198,7 @@ export class Latest {
   #states = new Map<string, ClusterEvent>();
   #run: ClusterEvent[] = [];
 
-  take(event: ClusterEvent): void {
+  handle(event: ClusterEvent): void {
     if (event.type === 'cluster') this.#states.clear();
     if ((STATES as readonly string[]).includes(event.type)) this.#states.set(event.type, event);
     if (event.type !== 'verify') return;

@@ -79,7 +79,7 @@ export class ClusterModel {
     this.#emit = emit;
   }
 
-  take(event: ClusterEvent): void {
+  handle(event: ClusterEvent): void {
     switch (event.type) {
       case 'cluster':
         this.#takeCluster(event.cluster, event.at);
@@ -224,7 +224,7 @@ const ROUNDING_MS = 0.001;
 /** The cluster as it was at a given moment of a recording, epoch ms. */
 export function modelAt(events: readonly ClusterEvent[], moment: number): ClusterModel {
   const model = new ClusterModel();
-  for (const event of events) if (event.at <= moment + ROUNDING_MS) model.take(event);
+  for (const event of events) if (event.at <= moment + ROUNDING_MS) model.handle(event);
   return model;
 }
 

@@ -133,7 +133,7 @@ export class PageObserver {
   }
 
   #read(message: ProxyMessage): MessageEvent {
-    this.#inspector.take?.(message);
+    this.#inspector.handle?.(message);
     const event = messageEvent(message, this.#protocol);
     const routine = event.routine && !this.#inspector.isNews?.(message);
     return { ...event, routine };

@@ -47,7 +47,7 @@ export class Playthrough {
     this.#services = plan.about.services;
     this.#observer = new PageObserver(plan, cluster);
     this.model = new ClusterModel(emit);
-    for (const event of this.#observer.beginning()) this.model.take(event);
+    for (const event of this.#observer.beginning()) this.model.handle(event);
     this.#takeNews();
   }
 
@@ -79,12 +79,12 @@ export class Playthrough {
    */
   async advance(to: number, actions: readonly Action[], isEnough = () => false): Promise<void> {
     await this.#run(to, actions, isEnough);
-    this.model.take(this.#observer.timers());
+    this.model.handle(this.#observer.timers());
   }
 
   /** Asks the nodes what they know, which takes a moment, but no virtual time. */
   async poll(): Promise<void> {
-    for (const event of await this.#observer.poll(this.model.nodes)) this.model.take(event);
+    for (const event of await this.#observer.poll(this.model.nodes)) this.model.handle(event);
   }
 
   async #run(to: number, actions: readonly Action[], isEnough: () => boolean): Promise<void> {
@@ -108,12 +108,12 @@ export class Playthrough {
     await this.#cluster.do(action);
     this.#takeNews();
     const faults = (await this.#cluster.faults).map((fault) => faultView(fault, this.#services));
-    this.model.take({ type: 'faults', at: EPOCH + this.now, faults });
+    this.model.handle({ type: 'faults', at: EPOCH + this.now, faults });
   }
 
   #takeNews(): void {
     for (const event of this.#observer.news()) {
-      this.model.take(event);
+      this.model.handle(event);
       if (isWorthAStop(event)) this.#stopSoon();
       if (event.type === 'message' && !event.routine)
         this.busyUntil = Math.max(this.busyUntil, endOf(event) - EPOCH);

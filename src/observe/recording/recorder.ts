@@ -56,7 +56,7 @@ export class RunRecorder {
   }
 
   /** Receives the run's events, for `RunOptions.onEvent`. */
-  readonly take = (event: VerifyEvent): void => {
+  readonly handle = (event: VerifyEvent): void => {
     if (event.type === 'phase-finished') return;
     if (event.type === 'note') {
       this.#write([event]);

@@ -16,7 +16,7 @@ interface Call {
 
 interface Waiter {
   to: string;
-  take: (message: ProxyMessage | undefined) => void;
+  handle: (message: ProxyMessage | undefined) => void;
 }
 
 /** Requests that dsc responds to in a node's place. */
@@ -37,7 +37,7 @@ export class FakePeerCalls {
       const timer = setTimeout(settle, RESPONSE_WITHIN_MS, undefined);
       this.#calls.set(message.seq, { message, settle });
       const waiter = this.#waiters.find(({ to }) => to === message.to);
-      if (waiter) waiter.take(message);
+      if (waiter) waiter.handle(message);
       else this.#untaken.push(message);
     });
   }
@@ -54,15 +54,15 @@ export class FakePeerCalls {
       return Promise.resolve(ready);
     }
     return new Promise((resolve) => {
-      const take = (message: ProxyMessage | undefined) => {
+      const handle = (message: ProxyMessage | undefined) => {
         clearTimeout(timer);
         this.#waiters = this.#waiters.filter((other) => other !== waiter);
         resolve(message);
       };
-      const waiter: Waiter = { to, take };
-      const timer = setTimeout(take, waitMs, undefined);
+      const waiter: Waiter = { to, handle };
+      const timer = setTimeout(handle, waitMs, undefined);
       this.#waiters.push(waiter);
-      signal.addEventListener('abort', () => take(undefined), { once: true });
+      signal.addEventListener('abort', () => handle(undefined), { once: true });
     });
   }
 

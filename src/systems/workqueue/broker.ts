@@ -28,7 +28,7 @@ export class BrokerInspector implements Inspector<QueueView> {
     this.#leaseMs = Number(inside.services[0]!.environment.LEASE_MS);
   }
 
-  take(message: ProxyMessage): void {
+  handle(message: ProxyMessage): void {
     const { path, respondedAt: since } = message;
     if (!/^\/(lease|task)/.test(path) || since === null) return;
     const { response } = parseMessage(message);

@@ -140,7 +140,7 @@ async function firstSmaller(
   const smaller = check.testCases.shrink(input.value_, input.context)[Symbol.iterator]();
   // Often, one of the first few fails, and the others would be tried in vain.
   for (let count = 4; work.steps < SHRINK_STEPS; count = Math.min(AT_ONCE, 2 * count)) {
-    const inputs = take(count, smaller);
+    const inputs = handle(count, smaller);
     if (inputs.length === 0) break;
     const found = await firstFailing(check, inputs, judging, work);
     if (found) return found;
@@ -273,7 +273,7 @@ async function firstFailing(
   return undefined;
 }
 
-function take<T>(count: number, items: Iterator<T>): T[] {
+function handle<T>(count: number, items: Iterator<T>): T[] {
   const taken: T[] = [];
   while (taken.length < count) {
     const next = items.next();

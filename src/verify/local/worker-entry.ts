@@ -7,7 +7,7 @@ import { inMainThread } from './main-thread.ts';
 
 const port = parentPort!;
 const { counter, mainThread } = workerData;
-const take = serveJobs({
+const handle = serveJobs({
   send: (message) => port.postMessage(message),
   counter,
   loadChecks: loadStages,
@@ -15,4 +15,4 @@ const take = serveJobs({
   buildLibrary: inMainThread(mainThread, 'buildLibrary'),
   startPython: (python) => localPython(python, inMainThread(mainThread, 'spawnInterpreter')),
 });
-port.on('message', take);
+port.on('message', handle);

@@ -67,10 +67,10 @@ export function serveJobs(given: ThreadPlatform): (message: ToWorker) => void {
   process.on('rejectionHandled', () => {});
   stopClockForFiles();
   onLeaving((by) => platform.send({ type: 'left', by }));
-  return take;
+  return handle;
 }
 
-function take(message: ToWorker): void {
+function handle(message: ToWorker): void {
   const { send } = platform;
   if (message.type === 'setup') {
     next = message.setup;

@@ -130,11 +130,11 @@ export class Workers {
       const settle = () => {
         busyLanes.delete(lane);
         clearInterval(pings);
-        worker.off('message', take);
+        worker.off('message', handle);
         worker.off('error', fail);
         worker.off('exit', settle);
       };
-      const take = (message: FromWorker) => {
+      const handle = (message: FromWorker) => {
         if (message.type === 'pong') silence = undefined;
         else if (message.type === 'left') left = message.by;
         else if (message.type === 'failed') fail(message.error);
@@ -174,7 +174,7 @@ export class Workers {
       }, PING_EVERY_MS);
       // A thread that has ended in the meantime never responds. In a browser, a timer is just a number.
       pings.unref?.();
-      worker.on('message', take);
+      worker.on('message', handle);
       worker.on('error', fail);
       worker.on('exit', settle);
       worker.postMessage({ type: 'judge', job, lane });

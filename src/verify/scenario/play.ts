@@ -51,7 +51,7 @@ export class Play {
       if (line.at !== undefined) await this.#context.elapse(Math.max(0, began + line.at - performance.now()));
       const played = this.#begin(line.number, line.text);
       const step = await this.#resolve(line, played);
-      if (step) await this.#take(step, line, played);
+      if (step) await this.#handle(step, line, played);
       await this.#look(played);
       if (line.number === bulk?.afterLine) await this.#takeBulk(bulk);
     }
@@ -153,7 +153,7 @@ export class Play {
     }
   }
 
-  async #take(step: Step, { at, isInBackground }: Line, played: PlayedStep): Promise<void> {
+  async #handle(step: Step, { at, isInBackground }: Line, played: PlayedStep): Promise<void> {
     if (step.kind === 'wait') return this.#wait(step, played);
     played.isByClient = step.kind === 'call' || step.kind === 'say';
     if (step.kind === 'call' && isInBackground) played.isInBackground = true;

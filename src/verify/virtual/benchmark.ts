@@ -14,7 +14,7 @@ const PAUSE_MS = 100;
 const TRY_EVERY_MS = 25;
 
 /** A check that promises nothing, and hands over its figures if it gets that far. */
-export function measuring({ per, clients, ...nodes }: Benchmark, take: (figures: Figures) => void): Check {
+export function measuring({ per, clients, ...nodes }: Benchmark, report: (figures: Figures) => void): Check {
   const run = async (context: CheckContext) => {
     const { request, victim, pushed = () => 0 } = clients(context);
     const sent = async () => ((await context.proxy.messages()).at(-1)?.seq ?? 0) + pushed();
@@ -38,7 +38,7 @@ export function measuring({ per, clients, ...nodes }: Benchmark, take: (figures:
       request(number++).then(note, () => {});
       await context.elapse(TRY_EVERY_MS);
     }
-    take({ per: per ?? 'second', messages, outageMs });
+    report({ per: per ?? 'second', messages, outageMs });
   };
   return { id: BENCHMARK, promise: '', hints: ['', ''], chapter: '', ...nodes, run };
 }

@@ -17,7 +17,7 @@ const CANCELS_WITHIN_MS = 1_000;
 
 interface Waiting {
   sent: ToJudge;
-  take(message: FromJudge): void;
+  handle(message: FromJudge): void;
 }
 
 /** A page's side of the judge, which runs in workers. It loads nothing until the first request. */
@@ -51,7 +51,7 @@ export class JudgeClient {
     if (unsupported) throw new Error(unsupported);
     const id = ++this.#last;
     const { promise, resolve, reject } = Promise.withResolvers<any>();
-    const take = (message: FromJudge) => {
+    const handle = (message: FromJudge) => {
       if ('progress' in message) onProgress?.(message.progress);
       else if ('result' in message) resolve(message.result);
       else if ('error' in message) reject(new Error(message.error));
@@ -65,7 +65,7 @@ export class JudgeClient {
       reject(signal?.reason);
     };
     const sent = { id, name, request };
-    this.#waiting.set(id, { sent, take });
+    this.#waiting.set(id, { sent, handle });
     signal?.addEventListener('abort', cancel);
     this.#send(sent);
     if (this.#waiting.size === 1) this.#watchForSilence();
@@ -79,7 +79,7 @@ export class JudgeClient {
   #send(message: ToJudge): void {
     if (!this.#worker) {
       this.#worker = new Worker(this.#script, { type: 'module' });
-      this.#worker.onmessage = ({ data }) => this.#take(data);
+      this.#worker.onmessage = ({ data }) => this.#handle(data);
       this.#worker.onerror = () => this.#giveUp(NOT_LOADED);
     }
     this.#worker.postMessage(message);
@@ -95,7 +95,7 @@ export class JudgeClient {
     }, SILENT_MS[this.#attempt]);
   }
 
-  #take(message: FromJudge): void {
+  #handle(message: FromJudge): void {
     this.#watchForSilence();
     if ('error' in message) {
       this.#giveUp(message.error);
@@ -103,7 +103,7 @@ export class JudgeClient {
       clearTimeout(this.#canceling.get(message.id));
       this.#canceling.delete(message.id);
     } else {
-      this.#waiting.get(message.id)?.take(message);
+      this.#waiting.get(message.id)?.handle(message);
     }
   }
 
@@ -117,7 +117,7 @@ export class JudgeClient {
   /** A worker remembers the imports that failed, so the next request gets a new one. */
   #giveUp(error: string): void {
     this.#endWorker();
-    for (const [id, { take }] of this.#waiting) take({ id, error });
+    for (const [id, { handle }] of this.#waiting) handle({ id, error });
   }
 
   #endWorker(): void {

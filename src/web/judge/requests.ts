@@ -81,7 +81,7 @@ const running = new Map<number, AbortController>();
 let current: number | undefined;
 const send = (message: FromJudge) => postMessage(message);
 
-export function take(message: ToJudge): void {
+export function handle(message: ToJudge): void {
   const { id } = message;
   if (message.name === 'cancel') {
     running.get(id)?.abort();

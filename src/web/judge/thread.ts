@@ -27,7 +27,7 @@ onLack((what) => {
   if (node instanceof NodeProcess) node.leave(what);
 });
 
-export function take(message: ToThread): void {
+export function handle(message: ToThread): void {
   if (message.type === 'load') {
     load(message.session, message.python).then(
       () => send({ type: 'loaded' }),

@@ -32,10 +32,10 @@ class Slot extends EventEmitter {
   post(message: ToThread): void {
     if (!this.#worker) {
       this.#worker = new Worker(location.href, { type: 'module', name: 'thread' });
-      this.#worker.onmessage = ({ data }) => this.#take(data);
+      this.#worker.onmessage = ({ data }) => this.#handle(data);
       this.#worker.onerror = (event) => {
         event.preventDefault();
-        this.#take({ type: 'failed', error: new Error(event.message ?? "A worker couldn't be loaded.") });
+        this.#handle({ type: 'failed', error: new Error(event.message ?? "A worker couldn't be loaded.") });
       };
     }
     if (message.type === 'load' || message.type === 'judge') this.#work = message.type;
@@ -57,7 +57,7 @@ class Slot extends EventEmitter {
     this.once('idle', () => clearTimeout(timer));
   }
 
-  #take(message: FromThread): void {
+  #handle(message: FromThread): void {
     if (message.type === 'loading') return void downloads.emit('loading', message.share);
     if (message.type === 'loaded') return void this.#endWork(false);
     if (message.type === 'done') this.#endWork(message.isBroken);

@@ -2,4 +2,4 @@
 import '../node/globals.ts';
 
 const role = self.name === 'thread' ? import('./thread.ts') : import('./requests.ts');
-self.onmessage = ({ data }) => role.then(({ take }) => take(data)).catch(reportError);
+self.onmessage = ({ data }) => role.then(({ handle }) => handle(data)).catch(reportError);

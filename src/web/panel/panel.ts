@@ -187,18 +187,18 @@ class Panel {
     if (!isVisible) return;
     this.#newsSince = Number.POSITIVE_INFINITY;
     this.#disconnect = this.#connection.watch(
-      (batch) => this.#take(batch),
+      (batch) => this.#handle(batch),
       (state) => write(this.#problem, CONNECTION[state]),
     );
   }
 
-  #take({ events, dropped, sentAt }: Batch): void {
+  #handle({ events, dropped, sentAt }: Batch): void {
     if (this.#newsSince === Number.POSITIVE_INFINITY) {
       this.#newsSince = sentAt - NEWS_MS;
       this.#skewMs = Date.now() - sentAt;
     }
     this.#model.leftOut += dropped;
-    for (const event of events) this.#model.take(event);
+    for (const event of events) this.#model.handle(event);
     this.#lagMs = this.#now() - sentAt;
     this.#changed = true;
     // Opens if the reader left it open, or on the first visit, if there's a cluster and enough room.

@@ -35,7 +35,7 @@ test('after docker compose up has replaced a container, dsc tells the truth abou
   const model = new ClusterModel();
   void observe(
     { workspace, find: () => findObserved(workspace) },
-    (event) => model.take(event),
+    (event) => model.handle(event),
     watching.signal,
   );
 

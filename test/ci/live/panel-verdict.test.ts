@@ -21,6 +21,6 @@ test.each([
   const events = (await readRun(workspace, run!.id))!;
   expect(events[0]).toMatchObject({ cluster: { runtime: 'process' } });
   const model = new ClusterModel();
-  for (const event of events) model.take(event);
+  for (const event of events) model.handle(event);
   expect(model.run!.kept).toBe(expected);
 });

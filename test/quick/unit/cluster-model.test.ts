@@ -20,7 +20,7 @@ function node(name: string, more: object = {}) {
 function told(...events: object[]): { model: any; said: string[] } {
   const said: string[] = [];
   const model = new ClusterModel((text: string) => said.push(text));
-  for (const event of events) model.take(event as ClusterEvent);
+  for (const event of events) model.handle(event as ClusterEvent);
   return { model, said };
 }
 
@@ -81,9 +81,9 @@ test("a message that's reported again is the same message", () => {
 test('nothing grows without limit', () => {
   const { model } = told(cluster(8));
   for (let at = 0; at < 20_000; at++) {
-    model.take(madeUpMessage(NAMES, at, at));
-    model.take({ type: 'log', at, node: 'node1', text: `${at}` });
-    model.take({ type: 'note', at, kind: 'note', text: `${at}` });
+    model.handle(madeUpMessage(NAMES, at, at));
+    model.handle({ type: 'log', at, node: 'node1', text: `${at}` });
+    model.handle({ type: 'note', at, kind: 'note', text: `${at}` });
   }
   expect(model.messages.length).toBeLessThanOrEqual(MAX_MESSAGES);
   expect(model.lines.length).toBeLessThanOrEqual(MAX_LINES);

@@ -292,8 +292,8 @@ test('whatever the phases say, and in every mode, every report accounts for each
 
     const panel = new ClusterModel();
     const about = { type: 'verify', at: 0, run: 'one' } as const;
-    panel.take({ ...about, event: { type: 'started', session: 1, runtime: '', seed: 1, checks: [] } });
-    panel.take({ ...about, event: { type: 'finished', result } });
+    panel.handle({ ...about, event: { type: 'started', session: 1, runtime: '', seed: 1, checks: [] } });
+    panel.handle({ ...about, event: { type: 'finished', result } });
     expect(panel.run!.checks.map(({ id }) => id).sort()).toEqual(asked.toSorted());
 
     const text = verifySummary(result, lesson, { ...PAGE, whole: !only }).join('\n');

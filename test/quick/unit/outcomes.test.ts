@@ -83,8 +83,8 @@ test.each(Object.values(TABLE).flat())(
 
     const model = new ClusterModel();
     const recorded = { type: 'verify', at: 0, run: 'one' } as const;
-    model.take({ ...recorded, event: { ...result, type: 'started', checks: [] } });
-    model.take({ ...recorded, event: { type: 'finished', result } });
+    model.handle({ ...recorded, event: { ...result, type: 'started', checks: [] } });
+    model.handle({ ...recorded, event: { type: 'finished', result } });
     const inPanel = (part: any): string => {
       part.show(model.run);
       return part.body.textContent;

@@ -223,9 +223,9 @@ function busyModel(): ClusterModel {
     },
     { type: 'verify', at: 6, run: 'r', event: { type: 'check-started', id: 'node1', promise: '' } },
   ];
-  for (const event of events) model.take(event);
+  for (const event of events) model.handle(event);
   for (let seq = 1; seq <= 5_000; seq++) {
-    model.take(message(seq, seq % 2 ? { outcome: 'request-lost', faults: ['cut'], status: null } : {}));
+    model.handle(message(seq, seq % 2 ? { outcome: 'request-lost', faults: ['cut'], status: null } : {}));
   }
   return model;
 }
@@ -278,10 +278,10 @@ test('a tall frame shows the checks and the last messages, including lost ones',
 test('the list of happenings is bounded, and a message is in it once, even if it was still waiting', () => {
   const model = busyModel();
   expect(model.happenings.length).toBeLessThanOrEqual(400);
-  model.take({ type: 'cluster', at: 1, cluster: model.cluster! });
-  model.take(message(1, { outcome: 'waiting', status: null }));
-  model.take(message(1));
-  model.take(message(2, { routine: true }));
+  model.handle({ type: 'cluster', at: 1, cluster: model.cluster! });
+  model.handle(message(1, { outcome: 'waiting', status: null }));
+  model.handle(message(1));
+  model.handle(message(2, { routine: true }));
   expect(model.happenings.map(happeningWords)).toEqual(['node1 -> node2  200  RequestVote term=7']);
   expect(model.routine).toBe(1);
 });
@@ -292,14 +292,14 @@ test('only keys that make sense are offered', () => {
   expect(offered('node1')).toEqual(['q', 'k', 'p', 'i', 'h', '↑↓']);
   expect(offered('node4')).toEqual(['q', 'r', 'h', '↑↓']);
   expect(offered('node5')).toEqual(['q', 'k', 'p', 'h', '↑↓']);
-  model.take({ type: 'nodes', at: 9, nodes: [node('node1', { status: 'paused' })] });
-  model.take({ type: 'faults', at: 9, faults: [madeUpFault({ kind: 'kill', node: 'node2' }, 1)] });
+  model.handle({ type: 'nodes', at: 9, nodes: [node('node1', { status: 'paused' })] });
+  model.handle({ type: 'faults', at: 9, faults: [madeUpFault({ kind: 'kill', node: 'node2' }, 1)] });
   expect(offered('node1')).toEqual(['q', 'u', 'k']);
 });
 
 test('as lines of text, only changes are printed', () => {
   const lines = new PlainLines();
-  const emit = (event: ClusterEvent) => lines.take(event).map((line) => line.replace(/^\S+ /, ''));
+  const emit = (event: ClusterEvent) => lines.handle(event).map((line) => line.replace(/^\S+ /, ''));
   const nodes = (status: NodeView['status']): ClusterEvent => ({
     type: 'nodes',
     at: 1,

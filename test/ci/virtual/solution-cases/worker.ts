@@ -21,11 +21,11 @@ const checks = GROUPS.flatMap((group) =>
 );
 
 const port = parentPort!;
-const take = serveJobs({
+const handle = serveJobs({
   send: (message) => port.postMessage(message),
   counter: workerData,
   loadChecks: async () => checks,
   buildLibrary,
   startPython: localPython,
 });
-port.on('message', take);
+port.on('message', handle);
