@@ -13,14 +13,14 @@ const CONNECTING = 50;
 const CONTENT = 'x'.repeat(64);
 
 /** The meaning of a received frame. */
-type Came = 'joined' | 'acknowledged' | 'message' | undefined;
+type Arrival = 'joined' | 'acknowledged' | 'message' | undefined;
 
 /** The differences between the two protocols. */
 interface Protocol {
   url(user: string): string;
   /** Called when the connection is open. */
   open(socket: WebSocket, roomId: string): void;
-  read(text: string, socket: WebSocket, roomId: string): Came;
+  read(text: string, socket: WebSocket, roomId: string): Arrival;
   say(roomId: string, id: number): string;
 }
 

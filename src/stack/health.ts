@@ -4,7 +4,7 @@ import { httpRequest, NoResponse } from './http.ts';
 export type Health =
   | { ok: true; says: Record<string, unknown> }
   /** `responded` is true if a complete response arrived, but was wrong. `came` says what happened instead. */
-  | { ok: false; responded: boolean; came: string };
+  | { ok: false; responded: boolean; reason: string };
 
 /** How much of a wrong response to show, in characters. */
 const MAX_SHOWN = 160;
@@ -28,11 +28,11 @@ export async function askHealth(url: string, timeoutMs: number, clusterId?: stri
     const says = status === 200 ? parseObject(text) : undefined;
     if (says) return { ok: true, says };
     const shown = text.replace(/\s+/g, ' ').trim().slice(0, MAX_SHOWN);
-    return { ok: false, responded: true, came: `${status} ${shown || '(no body)'}` };
+    return { ok: false, responded: true, reason: `${status} ${shown || '(no body)'}` };
   } catch (error) {
     if (!(error instanceof NoResponse)) throw error;
-    const came = error.kind === 'timeout' ? `no response within ${timeoutMs} ms` : SILENCE[error.kind];
-    return { ok: false, responded: false, came };
+    const reason = error.kind === 'timeout' ? `no response within ${timeoutMs} ms` : SILENCE[error.kind];
+    return { ok: false, responded: false, reason };
   }
 }
 

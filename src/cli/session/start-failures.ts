@@ -18,7 +18,7 @@ export function startFailures(failures: readonly StartFailure[], page: StartFail
   return foldFailures(failures).flatMap(({ failure, others }, index) => {
     const { node, what, error, healthCheck, detail, printed, fix = error?.fix } = failure;
     const lines = [paint.red.bold(paragraph('✖ ', `${node} ${what}.`, width)), ''];
-    if (healthCheck) lines.push(text(`${healthCheck.request}: ${healthCheck.came}`));
+    if (healthCheck) lines.push(text(`${healthCheck.request}: ${healthCheck.reason}`));
     if (detail) lines.push(text(detail));
     if (healthCheck && error) lines.push('');
     if (error?.place) {

@@ -60,7 +60,7 @@ export async function explainTrouble(
     ...(trouble ?? { what: "is running, but isn't responding", late: true }),
     healthCheck: {
       request: `GET ${url}/health`,
-      came: health.came,
+      reason: health.reason,
       ...(health.responded && { responded: true }),
     },
     ...(error ? { error } : { isMissing: true }),

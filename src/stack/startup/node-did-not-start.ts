@@ -48,7 +48,7 @@ export class NodeDidNotStart extends UserError {
 
 function whyOf({ error, healthCheck, isBuild, printed = [] }: StartFailure): string | undefined {
   if (error) return describeCodeError(error);
-  if (healthCheck) return `${healthCheck.request}: ${healthCheck.came}`;
+  if (healthCheck) return `${healthCheck.request}: ${healthCheck.reason}`;
   return isBuild ? printed.join('\n') : printed.at(-1);
 }
 

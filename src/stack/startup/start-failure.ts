@@ -12,7 +12,7 @@ export interface StartFailure {
   /** The error in its code, if it printed one. */
   error?: CodeError;
   /** For a running node: dsc's request, and the response. */
-  healthCheck?: { request: string; came: string; responded?: boolean };
+  healthCheck?: { request: string; reason: string; responded?: boolean };
   /** Set if nothing went wrong in the program: it just ended, or doesn't serve /health yet. */
   isMissing?: true;
   /** A sentence that applies only to this node: where it was told to listen, or how much it prints. */
@@ -40,7 +40,7 @@ export function foldFailures(failures: readonly StartFailure[]): FoldedFailure[]
   const folded = new Map<string, FoldedFailure>();
   for (const failure of failures) {
     const { what, error, healthCheck, printed } = failure;
-    const key = JSON.stringify([what, error, healthCheck?.came, printed]);
+    const key = JSON.stringify([what, error, healthCheck?.reason, printed]);
     const same = folded.get(key);
     if (same) same.others.push(failure.node);
     else folded.set(key, { failure, others: [] });

@@ -84,7 +84,7 @@ async function ask({ runtime, service, url }: StartingNode, withinMs: number): P
   if (!health.ok || runtime.name === 'docker') return health;
   const addresses = await runtime.listening(service.name);
   const isNode = addresses ? addresses.length > 0 : (await runtime.state(service.name)).status === 'running';
-  return isNode ? health : { ok: false, responded: false, came: 'another program responded' };
+  return isNode ? health : { ok: false, responded: false, reason: 'another program responded' };
 }
 
 /** Finds out what's wrong with a running node. Undefined if it might only need more time. */

@@ -151,8 +151,8 @@ function tellTwoWinners(end: Fact, others: Fact[]): string | undefined {
   const both = rival.who === end.who ? `${end.who} twice` : `${rival.who} and ${end.who} both`;
   const key = end.operation.input.key;
   const was = saw === ABSENT ? 'did not exist' : `was ${state(saw)}`;
-  const came = saw === ABSENT ? 'deleted it' : `wrote ${state(saw)} again`;
-  return `${both} changed ${key} on the condition that it ${was}; after the first change, that was no longer true, and no client ${came}.`;
+  const change = saw === ABSENT ? 'deleted it' : `wrote ${state(saw)} again`;
+  return `${both} changed ${key} on the condition that it ${was}; after the first change, that was no longer true, and no client ${change}.`;
 }
 
 /** A value that had already been replaced, as an acknowledged write or an earlier response shows. */

@@ -124,7 +124,7 @@ export function explainStart(error: NodeDidNotStart): Attempt {
   if (!first?.isMissing) return { outcome };
   const { node, what, healthCheck, detail } = first;
   const did = healthCheck?.responded ? 'responds with' : "doesn't respond:";
-  const seen = `${node} ${healthCheck ? `${did} ${healthCheck.came}` : what}. ${detail ?? ''}`.trimEnd();
+  const seen = `${node} ${healthCheck ? `${did} ${healthCheck.reason}` : what}. ${detail ?? ''}`.trimEnd();
   return { outcome: { ...outcome, seen }, looksMissing: true };
 }
 
@@ -160,7 +160,7 @@ async function troubleIn(outputs: Outputs, { record, stack }: StackContext): Pro
     if (state.status !== 'running') return [];
     const health = await askHealth(stack.url(node), HANGS_AFTER_MS);
     if (health.ok || health.responded) return [];
-    return [`${node} is running, but isn't even responding to GET /health (${health.came})`];
+    return [`${node} is running, but isn't even responding to GET /health (${health.reason})`];
   });
   return (await Promise.all(found)).flat();
 }

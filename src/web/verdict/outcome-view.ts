@@ -142,7 +142,7 @@ function brokenPromise(check: CheckResult, failure: BrokenPromise, host: Outcome
 
 function notStarted({ failure, others }: FoldedFailure, host: OutcomeHost): Part[] {
   const { node, what, error, healthCheck, detail, fix = error?.fix } = failure;
-  const texts = [healthCheck && `${healthCheck.request}: ${healthCheck.came}`, detail, error?.message];
+  const texts = [healthCheck && `${healthCheck.request}: ${healthCheck.reason}`, detail, error?.message];
   return [
     headline('fail', `${node} ${what}.`),
     ...texts.map((text) => (text ? element('p', {}, host.shorten(text)) : undefined)),

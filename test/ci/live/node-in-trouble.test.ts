@@ -25,11 +25,11 @@ test('a node that responds incorrectly or listens elsewhere is reported before i
   expect(performance.now() - began).toBeLessThan(READY_WITHIN_MS * timeoutScaleFactor());
   expect(ill.healthCheck).toEqual({
     request: `GET ${stack.url('node1')}/health`,
-    came: '500 {"error":"boom"}',
+    reason: '500 {"error":"boom"}',
     responded: true,
   });
   const { port } = new URL(stack.url('node2'));
-  expect(lost.healthCheck!.came).toBe('connection refused');
+  expect(lost.healthCheck!.reason).toBe('connection refused');
   expect(lost.detail).toContain(`was told to use HOST=127.0.0.1 and PORT=${port}`);
   if (process.platform === 'linux') expect(lost.detail).toMatch(/is listening on 127\.0\.0\.1:\d+\.$/);
 });

@@ -123,7 +123,7 @@ test("a long line is cut around the error, and tabs don't move the carets", () =
 });
 
 test('nodes that fail in the same way are reported together', () => {
-  const asked = (port: number) => ({ request: `GET http://127.0.0.1:${port}/health`, came: '500 boom' });
+  const asked = (port: number) => ({ request: `GET http://127.0.0.1:${port}/health`, reason: '500 boom' });
   const failures = [
     { node: 'node1', what: 'runs', healthCheck: asked(1) },
     { node: 'node2', what: 'exited', printed: ['no'] },
