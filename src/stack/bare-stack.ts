@@ -169,7 +169,7 @@ export class BareStack {
   async health(name: string, timeoutMs = 500): Promise<Record<string, unknown> | undefined> {
     const { CLUSTER_ID } = this.#service(name).environment;
     const health = await askHealth(this.url(name), timeoutMs, CLUSTER_ID);
-    return health.ok ? health.says : undefined;
+    return health.ok ? health.body : undefined;
   }
 
   /** The current status of every node. */

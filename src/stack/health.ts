@@ -2,7 +2,7 @@ import { httpRequest, NoResponse } from './http.ts';
 
 /** The result of a health check. */
 export type Health =
-  | { ok: true; says: Record<string, unknown> }
+  | { ok: true; body: Record<string, unknown> }
   /** `responded` is true if a complete response arrived, but was wrong. `came` says what happened instead. */
   | { ok: false; responded: boolean; reason: string };
 
@@ -25,8 +25,8 @@ export async function askHealth(url: string, timeoutMs: number, clusterId?: stri
     const headers = clusterId === undefined ? {} : { 'X-Cluster-Id': clusterId };
     const { status, body } = await httpRequest('GET', `${url}/health`, { headers, timeoutMs });
     const text = body.toString('utf8');
-    const says = status === 200 ? parseObject(text) : undefined;
-    if (says) return { ok: true, says };
+    const parsed = status === 200 ? parseObject(text) : undefined;
+    if (parsed) return { ok: true, body: parsed };
     const shown = text.replace(/\s+/g, ' ').trim().slice(0, MAX_SHOWN);
     return { ok: false, responded: true, reason: `${status} ${shown || '(no body)'}` };
   } catch (error) {

@@ -125,7 +125,7 @@ export const changeRing = {
   of: 'membership',
   name: 'prepare',
   args: [{ epoch: 2, nodes: ['node1', 'node6'] }, 15_000],
-  says: 'the ring begins to change',
+  description: 'the ring begins to change',
 };
 
 /** The owners of the key, with their answers to a read and to a write. */

@@ -7,7 +7,7 @@ const UNSYNCED = 'not on disk yet';
 const storeUnsynced = {
   of: 'replica',
   name: 'store',
-  says: `node1 gets the value "${UNSYNCED}", and begins to write it to disk`,
+  description: `node1 gets the value "${UNSYNCED}", and begins to write it to disk`,
   args: [
     {
       key: 'x',

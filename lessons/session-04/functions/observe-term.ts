@@ -49,7 +49,7 @@ const testCases = fc
     const read = (name: string): Call => ({ of: 'state', name, args: [], at: 1, probe: true });
     const observe = { of: 'election', name: 'observeTerm', args: [term + later], at: 0 };
     const waits: Call[] = [
-      { of: 'election', name: 'start', args: [], at: 0, says: 'the node starts its election timer' },
+      { of: 'election', name: 'start', args: [], at: 0, description: 'the node starts its election timer' },
       { ...observe, at: waitedMs ?? 0 },
       { ...read('role'), at: waitedMs === CANDIDATE_AT_MS ? NEXT_ELECTION_BY_MS : ELECTION_BY_MS },
     ];

@@ -35,7 +35,7 @@ export const commit = (index: number): Call => ({
   of: 'keyValues',
   name: 'commit',
   args: [index],
-  says:
+  description:
     index > 0 ? `this node has applied its log up to entry ${index}` : 'this node has applied nothing yet',
 });
 

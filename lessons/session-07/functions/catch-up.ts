@@ -57,8 +57,8 @@ function callsOfJoiner({ window, roomId, isMember, last, joins }: Joiner): Call[
   let begin = 0;
   return joins.flatMap((joining) => {
     last += joining.more;
-    const says = `${window} is already in the room`;
-    const enter: Call = { of: 'rooms', name: 'join', args: [given(window), roomId], at: begin, says };
+    const description = `${window} is already in the room`;
+    const enter: Call = { of: 'rooms', name: 'join', args: [given(window), roomId], at: begin, description };
     const calls = callsOfJoin({ ...joining, window, roomId, isMember, last }, begin);
     // A client's frames are handled in order, so its next join has to wait.
     begin += joining.took[0] + (joining.isRead ? joining.took[1] : 0) + BETWEEN_JOINS_MS;
@@ -93,16 +93,16 @@ function callsOfJoin(joining: Joining & Omit<Joiner, 'joins'>, begin: number): C
     name: 'leave',
     args: member,
     at: begin + readMs + 0.1,
-    says: 'the caller undoes the join',
+    description: 'the caller undoes the join',
   };
   const arriving = live
     .filter(([ahead]) => last + ahead > 0)
     .map(([ahead, after]): Call => {
       const sequenceNumber = last + ahead;
-      const says = `message ${sequenceNumber} arrives for ${window}`;
+      const description = `message ${sequenceNumber} arrives for ${window}`;
       const broadcast = { text: `message ${sequenceNumber}`, message: message(sequenceNumber, roomId) };
       // Everything else happens at whole milliseconds.
-      return { of: window, name: 'sendLive', args: [broadcast], at: begin + after + 0.5, says };
+      return { of: window, name: 'sendLive', args: [broadcast], at: begin + after + 0.5, description };
     });
   return [
     { of: 'chat/catch-up', name: 'catchUp', args, at: begin },

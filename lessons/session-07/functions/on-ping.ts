@@ -2,7 +2,7 @@ import type { FunctionDescription, TestCase } from '../../../src/verify/authorin
 import { sendOf } from '../../chat/connections.ts';
 import { onPing as before } from '../../session-06/functions/on-ping.ts';
 
-const HOLD = { of: 'bob1', name: 'hold', args: [], at: 0, says: 'bob1 begins to catch up' };
+const HOLD = { of: 'bob1', name: 'hold', args: [], at: 0, description: 'bob1 begins to catch up' };
 
 /** While a client catches up, broadcasts to it are held back, but not its `pong`. */
 const duringCatchUp = (ping: TestCase): TestCase => ({

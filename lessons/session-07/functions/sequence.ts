@@ -79,8 +79,8 @@ function sequencing(
     },
     clientMessageId: ids[earlier],
   };
-  const says = `room1 reads message 1 from its disk: ${JSON.stringify(users[0])} sent it as ${JSON.stringify(ids[earlier!])}`;
-  const restart: Call = { of: 'room1', name: 'remember', args: [record], says };
+  const description = `room1 reads message 1 from its disk: ${JSON.stringify(users[0])} sent it as ${JSON.stringify(ids[earlier!])}`;
+  const restart: Call = { of: 'room1', name: 'remember', args: [record], description };
   const room = create('chat/numbered-room#NumberedRoom', given('journal'));
   return {
     given: { journal: { append: fake('append'), sync: fake('sync', write) }, room1: room, room2: room },

@@ -29,7 +29,7 @@ type Explain = (found: Found) => Cause | Promise<Cause>;
 
 /** What Node and Python say if code in a container writes a file where it can't, such as a log for debugging. */
 export const READ_ONLY = {
-  says: /read-only file system/i,
+  pattern: /read-only file system/i,
   fix: 'In Docker, nodes can only write to DATA_DIR and /tmp. Put the file there, or print instead.',
 };
 
@@ -51,7 +51,7 @@ const CAUSES: readonly [RegExp, Explain][] = [
   [/^TypeScript (.+) is not supported in strip-only mode$/, notOnlyTypes],
   [/^Expected .*, got .*$/, notInPairs],
   [PORT_IN_USE, portInUse],
-  [READ_ONLY.says, () => ({ fix: READ_ONLY.fix })],
+  [READ_ONLY.pattern, () => ({ fix: READ_ONLY.fix })],
   [/^No module named '(.+)'$/, missingModule],
   [/^cannot import name '(.+?)' from '(.+?)'/, missingName],
   [/^'?([A-Z][A-Z0-9_]{2,})'?(?: is missing| is not .*| has an entry .*| names .*)?$/, wrongSetting],

@@ -3,12 +3,12 @@ import { UserError } from '../../machine/user-error.ts';
 /** What programs print when the machine runs out of something. */
 const REFUSALS = [
   {
-    says: /\b(ENOSPC|EDQUOT)\b|no space left on device|disk quota exceeded/i,
+    pattern: /\b(ENOSPC|EDQUOT)\b|no space left on device|disk quota exceeded/i,
     why: 'The disk is full.',
     fix: 'Free some space, and then run the command again.',
   },
   {
-    says: /\bENOMEM\b|Cannot allocate memory|uv_thread_create/,
+    pattern: /\bENOMEM\b|Cannot allocate memory|uv_thread_create/,
     why: "This machine has no memory left for the node, or doesn't allow any more threads.",
     fix: 'Close some programs, and then run the command again.',
   },
@@ -20,6 +20,6 @@ const REFUSALS = [
  * @returns undefined if these lines don't point to the machine
  */
 export function refusedByMachine(node: string, printed: readonly string[]): UserError | undefined {
-  const refusal = REFUSALS.find(({ says }) => printed.some((line) => says.test(line)));
+  const refusal = REFUSALS.find(({ pattern }) => printed.some((line) => pattern.test(line)));
   return refusal && new UserError(`${node} couldn't continue.`, { code: 'node-refused', ...refusal });
 }

@@ -49,10 +49,10 @@ export async function findReadOnlyFile(
 ): Promise<Pick<Inconclusive, 'why' | 'next'> | undefined> {
   for (const node of context.services) {
     const output = await context.output(node);
-    const line = output.find((text) => READ_ONLY.says.test(text));
+    const line = output.find((text) => READ_ONLY.pattern.test(text));
     if (line === undefined) continue;
     const error = await context.stack.codeError(node, output);
-    const what = error && READ_ONLY.says.test(error.message) ? describeCodeError(error) : line.trim();
+    const what = error && READ_ONLY.pattern.test(error.message) ? describeCodeError(error) : line.trim();
     return { why: `${node} couldn't write a file: ${what}`, next: READ_ONLY.fix };
   }
   return undefined;

@@ -231,7 +231,7 @@ function toldSteps({ shownBy, about }: Focus, { check, testCase, seen }: CallCon
     beganAt[what] ??= at;
     if (!isTold || kind === 'begin' || what === about) return isTold;
     const { returned, threw } = seen.calls[what]!;
-    return threw || (!call.says && ((returned ?? null) !== null || at - beganAt[what] >= 1));
+    return threw || (!call.description && ((returned ?? null) !== null || at - beganAt[what] >= 1));
   });
 }
 
@@ -339,8 +339,8 @@ function formatLine(
   if (kind === 'fake') return formatFake(context.seen.fakes[what]!, context);
   const hasEnded = kind === 'end' || tookMs !== undefined;
   const end = hasEnded ? ` ${formatEnd(what, tookMs ?? 0, what === about, context)}` : '';
-  const says = context.testCase.calls[what]?.says;
-  if (says) return [inLanguage(says, context.language), end && `, which${end}`];
+  const description = context.testCase.calls[what]?.description;
+  if (description) return [inLanguage(description, context.language), end && `, which${end}`];
   if (kind === 'end') return [countedCall(what, context), end];
   return [callOf(what, context, context.moved).text, end];
 }

@@ -34,7 +34,7 @@ export interface Call {
   /** Set if it's only the check's way to look at the state. A story leaves it out, unless it shows what's wrong. */
   probe?: true;
   /** What a story says instead of the call, if that isn't the learner's: `the broker restarts`. */
-  says?: string;
+  description?: string;
 }
 
 /** A value that exists only once the test case is running. */
