@@ -55,7 +55,7 @@ export class Nemesis {
   }
 
   /** @param pauseMs the longest time between two faults */
-  async rage(faults: number, pauseMs: number): Promise<void> {
+  async injectFaults(faults: number, pauseMs: number): Promise<void> {
     const context = this.#context;
     const kinds = this.#kinds();
     const isOn = ([, feature]: Kind) => !context.isDeep || !feature || context.turnsOn(feature);

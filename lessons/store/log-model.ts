@@ -114,7 +114,7 @@ export async function surviveBadDay(
     options,
   );
   const nemesis = new Nemesis(context, nodes, { ownPath: '/_rpc' });
-  await nemesis.rage(FAULTS, 1.5 * Number(context.settings.ELECTION_MAX_MS));
+  await nemesis.injectFaults(FAULTS, 1.5 * Number(context.settings.ELECTION_MAX_MS));
   await nemesis.expectProgress('reads and writes succeed', async (node) => {
     for (const what of [...levels, { writes: context.unique('after') }]) {
       if (

@@ -51,7 +51,7 @@ export const check: Check = {
     const nemesis = new Nemesis(context, NODES, {
       onRestart: async (node) => backSince.set(node, performance.now()),
     });
-    await nemesis.rage(FAULTS, FAULT_EVERY_MS);
+    await nemesis.injectFaults(FAULTS, FAULT_EVERY_MS);
     await nemesis.expectProgress('a message gets through', async (from, healthy) => {
       const to = healthy.find((node) => node !== from)!;
       return (await messages.send(from, to, 'echo', 1)).status === 200;

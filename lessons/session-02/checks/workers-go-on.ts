@@ -35,7 +35,7 @@ export const check = step({
         });
     const load = startLoad(context, queue.broker, 1, makeData, 150);
     const nemesis = new Nemesis(context, context.services, { hub: 'broker' });
-    await nemesis.rage(12, 500);
+    await nemesis.injectFaults(12, 500);
     await load.stop();
     const ids = [...load.accepted.keys()];
     // Each worker has to manage alone, or the others would hide that it's stuck.

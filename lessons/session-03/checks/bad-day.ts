@@ -54,7 +54,7 @@ export const check: Check = {
     const clients = model.startClients(CLIENTS, context.turnsOn('busy clients') ? 30 : PAUSE_MS);
     if (context.turnsOn('lost copies', 3)) await loseCopies(context);
     const nemesis = new Nemesis(context, nodes, { ownPath: '/_replica' });
-    await nemesis.rage(FAULTS, FAULT_MS);
+    await nemesis.injectFaults(FAULTS, FAULT_MS);
     const others = Math.min(replicas, nodes.length) - 1;
     const healthy = nodes.length - (mode === 'ap' ? others : Math.floor(others / 2));
     const keys = ['apple', ...model.keys].slice(-PROGRESS_KEYS);

@@ -31,7 +31,7 @@ export const check: Check = {
     await chat.settle();
     const nemesis = new Nemesis(context, context.services);
     await chat.storm(async () => {
-      await Promise.all([nemesis.rage(FAULTS, FAULT_EVERY_MS), day.bustle(120, 250)]);
+      await Promise.all([nemesis.injectFaults(FAULTS, FAULT_EVERY_MS), day.bustle(120, 250)]);
       await nemesis.expectProgress('a room works', async (server, healthy) => {
         for (const room of chat.rooms.filter(({ sequencer = '' }) => healthy.includes(sequencer)))
           if (!(await chat.expectServed('scout', server, room, [`at ${server}, ${room.drafts.length}`])))

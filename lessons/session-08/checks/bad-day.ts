@@ -32,7 +32,7 @@ export const check: Check = {
     if (context.turnsOn('lonely starts', 3)) await elections.expectAllKeepTrying();
     if (context.turnsOn('different logs')) await elections.leaveLogsBehind();
     await elections.watch(async () => {
-      await nemesis.rage(FAULTS, 1.5 * electionMaxOf(context));
+      await nemesis.injectFaults(FAULTS, 1.5 * electionMaxOf(context));
       await nemesis.expectProgress('a leader lasts', async (node, healthy) => {
         // That's a promise of all healthy nodes together, so once is enough.
         if (node === healthy[0]) await elections.expectLastingLeader(healthy);

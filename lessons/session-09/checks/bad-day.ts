@@ -36,7 +36,7 @@ export const check: Check = {
       onRestart: (node) => cluster.status(node),
       ownPath: '/raft',
     });
-    await nemesis.rage(FAULTS, 1.5 * electionMaxOf(context));
+    await nemesis.injectFaults(FAULTS, 1.5 * electionMaxOf(context));
     await nemesis.expectProgress('a command succeeds (or is redirected, and then succeeds)', async (node) => {
       if (!(await clients.sendVia(node))) return false;
       await cluster.applied(clients.acknowledged.at(-1)!.index, [node]);

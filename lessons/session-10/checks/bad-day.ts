@@ -52,7 +52,7 @@ export const check: Check = {
       onRestart: (node) => cluster.status(node),
       ownPath: '/raft',
     });
-    await nemesis.rage(FAULTS, 1.5 * electionMaxOf(context));
+    await nemesis.injectFaults(FAULTS, 1.5 * electionMaxOf(context));
     await nemesis.expectProgress('a write and a read succeed', (node) => writeAndRead(context, node));
     await nemesis.end();
     await Promise.all([owners.more(CLIENTS), others.more(CLIENTS)]);
