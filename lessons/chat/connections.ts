@@ -3,7 +3,7 @@ import { type Answer, create, fake, type TestCase } from '../../src/verify/autho
 import { similarNames } from '../shared/inputs.ts';
 
 /** The people in a test case, and the rooms. */
-export interface Cast {
+export interface Participants {
   /** Each window's user. */
   windows: Readonly<Record<string, string>>;
   rooms: readonly string[];
@@ -13,28 +13,28 @@ export interface Cast {
 export const NAMES = ['alice1', 'alice2', 'bob1', 'bob2', 'carol1'];
 
 /** Two users have two windows each, and the third has one. */
-function castOf(users: readonly string[], rooms: Cast['rooms'], names = NAMES): Cast {
+function participantsOf(users: readonly string[], rooms: Participants['rooms'], names = NAMES): Participants {
   return { windows: Object.fromEntries(names.map((name, n) => [name, users[Math.floor(n / 2)]!])), rooms };
 }
 
 const USERS = ['alice', 'bob', 'carol'];
 
 /** The usual cast. */
-export const CAST = castOf(USERS, ['r1', 'r2', 'r3']);
+export const PARTICIPANTS = participantsOf(USERS, ['r1', 'r2', 'r3']);
 
 const WINDOWS = NAMES.map((_, n) => `window${n + 1}`);
 
 /** Users can have any name, and so can rooms. */
 export const casts = fc.oneof(
   { withCrossShrink: true },
-  fc.constantFrom(CAST, castOf(USERS, ['r1', 'R1', 'r1 '])),
-  fc.constantFrom(...similarNames.map((names) => castOf(names, names, WINDOWS))),
+  fc.constantFrom(PARTICIPANTS, participantsOf(USERS, ['r1', 'R1', 'r1 '])),
+  fc.constantFrom(...similarNames.map((names) => participantsOf(names, names, WINDOWS))),
 );
 
 /** Many users with one window each. */
-export function crowdOf(size: number): Cast {
+export function crowdOf(size: number): Participants {
   const names = Array.from({ length: size }, (_, n) => `guest${n + 1}`);
-  return { windows: Object.fromEntries(names.map((name) => [name, name])), rooms: CAST.rooms };
+  return { windows: Object.fromEntries(names.map((name) => [name, name])), rooms: PARTICIPANTS.rooms };
 }
 
 /**
@@ -44,7 +44,7 @@ export function crowdOf(size: number): Cast {
  * @param waiting for each window, what its socket says
  */
 export function connections(
-  { windows }: Cast = CAST,
+  { windows }: Participants = PARTICIPANTS,
   waiting: readonly (readonly Answer[])[] = [],
 ): Record<string, unknown> {
   const all = Object.entries(windows).map(([name, user], index) => {

@@ -1,5 +1,5 @@
 import type { CheckContext } from '../../src/verify/authoring.ts';
-import { below, type Dice, oneOf, shuffled, streamOf } from '../shared/dice.ts';
+import { below, oneOf, type RandomSource, shuffled, streamOf } from '../shared/rng.ts';
 import { padded, silence } from '../shared/swarm.ts';
 import type { ChatModel } from './chat-model.ts';
 import type { RoomRecord } from './room-record.ts';
@@ -37,12 +37,12 @@ export class Day {
   readonly #names: typeof USUAL;
   readonly #rooms: RoomRecord[];
   /** The random numbers of the current step. */
-  #dice: Dice;
+  #rng: RandomSource;
   #steps = 0;
 
   constructor(context: CheckContext, chat: ChatModel) {
     this.#context = context;
-    this.#dice = context;
+    this.#rng = context;
     this.#chat = chat;
     this.#names = context.turnsOn('unusual names', 3) ? UNUSUAL : USUAL;
     const count = context.isDeep ? 1 + below(context, 4) : 3;
@@ -51,17 +51,17 @@ export class Day {
 
   /** Users come, go, and talk, often without waiting for a response. @param pauseMs the longest pause */
   async bustle(steps: number, pauseMs: number): Promise<void> {
-    const enter = () => this.#enter(oneOf(this.#dice, this.#rooms));
+    const enter = () => this.#enter(oneOf(this.#rng, this.#rooms));
     const talk = () => {
-      const room = oneOf(this.#dice, this.#rooms);
+      const room = oneOf(this.#rng, this.#rooms);
       return this.#chat.windows.some((each) => each.wants(room)) ? this.#talk(room) : this.#enter(room);
     };
     const kinds = [enter, enter, talk, talk, talk, talk, () => this.#leave(), () => this.#end()];
     for (let n = 0; n < steps; n++) {
       if (!this.#begins(`step ${++this.#steps}`)) continue;
       this.#chat.look();
-      await oneOf(this.#dice, kinds)();
-      if (below(this.#dice, 2) === 0) await this.#context.elapse(pauseMs ** this.#dice.random());
+      await oneOf(this.#rng, kinds)();
+      if (below(this.#rng, 2) === 0) await this.#context.elapse(pauseMs ** this.#rng.random());
     }
   }
 
@@ -92,18 +92,18 @@ export class Day {
 
   /** Whether this step takes place. If so, it gets its own random numbers. */
   #begins(step: string): boolean {
-    this.#dice = streamOf(this.#context, step);
+    this.#rng = streamOf(this.#context, step);
     return !this.#context.leavesOut(step);
   }
 
   /** A new window joins a room, or an old one does, even if it's already there. */
   async #enter(room: RoomRecord): Promise<void> {
     const window = this.#window();
-    const afters = [undefined, 0, room.last, below(this.#dice, room.last), window?.rooms.get(room)?.has];
-    const after = this.#chat.keepsMessages ? oneOf(this.#dice, afters) : undefined;
-    if (window && (this.#chat.windows.length >= MAX_WINDOWS || below(this.#dice, 2) === 0))
+    const afters = [undefined, 0, room.last, below(this.#rng, room.last), window?.rooms.get(room)?.has];
+    const after = this.#chat.keepsMessages ? oneOf(this.#rng, afters) : undefined;
+    if (window && (this.#chat.windows.length >= MAX_WINDOWS || below(this.#rng, 2) === 0))
       return window.send({ type: 'join', room, after });
-    const opening = this.#chat.enter(oneOf(this.#dice, this.#names.users), this.#server(), room, after);
+    const opening = this.#chat.enter(oneOf(this.#rng, this.#names.users), this.#server(), room, after);
     // The server may be frozen.
     await Promise.race([opening, this.#context.elapse(100)]);
   }
@@ -111,25 +111,25 @@ export class Day {
   /** Says something new, says the same as before, or repeats an earlier message with its id. */
   #talk(room: RoomRecord): void {
     const window = this.#window(room);
-    for (let n = below(this.#dice, 3); window && n >= 0; n--) {
+    for (let n = below(this.#rng, 3); window && n >= 0; n--) {
       const own = this.#chat.keepsMessages ? room.drafts.filter(({ userId }) => userId === window.user) : [];
       const { id, margin } = this.#names;
       const text =
         padded(this.#context, `${margin}message ${room.drafts.length + 1}`, MAX_CONTENT_BYTES) + margin;
-      const what = oneOf(this.#dice, [text, text, text, 'ha', own.at(-1), oneOf(this.#dice, own)]);
+      const what = oneOf(this.#rng, [text, text, text, 'ha', own.at(-1), oneOf(this.#rng, own)]);
       this.#chat.say(window, room, what ?? text, id);
     }
   }
 
   #leave(): void {
-    const room = oneOf(this.#dice, this.#rooms);
+    const room = oneOf(this.#rng, this.#rooms);
     this.#window(room)?.send({ type: 'leave', room });
   }
 
   #end(): void {
     const window = this.#window();
     const half = { type: 'message', roomId: this.#rooms[0]!.id, content: 'half', clientMessageId: 'half' };
-    const how = below(this.#dice, 3);
+    const how = below(this.#rng, 3);
     if (window)
       this.#chat.close(window, (socket) =>
         [socket.close, socket.cut, socket.cutInMidFrame][how]!.call(socket, half),
@@ -144,7 +144,7 @@ export class Day {
       this.#context.virtual?.slowDisk(server, syncMs);
       for (let n = 0; n < 4; n++) {
         this.#talk(room);
-        await this.#context.elapse((this.#dice.random() * (syncMs + 20)) / 5);
+        await this.#context.elapse((this.#rng.random() * (syncMs + 20)) / 5);
       }
       await this.#context.faults.kill(server);
       this.#context.virtual?.slowDisk(server, 0);
@@ -156,7 +156,7 @@ export class Day {
   /** One server stays away, and another one restarts. A client of a third only listens, in rooms of them all. */
   async #outage(): Promise<void> {
     const chat = this.#chat;
-    const [here, gone, back] = shuffled(this.#dice, this.#context.services) as [string, string, string];
+    const [here, gone, back] = shuffled(this.#rng, this.#context.services) as [string, string, string];
     const rooms = Array.from({ length: MANY_ROOMS }, (_, n) => chat.addRoom(`nook-${n + 1}`));
     const listener = (await chat.enter('listener', here, rooms[0]!))!;
     for (const room of rooms.slice(1)) listener.send({ type: 'join', room });
@@ -198,7 +198,7 @@ export class Day {
 
   /** Many windows are in one room, and the last one falls silent. */
   async #crowd(): Promise<void> {
-    const [room, server] = [oneOf(this.#dice, this.#rooms), this.#server()];
+    const [room, server] = [oneOf(this.#rng, this.#rooms), this.#server()];
     const crowd = [];
     for (let n = 1; n <= CROWD; n++)
       crowd.push((await this.#chat.enter(n < CROWD ? 'fan' : 'late', server, room))!);
@@ -214,7 +214,7 @@ export class Day {
     const hog = (await this.#chat.enter('hog', this.#server(), room))!;
     await this.#chat.settle();
     hog.socket.pauseReading();
-    const speaker = oneOf(this.#dice, [hog, hog, reader]);
+    const speaker = oneOf(this.#rng, [hog, hog, reader]);
     // A real network's buffers hold several megabytes.
     const megabytes = this.#context.virtual ? 3 : 24;
     while (hog.rooms.has(room) && reader.socket.isOpen && reader.rooms.get(room)?.online.has('hog')) {
@@ -289,7 +289,7 @@ export class Day {
       path: '/_deliver',
       action: 'reset',
     });
-    for (let missed = oneOf(this.#dice, MISSED); missed > 0; missed--) say(near);
+    for (let missed = oneOf(this.#rng, MISSED); missed > 0; missed--) say(near);
     await this.#chat.answered(near);
     await context.elapse(10);
     await deliveries.remove();
@@ -301,11 +301,11 @@ export class Day {
       () => far.send({ type: 'join', room, after: far.rooms.get(room)?.has }),
       () => reads.push(context.node(behind).try('GET', `/rooms/${room.id}/messages`)),
       () => fetches.release(),
-      () => context.elapse(2 * this.#dice.random() * Number(context.settings.PUBLISH_TIMEOUT_MS)),
+      () => context.elapse(2 * this.#rng.random() * Number(context.settings.PUBLISH_TIMEOUT_MS)),
     ];
-    for (const step of shuffled<() => unknown>(this.#dice, steps).slice(below(this.#dice, steps.length))) {
+    for (const step of shuffled<() => unknown>(this.#rng, steps).slice(below(this.#rng, steps.length))) {
       await step();
-      await context.elapse(30 * this.#dice.random());
+      await context.elapse(30 * this.#rng.random());
     }
     await fetches.remove();
     await Promise.all(reads);
@@ -313,14 +313,14 @@ export class Day {
 
   /** A window that isn't silent. With a room, it's nearly always one that's in that room. */
   #window(room?: RoomRecord): Window | undefined {
-    const isAny = !room || below(this.#dice, 10) === 0;
+    const isAny = !room || below(this.#rng, 10) === 0;
     return oneOf(
-      this.#dice,
+      this.#rng,
       this.#chat.windows.filter((each) => !each.isSilent && (isAny || each.wants(room))),
     );
   }
 
   #server(): string {
-    return oneOf(this.#dice, this.#context.services);
+    return oneOf(this.#rng, this.#context.services);
   }
 }

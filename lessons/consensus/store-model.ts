@@ -2,8 +2,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
-import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
 import { UNAVAILABLE } from '../shared/repeat-until.ts';
+import { below, oneOf, type RandomSource, streamOf } from '../shared/rng.ts';
 import { padded, timeoutOf } from '../shared/swarm.ts';
 import { headersOf, KeyValues, type Numbered, pathOf } from './key-values.ts';
 
@@ -52,7 +52,7 @@ export class StoreModel {
   /** How many requests have had a result. */
   size = 0;
   readonly #context: CheckContext;
-  readonly #dice: Dice;
+  readonly #rng: RandomSource;
   readonly #name: string;
   readonly #keys: readonly string[];
   readonly #held = new Map<string, { value: unknown; json: string; version: number }>();
@@ -65,8 +65,8 @@ export class StoreModel {
     const name = context.unique('k');
     this.#context = context;
     this.#name = name;
-    this.#dice = streamOf(context, name);
-    const endings = context.turnsOn('keys that look alike') ? oneOf(this.#dice, ALIKE_KEYS) : ['x', 'y'];
+    this.#rng = streamOf(context, name);
+    const endings = context.turnsOn('keys that look alike') ? oneOf(this.#rng, ALIKE_KEYS) : ['x', 'y'];
     this.#keys = endings.map((ending) => `${name}${ending}`);
   }
 
@@ -97,7 +97,7 @@ export class StoreModel {
   async expectAll(nodes: readonly string[]): Promise<void> {
     const finish = async (request: Request | undefined) => {
       this.#pending = request;
-      const node = oneOf(this.#dice, nodes);
+      const node = oneOf(this.#rng, nodes);
       if (request)
         await this.#context.eventually(`${describe(request, node)} gets a result`, () => this.step(node));
     };
@@ -115,15 +115,15 @@ export class StoreModel {
   }
 
   #choose(): Request {
-    const key = oneOf(this.#dice, this.#keys);
-    const client = `${this.#name}-client${1 + below(this.#dice, CLIENTS)}`;
+    const key = oneOf(this.#rng, this.#keys);
+    const client = `${this.#name}-client${1 + below(this.#rng, CLIENTS)}`;
     const latest = this.#latest.get(client);
     const last = latest?.numbered?.request ?? -1;
-    const chance = this.#dice.random();
+    const chance = this.#rng.random();
     if (chance < 0.25) return this.#read(key);
     if (chance < 0.4 && latest) return latest;
     if (chance < 0.45 && last > 0) {
-      const numbered = { client, request: oneOf(this.#dice, [0, last - 1]) };
+      const numbered = { client, request: oneOf(this.#rng, [0, last - 1]) };
       const expected = { status: 409, error: 'stale_request' };
       return {
         method: 'DELETE',
@@ -133,7 +133,7 @@ export class StoreModel {
         why: `the client has already made request ${last}`,
       };
     }
-    const gap = this.#context.turnsOn('large request numbers', 3) ? oneOf(this.#dice, GAPS) : 1;
+    const gap = this.#context.turnsOn('large request numbers', 3) ? oneOf(this.#rng, GAPS) : 1;
     return { key, numbered: { client, request: last + gap }, ...this.#write(key) };
   }
 
@@ -155,9 +155,9 @@ export class StoreModel {
       expected: { status: 200, value: JSON.parse(json) },
     });
     const text = padded(this.#context, `v${this.size}`, MAX_VALUE_BYTES);
-    const isAlike = this.#context.turnsOn('values that look alike') && below(this.#dice, 4) > 0;
-    const json = isAlike ? oneOf(this.#dice, oneOf(this.#dice, ALIKE_VALUES)) : JSON.stringify(text);
-    const chance = this.#dice.random();
+    const isAlike = this.#context.turnsOn('values that look alike') && below(this.#rng, 4) > 0;
+    const json = isAlike ? oneOf(this.#rng, oneOf(this.#rng, ALIKE_VALUES)) : JSON.stringify(text);
+    const chance = this.#rng.random();
     if (chance < 0.1 && held) return { method: 'DELETE', why, writes: true, expected: { status: 200 } };
     if (chance < 0.3) return { method: 'PUT', raw: `{"value":${json}}`, ...done(json) };
     if (chance < 0.55) {
@@ -167,7 +167,7 @@ export class StoreModel {
     }
     const own = held?.json ?? 'null';
     const guess = oneOf(
-      this.#dice,
+      this.#rng,
       ALIKE_VALUES.find((row) => row.includes(own)) ?? [own, own, 'null', '"v"'],
     );
     const fits = guess === 'null' ? !held : isDeepStrictEqual(JSON.parse(guess), held?.value);

@@ -1,5 +1,5 @@
 import type { CheckContext, FakePeerResponse } from '../../src/verify/authoring.ts';
-import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
+import { below, oneOf, type RandomSource, streamOf } from '../shared/rng.ts';
 import { padded, silence, timeoutOf } from '../shared/swarm.ts';
 import { type Envelope, Messages } from './messages.ts';
 import { brisk, NODES } from './settings.ts';
@@ -18,7 +18,7 @@ export class MessageModel {
   readonly #context: CheckContext;
   readonly #messages: Messages;
   /** The random numbers of the current step. */
-  #dice: Dice;
+  #rng: RandomSource;
   /** What the nodes have handled since they were last started. */
   #handled: { to: string; envelope: Envelope; reply: unknown }[] = [];
   /** How dsc responds in a peer's place, by the message's mark. */
@@ -27,7 +27,7 @@ export class MessageModel {
 
   constructor(context: CheckContext) {
     this.#context = context;
-    this.#dice = context;
+    this.#rng = context;
     this.#messages = new Messages(context);
     for (const node of NODES)
       context.proxy.respondAs(node, ({ body }) => this.#fakePeers.get(/mark-\w+/.exec(body)?.[0] ?? '')?.());
@@ -37,13 +37,13 @@ export class MessageModel {
   async step(name: string): Promise<void> {
     const context: CheckContext = this.#context;
     if (context.leavesOut(name)) return;
-    this.#dice = streamOf(context, name);
-    const from = oneOf(this.#dice, NODES);
+    this.#rng = streamOf(context, name);
+    const from = oneOf(this.#rng, NODES);
     const to = oneOf(
-      this.#dice,
+      this.#rng,
       NODES.filter((node) => node !== from),
     );
-    await oneOf<() => Promise<unknown>>(this.#dice, [
+    await oneOf<() => Promise<unknown>>(this.#rng, [
       () => this.#receive(from, to),
       () => this.#receive(from, to),
       () => this.#copy(),
@@ -61,7 +61,7 @@ export class MessageModel {
   /** A message from a peer, which may hang up and send it again. */
   async #receive(from: string, to: string): Promise<void> {
     const old = this.#handled.findLast((each) => each.to === to)?.envelope.id;
-    const twin = old && oneOf(this.#dice, TWINS)(old);
+    const twin = old && oneOf(this.#rng, TWINS)(old);
     const id = twin && !this.#ids.has(twin) ? twin : this.#context.unique('a-long-message-id');
     const envelope = { id, from, ...this.#content() };
     const reply = this.#remember(to, envelope);
@@ -73,8 +73,8 @@ export class MessageModel {
 
   async #copy(): Promise<void> {
     if (this.#handled.length === 0) return;
-    const { to, envelope, reply } = oneOf(this.#dice, this.#handled);
-    for (let left = oneOf(this.#dice, [1, 1, 2, 30]); left > 0; left--)
+    const { to, envelope, reply } = oneOf(this.#rng, this.#handled);
+    for (let left = oneOf(this.#rng, [1, 1, 2, 30]); left > 0; left--)
       await this.#messages.expectReply(to, envelope, reply);
     await this.#messages.expectHandled(to, envelope.id, 1, 'the others were late copies');
   }
@@ -83,8 +83,8 @@ export class MessageModel {
   async #send(from: string, to: string): Promise<void> {
     const context: CheckContext = this.#context;
     const { type, data } = this.#content();
-    const times = oneOf(this.#dice, [1, 1, 2, 7]);
-    const action = oneOf(this.#dice, [
+    const times = oneOf(this.#rng, [1, 1, 2, 7]);
+    const action = oneOf(this.#rng, [
       'lose-request',
       'lose-response',
       'stall-response',
@@ -92,12 +92,12 @@ export class MessageModel {
       'fake-peer',
       'duplicate',
     ] as const);
-    const status = oneOf(this.#dice, [500, 502, 503, 504]);
+    const status = oneOf(this.#rng, [500, 502, 503, 504]);
     this.#fakePeers.set(data.mark, () => ({ status, body: { error: 'internal', message: 'Not now.' } }));
     await context.proxy.intercept({ from, to, contains: `"${data.mark}"`, action, times });
     const deadlineMs = times * FAILURE_MS + context.scaleTimeout(5_000);
     // There's no telling which of two additions comes first.
-    const clients = type === 'add' ? [1] : oneOf(this.#dice, [[1], [1, 2]]);
+    const clients = type === 'add' ? [1] : oneOf(this.#rng, [[1], [1, 2]]);
     const sent = await Promise.all(
       clients.map(() => this.#messages.deliver(from, to, type, data, deadlineMs)),
     );
@@ -108,8 +108,8 @@ export class MessageModel {
   /** The peer refuses a message. */
   async #refuse(from: string, to: string): Promise<void> {
     const { type, data } = this.#content();
-    const status = oneOf(this.#dice, [400, 404, 408, 429]);
-    const body = oneOf(this.#dice, [{ error: 'unknown_type', message: 'Not this one.' }, undefined]);
+    const status = oneOf(this.#rng, [400, 404, 408, 429]);
+    const body = oneOf(this.#rng, [{ error: 'unknown_type', message: 'Not this one.' }, undefined]);
     this.#fakePeers.set(data.mark, () => ({ status, body: body ?? {} }));
     await this.#context.proxy.intercept({
       from,
@@ -129,8 +129,8 @@ export class MessageModel {
     const context: CheckContext = this.#context;
     const data = { mark: context.unique('mark') };
     await context.proxy.intercept({ from, to, contains: `"${data.mark}"`, action: 'lose-request', times: 0 });
-    const isCrowd = context.virtual && below(this.#dice, 4) === 0;
-    const deadlineMs = isCrowd ? Number(brisk.ATTEMPT_TIMEOUT_MS) : oneOf(this.#dice, [1, 30, 500]);
+    const isCrowd = context.virtual && below(this.#rng, 4) === 0;
+    const deadlineMs = isCrowd ? Number(brisk.ATTEMPT_TIMEOUT_MS) : oneOf(this.#rng, [1, 30, 500]);
     let attempts = 0;
     const giveUp = async () => {
       const response = await this.#messages.send(from, to, 'echo', data, deadlineMs);
@@ -210,16 +210,16 @@ export class MessageModel {
 
   /** An echo of this looks like an error. The proxy's record is short, so the mark begins the text, too. */
   #content() {
-    const isLong = below(this.#dice, 8) === 0;
+    const isLong = below(this.#rng, 8) === 0;
     const mark = this.#context.unique('mark');
     const text = padded(this.#context, `${mark} ${isLong ? '日本語'.repeat(20_000) : 'hi'}`, MAX_BYTES);
     const data = {
       mark,
       error: 'none',
-      n: oneOf(this.#dice, [1, -3, 0.5, 2 ** 40]),
-      ms: below(this.#dice, 60),
+      n: oneOf(this.#rng, [1, -3, 0.5, 2 ** 40]),
+      ms: below(this.#rng, 60),
       text,
     };
-    return { type: oneOf(this.#dice, ['echo', 'add', 'slow']), data };
+    return { type: oneOf(this.#rng, ['echo', 'add', 'slow']), data };
   }
 }

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
-import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
+import { below, oneOf, type RandomSource, streamOf } from '../shared/rng.ts';
 import { padded, silence, timeoutOf } from '../shared/swarm.ts';
 import { tooBusy } from '../shared/too-busy.ts';
 import { CLOCK_GRAIN_MS, ODD_ID, type Task } from './queue.ts';
@@ -67,7 +67,7 @@ export class QueueModel {
   readonly #context: CheckContext;
   #settings: Settings;
   /** The random numbers of the current step. */
-  #dice: Dice;
+  #rng: RandomSource;
   #tasks: Expected[] = [];
   /** How long the last response took, ms. */
   #lastMs = 0;
@@ -77,7 +77,7 @@ export class QueueModel {
 
   constructor(context: CheckContext, settings: Settings) {
     this.#context = context;
-    this.#dice = context;
+    this.#rng = context;
     this.#settings = settings;
   }
 
@@ -89,16 +89,16 @@ export class QueueModel {
   async step(name: string): Promise<void> {
     const context = this.#context;
     if (context.leavesOut(name)) return;
-    this.#dice = streamOf(context, name);
+    this.#rng = streamOf(context, name);
     const known = this.#tasks.length > 0;
     const steps = [
       () => this.#post(),
-      () => this.#lease(1 + below(this.#dice, MAX_AT_ONCE)),
+      () => this.#lease(1 + below(this.#rng, MAX_AT_ONCE)),
       () => this.#lease(1),
       ...(known ? [() => this.#settle(), () => this.#settle(), () => this.#settle()] : []),
       ...(known ? [() => this.#postAgain(), () => this.#revive()] : []),
       () => this.#crash(),
-      () => this.#pass(this.#dice.random() * Number(this.#settings.LEASE_MS)),
+      () => this.#pass(this.#rng.random() * Number(this.#settings.LEASE_MS)),
     ];
     // Busy workers, which report on the tasks that they hold.
     const work = async () => {
@@ -106,7 +106,7 @@ export class QueueModel {
       await this.#settle(this.#tasks.findLast(({ status }) => status === 'processing'));
     };
     if (context.isDeep) steps.push(work, work, () => this.#silence());
-    await this.#attempt(oneOf(this.#dice, steps));
+    await this.#attempt(oneOf(this.#rng, steps));
   }
 
   /** Expects the broker's tasks to match the model, and a worker to get every one that's left to do. */
@@ -179,7 +179,7 @@ export class QueueModel {
     await this.#hangUp('/task', { id, data: payload });
     // Sometimes it's sent twice. Either response is a promise, even if the broker is killed right after the
     // first.
-    const { response } = await (below(this.#dice, 2) === 0 ? send() : Promise.race([send(), send()]));
+    const { response } = await (below(this.#rng, 2) === 0 ? send() : Promise.race([send(), send()]));
     this.#context.expect(response?.status === 201 || response?.status === 200, {
       expected: `the broker accepts the new task ${id}`,
       seen: brief(response?.body),
@@ -195,10 +195,10 @@ export class QueueModel {
   }
 
   #value(): unknown {
-    if (!this.#context.isDeep) return oneOf(this.#dice, VALUES);
-    return oneOf<unknown>(this.#dice, [
-      oneOf(this.#dice, VALUES),
-      oneOf(this.#dice, TWINS.flat(1)),
+    if (!this.#context.isDeep) return oneOf(this.#rng, VALUES);
+    return oneOf<unknown>(this.#rng, [
+      oneOf(this.#rng, VALUES),
+      oneOf(this.#rng, TWINS.flat(1)),
       this.#text(),
     ]);
   }
@@ -209,10 +209,10 @@ export class QueueModel {
   }
 
   async #postAgain(): Promise<void> {
-    const task = oneOf(this.#dice, this.#tasks);
+    const task = oneOf(this.#rng, this.#tasks);
     const twins = TWINS.find((pair) => pair.some((value) => value === task.payload));
     const data =
-      twins?.find((value) => value !== task.payload) ?? oneOf(this.#dice, [task.payload, this.#value()]);
+      twins?.find((value) => value !== task.payload) ?? oneOf(this.#rng, [task.payload, this.#value()]);
     const isSame = isDeepStrictEqual(data, task.payload);
     await this.#expect([], '/task', { id: task.id, data }, isSame ? 200 : 409);
   }
@@ -277,12 +277,12 @@ export class QueueModel {
   }
 
   /** Lets a worker report on a task, under its current lease or an earlier one. */
-  async #settle(task = oneOf(this.#dice, this.#tasks)): Promise<void> {
+  async #settle(task = oneOf(this.#rng, this.#tasks)): Promise<void> {
     await this.#untilCertain();
     if (!task?.leases.length) return;
-    const leaseId = oneOf(this.#dice, [...task.leases, task.leases.at(-1)!]);
+    const leaseId = oneOf(this.#rng, [...task.leases, task.leases.at(-1)!]);
     const isHolder = task.status === 'processing' && leaseId === task.leases.at(-1);
-    const action = oneOf(this.#dice, ['complete', 'fail', 'extend']);
+    const action = oneOf(this.#rng, ['complete', 'fail', 'extend']);
     const isRepeated = action === 'complete' && task.status === 'completed' && leaseId === task.leases.at(-1);
     const drawn = this.#value();
     const error = this.#text();
@@ -333,7 +333,7 @@ export class QueueModel {
     await context.faults.kill('broker');
     if (this.#tasks.some(isDue)) throw new Overtaken();
     const isChanged = context.turnsOn('changing settings') && this.#unsaved.size === 0;
-    if (isChanged) this.#settings = { ...this.#settings, MAX_RETRIES: String(below(this.#dice, 4)) };
+    if (isChanged) this.#settings = { ...this.#settings, MAX_RETRIES: String(below(this.#rng, 4)) };
     if (context.turnsOn('crashes during recovery')) context.virtual?.interruptStart('broker');
     await context.faults.restart('broker', context.isDeep ? { settings: this.#settings } : {});
     const by = performance.now();

@@ -3,9 +3,9 @@ import { type CheckContext, isPreVote } from '../../src/verify/authoring.ts';
 import type { RaftCluster } from '../consensus/cluster.ts';
 import { ELECTION_MAX_MS, electionMaxOf } from '../consensus/settings.ts';
 import type { Health } from '../shared/cluster.ts';
-import { oneOf, streamOf } from '../shared/dice.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import type { Position } from '../shared/position.ts';
+import { oneOf, streamOf } from '../shared/rng.ts';
 
 /** How often each node is asked which leader it follows, ms. */
 const ASK_EVERY_MS = 150;
@@ -63,13 +63,13 @@ export class Elections {
   async leaveLogsBehind(): Promise<void> {
     const context: CheckContext = this.#context;
     const cluster = this.#cluster;
-    const dice = streamOf(context, 'logs');
+    const rng = streamOf(context, 'logs');
     await this.#isolateAll();
     const before = await this.#statuses();
-    const term = Math.max(...before.map(({ currentTerm }) => currentTerm)) + oneOf(dice, SKIPS);
+    const term = Math.max(...before.map(({ currentTerm }) => currentTerm)) + oneOf(rng, SKIPS);
     // A program that has come as far as session 9 may have written entries of its own by now.
     for (const to of before.some(({ lastLogIndex }) => lastLogIndex > 0) ? [] : cluster.nodes) {
-      const entries = oneOf(dice, LOGS).map((ago, n) => ({ index: n + 1, term: term - ago, command: null }));
+      const entries = oneOf(rng, LOGS).map((ago, n) => ({ index: n + 1, term: term - ago, command: null }));
       const data = { prevLogIndex: 0, prevLogTerm: 0, entries, leaderCommit: 0 };
       const from = cluster.nodes.find((node) => node !== to)!;
       const response = await cluster.send({ type: 'AppendEntries', term, from, to, data });

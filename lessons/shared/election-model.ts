@@ -1,10 +1,10 @@
 /** A model of one node's term, vote, and election timer (Raft paper, figure 2), with random peers to try it against. */
 import { type CheckContext, type FakePeerResponse, isPreVote } from '../../src/verify/authoring.ts';
 import { Cluster, type Message } from './cluster.ts';
-import { below, type Dice, oneOf, shuffled, streamOf } from './dice.ts';
 import { parseJson } from './parse-json.ts';
 import { type Peer, SUBJECT } from './peer.ts';
 import { BEGINNING } from './position.ts';
+import { below, oneOf, type RandomSource, shuffled, streamOf } from './rng.ts';
 import { step } from './stages.ts';
 
 const PEERS = ['node2', 'node3'] as const;
@@ -116,10 +116,10 @@ class ElectionModel {
   /** @param name names the round, which has its own random numbers */
   async play(name: string): Promise<void> {
     if (this.#context.leavesOut(name)) return;
-    const dice = streamOf(this.#context, name);
-    if (below(dice, 3) === 0) return this.#respondLate(dice);
-    const first = randomMove(dice, [1]);
-    const repeated = randomMove(dice, [-1, 0, 0]);
+    const rng = streamOf(this.#context, name);
+    if (below(rng, 3) === 0) return this.#respondLate(rng);
+    const first = randomMove(rng, [1]);
+    const repeated = randomMove(rng, [-1, 0, 0]);
     for (let tries = this.#context.virtual ? 1 : LIVE_TRIES; ; tries--) {
       const wrong = await this.#watchTimer(first, repeated);
       if (!wrong) return;
@@ -128,26 +128,26 @@ class ElectionModel {
   }
 
   /** Holds all responses while terms go by, and lets them arrive in any order. */
-  async #respondLate(dice: Dice): Promise<void> {
+  async #respondLate(rng: RandomSource): Promise<void> {
     const held: Held[] = [];
     this.#held = held;
     const wait = () => this.#context.elapse(MAX_MS);
-    const send = () => this.#send(randomMove(dice, [0, 1, 2]));
+    const send = () => this.#send(randomMove(rng, [0, 1, 2]));
     const release = async () => {
-      const [late] = held.splice(below(dice, held.length), 1);
+      const [late] = held.splice(below(rng, held.length), 1);
       if (!late) return wait();
       const { message, respond } = late;
-      const later = message.term + 1 + below(dice, Math.max(1, this.#term - message.term));
+      const later = message.term + 1 + below(rng, Math.max(1, this.#term - message.term));
       respond(
-        this.#responseTo(message, oneOf(dice, [message.term, later, Math.max(later, this.#term)]), true),
+        this.#responseTo(message, oneOf(rng, [message.term, later, Math.max(later, this.#term)]), true),
       );
       await this.#context.elapse(MOMENT_MS);
       // If node1 has forgotten its vote, one of these gets a second one.
-      for (const from of shuffled(dice, PEERS))
+      for (const from of shuffled(rng, PEERS))
         await this.#send({ as: 'candidate', ahead: 0, from, log: 'longer' });
     };
     for (let n = 0; n < STEPS_WHILE_LATE; n++)
-      await oneOf<() => Promise<unknown>>(dice, [wait, send, send, release, release])();
+      await oneOf<() => Promise<unknown>>(rng, [wait, send, send, release, release])();
     this.#held = undefined;
     for (const { message, respond } of held) respond(this.#responseTo(message, message.term, false));
     await this.#context.elapse(MOMENT_MS);
@@ -307,9 +307,9 @@ function leaderIn(term: number): string {
 }
 
 /** @param aheads how far its term can be from node1's */
-function randomMove(dice: Dice, aheads: readonly number[]): Move {
-  const ahead = oneOf(dice, aheads);
-  if (below(dice, 3) === 0)
-    return { as: 'leader', ahead, log: oneOf(dice, ['fits', 'differs', 'longer'] as const) };
-  return { as: 'candidate', ahead, from: oneOf(dice, PEERS), log: oneOf(dice, ['empty', 'longer'] as const) };
+function randomMove(rng: RandomSource, aheads: readonly number[]): Move {
+  const ahead = oneOf(rng, aheads);
+  if (below(rng, 3) === 0)
+    return { as: 'leader', ahead, log: oneOf(rng, ['fits', 'differs', 'longer'] as const) };
+  return { as: 'candidate', ahead, from: oneOf(rng, PEERS), log: oneOf(rng, ['empty', 'longer'] as const) };
 }

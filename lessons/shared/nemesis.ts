@@ -4,7 +4,7 @@ import {
   type RandomFault,
   randomFaultsOn,
 } from '../../src/verify/authoring.ts';
-import { below, type Dice, oneOf, shuffled, streamOf } from './dice.ts';
+import { below, oneOf, type RandomSource, shuffled, streamOf } from './rng.ts';
 import { silence, slowDown } from './swarm.ts';
 
 /** What can happen to individual requests between two nodes. */
@@ -43,13 +43,13 @@ export class Nemesis {
   readonly #slowDisks = new Set<string>();
   readonly #options: NemesisOptions;
   /** The random numbers of the next fault. */
-  #dice: Dice;
+  #rng: RandomSource;
   /** The node that the next fault hits, or undefined if any node will do. */
   #victim: string | undefined;
 
   constructor(context: CheckContext, nodes: readonly string[], options: NemesisOptions = {}) {
     this.#context = context;
-    this.#dice = context;
+    this.#rng = context;
     this.#nodes = nodes;
     this.#options = options;
   }
@@ -62,12 +62,12 @@ export class Nemesis {
     for (let n = 1; n <= faults; n++) {
       if (!this.#begins(`fault ${n}`)) continue;
       // Half of the faults hit the leader, because those matter most.
-      this.#victim = below(this.#dice, 2) === 0 ? leaderOf(await this.#healths()) : undefined;
+      this.#victim = below(this.#rng, 2) === 0 ? leaderOf(await this.#healths()) : undefined;
       // Picking from all kinds keeps this fault the same when another kind is left out.
-      let kind = oneOf(this.#dice, kinds);
-      while (!isOn(kind)) kind = oneOf(this.#dice, kinds);
+      let kind = oneOf(this.#rng, kinds);
+      while (!isOn(kind)) kind = oneOf(this.#rng, kinds);
       await kind[0]();
-      await context.elapse(this.#dice.random() * pauseMs);
+      await context.elapse(this.#rng.random() * pauseMs);
     }
     if (this.#nodes.length < 3 || !context.turnsOn('combined faults')) return;
     for (const n of [1, 2]) if (this.#begins(`combined fault ${n}`)) await this.#switchMajority(pauseMs);
@@ -94,7 +94,7 @@ export class Nemesis {
       if (!this.#begins(`progress ${round}`)) continue;
       const first = round === 1 ? [...this.#dead] : [];
       const leader = leaderOf(await this.#healths()) ?? [];
-      const order = [...new Set(first.concat(leader, shuffled(this.#dice, this.#nodes)))];
+      const order = [...new Set(first.concat(leader, shuffled(this.#rng, this.#nodes)))];
       const chosen = typeof wanted === 'number' ? order.slice(-wanted) : wanted;
       const healthy = this.#nodes.filter((node) => chosen.includes(node));
       await this.#heal();
@@ -114,7 +114,7 @@ export class Nemesis {
     const context = this.#context;
     const { proxy } = context;
     const { ownPath = '/' } = this.#options;
-    const times = () => 1 + below(this.#dice, MAX_MESSAGE_FAULTS);
+    const times = () => 1 + below(this.#rng, MAX_MESSAGE_FAULTS);
     const drawn = ({ draw, feature }: RandomFault): Kind => [() => this.#inject(draw), feature];
     const ofNodes = randomFaultsOn('nodes')
       .map(drawn)
@@ -124,7 +124,7 @@ export class Nemesis {
       [() => this.#heal()],
       [() => this.#heal()],
       [
-        () => proxy.intercept({ ...this.#ends(), action: oneOf(this.#dice, MESSAGE_FAULTS), times: times() }),
+        () => proxy.intercept({ ...this.#ends(), action: oneOf(this.#rng, MESSAGE_FAULTS), times: times() }),
         'bad links',
       ],
       [
@@ -142,7 +142,7 @@ export class Nemesis {
       node: () => this.#node(),
       link: () => this.#link(),
       halves: () => this.#halves(),
-      delayMs: () => this.#dice.random() * MAX_DELAY_MS,
+      delayMs: () => this.#rng.random() * MAX_DELAY_MS,
     };
     const fault = draw(choices);
     return fault.kind === 'kill' ? this.#kill(fault.node) : this.#context.faults.inject(fault);
@@ -150,7 +150,7 @@ export class Nemesis {
 
   /** Whether this step takes place. If so, it gets its own random numbers. */
   #begins(step: string): boolean {
-    this.#dice = streamOf(this.#context, step);
+    this.#rng = streamOf(this.#context, step);
     return !this.#context.leavesOut(step);
   }
 
@@ -197,15 +197,15 @@ export class Nemesis {
   async #switchMajority(pauseMs: number): Promise<void> {
     await this.end();
     await this.#context.elapse(pauseMs);
-    const leader = (this.#dice.random() < 0.75 && leaderOf(await this.#healths())) || [];
-    const order = [...new Set([leader, shuffled(this.#dice, this.#nodes)].flat())];
+    const leader = (this.#rng.random() < 0.75 && leaderOf(await this.#healths())) || [];
+    const order = [...new Set([leader, shuffled(this.#rng, this.#nodes)].flat())];
     const away = order.slice(this.#majority);
     await this.#takeAway(away);
-    if (this.#context.virtual && this.#dice.random() < 0.75) {
+    if (this.#context.virtual && this.#rng.random() < 0.75) {
       this.#context.virtual.slowDisk(order[0]!, pauseMs / 4);
       this.#slowDisks.add(order[0]!);
     }
-    await this.#context.elapse((0.5 + this.#dice.random()) * pauseMs);
+    await this.#context.elapse((0.5 + this.#rng.random()) * pauseMs);
     await Promise.all(this.#nodes.map((node) => this.#kill(node)));
     await this.#heal();
     await this.#restart([...away, ...order.slice(0, this.#majority - away.length)]);
@@ -230,7 +230,7 @@ export class Nemesis {
     const { pause, isolate } = this.#context.faults;
     const kill = (node: string) => this.#kill(node);
     for (const [n, node] of nodes.filter((each) => !this.#dead.has(each)).entries()) {
-      await (n === 0 ? oneOf(this.#dice, [kill, pause, isolate]) : kill)(node);
+      await (n === 0 ? oneOf(this.#rng, [kill, pause, isolate]) : kill)(node);
     }
   }
 
@@ -271,8 +271,8 @@ export class Nemesis {
   }
 
   #halves(): string[][] {
-    const nodes = shuffled(this.#dice, this.#nodes);
-    const middle = 1 + below(this.#dice, nodes.length - 1);
+    const nodes = shuffled(this.#rng, this.#nodes);
+    const middle = 1 + below(this.#rng, nodes.length - 1);
     return [nodes.slice(0, middle), nodes.slice(middle)];
   }
 
@@ -284,7 +284,7 @@ export class Nemesis {
     return [
       from,
       oneOf(
-        this.#dice,
+        this.#rng,
         this.#nodes.filter((node) => node !== from),
       ),
     ];
@@ -296,7 +296,7 @@ export class Nemesis {
   }
 
   #node(): string {
-    return this.#victim ?? oneOf(this.#dice, this.#nodes);
+    return this.#victim ?? oneOf(this.#rng, this.#nodes);
   }
 }
 

@@ -1,6 +1,6 @@
 /** What deep seeds can turn on in any system's bad day. With other seeds, none of this changes anything. */
 import type { CheckContext } from '../../src/verify/authoring.ts';
-import { below, oneOf, streamOf } from './dice.ts';
+import { below, oneOf, streamOf } from './rng.ts';
 
 /** Each is longer than a popular time for forgetting something: a minute, ten, an hour, and a day. */
 const SILENCES_MS = [2, 15, 120, 2_880].map((minutes) => minutes * 60_000);
@@ -13,9 +13,9 @@ const AWKWARD = 'größe "日本語" \\ 🙂\n\u2028';
 
 /** How long a client waits for its next response, ms. Some hang up while the node is still working. */
 export function timeoutOf(context: CheckContext, usualMs: number): number {
-  const dice = streamOf(context, 'hanging up');
-  const hangsUp = context.turnsOn('clients that hang up') && below(dice, 4) === 0;
-  return hangsUp ? Math.ceil(HANGS_UP_MS ** dice.random()) : context.scaleTimeout(usualMs);
+  const rng = streamOf(context, 'hanging up');
+  const hangsUp = context.turnsOn('clients that hang up') && below(rng, 4) === 0;
+  return hangsUp ? Math.ceil(HANGS_UP_MS ** rng.random()) : context.scaleTimeout(usualMs);
 }
 
 /**
@@ -23,11 +23,11 @@ export function timeoutOf(context: CheckContext, usualMs: number): number {
  * @param maxBytes its greatest size as JSON
  */
 export function padded(context: CheckContext, text: string, maxBytes: number): string {
-  const dice = streamOf(context, 'padding');
-  if (!context.turnsOn('large values', 3) || below(dice, 4) > 0) return text;
+  const rng = streamOf(context, 'padding');
+  if (!context.turnsOn('large values', 3) || below(rng, 4) > 0) return text;
   const room = maxBytes - Buffer.byteLength(JSON.stringify(`${text} `));
   const times = Math.floor(room / Buffer.byteLength(JSON.stringify(AWKWARD)));
-  return times < 1 ? text : `${text} ${AWKWARD.repeat(below(dice, 6) === 0 ? times : 1)}`;
+  return times < 1 ? text : `${text} ${AWKWARD.repeat(below(rng, 6) === 0 ? times : 1)}`;
 }
 
 /** Lets minutes or days pass, if this run has long silences. @returns how long, ms */
@@ -45,11 +45,10 @@ export async function silence(context: CheckContext): Promise<number> {
  */
 export async function slowDown(context: CheckContext, nodes: readonly string[]): Promise<string | undefined> {
   if (!context.virtual) return undefined;
-  const dice = streamOf(context, 'slowness');
-  if (context.turnsOn('slow nodes', 3))
-    await context.faults.slow(oneOf(dice, nodes), oneOf(dice, SLOW_SHARES));
+  const rng = streamOf(context, 'slowness');
+  if (context.turnsOn('slow nodes', 3)) await context.faults.slow(oneOf(rng, nodes), oneOf(rng, SLOW_SHARES));
   if (!context.turnsOn('slow disks')) return undefined;
-  const node = oneOf(dice, nodes);
-  context.virtual.slowDisk(node, oneOf(dice, SLOW_SYNCS_MS));
+  const node = oneOf(rng, nodes);
+  context.virtual.slowDisk(node, oneOf(rng, SLOW_SYNCS_MS));
   return node;
 }

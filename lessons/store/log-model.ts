@@ -1,9 +1,9 @@
 import type { CheckContext } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
-import { type Dice, oneOf } from '../shared/dice.ts';
 import { expectFigure3 } from '../shared/figure-3.ts';
 import { killAll } from '../shared/kill-all.ts';
 import { Nemesis } from '../shared/nemesis.ts';
+import { oneOf, type RandomSource } from '../shared/rng.ts';
 import { type LogEntry, StoreCluster } from './cluster.ts';
 import { LEVELS, type RequestOptions } from './key-values.ts';
 import { type Served, StoreModel, told } from './store-model.ts';
@@ -102,10 +102,10 @@ export async function surviveBadDay(
   const { nodes } = cluster;
   const model = new LogModel(context);
   const levels: RequestOptions[] = hasLevels ? LEVELS.map((level) => ({ level })) : [{}];
-  const options = (dice: Dice, isRead: boolean): RequestOptions => {
-    if (isRead) return oneOf(dice, levels);
+  const options = (rng: RandomSource, isRead: boolean): RequestOptions => {
+    if (isRead) return oneOf(rng, levels);
     return hasLevels && context.turnsOn('writes with any ack')
-      ? { ack: oneOf(dice, ['one', 'majority', 'all']) }
+      ? { ack: oneOf(rng, ['one', 'majority', 'all']) }
       : {};
   };
   const clients = model.startClients(

@@ -1,7 +1,7 @@
 import type { CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
-import { below, type Dice, oneOf, streamOf } from '../shared/dice.ts';
+import { below, oneOf, type RandomSource, streamOf } from '../shared/rng.ts';
 import { padded, timeoutOf } from '../shared/swarm.ts';
 import { pathOf, type RequestOptions } from './key-values.ts';
 
@@ -60,20 +60,20 @@ export abstract class StoreModel {
   startClients(
     count: number,
     pauseMs: number,
-    options?: (dice: Dice, isRead: boolean) => RequestOptions,
+    options?: (rng: RandomSource, isRead: boolean) => RequestOptions,
   ): RunningClients {
     const { context } = this;
     const request = async (client: number, n: number) => {
-      const dice = streamOf(context, `client ${client}`);
-      const anyNode = () => oneOf(dice, context.services);
+      const rng = streamOf(context, `client ${client}`);
+      const anyNode = () => oneOf(rng, context.services);
       const latest = Math.floor(this.operations.length / REQUESTS_PER_KEY);
-      const key = `key-${String(below(dice, 8) > 0 ? latest + below(dice, 2) : below(dice, latest + 1)).padStart(3, '0')}`;
-      const kind = oneOf(dice, ['read', 'read', 'read', 'put', 'put', 'put', 'delete']);
+      const key = `key-${String(below(rng, 8) > 0 ? latest + below(rng, 2) : below(rng, latest + 1)).padStart(3, '0')}`;
+      const kind = oneOf(rng, ['read', 'read', 'read', 'put', 'put', 'put', 'delete']);
       const writes = kind === 'put' ? padded(context, `v${client}.${n}`, MAX_VALUE_BYTES) : null;
-      const what = { key, ...(kind !== 'read' && { writes }), ...options?.(dice, kind === 'read') };
+      const what = { key, ...(kind !== 'read' && { writes }), ...options?.(rng, kind === 'read') };
       const send = (client?: number) =>
         this.send({ ...what, node: anyNode(), client }, timeoutOf(context, SHORT_TIMEOUT_MS));
-      if (context.turnsOn('bursts of equal requests') && below(dice, 8) === 0)
+      if (context.turnsOn('bursts of equal requests') && below(rng, 8) === 0)
         await Promise.all(Array.from({ length: BURST }, () => send()));
       return (await send(client)) || (context.turnsOn('clients that hang up') && send(client));
     };

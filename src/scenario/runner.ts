@@ -4,13 +4,13 @@ import type { Fault } from '../stack/faults/fault.ts';
 import type { Interceptor } from '../stack/proxy/protocol.ts';
 import type { Screen } from './chat-screen.ts';
 import type { Request } from './request-items.ts';
-import { type Action, type Cast, CLIENT } from './step.ts';
+import { type Action, CLIENT, type Participants } from './step.ts';
 
 /** Like a browser with a cookie, the client sends this header back. */
 const SESSION_TOKEN = 'x-session-token';
 
 /** What a cluster has to offer. Its nodes and its people have the same kinds of faults. */
-export interface Driver extends Cast {
+export interface Driver extends Participants {
   /** In ms. */
   now(): number;
   inject(fault: Fault): Promise<unknown>;

@@ -1,7 +1,7 @@
 /** A scenario is a text with a step in each line. */
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import { definitionOf, FAULTS, isFaultKind } from '../stack/faults/fault.ts';
-import { type Cast, parseStep, STEP_ARGUMENTS, type Step, splitMoment } from './step.ts';
+import { type Participants, parseStep, STEP_ARGUMENTS, type Step, splitMoment } from './step.ts';
 
 /** These stand for a node that has this role when their step begins. */
 export const ROLES = ['leader', 'follower'] as const;
@@ -26,7 +26,7 @@ export interface Line {
 }
 
 /** Where a scenario runs. */
-export interface Venue extends Cast {
+export interface ScenarioTarget extends Participants {
   hasElections: boolean;
   isLive: boolean;
 }
@@ -35,16 +35,16 @@ export interface Venue extends Cast {
  * @param file its name, for errors
  * @throws UserError `bad-scenario`, which names the line
  */
-export function parseScenario(source: string, venue: Venue, file = 'The scenario'): Line[] {
+export function parseScenario(source: string, scenarioTarget: ScenarioTarget, file = 'The scenario'): Line[] {
   const lines: Line[] = [];
-  const nodes = venue.hasElections ? [...venue.nodes, ...ROLES] : venue.nodes;
+  const nodes = scenarioTarget.hasElections ? [...scenarioTarget.nodes, ...ROLES] : scenarioTarget.nodes;
   for (const [index, written] of source.split(/\r?\n/).entries()) {
     const { at, text: typed } = splitMoment(withoutComment(written).trim());
     // A line can be pasted from a terminal.
     const text = typed.replace(/^(npx )?(dsc )?(chaos )?|\s*&$/g, '').replace(/^kill-leader$/, 'kill leader');
     if (text === '') continue;
     try {
-      const step = parseStep(text, { ...venue, nodes });
+      const step = parseStep(text, { ...scenarioTarget, nodes });
       lines.push({
         number: index + 1,
         text,
@@ -52,7 +52,7 @@ export function parseScenario(source: string, venue: Venue, file = 'The scenario
         at,
         isInBackground: at !== undefined || typed.endsWith('&'),
       });
-      requirePossible(step, venue);
+      requirePossible(step, scenarioTarget);
       requireShort(lines);
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
@@ -72,7 +72,7 @@ function withoutComment(line: string): string {
   return line.replace(/("[^"]*")|^\s*#.*|\s#(?:\s.*)?$/g, '$1');
 }
 
-function requirePossible(step: Step, { hasElections, isLive, people }: Venue): void {
+function requirePossible(step: Step, { hasElections, isLive, people }: ScenarioTarget): void {
   const isAboutElections = step.kind === 'timeout' || (step.kind === 'wait' && step.until === 'leader');
   if (isAboutElections && !hasElections)
     throw impossible("These nodes don't elect a leader.", 'Let some time pass instead: wait 2s');

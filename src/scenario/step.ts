@@ -26,7 +26,7 @@ export type Wait =
 export type Step = Action | Wait;
 
 /** The names that steps can use. */
-export interface Cast {
+export interface Participants {
   nodes: readonly string[];
   /** Those who use a chat. */
   people: readonly string[];
@@ -52,16 +52,20 @@ export const STEP_ARGUMENTS = {
 const WORD = /\{.*|(?:"[^"]*"|'[^']*'|\S)+/g;
 
 /** @throws UserError that says what's wrong with the line, and suggests what was meant */
-export function parseStep(line: string, cast: Cast): Step {
-  return parseWords((line.match(WORD) ?? []).map(withoutQuotes), cast, line);
+export function parseStep(line: string, participants: Participants): Step {
+  return parseWords((line.match(WORD) ?? []).map(withoutQuotes), participants, line);
 }
 
 /**
  * The same for words that a shell has already separated.
  * @param line as it was typed, because a chat message keeps its quotes
  */
-export function parseWords([verb = '', ...words]: readonly string[], cast: Cast, line = ''): Step {
-  const everyone = [...cast.nodes, ...cast.people];
+export function parseWords(
+  [verb = '', ...words]: readonly string[],
+  participants: Participants,
+  line = '',
+): Step {
+  const everyone = [...participants.nodes, ...participants.people];
   if (isFaultKind(verb)) return { kind: 'fault', fault: parseFault(verb, words, everyone) };
   /** Reads all of these words as names. */
   const named = (names: readonly string[], read: (typed: FaultArguments) => Step, some = words) => {
@@ -78,11 +82,11 @@ export function parseWords([verb = '', ...words]: readonly string[], cast: Cast,
     case 'resume':
       return named(everyone, (typed) => ({ kind: verb, name: typed.node() }));
     case 'timeout':
-      return named(cast.nodes, (typed) => ({ kind: verb, node: typed.node() }));
+      return named(participants.nodes, (typed) => ({ kind: verb, node: typed.node() }));
     case 'restart': {
       const names = words
         .filter((word) => word !== '--wipe')
-        .flatMap((word) => (word === 'all' ? cast.nodes : word.split(',')));
+        .flatMap((word) => (word === 'all' ? participants.nodes : word.split(',')));
       const wipe = words.includes('--wipe');
       return named(
         everyone,
@@ -92,7 +96,7 @@ export function parseWords([verb = '', ...words]: readonly string[], cast: Cast,
     }
     case 'lose-reply': {
       const [from, to = '', path = '/'] = words;
-      if (cast.people.includes(to))
+      if (participants.people.includes(to))
         throw badStep(`A WebSocket can't lose just one reply. Try "cut ${from} ${to}".`);
       if (from === CLIENT || !path.startsWith('/') || words.length > 3)
         throw badStep('Name the node that replies, and then its caller.');
@@ -102,28 +106,28 @@ export function parseWords([verb = '', ...words]: readonly string[], cast: Cast,
         to: typed.node(),
         path,
       });
-      return named([...cast.nodes, CLIENT], read, words.slice(0, 2));
+      return named([...participants.nodes, CLIENT], read, words.slice(0, 2));
     }
     case 'call':
       return named(
-        cast.nodes,
+        participants.nodes,
         (typed) => ({ kind: verb, node: typed.node(), request: requestOf(words.slice(1)) }),
         words.slice(0, 1),
       );
     case 'say': {
       const [person = '', ...text] = line.trim().split(/\s+/).slice(1);
-      if (cast.people.includes(person) && text.length > 0)
+      if (participants.people.includes(person) && text.length > 0)
         return { kind: verb, person, text: text.join(' ').replace(/^"(.*)"$/, '$1') };
       throw badStep(
-        cast.people.length > 0
-          ? `Name ${cast.people.join(' or ')}, and then a text.`
+        participants.people.length > 0
+          ? `Name ${participants.people.join(' or ')}, and then a text.`
           : 'Only a chat has people.',
       );
     }
     case 'wait':
-      return parseWait(words, cast);
+      return parseWait(words, participants);
     default: {
-      const meant = likelyStep(verb, words, cast);
+      const meant = likelyStep(verb, words, participants);
       throw badStep(`There's no step called "${verb}".${meant ? ` Did you mean "${meant}"?` : ''}`);
     }
   }
@@ -140,12 +144,12 @@ const SYNONYMS = new Map([
   ['send', 'call'],
 ]);
 
-function likelyStep(verb: string, words: readonly string[], { nodes }: Cast): string | undefined {
+function likelyStep(verb: string, words: readonly string[], { nodes }: Participants): string | undefined {
   if (/^(GET|PUT|POST|DELETE)$/i.test(verb)) return ['call', nodes[0], verb, ...words].join(' ');
   return SYNONYMS.get(verb) ?? nearest(verb, Object.keys({ ...FAULTS, ...STEP_ARGUMENTS }));
 }
 
-function parseWait(typed: readonly string[], { nodes }: Cast): Wait {
+function parseWait(typed: readonly string[], { nodes }: Participants): Wait {
   // "wait for a new leader" reads better than "wait leader".
   const [what = '', ...rest] = typed.slice(typed.findIndex((word) => !['for', 'a', 'new'].includes(word)));
   if (/^\d/.test(what)) return { kind: 'wait', until: 'time', ms: parseDuration([what, ...rest].join(' ')) };

@@ -15,7 +15,7 @@ import type { JobResult } from '../verify/pool/jobs.ts';
 import { prepare } from '../verify/pool/prepare.ts';
 import { Workers } from '../verify/pool/workers.ts';
 import { findToWrite } from '../verify/report/to-write.ts';
-import { scenarioCheck, venueOf } from '../verify/scenario/scenario-check.ts';
+import { scenarioCheck, scenarioTargetOf } from '../verify/scenario/scenario-check.ts';
 import type { PlayedStep, ScenarioPlan } from '../verify/scenario/scenario-plan.ts';
 import { unlessAborted } from '../verify/virtual/virtual-phase.ts';
 import { installPackages } from './packages.ts';
@@ -44,7 +44,7 @@ export async function playSimulated({
   signal,
 }: ScenarioOptions): Promise<Played> {
   const scenario = await planIn(target, source);
-  parseScenario(source, venueOf(target.lesson, scenario.nodes), file);
+  parseScenario(source, scenarioTargetOf(target.lesson, scenario.nodes), file);
   await completeWorkspace(target.workspace, target.lesson);
   await installPackages(target, () => {}, signal);
   await (await LOCAL.tools()).readLaunch(target);
@@ -66,7 +66,7 @@ export async function playLive({ target, file, source, seed, signal }: ScenarioO
   if (stack.isByHand) proxyMissing();
   const usual = await planIn(target, source);
   const plan = usual.incident ? usual : { ...usual, nodes: stack.services };
-  parseScenario(source, venueOf(target.lesson, plan.nodes, true), file);
+  parseScenario(source, scenarioTargetOf(target.lesson, plan.nodes, true), file);
   const played: PlayedStep[] = [];
   const check = await scenarioCheck(plan, played);
   const timeoutScale = new MeasuredTimeoutScale();

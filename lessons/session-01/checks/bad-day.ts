@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type RunningClients, startClients } from '../../shared/clients.ts';
-import { oneOf } from '../../shared/dice.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
+import { oneOf } from '../../shared/rng.ts';
 import { timeoutOf } from '../../shared/swarm.ts';
 import { MessageModel } from '../message-model.ts';
 import { Messages } from '../messages.ts';

@@ -1,6 +1,6 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
-import { below } from '../../shared/dice.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
+import { below } from '../../shared/rng.ts';
 import { step } from '../../shared/stages.ts';
 import { padded } from '../../shared/swarm.ts';
 import { startLoad } from '../load.ts';

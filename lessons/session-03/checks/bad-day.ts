@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
-import { oneOf, shuffled } from '../../shared/dice.ts';
 import { killAll } from '../../shared/kill-all.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
+import { oneOf, shuffled } from '../../shared/rng.ts';
 import { NODES } from '../../store/nodes.ts';
 import { RingModel } from '../ring-model.ts';
 import { refusing } from '../settings.ts';

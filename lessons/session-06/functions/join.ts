@@ -15,7 +15,9 @@ const lookalikes = fc.subarray(marked, { minLength: 1 }).map((pairs) => {
   );
 });
 
-const usual = afterSilence(fc.tuple(casts, moves('join')).map(([cast, moves]) => testCaseOf(cast, moves)));
+const usual = afterSilence(
+  fc.tuple(casts, moves('join')).map(([participants, moves]) => testCaseOf(participants, moves)),
+);
 
 export const join: FunctionDescription = {
   id: 'join',

@@ -14,7 +14,7 @@ export const leave: FunctionDescription = {
     afterSilence(
       fc
         .tuple(casts, moves('join', 'join', 'leave'))
-        .map(([cast, moves]) => testCaseOf(cast, possible(moves))),
+        .map(([participants, moves]) => testCaseOf(participants, possible(moves))),
     ),
   ),
   ...ofMoves,

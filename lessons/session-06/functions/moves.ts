@@ -12,7 +12,7 @@ import {
   resultsOf,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
-import { type Cast, connections, NAMES, windowIn } from '../../chat/connections.ts';
+import { connections, NAMES, type Participants, windowIn } from '../../chat/connections.ts';
 import { int } from '../../shared/inputs.ts';
 import { silenceOf, staysSilent } from './clients.ts';
 
@@ -27,21 +27,23 @@ export const moves = (...names: Move[0][]): fc.Arbitrary<Move[]> =>
   });
 
 /** The moves, and what's true after them. */
-export function testCaseOf(cast: Cast, moves: readonly Move[]): TestCase {
-  const windows = Object.keys(cast.windows);
+export function testCaseOf(participants: Participants, moves: readonly Move[]): TestCase {
+  const windows = Object.keys(participants.windows);
   const calls = moves.map(([name, window, room]): Call => {
     const connection = given(windows[window]!);
-    if (name !== 'onClose') return { of: 'rooms', name, args: [connection, cast.rooms[room]] };
+    if (name !== 'onClose') return { of: 'rooms', name, args: [connection, participants.rooms[room]] };
     return { of: 'chat/on-close', name, args: [connection, given('rooms'), fake('announce')] };
   });
   const looks = [
-    ...cast.rooms.map((room): Call => ({ of: 'rooms', name: 'membersOf', args: [room], probe: true })),
+    ...participants.rooms.map(
+      (room): Call => ({ of: 'rooms', name: 'membersOf', args: [room], probe: true }),
+    ),
     // Asking for a room's members doesn't create the room.
     ...['rooms', ...windows].map((of): Call => ({ of, name: 'roomIds', args: [], probe: true })),
     ...windows.slice(0, NAMES.length).map(silenceOf),
   ];
   return {
-    given: { ...connections(cast), rooms: create('chat/rooms#Rooms') },
+    given: { ...connections(participants), rooms: create('chat/rooms#Rooms') },
     calls: [...calls, ...looks],
   };
 }

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import type { CallResults, FunctionDescription } from '../../../src/verify/authoring.ts';
-import { afterSilence, CAST, casts, NAMES } from '../../chat/connections.ts';
+import { afterSilence, casts, NAMES, PARTICIPANTS } from '../../chat/connections.ts';
 import { int } from '../../shared/inputs.ts';
 import { CROWD } from './clients.ts';
 import { type Move, membership, moves, ofMoves, possible, testCaseOf } from './moves.ts';
@@ -23,9 +23,11 @@ export const onClose: FunctionDescription = {
   testCases: afterSilence(
     fc
       .tuple(casts, moves('join', 'join', 'join', 'onClose'), int(0, NAMES.length - 1))
-      .map(([cast, moves, last]) => testCaseOf(cast, possible([...moves, ['onClose', last, 0]]))),
+      .map(([participants, moves, last]) =>
+        testCaseOf(participants, possible([...moves, ['onClose', last, 0]])),
+      ),
   ),
-  largest: testCaseOf({ ...CAST, rooms: Object.keys(CROWD.windows) }, [
+  largest: testCaseOf({ ...PARTICIPANTS, rooms: Object.keys(CROWD.windows) }, [
     ...Object.keys(CROWD.windows).map((_, room): Move => ['join', 0, room]),
     ['onClose', 0, 0],
   ]),

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { type FunctionDescription, given } from '../../../src/verify/authoring.ts';
-import { CAST, connections, sendOf } from '../../chat/connections.ts';
+import { connections, PARTICIPANTS, sendOf } from '../../chat/connections.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 import { always, amounts, silenceOf, waitingFor } from './clients.ts';
 
@@ -11,7 +11,7 @@ export const onPing: FunctionDescription = {
   promise: '`onPing` notes a sign of life, and responds with one',
   chapter: 'real-time/08-websockets.md#the-heartbeat',
   testCases: fc.tuple(mostly(int(10, 90), fc.constant(90_000_000)), amounts).map(([at, waiting]) => ({
-    given: connections(CAST, always(waiting)),
+    given: connections(PARTICIPANTS, always(waiting)),
     calls: [
       { of: 'chat/heartbeat', name: 'onPing', args: [given('bob1')], at },
       { ...silenceOf('bob1'), at: at + 5 },

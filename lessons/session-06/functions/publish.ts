@@ -10,7 +10,7 @@ import {
   type Rules,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
-import { CAST, connections, NAMES, sendOf, windowIn } from '../../chat/connections.ts';
+import { connections, NAMES, PARTICIPANTS, sendOf, windowIn } from '../../chat/connections.ts';
 import {
   amounts,
   CROWD,
@@ -56,7 +56,10 @@ function publishing([windows, rounds]: [string[], Round[]]): TestCase {
     const args = [members, newsOf(isMessage, userId, n + 1), LIMIT, fake('giveUp')];
     return { of: 'chat/publish', name: 'publish', args, at: times[n]! };
   });
-  return { given: inTheRoom(connections(CAST, waiting)), calls: [...calls, ...windows.map(silenceOf)] };
+  return {
+    given: inTheRoom(connections(PARTICIPANTS, waiting)),
+    calls: [...calls, ...windows.map(silenceOf)],
+  };
 }
 
 /** These clients have joined the room. */

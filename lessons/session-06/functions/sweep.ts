@@ -9,7 +9,7 @@ import {
   type Rules,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
-import { CAST, connections, NAMES, sendOf, windowIn } from '../../chat/connections.ts';
+import { connections, NAMES, PARTICIPANTS, sendOf, windowIn } from '../../chat/connections.ts';
 import { always, amounts, CROWD, forEach, givenUpIn, someWindows, waitingFor } from './clients.ts';
 
 const sweepAt = (at: number, windows: readonly string[], timeoutMs: number): Call => ({
@@ -108,7 +108,7 @@ export const sweep: FunctionDescription = {
         sweepAt(915 * scale, leftAt(115), 50 * scale),
       ];
       return {
-        given: connections(CAST, always(waiting)),
+        given: connections(PARTICIPANTS, always(waiting)),
         calls: [...heard.sort((a, b) => a.at! - b.at!), ...sweeps.slice(0, rounds)],
       };
     }),

@@ -15,7 +15,14 @@ import {
   systemError,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
-import { CAST, type Cast, connections, crowdOf, sendOf, windowIn } from '../../chat/connections.ts';
+import {
+  connections,
+  crowdOf,
+  PARTICIPANTS,
+  type Participants,
+  sendOf,
+  windowIn,
+} from '../../chat/connections.ts';
 import { silenceOf, staysSilent } from '../../session-06/functions/clients.ts';
 import { int, LONGEST_WAIT_MS, mostly } from '../../shared/inputs.ts';
 import { message } from './messages.ts';
@@ -115,13 +122,13 @@ function callsOfJoin(joining: Joining & Omit<Joiner, 'joins'>, begin: number): C
 const AFTER_ALL_MS = 60_000;
 
 /** Clients join at the same time, and one of them may be slow. Joining isn't a sign of life. */
-function joiningAtOnce(cast: Cast, joiners: readonly Joiner[]): TestCase {
+function joiningAtOnce(participants: Participants, joiners: readonly Joiner[]): TestCase {
   const looks = joiners.flatMap(({ window }): Call[] => [
     { of: window, name: 'roomIds', args: [], at: AFTER_ALL_MS, probe: true },
     silenceOf(window),
   ]);
   return {
-    given: { ...connections(cast), rooms: create('chat/rooms#Rooms') },
+    given: { ...connections(participants), rooms: create('chat/rooms#Rooms') },
     calls: [...joiners.flatMap(callsOfJoiner).sort((a, b) => a.at! - b.at!), ...looks],
   };
 }
@@ -286,7 +293,7 @@ export const catchUp: FunctionDescription = {
       fc.array(joining, { maxLength: 1 }),
     )
     .map(([last, isMember, joins, window, others]) =>
-      joiningAtOnce(CAST, [
+      joiningAtOnce(PARTICIPANTS, [
         { window: 'bob1', roomId: 'r1', isMember, last, joins },
         { window, roomId: 'r2', isMember: false, last: 3, joins: others },
       ]),

@@ -27,7 +27,7 @@ const disk = fc.constantFrom<'fast' | 'slow' | 'full'>('fast', 'fast', 'slow', '
 const CONTENTS = ['Ha', 'Ha', ' \tZoe\u0308  & co.\n', ' '];
 
 /** Users, rooms, and the ids that clients give their messages. */
-const castOf = (users: readonly string[], rooms: readonly string[], ids: readonly string[]) => ({
+const participantsOf = (users: readonly string[], rooms: readonly string[], ids: readonly string[]) => ({
   users,
   rooms,
   ids,
@@ -37,7 +37,7 @@ const castOf = (users: readonly string[], rooms: readonly string[], ids: readonl
 const casts = fc
   .tuple(fc.constantFrom(...similarNames), fc.subarray(['users', 'rooms', 'ids']))
   .map(([names, unusual]) => ({
-    ...castOf(['alice', 'bob'], ['r1', 'r2'], ['m1', 'm2', 'm3']),
+    ...participantsOf(['alice', 'bob'], ['r1', 'r2'], ['m1', 'm2', 'm3']),
     ...Object.fromEntries(unusual.map((kind) => [kind, names])),
   }));
 
@@ -53,7 +53,7 @@ const draft = fc.record({
 
 /** @param earlier the id of a message that alice sent before the server was restarted, as a number in the cast */
 function sequencing(
-  { users, rooms, ids }: ReturnType<typeof castOf>,
+  { users, rooms, ids }: ReturnType<typeof participantsOf>,
   write: Answer,
   drafts: readonly (typeof draft extends fc.Arbitrary<infer T> ? T : never)[],
   earlier?: number,
@@ -99,7 +99,7 @@ const manyMessages = ((): TestCase => {
     [0, 0],
   ] as [user: number, id: number][];
   return sequencing(
-    castOf(['alice', ...names], ['r1'], [...own, ...names]),
+    participantsOf(['alice', ...names], ['r1'], [...own, ...names]),
     { after: 1.3 },
     drafts.map(([user, id]) => ({ user, id, room: 0, gap: 0, setBack: 0 })),
   );
@@ -209,14 +209,14 @@ export const sequence: FunctionDescription = {
   chapter: 'real-time/10-chat-system.md#on-disk',
   testCases: fc
     .tuple(disk, casts, fc.constantFrom(undefined, 0, 1), fc.array(draft, { minLength: 1, maxLength: 8 }))
-    .map(([disk, cast, earlier, drafts]) => {
+    .map(([disk, participants, earlier, drafts]) => {
       // Even if they're written one at a time, with two syncs each, all messages must be on disk in the end.
       const slowMs = Math.floor(LONGEST_WAIT_MS / drafts.length / 2) + DISK_MS;
       const after = disk === 'slow' ? slowMs : DISK_MS;
       const answer: Answer = disk === 'full' ? { after, throws: systemError('ENOSPC') } : { after };
       // Before the restart, the disk wasn't full yet, so it would be fine to return that message.
       const known = disk === 'full' ? undefined : earlier;
-      return sequencing(cast, answer, drafts, known);
+      return sequencing(participants, answer, drafts, known);
     }),
   largest: manyMessages,
   rules,

@@ -1,8 +1,8 @@
 import { FollowerLog } from '../../consensus/follower-log.ts';
 import type { LogEntry } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
-import { below } from '../../shared/dice.ts';
 import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { below } from '../../shared/rng.ts';
 import { step } from '../../shared/stages.ts';
 
 const MESSAGES = 120;

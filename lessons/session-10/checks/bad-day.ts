@@ -6,9 +6,9 @@ import { electionMaxOf, TIME_LIMITS, underNemesis } from '../../consensus/settin
 import { StoreModel } from '../../consensus/store-model.ts';
 import { everyKindOfRequest } from '../../consensus/workload.ts';
 import { startClients } from '../../shared/clients.ts';
-import { oneOf } from '../../shared/dice.ts';
 import { startRecordedClients } from '../../shared/histories.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
+import { oneOf } from '../../shared/rng.ts';
 import { silence } from '../../shared/swarm.ts';
 
 const FAULTS = 8;

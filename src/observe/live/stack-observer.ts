@@ -182,8 +182,8 @@ export class StackObserver {
     if (!stack.placement.control) return;
     const first = this.#lastSeq < 0;
     const most = first ? 50 : (this.#options.maxMessages ?? MAX_MESSAGES);
-    const glance = { most, text: MAX_TEXT, also: this.#waiting };
-    const messages = await stack.proxy.glance(Math.max(0, this.#lastSeq), glance);
+    const preview = { most, text: MAX_TEXT, also: this.#waiting };
+    const messages = await stack.proxy.preview(Math.max(0, this.#lastSeq), preview);
     const newest = messages.at(-1)?.seq ?? 0;
     const oldestNew = messages.find(({ seq }) => seq > this.#lastSeq)?.seq;
     if (!first && oldestNew !== undefined && oldestNew > this.#lastSeq + 1) {

@@ -1,7 +1,7 @@
 import { UserError } from '../../machine/user-error.ts';
 import { httpRequest, NoResponse } from '../http.ts';
 import type { DirectedRule, Interceptor, ProxyMessage } from './protocol.ts';
-import type { Glance } from './record.ts';
+import type { Preview } from './record.ts';
 
 /** How long to wait for a response, in addition to `waitMs`, ms. */
 const RESPONSE_WITHIN_MS = 10_000;
@@ -112,9 +112,9 @@ export class ProxyClient {
 
   /**
    * The newest messages after this `seq`, with truncated bodies. Cheap enough to poll.
-   * @param glance how much to return; `also` has the `seq` of earlier messages to return again
+   * @param preview how much to return; `also` has the `seq` of earlier messages to return again
    */
-  async glance(after: number, { most, text, also }: Glance): Promise<ProxyMessage[]> {
+  async preview(after: number, { most, text, also }: Preview): Promise<ProxyMessage[]> {
     const query = new URLSearchParams({
       after: String(after),
       most: String(most),

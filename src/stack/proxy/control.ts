@@ -4,7 +4,7 @@ import { readBody } from './deliver.ts';
 import type { FakePeerResponse } from './fake-peer-calls.ts';
 import type { Network } from './network.ts';
 import type { DirectedRule, Interceptor } from './protocol.ts';
-import type { Glance } from './record.ts';
+import type { Preview } from './record.ts';
 
 const LONGEST_WAIT_MS = 30_000;
 
@@ -85,9 +85,9 @@ const ROUTES: Record<string, Record<string, Handler>> = {
   '/messages': {
     GET: ({ network, query }) => {
       const after = Number(query.get('after')) || 0;
-      const glance = readGlance(query);
+      const preview = readPreview(query);
       const { record } = network;
-      return { body: { messages: glance ? record.glance(after, glance) : record.after(after) } };
+      return { body: { messages: preview ? record.preview(after, preview) : record.after(after) } };
     },
   },
   '/targets': {
@@ -151,7 +151,7 @@ function isAuthorized(request: IncomingMessage, token: string): boolean {
 }
 
 /** @returns undefined if the caller wants all messages in full */
-function readGlance(query: URLSearchParams): Glance | undefined {
+function readPreview(query: URLSearchParams): Preview | undefined {
   if (!query.has('most')) return undefined;
   const also = query.get('also');
   return {

@@ -8,7 +8,7 @@ const MAX_TEXT_BYTES = 4_096;
 const MAX_TEXT_IN_ALL = 8 * 1024 * 1024;
 
 /** Limits how much a request for messages returns, to make polling cheap. */
-export interface Glance {
+export interface Preview {
   /** How many messages. */
   most: number;
   /** How many characters of each body. */
@@ -71,7 +71,7 @@ export class MessageRecord {
   }
 
   /** The newest messages, and the requested earlier ones, with truncated bodies. */
-  glance(seq: number, { most, text, also }: Glance): ProxyMessage[] {
+  preview(seq: number, { most, text, also }: Preview): ProxyMessage[] {
     const from = Math.max(seq, this.#last - most);
     const earlier = also.filter((wanted) => wanted >= this.#oldest && wanted <= from);
     return [...earlier.map((wanted) => this.#ring[wanted % MAX_MESSAGES]!), ...this.after(from)].map(

@@ -6,7 +6,7 @@ import { readText } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { parseScenario } from '../../scenario/scenario.ts';
 import { parseEnvFile } from '../../stack/compose/env-file.ts';
-import { venueOf } from '../scenario/scenario-check.ts';
+import { scenarioTargetOf } from '../scenario/scenario-check.ts';
 import type { ScenarioPlan } from '../scenario/scenario-plan.ts';
 import { planFor } from './incident-checks.ts';
 
@@ -14,7 +14,7 @@ import { planFor } from './incident-checks.ts';
 export async function readScenario(folder: string, incident: LoadedIncident): Promise<ScenarioPlan> {
   const source = (await readText(join(folder, SCENARIO_FILE))) ?? '';
   const plan = await planFor(incident, source, await readSettings(folder, incident));
-  parseScenario(source, venueOf(incident.lesson, plan.nodes), SCENARIO_FILE);
+  parseScenario(source, scenarioTargetOf(incident.lesson, plan.nodes), SCENARIO_FILE);
   return plan;
 }
 

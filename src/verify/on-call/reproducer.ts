@@ -12,7 +12,7 @@ import type { JobResult, Setup } from '../pool/jobs.ts';
 import type { Copies } from '../pool/platform.ts';
 import { prepare } from '../pool/prepare.ts';
 import type { Workers } from '../pool/workers.ts';
-import { SCENARIO_SEEDS, venueOf } from '../scenario/scenario-check.ts';
+import { SCENARIO_SEEDS, scenarioTargetOf } from '../scenario/scenario-check.ts';
 import type { ScenarioPlan } from '../scenario/scenario-plan.ts';
 import { trySeeds } from '../seeds.ts';
 import { showsImpact } from '../virtual/impact.ts';
@@ -140,7 +140,7 @@ export class Reproducer {
 
 /** @throws UserError `bad-scenario` */
 export function faultsOfPlan({ source, nodes }: ScenarioPlan, { lesson }: LoadedIncident): FaultLines[] {
-  return faultsIn(parseScenario(source, venueOf(lesson, nodes)));
+  return faultsIn(parseScenario(source, scenarioTargetOf(lesson, nodes)));
 }
 
 function whyUnfinished({ outcome }: JobResult): Reproduction['kind'] {

@@ -4,7 +4,7 @@ import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLesson } from '../../course/lessons/sessions.ts';
 import { ON_CALL_PAGE } from '../../course/workspace/track.ts';
 import { peopleOf, preparePeople } from '../../scenario/chat-person.ts';
-import { parseScenario, type Venue } from '../../scenario/scenario.ts';
+import { parseScenario, type ScenarioTarget } from '../../scenario/scenario.ts';
 import type { Check } from '../check.ts';
 import { ContextDriver } from './context-driver.ts';
 import { Play } from './play.ts';
@@ -13,7 +13,7 @@ import type { PlayedStep, ScenarioPlan } from './scenario-plan.ts';
 /** The seed decides elections and random losses, so a scenario gets this many. */
 export const SCENARIO_SEEDS = 6;
 
-export function venueOf(lesson: Lesson, nodes: readonly string[], isLive = false): Venue {
+export function scenarioTargetOf(lesson: Lesson, nodes: readonly string[], isLive = false): ScenarioTarget {
   return { nodes, people: Object.keys(peopleOf(lesson, nodes)), hasElections: !lesson.withoutLeader, isLive };
 }
 
@@ -29,8 +29,8 @@ export async function scenarioCheck(plan: ScenarioPlan, played: PlayedStep[] = [
   const { impact = () => undefined } = need ?? incident ?? {};
   // A pause of dsc's own can look like a delay, and most needs are about delays.
   const conclusive = !need && !incident?.impactIsDelay;
-  const venue = venueOf(lesson, nodes);
-  const lines = parseScenario(plan.source, venue);
+  const scenarioTarget = scenarioTargetOf(lesson, nodes);
+  const lines = parseScenario(plan.source, scenarioTarget);
   const gather = preparePeople(peopleOf(lesson, nodes));
   return {
     id,
@@ -48,7 +48,7 @@ export async function scenarioCheck(plan: ScenarioPlan, played: PlayedStep[] = [
       const people = gather(context);
       const play = new Play(context, new ContextDriver(context, people), impact, played);
       try {
-        await play.run(lines, venue.hasElections, plan.bulk);
+        await play.run(lines, scenarioTarget.hasElections, plan.bulk);
       } finally {
         for (const person of people.values()) person.close();
       }

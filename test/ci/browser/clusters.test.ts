@@ -220,7 +220,7 @@ describe('an incident in a page', () => {
         await own.getByLabel('Or type a step').fill(typed);
         await own.getByRole('button', { name: 'Do it' }).click();
         await own
-          .locator('.cluster-desk pre', { hasText: typed.replace(' &', '') })
+          .locator('.cluster-form pre', { hasText: typed.replace(' &', '') })
           .waitFor({ state: 'attached' });
       }
       const usual = verb === 'call' && !typed.endsWith('&') ? 1200 : 150;

@@ -5,7 +5,12 @@ import { packagePath } from '../../../src/machine/package-root.ts';
 import { faultsIn, withoutFault } from '../../../src/scenario/fault-lines.ts';
 import { parseScenario, withNames } from '../../../src/scenario/scenario.ts';
 
-const VENUE = { nodes: ['node1', 'node2', 'node3'], people: ['alice'], hasElections: true, isLive: false };
+const SCENARIO_TARGET = {
+  nodes: ['node1', 'node2', 'node3'],
+  people: ['alice'],
+  hasElections: true,
+  isLive: false,
+};
 
 test.for<[string, object]>([
   ['npx dsc chaos kill-leader  # now', { fault: { kind: 'kill', node: 'leader' } }],
@@ -25,7 +30,9 @@ test.for<[string, object]>([
   ['wait 1.5 s', { ms: 1500 }],
   ["say alice it's me, isn't it", { text: "it's me, isn't it" }],
 ])('%s', ([line, step]) => {
-  expect(parseScenario(`# a comment\r\n\r\n${line}\r\n`, VENUE)).toMatchObject([{ number: 3, step }]);
+  expect(parseScenario(`# a comment\r\n\r\n${line}\r\n`, SCENARIO_TARGET)).toMatchObject([
+    { number: 3, step },
+  ]);
 });
 
 test.for([
@@ -41,7 +48,7 @@ test.for([
   ['delay 1s alice', 'only for nodes'],
   ['power-cut', 'Only virtual time'],
 ])('%s gets its line, and a reason', ([line, reason]) => {
-  const parse = () => parseScenario(`heal\n${line}`, { ...VENUE, isLive: true }, 'a.txt');
+  const parse = () => parseScenario(`heal\n${line}`, { ...SCENARIO_TARGET, isLive: true }, 'a.txt');
   expect(parse).toThrow('a.txt, line 2: ');
   expect(parse).toThrow(reason);
 });
@@ -49,7 +56,7 @@ test.for([
 test('roles stand for nodes, but not in keys or values', () => {
   const lines = parseScenario(
     'call leader PUT /leader value=follower\ncut leader follower\nwait for leader',
-    VENUE,
+    SCENARIO_TARGET,
   );
   const named = lines.map((line) => withNames(line, (role) => (role === 'leader' ? 'A' : 'B')));
   expect(named).toEqual(['call A PUT /leader value=follower', 'cut A B', 'wait for leader']);
@@ -65,15 +72,15 @@ test('a restart is one fault with the kills that it ends, and what undoes a faul
     'resume node3',
     'wait 1s',
   ];
-  const faults = faultsIn(parseScenario(steps.join('\n'), VENUE));
+  const faults = faultsIn(parseScenario(steps.join('\n'), SCENARIO_TARGET));
   expect(faults.map((lines) => lines.map(({ number }) => number))).toEqual([[1, 5], [2], [3]]);
-  const rest = parseScenario(withoutFault(steps.join('\r\n'), faults[0]!), VENUE);
+  const rest = parseScenario(withoutFault(steps.join('\r\n'), faults[0]!), SCENARIO_TARGET);
   expect(rest.map(({ number }) => number)).toEqual([2, 3, 4, 6, 7]);
 });
 
 test("the README's scenario is valid, and gives no incident away", async () => {
   const readme = await readFile(packagePath('README.md'), 'utf8');
   const [, source = ''] = /you're on call.*?```text\n(.*?)```/s.exec(readme) ?? [];
-  expect(parseScenario(source, { ...VENUE, nodes: ['broker'] })).not.toEqual([]);
+  expect(parseScenario(source, { ...SCENARIO_TARGET, nodes: ['broker'] })).not.toEqual([]);
   for (const id of await incidentIds()) expect(readme).not.toContain((await loadIncident(id)).title);
 });

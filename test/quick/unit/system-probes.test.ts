@@ -56,7 +56,7 @@ test("a message is routine if timelines leave it out, or if it's a heartbeat, in
 test('an observer gets the newest messages, truncated, and the earlier ones that it asks for', () => {
   const record = new MessageRecord();
   for (let at = 0; at < 10; at++) record.enter(proxyMessage, Buffer.from('x'.repeat(100)), at);
-  const seen = record.glance(1, { most: 3, text: 5, also: [2, 9, 99] });
+  const seen = record.preview(1, { most: 3, text: 5, also: [2, 9, 99] });
   expect(seen.map(({ seq }) => seq)).toEqual([2, 8, 9, 10]);
   expect(seen[0]).toMatchObject({ body: 'xxxxx', response: null });
   expect(record.after(9)[0]!.body).toHaveLength(100);

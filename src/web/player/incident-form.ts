@@ -18,7 +18,7 @@ export interface PageIncident {
 }
 
 /** As in the terminal, the reader's steps count if a client sees the impact, and wouldn't with our fix. */
-export function incidentDesk({ id, impact, fixed }: PageIncident): FigureAddition {
+export function incidentForm({ id, impact, fixed }: PageIncident): FigureAddition {
   return ({ player, run, story, Run }) => {
     const verdict = element('p', { class: 'cluster-verdict', role: 'status' });
     const steps = element('pre');
@@ -57,7 +57,7 @@ export function incidentDesk({ id, impact, fixed }: PageIncident): FigureAdditio
     };
     return {
       verdict,
-      body: element('div', { class: 'cluster-desk' }, form, soFar),
+      body: element('div', { class: 'cluster-form' }, form, soFar),
       show: () => void player.meanwhile(update),
     };
   };
