@@ -7,7 +7,7 @@
 import { parseArgs } from 'node:util';
 import { packagePath } from '../src/machine/package-root.ts';
 import { loadChecks } from '../src/verify/load-checks.ts';
-import { isProblem, standingOf } from '../src/verify/outcome.ts';
+import { isProblem, statusOf } from '../src/verify/outcome.ts';
 import { factsOf } from '../src/verify/result.ts';
 import type { VerifyEvent } from '../src/verify/run.ts';
 import { shard } from './shard.ts';
@@ -63,7 +63,7 @@ function show(event: VerifyEvent): void {
   if (event.type !== 'check-finished') return;
   const { id, ms, outcome } = event.result;
   console.log(
-    `${standingOf(outcome).padEnd(12)} ${id} ${(ms / 1000).toFixed(1)} s: ${factsOf({ outcome })[0] ?? ''}`,
+    `${statusOf(outcome).padEnd(12)} ${id} ${(ms / 1000).toFixed(1)} s: ${factsOf({ outcome })[0] ?? ''}`,
   );
   if (isProblem(outcome)) console.log(JSON.stringify({ ...outcome, timeline: undefined }, null, 2));
 }

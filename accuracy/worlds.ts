@@ -11,7 +11,7 @@ import { formatLanguages, type Language, parseLanguages } from '../src/course/le
 import { availableSessions } from '../src/course/lessons/sessions.ts';
 import { loadStages } from '../src/verify/load-checks.ts';
 import { LOCAL } from '../src/verify/local/platform.ts';
-import { standingOf } from '../src/verify/outcome.ts';
+import { statusOf } from '../src/verify/outcome.ts';
 import { prepare } from '../src/verify/pool/prepare.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
 import { outcomeWords } from '../src/verify/report/wording.ts';
@@ -90,7 +90,7 @@ async function tryOut(
       counts.wrong += 1;
       const why = outcomeWords(outcome).join(' ');
       console.log(
-        `${name}: ${check.id} with seed ${seed} ends in ${standingOf(outcome).toUpperCase()}: ${why}`,
+        `${name}: ${check.id} with seed ${seed} ends in ${statusOf(outcome).toUpperCase()}: ${why}`,
       );
     }
   }

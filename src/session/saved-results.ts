@@ -4,8 +4,8 @@ import { stateFolder } from '../course/workspace/workspace.ts';
 import { atomicWrite } from '../machine/files/atomic-write.ts';
 import { readJson } from '../machine/files/files.ts';
 import type { Hints } from '../verify/check.ts';
-import type { NotJudged, Standing } from '../verify/outcome.ts';
-import { isFailure, standingOf } from '../verify/outcome.ts';
+import type { CheckStatus, NotJudged } from '../verify/outcome.ts';
+import { isFailure, statusOf } from '../verify/outcome.ts';
 import { type CheckResult, firstToExplain, nudgeOf, subjectOf } from '../verify/result.ts';
 
 /** The verdicts from the last time `dsc verify` ran each check, in `.dsc/results.json`. */
@@ -13,7 +13,7 @@ export interface Results {
   /** The session that was verified last. */
   session: number;
   /** By session and check, in the order of the checks: a verdict, or why there's none. */
-  sessions: Record<string, Record<string, Standing | Pick<NotJudged, 'reason' | 'why'>>>;
+  sessions: Record<string, Record<string, CheckStatus | Pick<NotJudged, 'reason' | 'why'>>>;
   /** How many times each session was verified as a whole. */
   runs?: Record<string, number>;
   /** The hints whose nudges were shown with this session's latest failures, by check. */
@@ -55,11 +55,11 @@ export async function keepResults(
 ): Promise<void> {
   const before = await readResults(workspace);
   const { sessions = {}, runs = {} } = before ?? {};
-  const standings = whole ? {} : { ...sessions[session] };
+  const checkStatuses = whole ? {} : { ...sessions[session] };
   const hints = whole || before?.session !== session ? {} : { ...before.hints };
   for (const { id, outcome } of results) {
-    standings[id] =
-      outcome.kind === 'not-judged' ? { reason: outcome.reason, why: outcome.why } : standingOf(outcome);
+    checkStatuses[id] =
+      outcome.kind === 'not-judged' ? { reason: outcome.reason, why: outcome.why } : statusOf(outcome);
     delete hints[id];
   }
   // If two failures have the same culprit, the report showed the first one.
@@ -69,7 +69,7 @@ export async function keepResults(
   const first = firstToExplain(results.filter(({ outcome }) => outcome.kind !== 'inconclusive'));
   const kept: Results = {
     session,
-    sessions: { ...sessions, [session]: standings },
+    sessions: { ...sessions, [session]: checkStatuses },
     runs: whole ? { ...runs, [session]: (runs[session] ?? 0) + 1 } : runs,
     hints,
     latest: first && subjectOf(first),

@@ -168,9 +168,9 @@ export interface StoryEvent {
 export type Verdict = 'pass' | 'fail' | 'inconclusive' | 'environment';
 
 /** An outcome in one word, for lists and counts. */
-export type Standing = Verdict | 'unwritten' | 'not-reached' | 'not-judged';
+export type CheckStatus = Verdict | 'unwritten' | 'not-reached' | 'not-judged';
 
-export function standingOf(outcome: Outcome): Standing {
+export function statusOf(outcome: Outcome): CheckStatus {
   switch (outcome.kind) {
     case 'kept':
       return 'pass';
@@ -190,8 +190,8 @@ export function standingOf(outcome: Outcome): Standing {
 
 /** What an outcome contributes to its run's verdict. @returns undefined if it doesn't count either way */
 export function verdictOf(outcome: Outcome): Verdict | undefined {
-  const standing = standingOf(outcome);
-  switch (standing) {
+  const checkStatus = statusOf(outcome);
+  switch (checkStatus) {
     case 'unwritten':
       return 'fail';
     case 'not-reached':
@@ -199,12 +199,12 @@ export function verdictOf(outcome: Outcome): Verdict | undefined {
     case 'not-judged':
       return isNotJudged(outcome, 'not-simulated', 'not-callable') ? 'inconclusive' : undefined;
     default:
-      return standing;
+      return checkStatus;
   }
 }
 
 export function isFailure(outcome: Outcome): outcome is Failure {
-  return standingOf(outcome) === 'fail';
+  return statusOf(outcome) === 'fail';
 }
 
 /** Whether the promise was judged, and wasn't kept. */

@@ -1,8 +1,8 @@
 /** The result of a run: an outcome for each promise, and what they add up to. */
 
 import type { Property } from './check.ts';
-import type { NotJudged, Outcome, Standing, Verdict } from './outcome.ts';
-import { blameOf, isProblem, standingOf, verdictOf } from './outcome.ts';
+import type { CheckStatus, NotJudged, Outcome, Verdict } from './outcome.ts';
+import { blameOf, isProblem, statusOf, verdictOf } from './outcome.ts';
 import type { IncidentReport } from './scenario/scenario-plan.ts';
 
 /** A promise with its outcome. If the outcome has hints or a chapter of its own, they replace the promise's. */
@@ -84,9 +84,9 @@ export function firstToExplain<Result extends Pick<CheckResult, 'outcome'>>(
 }
 
 /** A run's verdict, except that code that isn't written yet hasn't failed. */
-export function standingOfRun({ results, verdict }: VerifyResult): Standing {
+export function statusOfRun({ results, verdict }: VerifyResult): CheckStatus {
   const first = firstToExplain(results);
-  return first && standingOf(first.outcome) === 'unwritten' ? 'unwritten' : verdict;
+  return first && statusOf(first.outcome) === 'unwritten' ? 'unwritten' : verdict;
 }
 
 /** The id of the function or check to work on. A promise can fail because of a function that it relies on. */

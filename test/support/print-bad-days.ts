@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { LOCAL } from '../../src/verify/local/platform.ts';
-import { standingOf } from '../../src/verify/outcome.ts';
+import { statusOf } from '../../src/verify/outcome.ts';
 import { Workers } from '../../src/verify/pool/workers.ts';
 
 const [file, ...seeds] = process.argv.slice(2);
@@ -15,7 +15,7 @@ for (const seed of seeds.map(Number)) {
   const { ms: _, ...judged } = await workers.judge({ id: 'bad-day', seed, record: true });
   console.log(
     seed,
-    standingOf(judged.outcome),
+    statusOf(judged.outcome),
     createHash('sha256').update(JSON.stringify(judged)).digest('hex'),
   );
 }

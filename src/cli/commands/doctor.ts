@@ -148,11 +148,11 @@ async function course(folder: string): Promise<Finding[]> {
   await requireUsableCode(target);
   const stack = await findStack(target);
   if (!stack) return [good('Course', `${folder}; no nodes running`)];
-  const standing = await stack.faults.ledger();
-  if (standing.length === 0) return [good('Course', `${folder}; ${stack.project} on ${stack.runtimeName}`)];
+  const active = await stack.faults.ledger();
+  if (active.length === 0) return [good('Course', `${folder}; ${stack.project} on ${stack.runtimeName}`)];
   await stack.faults.heal();
   const dead = (await stack.faults.ledger()).map((fault) => fault.what);
-  const undone = standing.map((fault) => fault.what).filter((what) => !dead.includes(what));
+  const undone = active.map((fault) => fault.what).filter((what) => !dead.includes(what));
   const text = [
     undone.length > 0 && `undone: ${undone.join('; ')}`,
     dead.length > 0 && `still in force: ${dead.join('; ')}`,

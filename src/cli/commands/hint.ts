@@ -101,8 +101,8 @@ async function stepsOf(check: Property, languages: readonly Language[]): Promise
 /** Sessions have checks with the same name. A report's `dsc hint bad-day` is about the session that was verified. */
 async function sessionMeant(workspace: string, id: string): Promise<number> {
   const results = await readResults(workspace);
-  const standing = results?.sessions[results.session]?.[id];
-  if (results && (standing === 'fail' || standing === 'unwritten')) return results.session;
+  const checkStatus = results?.sessions[results.session]?.[id];
+  if (results && (checkStatus === 'fail' || checkStatus === 'unwritten')) return results.session;
   return (await readProgress(workspace)).session;
 }
 

@@ -4,8 +4,8 @@ import type { ClusterEvent } from '../../observe/model/events.ts';
 import { placeOfRun } from '../../observe/model/replay.ts';
 import { checkResults, chosenCheck, listRuns, newestFailed, readRun } from '../../observe/recording/runs.ts';
 import type { Outcome } from '../../verify/outcome.ts';
-import { causeOf, standingOf } from '../../verify/outcome.ts';
-import { evidenceOf, outcomeWords, STANDINGS } from '../../verify/report/wording.ts';
+import { causeOf, statusOf } from '../../verify/outcome.ts';
+import { evidenceOf, outcomeWords, STATUSES } from '../../verify/report/wording.ts';
 import type { CheckResult } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
 import { inline } from '../output/inline.ts';
@@ -101,7 +101,7 @@ async function list(workspace: string, options: OptionsOf<'replay'>, context: Co
 function replayLines(run: string, check: CheckResult, context: Context): string[] {
   const { paint, width } = context;
   const promise = paragraph(
-    `${STANDINGS[standingOf(check.outcome)].mark} `,
+    `${STATUSES[statusOf(check.outcome)].mark} `,
     inline(check.promise, paint),
     width,
   );

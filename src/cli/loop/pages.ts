@@ -15,7 +15,7 @@ import type { Page } from '../output/paragraph.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
 import { heightOf, row, stacked } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
-import { markOf } from '../output/standing.ts';
+import { markOf } from '../output/status-mark.ts';
 import { courseEntries } from '../session/course-entries.ts';
 import { renderEntries } from '../session/progress-text.ts';
 import { renderChecks } from '../session/session-details.ts';

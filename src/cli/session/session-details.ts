@@ -7,7 +7,7 @@ import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { readResults } from '../../session/saved-results.ts';
 import { sameName } from '../../verify/functions/names.ts';
-import type { Standing } from '../../verify/outcome.ts';
+import type { CheckStatus } from '../../verify/outcome.ts';
 import { loadSuite, promisesOf } from '../../verify/suite.ts';
 import type { Context } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';
@@ -16,7 +16,7 @@ import { inline } from '../output/inline.ts';
 import { notJudgedSection } from '../output/not-judged.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { stacked } from '../output/rows.ts';
-import { markOf } from '../output/standing.ts';
+import { markOf } from '../output/status-mark.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { nextStep } from './course-entries.ts';
 import type { SessionReport } from './course-report.ts';
@@ -75,7 +75,7 @@ export async function renderChecks(session: number, context: Context): Promise<s
 async function checksOf(
   session: number,
   cwd: string,
-): Promise<{ id: string; promise: string; stage?: number; verdict: Standing | null; why?: string }[]> {
+): Promise<{ id: string; promise: string; stage?: number; verdict: CheckStatus | null; why?: string }[]> {
   const workspace = await findWorkspace(cwd);
   const verdicts = (workspace && (await readResults(workspace))?.sessions[session]) || {};
   const progress = workspace ? await readProgress(workspace) : undefined;

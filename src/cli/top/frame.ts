@@ -9,11 +9,11 @@ import {
   stateWords,
 } from '../../observe/model/cluster-model.ts';
 import { type NodeSign, signOf } from '../../observe/model/node-sign.ts';
-import { STANDINGS } from '../../verify/report/wording.ts';
+import { STATUSES } from '../../verify/report/wording.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { cut } from '../output/cut.ts';
 import { inline } from '../output/inline.ts';
-import { colorOfStanding } from '../output/standing.ts';
+import { colorOfStatus } from '../output/status-mark.ts';
 import type { NodeKey } from './node-keys.ts';
 import type { Size } from './screen.ts';
 import { systemLines } from './system-lines.ts';
@@ -129,11 +129,11 @@ function checkLines({ run }: ClusterModel, most: number, { width, paint }: Frame
 }
 
 function markOf({ verdict }: CheckState): string {
-  return verdict === 'running' ? '…' : STANDINGS[verdict].mark;
+  return verdict === 'running' ? '…' : STATUSES[verdict].mark;
 }
 
 function checkColor({ verdict }: CheckState, paint: ChalkInstance): ChalkInstance {
-  return verdict === 'running' ? paint.yellow : colorOfStanding(verdict, { paint });
+  return verdict === 'running' ? paint.yellow : colorOfStatus(verdict, { paint });
 }
 
 function happeningLines(

@@ -1,8 +1,8 @@
 import { isNoteworthy, markWords, stateWords } from '../../observe/model/cluster-model.ts';
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
-import { standingOf } from '../../verify/outcome.ts';
-import { STANDINGS } from '../../verify/report/wording.ts';
+import { statusOf } from '../../verify/outcome.ts';
+import { STATUSES } from '../../verify/report/wording.ts';
 import { inline } from '../output/inline.ts';
 import { clock, happeningWords } from './frame.ts';
 import { systemSummary } from './system-lines.ts';
@@ -81,7 +81,7 @@ function verifyWords(event: Extract<ClusterEvent, { type: 'verify' }>['event']):
     case 'started':
       return [`verify: ${event.checks.length} checks, seed ${event.seed}`];
     case 'check-finished':
-      return [`verify: ${STANDINGS[standingOf(event.result.outcome)].mark} ${inline(event.result.promise)}`];
+      return [`verify: ${STATUSES[statusOf(event.result.outcome)].mark} ${inline(event.result.promise)}`];
     case 'finished':
       return [`verify: ${event.result.verdict}`];
     case 'ended':

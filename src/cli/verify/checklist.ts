@@ -1,6 +1,6 @@
 import { formatTrack } from '../../course/workspace/track.ts';
 import type { Plan } from '../../verify/engine.ts';
-import { standingOf } from '../../verify/outcome.ts';
+import { statusOf } from '../../verify/outcome.ts';
 import type { CheckResult } from '../../verify/result.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import type { Context } from '../context.ts';
@@ -8,7 +8,7 @@ import { inline } from '../output/inline.ts';
 import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
 import type { ProgressLine } from '../output/progress.ts';
 import { seconds } from '../output/rows.ts';
-import { markOf } from '../output/standing.ts';
+import { markOf } from '../output/status-mark.ts';
 
 /**
  * Prints the results of the checks. In a terminal, also shows the current one. Promises that are kept share a line,
@@ -148,9 +148,9 @@ export class Checklist {
 }
 
 function checkLine(result: CheckResult, { paint, width }: Page): string {
-  const standing = standingOf(result.outcome);
-  const mark = markOf(standing, { paint });
-  if (standing === 'unwritten')
+  const checkStatus = statusOf(result.outcome);
+  const mark = markOf(checkStatus, { paint });
+  if (checkStatus === 'unwritten')
     return paragraph(`  ${mark} `, paint.dim(inline(result.promise, paint)), width);
   const again = result.attempts > 1 ? `, ${result.attempts} attempts` : '';
   return paragraph(

@@ -1,14 +1,14 @@
 import { replayAddress } from '../../book/server/served-book.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Inconclusive, Outcome, ToWrite } from '../../verify/outcome.ts';
-import { blameOf, causeOf, impactCulpritOf, isFailure, standingOf, verdictOf } from '../../verify/outcome.ts';
+import { blameOf, causeOf, impactCulpritOf, isFailure, statusOf, verdictOf } from '../../verify/outcome.ts';
 import {
   countWords,
   inconclusiveWords,
   keptTitle,
   missingPhaseWords,
   outcomeWords,
-  STANDINGS,
+  STATUSES,
   survivedFacts,
   unjudgedWords,
   unseenWords,
@@ -168,12 +168,14 @@ function standsAlone({ stage, outcome }: CheckResult): boolean {
 /** Says how many promises are still waiting, and sets the explanation apart. */
 function endOfChecklist(result: VerifyResult, { paint, width }: SummaryOptions): string[] {
   const first = firstToExplain(result.results);
-  const standings = result.results.map(({ outcome }) => standingOf(outcome));
+  const checkStatuses = result.results.map(({ outcome }) => statusOf(outcome));
   if (first?.outcome.kind === 'to-write') {
-    const isEmptyList = standings.every((standing) => standing === 'unwritten' || standing === 'not-reached');
+    const isEmptyList = checkStatuses.every(
+      (checkStatus) => checkStatus === 'unwritten' || checkStatus === 'not-reached',
+    );
     return isEmptyList ? [] : [''];
   }
-  const later = standings.filter((standing) => standing === 'not-reached').length;
+  const later = checkStatuses.filter((checkStatus) => checkStatus === 'not-reached').length;
   if (!first || standsAlone(first) || later === 0) return [''];
   // The machine's faults, and nodes that don't start, can end even a run with --all.
   const couldGoOn = !result.results.some(
@@ -266,7 +268,7 @@ function inconclusive(
   page: SummaryOptions,
 ): string[] {
   const { paint, width } = page;
-  const { mark } = STANDINGS[standingOf(outcome)];
+  const { mark } = STATUSES[statusOf(outcome)];
   return [
     paint.yellow.bold(paragraph(`${mark} `, inline(promise, paint), width)),
     '',
@@ -281,7 +283,7 @@ function inconclusive(
 function unjudged(result: VerifyResult, options: SummaryOptions): string[] {
   const { title, open, steps } = unjudgedWords(result);
   return [
-    options.paint.yellow.bold(paragraph(`${STANDINGS.inconclusive.mark} `, title, options.width)),
+    options.paint.yellow.bold(paragraph(`${STATUSES.inconclusive.mark} `, title, options.width)),
     ...notJudgedSection(open, options),
     '',
     ...steps.map((step, index) => row(index === 0 ? 'Next' : '', step, options)),

@@ -28,7 +28,7 @@ import { checksOfFix, REPRODUCED } from '../../verify/on-call/incident-checks.ts
 import { readScenario } from '../../verify/on-call/read-work.ts';
 import { describeReproduction, reproducerOf } from '../../verify/on-call/verify-incident.ts';
 import type { Outcome } from '../../verify/outcome.ts';
-import { causeOf, standingOf } from '../../verify/outcome.ts';
+import { causeOf, statusOf } from '../../verify/outcome.ts';
 import { prepareCode } from '../../verify/pool/prepare.ts';
 import type { CheckResult, VerifyResult } from '../../verify/result.ts';
 import type { Suite } from '../../verify/suite.ts';
@@ -160,7 +160,7 @@ async function judgeSuite(
       (outcome) => outcome.kind === 'not-started' || UNKNOWN_NAME.test(errorsOf(outcome).join()),
     ),
     wasBusy: result.timeoutScale > BUSY_SLOWNESS,
-    hadMachineProblem: outcomes.some((outcome) => standingOf(outcome) === 'environment'),
+    hadMachineProblem: outcomes.some((outcome) => statusOf(outcome) === 'environment'),
   };
 }
 
@@ -181,10 +181,11 @@ async function putInOurVersions(functions: readonly Named[], target: SessionTarg
  * does. `dsc verify` wouldn't even run that check, so it isn't earned, unless the machine is to blame.
  */
 function creditAll(results: readonly CheckResult[]): Map<string, Credit> {
-  const standings = results.map(({ outcome }) => standingOf(outcome));
+  const checkStatuses = results.map(({ outcome }) => statusOf(outcome));
   const credits = results.map(({ outcome }) => creditFor(outcome));
   const creditAt = (index: number): Credit => {
-    const followsFailure = credits.slice(0, index).includes('broken') && !standings.includes('environment');
+    const followsFailure =
+      credits.slice(0, index).includes('broken') && !checkStatuses.includes('environment');
     return credits[index] === 'inconclusive' && followsFailure ? 'broken' : credits[index]!;
   };
   return new Map(results.map(({ id }, index) => [id, creditAt(index)]));

@@ -2,11 +2,11 @@ import type { FaultKind } from '../../stack/faults/fault.ts';
 import type { TimerView } from '../../systems/display.ts';
 import type { LogEvent, MessageEvent, NoteEvent } from '../../systems/events.ts';
 import type { SystemView } from '../../systems/systems.ts';
-import type { Standing } from '../../verify/outcome.ts';
-import { isFailure, standingOf } from '../../verify/outcome.ts';
+import type { CheckStatus } from '../../verify/outcome.ts';
+import { isFailure, statusOf } from '../../verify/outcome.ts';
 import { keptWords } from '../../verify/report/wording.ts';
 import type { CheckResult } from '../../verify/result.ts';
-import { standingOfRun } from '../../verify/result.ts';
+import { statusOfRun } from '../../verify/result.ts';
 import type { Cluster, ClusterEvent, FaultView, RunEvent } from './events.ts';
 import { isIsolated } from './node-sign.ts';
 import type { NodeView } from './node-view.ts';
@@ -34,7 +34,7 @@ export type Happening = MessageEvent | LogEvent | Mark;
 export interface CheckState {
   id: string;
   promise: string;
-  verdict: Standing | 'running';
+  verdict: CheckStatus | 'running';
   result?: CheckResult;
 }
 
@@ -42,7 +42,7 @@ export interface CheckState {
 export interface RunState {
   id: string;
   session: number;
-  verdict: Standing | 'running' | 'interrupted';
+  verdict: CheckStatus | 'running' | 'interrupted';
   /** While it's running, those of the current phase. Afterward, all that were asked for. */
   checks: CheckState[];
   /** Once it's over, what it has kept: `all 22 promises kept`. */
@@ -192,17 +192,17 @@ export class ClusterModel {
     if (event.type === 'check-started') decide({ id: event.id, verdict: 'running' });
     if (event.type === 'check-finished') {
       const { result } = event;
-      decide({ id: result.id, verdict: standingOf(result.outcome), result });
+      decide({ id: result.id, verdict: statusOf(result.outcome), result });
       if (isFailure(result.outcome)) this.#emit(`Check failed: ${result.promise.replaceAll('`', '')}`, at);
     }
     if (event.type === 'finished') {
       const { verdict, results } = event.result;
-      run.verdict = standingOfRun(event.result);
+      run.verdict = statusOfRun(event.result);
       run.kept = keptWords(event.result);
       run.checks = results.map((result) => ({
         id: result.id,
         promise: result.promise,
-        verdict: standingOf(result.outcome),
+        verdict: statusOf(result.outcome),
         result,
       }));
       this.#emit(`dsc verify: ${verdict === 'pass' ? run.kept : run.verdict}`, at);

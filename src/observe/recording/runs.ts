@@ -1,7 +1,7 @@
 import { readDateStamp } from '../../machine/files/date-stamp.ts';
-import type { Standing } from '../../verify/outcome.ts';
+import type { CheckStatus } from '../../verify/outcome.ts';
 import { isProblem } from '../../verify/outcome.ts';
-import { type CheckResult, standingOfRun } from '../../verify/result.ts';
+import { type CheckResult, statusOfRun } from '../../verify/result.ts';
 import type { ClusterEvent } from '../model/events.ts';
 import { stepsOf } from '../model/replay.ts';
 import { readRunFile, runIds } from './run-file.ts';
@@ -14,7 +14,7 @@ export interface RunSummary {
   session: number;
   title: string;
   /** Null if it wasn't finished, or is still running. */
-  verdict: Standing | null;
+  verdict: CheckStatus | null;
   /** Ids of the checks that didn't pass. */
   failed: string[];
 }
@@ -89,7 +89,7 @@ function summary(id: string, events: readonly ClusterEvent[]): RunSummary | unde
     at: readDateStamp(id),
     session: started?.session ?? cluster.session,
     title: finished?.result.title ?? cluster.title,
-    verdict: finished ? standingOfRun(finished.result) : null,
+    verdict: finished ? statusOfRun(finished.result) : null,
     failed: checkResults(events)
       .filter(isOpen)
       .map((check) => check.id),

@@ -1,13 +1,13 @@
 /** Reports for programs. */
 
 import type { Outcome } from '../outcome.ts';
-import { isFailure, isNotJudged, standingOf } from '../outcome.ts';
+import { isFailure, isNotJudged, statusOf } from '../outcome.ts';
 import type { CheckResult, VerifyResult } from '../result.ts';
 import { evidenceOf, outcomeWords } from './wording.ts';
 
 /** What `--json` prints. Each result also has its outcome in one word, so that a script doesn't need to know every kind. */
 export function toJson(result: VerifyResult) {
-  const results = result.results.map((check) => ({ ...check, verdict: standingOf(check.outcome) }));
+  const results = result.results.map((check) => ({ ...check, verdict: statusOf(check.outcome) }));
   return { ...result, results };
 }
 
@@ -49,7 +49,7 @@ function testCase({ promise, ms, outcome }: CheckResult, session: number): strin
   const message = escapeXml(isFailure(outcome) ? outcome.seen : words.join(' '));
   if (tag === 'skipped') return `${open}><skipped message="${message}"/></testcase>`;
   const text = escapeXml([...words, ...evidenceOf(outcome)].join('\n'));
-  return `${open}>\n    <${tag} type="${standingOf(outcome)}" message="${message}">${text}</${tag}>\n  </testcase>`;
+  return `${open}>\n    <${tag} type="${statusOf(outcome)}" message="${message}">${text}</${tag}>\n  </testcase>`;
 }
 
 function inSeconds(ms: number): string {

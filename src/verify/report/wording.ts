@@ -1,8 +1,8 @@
 /** The sentences of a verdict, which the terminal and the page each lay out in their own way. */
 
 import { drawHistory } from '../linearizability/draw.ts';
-import type { Inconclusive, Mismatch, Outcome, Standing, StoryEvent } from '../outcome.ts';
-import { causeOf, standingOf } from '../outcome.ts';
+import type { CheckStatus, Inconclusive, Mismatch, Outcome, StoryEvent } from '../outcome.ts';
+import { causeOf, statusOf } from '../outcome.ts';
 import { type CheckResult, factsOf, notJudgedIn, type VerifyResult } from '../result.ts';
 import type { Timeline } from './timeline.ts';
 
@@ -18,7 +18,7 @@ export const TITLES = {
 };
 
 /** How every list shows a promise. Counts come in this order. */
-export const STANDINGS: Readonly<Record<Standing, { mark: string; words: string }>> = {
+export const STATUSES: Readonly<Record<CheckStatus, { mark: string; words: string }>> = {
   pass: { mark: '✔', words: 'kept' },
   fail: { mark: '✖', words: 'broken' },
   inconclusive: { mark: '?', words: 'inconclusive' },
@@ -134,9 +134,9 @@ export function missingPhaseWords({ session, runtime }: VerifyResult): string {
 
 /** `3 kept, 1 broken, 18 not checked yet`. The numbers add up to all promises that were asked for. */
 export function countWords({ results }: VerifyResult): string {
-  const parts = Object.entries(STANDINGS).flatMap(([standing, { words }]) => {
-    const count = results.filter(({ outcome }) => standingOf(outcome) === standing).length;
-    return count > 0 || standing === 'pass' ? `${count} ${words}` : [];
+  const parts = Object.entries(STATUSES).flatMap(([checkStatus, { words }]) => {
+    const count = results.filter(({ outcome }) => statusOf(outcome) === checkStatus).length;
+    return count > 0 || checkStatus === 'pass' ? `${count} ${words}` : [];
   });
   return parts.join(', ');
 }

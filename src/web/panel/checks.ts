@@ -1,7 +1,7 @@
 import type { CheckState, RunState } from '../../observe/model/cluster-model.ts';
 import { withNpx } from '../../observe/model/with-npx.ts';
 import { isNotJudged, isProblem } from '../../verify/outcome.ts';
-import { STANDINGS } from '../../verify/report/wording.ts';
+import { STATUSES } from '../../verify/report/wording.ts';
 import { type CheckResult, nudgeOf, subjectOf } from '../../verify/result.ts';
 import type { OutcomeHost } from '../verdict/outcome-view.ts';
 import { outcomeView } from '../verdict/outcome-view.ts';
@@ -10,7 +10,7 @@ import { element, keyed, partOf, write } from '../widgets/dom.ts';
 import { timelineView } from './timeline.ts';
 
 const STATES = {
-  ...STANDINGS,
+  ...STATUSES,
   running: { mark: '…', words: 'running' },
   interrupted: { mark: '·', words: 'interrupted' },
 };

@@ -1,8 +1,8 @@
 import type { RunState } from '../../observe/model/cluster-model.ts';
 import { stepsOf } from '../../observe/model/replay.ts';
 import { withNpx } from '../../observe/model/with-npx.ts';
-import { standingOf } from '../../verify/outcome.ts';
-import { outcomeWords, STANDINGS } from '../../verify/report/wording.ts';
+import { statusOf } from '../../verify/outcome.ts';
+import { outcomeWords, STATUSES } from '../../verify/report/wording.ts';
 import { firstToExplain } from '../../verify/result.ts';
 import { pageOf, withCode } from '../verdict/parts.ts';
 import { element } from '../widgets/dom.ts';
@@ -42,7 +42,7 @@ function lines(run: RunState): HTMLElement[] {
       line(element('a', { href: pageOf(chapter) }, 'Read about it')),
     ];
   }
-  const title = line(element('b', {}, `${STANDINGS[standingOf(outcome)].mark} `, withCode(promise)));
+  const title = line(element('b', {}, `${STATUSES[statusOf(outcome)].mark} `, withCode(promise)));
   if (stepsOf(first).length === 0) return [title, ...words];
   const replay = `?${new URLSearchParams({ run: id, check: first.id })}`;
   return [title, ...words, line(element('a', { href: replay }, 'See what happened, step by step'))];

@@ -1,7 +1,7 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import { decisiveStep, stepsOf } from '../../observe/model/replay.ts';
 import { clusterAtStep } from '../../observe/model/replayed-cluster.ts';
-import { causeOf, standingOf } from '../../verify/outcome.ts';
+import { causeOf, statusOf } from '../../verify/outcome.ts';
 import type { TimelineRow } from '../../verify/report/timeline.ts';
 import { button, element, write } from '../widgets/dom.ts';
 import type { RecordedCheck } from './backend.ts';
@@ -37,7 +37,7 @@ export class Replay {
     const { promise, outcome } = recorded.check;
     const failure = causeOf(outcome);
     if (failure.kind !== 'broken')
-      throw new Error(`${promise}: ${standingOf(outcome)}. dsc records the nodes only for checks that fail.`);
+      throw new Error(`${promise}: ${statusOf(outcome)}. dsc records the nodes only for checks that fail.`);
     const { cluster } = recorded.events.find((event) => event.type === 'cluster')!;
     this.#played = failure.timeline.played;
     this.#scene = new ReplayScene(this.#steps, [...(cluster?.services ?? []), ...(this.#played ?? [])]);

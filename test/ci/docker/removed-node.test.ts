@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { standingOf } from '../../../src/verify/outcome.ts';
+import { statusOf } from '../../../src/verify/outcome.ts';
 import { DockerProject } from '../../support/docker-stack.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { verifyOne } from '../../support/verify-one.ts';
@@ -11,6 +11,6 @@ test("the code isn't at fault if someone removes a container during a check", as
     await project.engine.docker.getContainer(`${project.project}-node2-1`).remove({ force: true });
     await context.node('node2').call('GET', '/health');
   });
-  expect(standingOf(outcome)).toBe('environment');
+  expect(statusOf(outcome)).toBe('environment');
   expect(outcomeAs('inconclusive', { outcome }).why).toContain('node2 was removed during a check.');
 });

@@ -3,7 +3,7 @@ import { promisify } from 'node:util';
 import { beforeAll, expect, test } from 'vitest';
 import type { Stack } from '../../../src/stack/stack.ts';
 import type { Check, CheckContext } from '../../../src/verify/check.ts';
-import { standingOf } from '../../../src/verify/outcome.ts';
+import { statusOf } from '../../../src/verify/outcome.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { smallStack, verifyOne } from '../../support/verify-one.ts';
 
@@ -36,7 +36,7 @@ test('a check that fails after dsc was suspended is repeated', async () => {
 
 test('if dsc is suspended each time, the check is inconclusive and says why', async () => {
   const { outcome } = await verdictOf(missIt);
-  expect(standingOf(outcome)).toBe('inconclusive');
+  expect(statusOf(outcome)).toBe('inconclusive');
   expect(outcomeAs('inconclusive', { outcome }).why).toMatch(
     /^dsc itself was stopped for (0\.[6-9]|[1-9]\d*\.\d) s during this check, so it might have missed something\.$/,
   );

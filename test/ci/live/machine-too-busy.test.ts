@@ -4,7 +4,7 @@ import type { Stack } from '../../../src/stack/stack.ts';
 import type { Check } from '../../../src/verify/check.ts';
 import { scaledSettings } from '../../../src/verify/context/timeout-scale.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
-import { standingOf } from '../../../src/verify/outcome.ts';
+import { statusOf } from '../../../src/verify/outcome.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { smallStack, verifyAll, verifyOne } from '../../support/verify-one.ts';
 
@@ -47,7 +47,7 @@ test("on an idle machine, a late response is the code's failure", async () => {
 test("on an overloaded machine, it's the machine's", async () => {
   flood();
   const { outcome } = await verdictOf(neverComes);
-  expect(standingOf(outcome)).toBe('environment');
+  expect(statusOf(outcome)).toBe('environment');
   expect(outcomeAs('inconclusive', { outcome }).why).toMatch(/too busy.*waiting for this: it comes/);
   expect(outcomeAs('inconclusive', { outcome }).next).toContain('run dsc verify again');
 });
@@ -76,7 +76,7 @@ test('a check finds nothing in DATA_DIR that an earlier one left there', async (
     await context.writeData('node1', 'torn', Buffer.from('{'));
   };
   const results = await verifyAll(stack, 'node1', [damages, damages]);
-  expect(results.map(({ outcome }) => standingOf(outcome))).toEqual(['pass', 'pass']);
+  expect(results.map(({ outcome }) => statusOf(outcome))).toEqual(['pass', 'pass']);
 });
 
 test('a late response is also the fault of the machine if the overload started while the check was waiting', async () => {
@@ -103,7 +103,7 @@ test("a failure because of a full disk is the machine's fault", async () => {
   const breaks: Check['run'] = async (context) => context.expectEqual(1, 2, 'the sum');
   const settings = { MOOD: 'ENOSPC: no space left on device, write' };
   const { outcome } = await verifyOne(stack, 'node1', breaks, settings);
-  expect([standingOf(outcome), outcomeAs('inconclusive', { outcome }).why]).toEqual([
+  expect([statusOf(outcome), outcomeAs('inconclusive', { outcome }).why]).toEqual([
     'environment',
     expect.stringContaining('disk is full'),
   ]);

@@ -8,7 +8,7 @@ import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
-import { standingOf } from '../../../src/verify/outcome.ts';
+import { statusOf } from '../../../src/verify/outcome.ts';
 import type { JobResult } from '../../../src/verify/pool/jobs.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { evidenceOf } from '../../../src/verify/report/wording.ts';
@@ -79,7 +79,7 @@ test("an error in a callback that Node itself calls ends the node, but not dsc's
   const { outcome } = await judge(
     "process.nextTick(() => { throw new Error('late'); }); await new Promise(() => {});",
   );
-  expect(standingOf(outcome)).toBe('fail');
+  expect(statusOf(outcome)).toBe('fail');
 });
 
 /** Runs `dsc verify --simulated --json` on our solution for session 1, with a change in `retry.ts`. */
@@ -138,7 +138,7 @@ test.each([
   'const again = () => queueMicrotask(again); again();',
 ])('a node that is stuck in a loop fails: %s', async (does) => {
   const { outcome } = await judge(does);
-  expect(standingOf(outcome)).toBe('fail');
+  expect(statusOf(outcome)).toBe('fail');
   expect(evidenceOf(outcome)[0]).toMatch(/^node\d is stuck in a loop/);
 });
 

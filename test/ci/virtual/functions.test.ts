@@ -6,7 +6,7 @@ import type { Language } from '../../../src/course/lessons/languages.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
-import { isProblem, standingOf } from '../../../src/verify/outcome.ts';
+import { isProblem, statusOf } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
@@ -37,7 +37,7 @@ test.each([
   ['python', ['backoff_ms', 'send_with_retry', 'receive']],
 ] as const)('functions have their names in %s, and ours are right', async (language, names) => {
   const { results } = await judge(language);
-  expect(results.map(({ id, outcome }) => [id, standingOf(outcome)])).toEqual(
+  expect(results.map(({ id, outcome }) => [id, statusOf(outcome)])).toEqual(
     names.map((name) => [name, 'pass']),
   );
 });
@@ -50,7 +50,7 @@ test.each([
   ['python', replace('messaging/retry.py', 'return reply, attempts', 'return reply, 1')],
 ] as const)('a wrong result in %s is shown with the smallest input', async (language, change) => {
   const { results } = await judge(language, change);
-  const wrong = results.filter(({ outcome }) => standingOf(outcome) !== 'pass');
+  const wrong = results.filter(({ outcome }) => statusOf(outcome) !== 'pass');
   expect(wrong).toHaveLength(1);
   const {
     expected,
@@ -126,7 +126,7 @@ test.each([
   const [backoff, retry] = await loadFunctions(1, language);
   const code = await writtenSolution(1, { languages: [language], change });
   const { results } = await judgeFunctions(code, [backoff!, retry!, backoff!], workers);
-  expect(results.map(({ outcome }) => standingOf(outcome) === 'pass')).toEqual([true, false, true]);
+  expect(results.map(({ outcome }) => statusOf(outcome) === 'pass')).toEqual([true, false, true]);
 });
 
 test.each([

@@ -4,7 +4,7 @@ import { afterAll, expect, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { pythonEnvironment } from '../../../src/machine/python.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
-import { standingOf } from '../../../src/verify/outcome.ts';
+import { statusOf } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { evidenceOf } from '../../../src/verify/report/wording.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
@@ -119,7 +119,7 @@ test("once a line has blocked, the other jobs don't wait for it again", async ()
 
 test('an endless loop is a failure that names its line', async () => {
   const { outcome } = await judgeWith('while True: pass');
-  expect(standingOf(outcome)).toBe('fail');
+  expect(statusOf(outcome)).toBe('fail');
   expect(evidenceOf(outcome).join('\n')).toContain(FILE);
 });
 

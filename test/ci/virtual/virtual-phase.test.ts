@@ -11,7 +11,7 @@ import { packagePath } from '../../../src/machine/package-root.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
-import { isProblem, standingOf } from '../../../src/verify/outcome.ts';
+import { isProblem, statusOf } from '../../../src/verify/outcome.ts';
 import type { Job, JobResult } from '../../../src/verify/pool/jobs.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { firstToExplain, notJudgedIn } from '../../../src/verify/result.ts';
@@ -66,7 +66,7 @@ test('a failure counts only if our own solution passes in the same world', async
   const failed = await judge(['echo-comes-back', 'paused-peer'], forgetful, {
     reference: reference(true),
   });
-  expect(failed.results.map(({ outcome }) => standingOf(outcome))).toEqual(['pass', 'fail']);
+  expect(failed.results.map(({ outcome }) => statusOf(outcome))).toEqual(['pass', 'fail']);
   const unclear = await judge(['paused-peer'], forgetful, { reference: reference(false) });
   expect(unclear.verdict).toBe('inconclusive');
   expect(outcomeAs('inconclusive', unclear.results[0]).why).toContain('bug in dsc');

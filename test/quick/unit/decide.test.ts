@@ -9,7 +9,7 @@ import type { Check, Property } from '../../../src/verify/check.ts';
 import { VIRTUAL_TIMEOUT_SCALE } from '../../../src/verify/context/timeout-scale.ts';
 import { conclude, decideLivePhase, type Wanted } from '../../../src/verify/decide.ts';
 import type { NotJudged, Outcome, Verdict } from '../../../src/verify/outcome.ts';
-import { isFailure, standingOf } from '../../../src/verify/outcome.ts';
+import { isFailure, statusOf } from '../../../src/verify/outcome.ts';
 import { junit } from '../../../src/verify/report/reporters.ts';
 import { unseenWords } from '../../../src/verify/report/wording.ts';
 import type { VerifyResult } from '../../../src/verify/result.ts';
@@ -74,7 +74,7 @@ function phaseOf(runtime: string, says: Says, all = true): Promise<VerifyResult>
 }
 
 function saysOf({ results }: VerifyResult): Record<string, string> {
-  const wordOf = (outcome: Outcome) => (outcome.kind === 'not-judged' ? outcome.reason : standingOf(outcome));
+  const wordOf = (outcome: Outcome) => (outcome.kind === 'not-judged' ? outcome.reason : statusOf(outcome));
   return Object.fromEntries(results.map(({ id, outcome }) => [id, wordOf(outcome)]));
 }
 

@@ -13,9 +13,9 @@ import { creditFor } from '../../../src/grade/sandboxes/protocol.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { ClusterModel } from '../../../src/observe/model/cluster-model.ts';
 import { keepResults } from '../../../src/session/saved-results.ts';
-import type { NotJudged, Outcome, Standing, ToWrite } from '../../../src/verify/outcome.ts';
+import type { CheckStatus, NotJudged, Outcome, ToWrite } from '../../../src/verify/outcome.ts';
 import { junit, toJson } from '../../../src/verify/report/reporters.ts';
-import { STANDINGS } from '../../../src/verify/report/wording.ts';
+import { STATUSES } from '../../../src/verify/report/wording.ts';
 import { loadSuite } from '../../../src/verify/suite.ts';
 import { BROKEN, KEPT, madeUpResult, NOT_STARTED, TOO_BUSY, WRONG_FUNCTION } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -31,7 +31,7 @@ const lesson = await loadLesson(1);
 const paint = new Chalk({ level: 0 });
 
 /** An outcome, its standing, its mark, JUnit's element, its score, and words that every explanation has. */
-type Row = [Outcome, Standing, mark: string, junit: string | undefined, Credit, says: string];
+type Row = [Outcome, CheckStatus, mark: string, junit: string | undefined, Credit, says: string];
 
 const TO_WRITE: ToWrite = {
   kind: 'to-write',
@@ -69,11 +69,11 @@ const TABLE: Record<Outcome['kind'], Row[]> = {
 
 test.each(Object.values(TABLE).flat())(
   'every report agrees on $kind',
-  async (outcome, standing, mark, tag, score, says) => {
+  async (outcome, checkStatus, mark, tag, score, says) => {
     const folder = { fromScratch: outcome.kind === 'to-build' };
     const check = (await loadSuite(trackOf(folder), 1)).checks[0]!;
     const result = madeUpResult([check], { [check.id]: outcome });
-    const { words } = STANDINGS[standing];
+    const { words } = STATUSES[checkStatus];
 
     const cwd = await createWorkspace(await temporaryFolder(), ['typescript'], folder);
     const context = { paint, width: Infinity, cwd } as Context;
@@ -103,12 +103,12 @@ test.each(Object.values(TABLE).flat())(
     for (const text of [terminal, panel, editor]) {
       expect(text).toContain(says);
       expect(text).toContain(words);
-      expect(/✖|broken/.test(text), text).toBe(standing === 'fail');
+      expect(/✖|broken/.test(text), text).toBe(checkStatus === 'fail');
       expect(text.includes('messaging/inbox.ts:7'), text).toBe(outcome === WRONG_FUNCTION);
     }
 
     expect(JSON.parse(JSON.stringify(toJson(result))).results).toMatchObject([
-      { verdict: standing, outcome },
+      { verdict: checkStatus, outcome },
     ]);
     const xml = new DOMParser().parseFromString(junit(result), 'application/xml');
     expect(xml.querySelector('testcase > *')?.tagName).toBe(tag);
