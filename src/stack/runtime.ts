@@ -18,7 +18,7 @@ export interface Link {
   /** Where the proxy listens, as the proxy sees it. */
   listenHost: string;
   listenPort: number;
-  /** The URL that `from` gets instead of the direct one, e.g. `http://proxy:7001`. */
+  /** The URL that `from` gets instead of the direct one, e.g. `http://dsc-proxy:7001`. */
   url: string;
 }
 

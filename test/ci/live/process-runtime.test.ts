@@ -580,7 +580,7 @@ describe('a stack', () => {
     expect(await reaches(two)).toBe(true);
   });
 
-  test('can be adopted without a wire if it was started by hand', async () => {
+  test('can be adopted without a proxy if it was started by hand', async () => {
     const { home, runtime, start, responds, model, ports } = await cluster();
     await start('node1');
     await responds('node1');
