@@ -25,7 +25,7 @@ export const PARTICIPANTS = participantsOf(USERS, ['r1', 'r2', 'r3']);
 const WINDOWS = NAMES.map((_, n) => `window${n + 1}`);
 
 /** Users can have any name, and so can rooms. */
-export const casts = fc.oneof(
+export const groups = fc.oneof(
   { withCrossShrink: true },
   fc.constantFrom(PARTICIPANTS, participantsOf(USERS, ['r1', 'R1', 'r1 '])),
   fc.constantFrom(...similarNames.map((names) => participantsOf(names, names, WINDOWS))),

@@ -23,7 +23,7 @@ const earliestTerm = fc.constantFrom(0, 0, 8, 98, 255, 2 ** 31 - 2);
 export const laterTerms = (min: number, max: number) => mostly(int(min, max), fc.constant(3_000_000_000));
 
 /** Random numbers, one for each possible peer. */
-const rng = (sides: number) => fc.array(int(0, sides - 1), { minLength: 6, maxLength: 6 });
+const rolls = (sides: number) => fc.array(int(0, sides - 1), { minLength: 6, maxLength: 6 });
 
 const choices = fc.record({
   size: int(3, 7),
@@ -36,12 +36,12 @@ const choices = fc.record({
   isKnown: fc.boolean(),
   vote: int(0, 9),
   committed: int(0, 11),
-  votes: rng(2),
-  heard: rng(2),
-  inFlight: rng(2),
-  matches: rng(13),
+  votes: rolls(2),
+  heard: rolls(2),
+  inFlight: rolls(2),
+  matches: rolls(13),
   round: int(0, 11),
-  rounds: rng(12),
+  rounds: rolls(12),
   most: fc.constantFrom(64, 64, 1, 2),
 });
 
@@ -64,9 +64,9 @@ export function afterCommitting(node: RaftNode): RaftNode {
 /** A node with a log of 5,000 entries, all from its term, or with an empty one. */
 export function largeNode(role: Role, entries: 0 | 5_000): RaftNode {
   const zeros = Array<number>(6).fill(0);
-  const rng = { votes: zeros, heard: zeros, inFlight: zeros, matches: zeros, rounds: zeros };
+  const rolls = { votes: zeros, heard: zeros, inFlight: zeros, matches: zeros, rounds: zeros };
   const numbers = { size: 3, self: 0, earliest: 0, terms: 1, vote: 0, committed: 0, round: 0 };
-  return build(role, { ...numbers, ...rng, most: 64, steps: Array(entries).fill(1), isKnown: true });
+  return build(role, { ...numbers, ...rolls, most: 64, steps: Array(entries).fill(1), isKnown: true });
 }
 
 function build(role: Role, chosen: Chosen) {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/authoring.ts';
-import { afterSilence, casts } from '../../chat/connections.ts';
+import { afterSilence, groups } from '../../chat/connections.ts';
 import { marked, mostly, withLongPause } from '../../shared/inputs.ts';
 import { CROWD } from './clients.ts';
 import { moves, ofMoves, testCaseOf } from './moves.ts';
@@ -16,7 +16,7 @@ const lookalikes = fc.subarray(marked, { minLength: 1 }).map((pairs) => {
 });
 
 const usual = afterSilence(
-  fc.tuple(casts, moves('join')).map(([participants, moves]) => testCaseOf(participants, moves)),
+  fc.tuple(groups, moves('join')).map(([participants, moves]) => testCaseOf(participants, moves)),
 );
 
 export const join: FunctionDescription = {

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/authoring.ts';
-import { afterSilence, casts } from '../../chat/connections.ts';
+import { afterSilence, groups } from '../../chat/connections.ts';
 import { withLongPause } from '../../shared/inputs.ts';
 import { moves, ofMoves, possible, testCaseOf } from './moves.ts';
 
@@ -13,7 +13,7 @@ export const leave: FunctionDescription = {
   testCases: withLongPause(
     afterSilence(
       fc
-        .tuple(casts, moves('join', 'join', 'leave'))
+        .tuple(groups, moves('join', 'join', 'leave'))
         .map(([participants, moves]) => testCaseOf(participants, possible(moves))),
     ),
   ),

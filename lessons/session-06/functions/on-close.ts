@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import type { CallResults, FunctionDescription } from '../../../src/verify/authoring.ts';
-import { afterSilence, casts, NAMES, PARTICIPANTS } from '../../chat/connections.ts';
+import { afterSilence, groups, NAMES, PARTICIPANTS } from '../../chat/connections.ts';
 import { int } from '../../shared/inputs.ts';
 import { CROWD } from './clients.ts';
 import { type Move, membership, moves, ofMoves, possible, testCaseOf } from './moves.ts';
@@ -22,7 +22,7 @@ export const onClose: FunctionDescription = {
   chapter: 'real-time/09-pub-sub.md#presence-is-an-opinion',
   testCases: afterSilence(
     fc
-      .tuple(casts, moves('join', 'join', 'join', 'onClose'), int(0, NAMES.length - 1))
+      .tuple(groups, moves('join', 'join', 'join', 'onClose'), int(0, NAMES.length - 1))
       .map(([participants, moves, last]) =>
         testCaseOf(participants, possible([...moves, ['onClose', last, 0]])),
       ),

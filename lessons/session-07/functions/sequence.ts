@@ -34,7 +34,7 @@ const participantsOf = (users: readonly string[], rooms: readonly string[], ids:
 });
 
 /** Each client counts its own messages, so two of them can use the same id. */
-const casts = fc
+const groups = fc
   .tuple(fc.constantFrom(...similarNames), fc.subarray(['users', 'rooms', 'ids']))
   .map(([names, unusual]) => ({
     ...participantsOf(['alice', 'bob'], ['r1', 'r2'], ['m1', 'm2', 'm3']),
@@ -208,7 +208,7 @@ export const sequence: FunctionDescription = {
   promise: '`sequence` gives each message one number, and returns when it is on disk',
   chapter: 'real-time/10-chat-system.md#on-disk',
   testCases: fc
-    .tuple(disk, casts, fc.constantFrom(undefined, 0, 1), fc.array(draft, { minLength: 1, maxLength: 8 }))
+    .tuple(disk, groups, fc.constantFrom(undefined, 0, 1), fc.array(draft, { minLength: 1, maxLength: 8 }))
     .map(([disk, participants, earlier, drafts]) => {
       // Even if they're written one at a time, with two syncs each, all messages must be on disk in the end.
       const slowMs = Math.floor(LONGEST_WAIT_MS / drafts.length / 2) + DISK_MS;

@@ -10,7 +10,7 @@ import { readDockerignore } from './dockerignore.ts';
 import type { Manifest } from './purpose.ts';
 
 /** What's in the code's folder. In paths, that folder counts as `/`. */
-export interface Context {
+export interface ContextFiles {
   /** All source files. */
   files: string[];
   /** Those that a build gets. */
@@ -23,7 +23,7 @@ export interface Context {
   hasDevDependencies: boolean;
 }
 
-export async function readContext(build: Build): Promise<Context> {
+export async function readContext(build: Build): Promise<ContextFiles> {
   const read = (name: Manifest) => readFile(join(build.context, name)).catch(() => Buffer.alloc(0));
   const files = (await listSourceFiles(build.context)).map((path) => `/${withSlashes(path)}`);
   const { ignores } = await readDockerignore(build);

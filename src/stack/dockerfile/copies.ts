@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import { mountsOf, type PlacedInstruction } from './stages.ts';
 import { expandWord, parseList, splitWords } from './syntax.ts';
 
-export interface Copy {
+export interface FileCopy {
   /** A stage or an image. Undefined for the code's folder. */
   from: string | undefined;
   /** A file, a folder, or a pattern, as an absolute path. The code's folder counts as `/`. */
@@ -15,10 +15,10 @@ export interface Copy {
 }
 
 /** One for each source of a COPY or an ADD, or for each bind mount of a RUN. A here-document's source is `/<<EOF`. */
-export function copiesOf(instruction: PlacedInstruction): Copy[] {
+export function copiesOf(instruction: PlacedInstruction): FileCopy[] {
   const { keyword, text, flags, workdir, variables } = instruction;
   const expand = (word: string) => expandWord(word, variables);
-  const copy = (from: string | undefined, source: string, target: string, chmod = ''): Copy => ({
+  const copy = (from: string | undefined, source: string, target: string, chmod = ''): FileCopy => ({
     from: from && expand(from),
     source: posix.resolve('/', expand(source)),
     target: posix.resolve(workdir, expand(target)) + (/(^|\/)\.?$/.test(expand(target)) ? '/' : ''),
@@ -39,7 +39,10 @@ export function copiesOf(instruction: PlacedInstruction): Copy[] {
  * @param files the absolute paths of all files that there are to copy from
  * @returns those that are copied, each with its new path
  */
-export function placeFiles(files: Iterable<string>, { source, target }: Copy): [from: string, to: string][] {
+export function placeFiles(
+  files: Iterable<string>,
+  { source, target }: FileCopy,
+): [from: string, to: string][] {
   const wildcards = source
     .replace(/[.+^${}()|\\]/g, '\\$&')
     .replace(/\[(?![^\]]+\])/g, '\\[')

@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { Build } from '../compose/model.ts';
 import { type Command, parseScript } from './commands.ts';
-import { type Context, readContext } from './context.ts';
-import { type Copy, copiesOf, isInside, placeFiles } from './copies.ts';
+import { type ContextFiles, readContext } from './context.ts';
+import { copiesOf, type FileCopy, isInside, placeFiles } from './copies.ts';
 import { OBJECTIONS } from './objections.ts';
 import { type Manifest, type Purpose, purposeOf } from './purpose.ts';
 import { DockerfileRefused, type Objection } from './refusal.ts';
@@ -14,7 +14,7 @@ import { expandText } from './syntax.ts';
 /** All paths are absolute paths in the image. */
 export type Step =
   /** `stage` is the index of the stage to copy from, or undefined for the code's folder. */
-  | { kind: 'copy'; copy: Copy; stage: number | undefined }
+  | { kind: 'copy'; copy: FileCopy; stage: number | undefined }
   | { kind: 'write'; path: string; text: string; mode: number | undefined }
   /** Installs the packages in this folder's package.json. Python's are never in the image's folders. */
   | { kind: 'install'; workdir: string }
@@ -26,7 +26,7 @@ export interface Recipe {
   /** The steps of the stages that the image needs, by their index, in order. The image's own come last. */
   stages: Map<number, Step[]>;
   final: Stage;
-  context: Context;
+  context: ContextFiles;
   /**
    * How the image's WORKDIR differs from the code's folder. With `some-files`, a few are missing or have other
    * permissions, but the rest are in the same places.
@@ -35,7 +35,7 @@ export interface Recipe {
 }
 
 /** What's known about a stage after some of its instructions. */
-interface Progress {
+interface TranslationState {
   steps: Step[];
   /** Each file's path in the context, by its path in the image. Files from here-documents have an empty one. */
   files: Map<string, string>;
@@ -71,12 +71,12 @@ export async function readRecipe(build: Build): Promise<Recipe> {
 class Translation {
   readonly #build: Build;
   readonly #stages: readonly Stage[];
-  readonly #context: Context;
+  readonly #context: ContextFiles;
   /** A stage is added when it's finished, and so after those that it copies from. */
-  readonly #finished = new Map<number, Progress>();
+  readonly #finished = new Map<number, TranslationState>();
   readonly #installed = new Set<Manifest>();
 
-  constructor(build: Build, stages: readonly Stage[], context: Context) {
+  constructor(build: Build, stages: readonly Stage[], context: ContextFiles) {
     this.#build = build;
     this.#stages = stages;
     this.#context = context;
@@ -99,10 +99,10 @@ class Translation {
     };
   }
 
-  #translate(index: number): Progress {
+  #translate(index: number): TranslationState {
     const known = this.#finished.get(index);
     if (known) return known;
-    const progress: Progress = { steps: [], files: new Map(), isBuilt: false };
+    const progress: TranslationState = { steps: [], files: new Map(), isBuilt: false };
     const { instructions, workdir } = this.#stages[index]!;
     for (const instruction of instructions) {
       const { keyword, line } = instruction;
@@ -115,7 +115,7 @@ class Translation {
     return progress;
   }
 
-  #copy(copy: Copy, instruction: PlacedInstruction, progress: Progress): void {
+  #copy(copy: FileCopy, instruction: PlacedInstruction, progress: TranslationState): void {
     const { line, documents, variables, workdir } = instruction;
     const feature = dockerOnlyFeature(copy, instruction);
     if (feature) this.#refuse(OBJECTIONS.unsupportedCopy(feature), line);
@@ -149,7 +149,7 @@ class Translation {
     progress.steps.push({ kind: 'copy', copy, stage });
   }
 
-  #run(instruction: PlacedInstruction, progress: Progress, codeFolder: string): void {
+  #run(instruction: PlacedInstruction, progress: TranslationState, codeFolder: string): void {
     const { line, text } = instruction;
     const { commands, needsShell } = parseScript(instruction);
     const isCode = ([path, source]: [string, string]) =>
@@ -175,7 +175,7 @@ class Translation {
     }
   }
 
-  #install(purpose: Purpose & { kind: 'listed-packages' }, line: number, progress: Progress): void {
+  #install(purpose: Purpose & { kind: 'listed-packages' }, line: number, progress: TranslationState): void {
     const { manifest, list, needsLockfile, omitsDev } = purpose;
     const workdir = posix.dirname(list);
     if (progress.files.get(list) !== `/${manifest}`) this.#refuse(OBJECTIONS.otherPackages(manifest), line);
@@ -187,7 +187,11 @@ class Translation {
     progress.npmInstall = { line, omitsDev };
   }
 
-  #checkBuildCommand({ words }: Command, { line, stage }: PlacedInstruction, { npmInstall }: Progress): void {
+  #checkBuildCommand(
+    { words }: Command,
+    { line, stage }: PlacedInstruction,
+    { npmInstall }: TranslationState,
+  ): void {
     // The final stage's commands might never have been meant for anything but a container.
     const isBuildStage = stage < this.#stages.length - 1 || /^build/.test(this.#stages[stage]?.name ?? '');
     if (!isBuildStage) this.#refuse(OBJECTIONS.notBuildStage(words.join(' ')), line);
@@ -198,7 +202,7 @@ class Translation {
     if (npmInstall?.omitsDev) this.#refuse(OBJECTIONS.omitsDev(), npmInstall.line);
   }
 
-  #difference({ files, steps, isBuilt }: Progress, { image, workdir }: Stage): Recipe['difference'] {
+  #difference({ files, steps, isBuilt }: TranslationState, { image, workdir }: Stage): Recipe['difference'] {
     if (image === '') return 'none';
     if (isBuilt) return 'built';
     const isMoved = ([path, source]: [string, string]) =>
@@ -217,7 +221,7 @@ class Translation {
 }
 
 /** @returns undefined if dsc can copy the same way */
-function dockerOnlyFeature({ source }: Copy, { keyword, flags }: PlacedInstruction): string | undefined {
+function dockerOnlyFeature({ source }: FileCopy, { keyword, flags }: PlacedInstruction): string | undefined {
   if (keyword === 'RUN') return undefined;
   const flag = flags.find(([name]) => !['from', 'chown', 'chmod', 'link'].includes(name));
   if (flag) return `--${flag[0]}`;

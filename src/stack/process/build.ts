@@ -9,7 +9,7 @@ import { isUnknownToShell, withSlashes } from '../../machine/system.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { codeVersion, isLeftOut } from '../code-version.ts';
 import type { Command } from '../dockerfile/commands.ts';
-import { type Copy, isInside, placeFiles } from '../dockerfile/copies.ts';
+import { type FileCopy, isInside, placeFiles } from '../dockerfile/copies.ts';
 import type { Recipe, Step } from '../dockerfile/recipe.ts';
 import type { Report } from '../runtime.ts';
 import { didNotBuild } from '../startup/node-did-not-start.ts';
@@ -115,7 +115,7 @@ async function takeStep(step: Step, root: string, job: Job): Promise<void> {
   }
 }
 
-async function copyFiles(copy: Copy, from: string, root: string, { recipe }: Job): Promise<void> {
+async function copyFiles(copy: FileCopy, from: string, root: string, { recipe }: Job): Promise<void> {
   const placed = placeFiles(await filesIn(from), copy);
   // What a stage installs, such as a virtual environment, is somewhere else on this machine.
   const isPackages =
