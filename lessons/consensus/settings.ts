@@ -26,7 +26,7 @@ export const campaigning = {
   RPC_TIMEOUT_MS: '8000',
 } as const;
 
-/** For bad days: few heartbeats and small messages, so that faults have more time to do impact. */
+/** For bad days: few heartbeats and small messages, so that faults have more time to affect clients. */
 export const underNemesis = { ...electing, HEARTBEAT_MS: '100', MAX_ENTRIES_PER_APPEND: '3' } as const;
 /** Raft depends on how these relate to each other, so on a busy machine, they all grow together. */
 export const TIME_LIMITS = Object.keys(electing);

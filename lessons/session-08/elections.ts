@@ -97,7 +97,7 @@ export class Elections {
         if (response?.body?.leader) this.#said.push({ ...response.body, at: Date.now() });
       }
     };
-    // If the check context is aborted, the work finds out, too.
+    // If the check is aborted, the work finds out, too.
     for (const node of this.#cluster.nodes) ask(node).catch(() => {});
     await work().finally(() => {
       isOver = true;

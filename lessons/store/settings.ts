@@ -26,7 +26,7 @@ export const campaigning = {
   timeLimits: ['ELECTION_MIN_MS', 'ELECTION_MAX_MS', 'RPC_TIMEOUT_MS', 'REQUEST_TIMEOUT_MS'],
 } as const;
 
-/** For bad days: few heartbeats, so that faults have more time to do impact. */
+/** For bad days: few heartbeats, so that faults have more time to affect clients. */
 export const underNemesis = {
   settings: { ...electing, HEARTBEAT_MS: '130' },
   timeLimits: ['ELECTION_MIN_MS', 'ELECTION_MAX_MS', 'RPC_TIMEOUT_MS', 'REQUEST_TIMEOUT_MS'],

@@ -93,7 +93,7 @@ export function createContext(
   };
 }
 
-/** The same context with some changes. Unlike a copy, it follows the terminal's size. */
+/** Overrides some fields of a context. `changes` inherits the rest, so `width` still follows the terminal's size. */
 export function changed(context: Context, changes: Partial<Context>): Context {
   return Object.setPrototypeOf(changes, context);
 }

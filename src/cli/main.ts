@@ -16,7 +16,7 @@ const INTERRUPTED = new Set(['ExitPromptError', 'AbortError', BrokenPipe.name]);
 /** These commands ask about an upgrade themselves, or don't use the course folder. */
 const SAYS_NO_VERSION = new Set<CommandName>(['start', 'next', 'reset', 'completion', 'grade']);
 
-/** These are about the learner's own code, so they're different in an incident's folder. */
+/** These commands work on the learner's own code, so they behave differently in an incident's folder. */
 const ABOUT_OWN_CODE: readonly CommandName[] = [
   'hint',
   'next',
@@ -72,7 +72,7 @@ async function beforeCommand(context: Context, { saysVersion }: { saysVersion: b
   if (saysVersion) await mentionOtherVersion(context);
 }
 
-/** @returns undefined if the command should run as usual */
+/** In an incident's folder, runs that folder's variant of a command. @returns undefined if it should run as usual */
 async function runOnCall(
   command: CommandName,
   options: object,
@@ -97,7 +97,7 @@ function forgiveReader(error: unknown): void {
   if (!(error instanceof BrokenPipe)) throw error;
 }
 
-/** The only place where errors are shown. */
+/** Shows the error that ended a command, and returns its exit code. */
 async function fail(thrown: unknown, words: readonly string[], context: Context): Promise<ExitCode> {
   if (thrown instanceof CommanderError && thrown.exitCode === 0) return ExitCode.ok;
   const failure = await context.written().then(
@@ -137,7 +137,7 @@ async function wrongUse(error: CommanderError, words: readonly string[]): Promis
       words,
     );
     fix = meant ? `Did you mean: ${meant}` : 'dsc --help shows all commands.';
-    // Other tools have both meanings of this word.
+    // In other tools, "watch" can mean either of these.
     if (command === 'watch')
       fix = 'To verify after every save, type "dsc". To see your cluster live: dsc top';
     if (command === 'exercise' || command === 'exercises')

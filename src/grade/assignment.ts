@@ -7,7 +7,7 @@ import { loadSuite, type Suite } from '../verify/suite.ts';
 export interface Assignment extends Suite {
   lesson: Lesson;
   track: Track;
-  /** The functions that learners write in this session. There are none from scratch. */
+  /** The functions that learners write in this session. Empty on a track without exercises. */
   tasks: readonly Task[];
 }
 

@@ -23,7 +23,7 @@ import { toProgram } from './uploads/copy.ts';
 import type { Submission } from './uploads/submission.ts';
 import { labelOf, type Upload } from './uploads/uploads.ts';
 
-/** In s: the default limit for a submission, the largest one, and the one for trying our own solution. */
+/** Time limits in seconds: a submission's default, its maximum, and the limit for testing our own solution. */
 const TIMEOUT = { usual: 1200, most: 86_400, selfTest: 300 };
 
 /** The note of each submission until it's graded. */
@@ -33,17 +33,17 @@ const UNFINISHED = 'Grading ended before this submission had a verdict.';
 export interface Grading extends Course {
   rubric: Rubric;
   uploads: readonly Upload[];
-  /** The names or ids of uploads that are one learner's, however they look. */
+  /** The names or ids of uploads to treat as one learner's, even if they seem to hold several people's work. */
   onePerson: readonly string[];
   /** The absolute path of the module that runs in each sandbox. */
   program: string;
   usesContainers: boolean;
-  /** The limit for one submission, in s. */
+  /** The time limit for one submission, in seconds. */
   timeout: number | undefined;
   /** How many submissions to grade at once. By default, as many as the machine has room for. */
   jobs: number | undefined;
   report: Report;
-  /** Is called once, before anyone is judged. */
+  /** Called once, before grading starts. */
   showRoster(roster: readonly RosterLine[]): void;
   warn(text: string): void;
   signal: AbortSignal;
@@ -114,7 +114,7 @@ async function gradeAll(
   grading: Grading,
 ): Promise<void> {
   const { assignment, rubric, output, report, signal } = grading;
-  /** All phases of the returned function share one limit, which begins now. */
+  /** Returns a function that runs phases. They all share one time limit, which starts now. */
   const within = (seconds: number): RunPhase => {
     const limit = new AbortController();
     setTimeout(() => limit.abort(`It was stopped after ${seconds} s.`), seconds * 1000).unref();

@@ -1,4 +1,4 @@
-/** A class's grades for one assignment. They're kept in `grades.json`, so that a second run can go on from there. */
+/** A class's grades for one assignment. They're saved in `grades.json`, so that a later run can resume. */
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -30,7 +30,7 @@ export interface Grades {
   /** The id of the incident, if that was the assignment. */
   incident: string | undefined;
   seeds: readonly number[];
-  /** In the last run that judged any code. */
+  /** How submissions were isolated in the last run that judged any code. */
   isolation?: Sandboxes['isolation'] | undefined;
   rubric: Rubric;
   submissions: Row[];
@@ -42,7 +42,7 @@ export function isFinal({ status }: Grade): boolean {
 }
 
 /**
- * Begins with the rows that an earlier run has left in this folder, if any.
+ * Loads the rows that an earlier run left in this folder, or starts with none.
  * @throws UserError `other-grades` if it has points for another assignment, or from another version of dsc
  */
 export async function openGrades(

@@ -23,12 +23,12 @@ export function withoutPoints(status: Exclude<Grade['status'], 'graded'>, ...not
   return { status, outcomes: {}, reasons: {}, notes };
 }
 
-/** The items for which a grade has this credit. */
+/** The rubric items whose outcome is `credit`. */
 export function itemsWith(credit: Credit, { outcomes }: Grade, rubric: Rubric): Item[] {
   return rubric.filter(({ id }) => outcomes[id] === credit);
 }
 
-/** @returns null if the points are left empty */
+/** @returns null unless the status is `graded` */
 export function pointsOf(grade: Grade, rubric: Rubric): number | null {
   return grade.status === 'graded' ? total(itemsWith('kept', grade, rubric)) : null;
 }

@@ -12,14 +12,14 @@ import { type Grade, itemsWith, outOf, pointsOf } from './points.ts';
 import { type Item, type Rubric, total } from './rubric.ts';
 import { labelOf } from './uploads/uploads.ts';
 
-/** Without it, Excel doesn't take a CSV file for UTF-8. */
+/** Without it, Excel doesn't read a CSV file as UTF-8. */
 const BYTE_ORDER_MARK = '\ufeff';
 
 const WIDTH = 80;
 
 /**
- * Replaces the reports in a folder. Gradescope's is only for a single submission.
- * @param changed those whose feedback has to be written
+ * Replaces the reports in a folder. Gradescope's `results.json` is written only if there's exactly one submission.
+ * @param changed the rows whose feedback files have to be written
  */
 export async function writeReports(
   folder: string,
@@ -49,7 +49,7 @@ export function withTotals(grades: Grades) {
   return { ...grades, submissions };
 }
 
-/** A name that every file system takes. If it had to be changed, a hash keeps it unique. */
+/** A file name that every file system accepts. If the label had to be changed, a hash keeps the name unique. */
 function feedbackFile(row: Row): string {
   const label = labelOf(row);
   const short = Buffer.byteLength(label) > 180 ? label.slice(0, 50) : label;
@@ -82,7 +82,7 @@ function feedbackOf(grade: Grade, rubric: Rubric): string {
 function summaryOf(grade: Grade, rubric: Rubric): string {
   const points = pointsOf(grade, rubric);
   const title = points === null ? "This isn't graded yet." : `${points} of ${outOf(grade, rubric)} points.`;
-  // Only a person should accuse anyone.
+  // Only the instructor should accuse a learner of cheating, so the notes are left out.
   const notes = grade.status === 'forged' ? 'Your instructor has to look at it.' : notesOf(grade);
   return wrapAnsi(`${title} ${notes}`, WIDTH);
 }
@@ -116,14 +116,14 @@ function csv({ rubric, submissions }: Grades): string {
     ],
     ...rubric.map((item) => pointsFor(item, grade)),
   ]);
-  // A spreadsheet would run a cell that begins like a formula. In some countries, it begins a cell at a semicolon.
+  // A spreadsheet would run a cell that begins like a formula. In some locales, a semicolon also starts a new cell.
   const quoted = (text: string) => `"${text.replace(/(^|;)(?=[\s"]*[=+@-])/g, "$1'").replaceAll('"', '""')}"`;
   const line = (row: unknown[]) =>
     row.map((cell) => (typeof cell === 'string' ? quoted(cell) : cell)).join(',');
   return `${BYTE_ORDER_MARK}${[head, ...rows].map(line).join('\r\n')}\r\n`;
 }
 
-/** A suite for each submission. Its last case is an error if the grade needs a person. */
+/** One test suite for each submission. Its last test case is an error if the grade needs the instructor's review. */
 function junit({ rubric, submissions }: Grades): string {
   const suites = submissions.flatMap((grade) => {
     const name = escapeXml(labelOf(grade));
@@ -173,7 +173,7 @@ function gradescope(grade: Grade, rubric: Rubric): object {
       ? { status: 'passed' }
       : { status: 'failed', output: reasonFor(item, grade) }),
   }));
-  // Gradescope has one total for the whole class.
+  // Gradescope has one maximum score for the whole class, so scale up to make up for items that weren't judged.
   const scale = judged.length > 0 ? total(rubric) / total(judged) : 1;
   return { ...common, score: Number((points * scale).toFixed(6)), output: summaryOf(grade, rubric), tests };
 }

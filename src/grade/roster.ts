@@ -22,7 +22,7 @@ export interface RosterLine extends Learner {
 export interface Enrolled extends RosterLine, Pick<Row, 'place' | 'fingerprint'> {
   /** An error says why it can't be graded. */
   submission: Submission | Error;
-  /** If it seems to hold several people, a path from each. Otherwise, it's empty. */
+  /** If the upload seems to hold several people's work, one path for each person. Otherwise, empty. */
   people: string[];
 }
 
@@ -59,7 +59,10 @@ export async function enroll(upload: Upload, earlier: readonly Row[], course: Co
   };
 }
 
-/** An LMS knows who has handed in each file, so it takes more to doubt it: three people, inside one of those files. */
+/**
+ * One path for each person whose work the upload seems to hold. An LMS records who handed in each file, so its uploads
+ * are suspect only if a single file holds the work of three or more people.
+ */
 function peopleIn({ lmsId, handedIn }: Upload, paths: readonly string[], usual: string): string[] {
   const fileOf = (path: string) => handedIn.find((name) => `${path}/`.startsWith(`${name}/`));
   const groups = lmsId ? [...Map.groupBy(paths, fileOf).values()] : [paths];
@@ -77,7 +80,7 @@ function learnerOf({ name, lmsId }: Learner, place: string, earlier: readonly Ro
 
 /**
  * @param confirmed the names or ids that the instructor has given to --one-person
- * @throws UserError `several-people` if any other upload seems to hold several
+ * @throws UserError `several-people` if any other upload seems to hold several people's work
  */
 export function requireOnePersonEach(roster: readonly Enrolled[], confirmed: readonly string[]): void {
   const keyOf = ({ name, lmsId }: Learner) => lmsId || name;

@@ -5,10 +5,10 @@ import { ExitCode, UserError } from '../machine/user-error.ts';
 import { REPRODUCED } from '../verify/on-call/incident-checks.ts';
 import type { Assignment } from './assignment.ts';
 
-/** The id of the item that a pass of `dsc verify` earns. */
+/** The id of the rubric item for passing all of `dsc verify`. */
 export const WHOLE_SYSTEM = 'whole-system';
 
-/** The whole system is worth one more point for each function, which makes it a quarter of the total. */
+/** `WHOLE_SYSTEM` adds one more point for each function, so it's worth a quarter of the total. */
 const POINTS_PER_FUNCTION = 3;
 
 export const FIXED = 'fixed';

@@ -16,7 +16,7 @@ export interface ChatClient extends EventTarget {
 
 type ChatClientClass = new (options: object, open?: () => EventTarget) => ChatClient;
 
-/** What a person needs of a check's check context. */
+/** The parts of a check context that a simulated chat user needs. */
 interface CheckContext {
   readonly settings: Readonly<Record<string, unknown>>;
   tryConnect(node: string, path: string, name: string): Promise<ClientSocket | undefined>;

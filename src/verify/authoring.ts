@@ -1,4 +1,4 @@
-/** All that a lesson can import from dsc. docs/CONTRIBUTING.md explains how to add a check or a function. */
+/** Everything that a lesson can import from dsc. docs/CONTRIBUTING.md explains how to add a check or a function. */
 
 export type { Change, ClientCall, Edits, Impact, Incident } from '../course/incidents/incident.ts';
 export type { Lesson } from '../course/lessons/lesson.ts';

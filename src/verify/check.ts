@@ -96,11 +96,11 @@ export interface ClientSocket {
 }
 
 /**
- * Faults on the nodes: `faults.isolate('node2')`, and so on for every kind in stack/faults/fault.ts. Each one
- * is added to the ledger before it happens, and undone after the check.
+ * Injects faults: `faults.isolate('node2')`, and so on for every kind in stack/faults/fault.ts. Each one is recorded
+ * before it happens, and undone after the check.
  */
 export interface Faults extends FaultFunctions<void> {
-  /** Any of those faults, as data. */
+  /** Injects a fault that's given as data. */
   inject(fault: Fault): Promise<void>;
   /**
    * Kills the node if it's running, starts it again, and waits until it responds to /health. `wipe` empties
@@ -124,9 +124,9 @@ export type FakePeerHandler = (
   message: ProxyMessage,
 ) => FakePeerResponse | undefined | Promise<FakePeerResponse | undefined>;
 
-/** Individual messages between nodes. */
+/** Observes and intercepts individual messages between nodes. */
 export interface ProxyView {
-  /** Catches messages. Everything it holds is released after the check. */
+  /** Adds an interceptor to the proxy. Any messages that it holds are released after the check. */
   intercept(interceptor: Interceptor): Promise<{
     /** The messages caught so far. */
     caught(): Promise<ProxyMessage[]>;
@@ -170,13 +170,14 @@ export interface Broken {
   /** What happened instead. */
   seen: string;
   /**
-   * The impact that's done, as a short clause that makes sense to a client without the check: `node1 and node3 both lead
-   * in term 4`. Leave it out if only a peer would notice. It's what learners read about a bug in one of their functions.
+   * The impact on a client, as a short clause that makes sense without the check:
+   * `node1 and node3 both lead in term 4`. Leave it out if only a peer would notice. Learners read it when one of their
+   * functions has a bug.
    */
   impact?: string | undefined;
   /** Default: the last response or frame that a client got. */
   about?: Subject | undefined;
-  /** Rows that prove it: requests, responses, states. At most twelve are shown. */
+  /** Lines that prove the failure: requests, responses, states. At most twelve are shown. */
   evidence?: string[];
   /** Operations that contradict each other. They're drawn as bars, and the timeline shows only them and the faults. */
   history?: readonly Bar[];
@@ -191,7 +192,7 @@ export interface Broken {
   hints?: Hints;
 }
 
-/** A nudge, and then where to look. */
+/** Two hints: a gentle one, and then one that says where to look. */
 export type Hints = readonly [string, string];
 
 /** How `eventually` waits. */
@@ -208,13 +209,13 @@ export interface Waiting {
   about?: Subject | (() => Subject);
   /** Whether the nodes might only have had bad luck so far. If so, the time limit starts over, a few times. */
   isTrying?: () => boolean;
-  /** Asked when the time is up: whether the nodes have done all their work. If so, the result is wrong rather than late. */
+  /** Called at the deadline: whether the nodes have finished their work. If so, the result is wrong, not late. */
   isSettled?: () => Promise<boolean>;
 }
 
 /**
- * What a check works with. Each run of a check gets its own, and everything the check changed is undone
- * afterward.
+ * The API through which a check drives the nodes. Each run of a check gets its own context, and everything the check
+ * changed is undone afterward.
  */
 export interface CheckContext {
   node(name: string): NodeClient;
@@ -248,12 +249,12 @@ export interface CheckContext {
     probe: () => Promise<T | undefined | null | false> | T | undefined | null | false,
     options?: Waiting,
   ): Promise<T>;
-  /** Fails if the probe reports a breach during `forMs` (not scaled), or in one last try after that. */
+  /** Fails if the probe reports a violation during `forMs` (not scaled), or in one last try after that. */
   holds(what: string, probe: () => Promise<Broken | undefined>, options: { forMs: number }): Promise<void>;
   /** Waits for a fixed time, because the protocol under test depends on it (a lease, a backoff). */
   elapse(ms: number): Promise<void>;
 
-  /** Ends the check without a verdict, because the situation it needs never arose. `next` says what to do. */
+  /** Ends the check as inconclusive, because the situation it needs never arose. `next` says what to do. */
   inconclusive(why: string, next: string): never;
 
   /** A fact of this run, shown when the check passes: "node2 got 4 requests in 812 ms". */
@@ -267,9 +268,9 @@ export interface CheckContext {
    */
   scaleTimeout(ms: number): number;
   /**
-   * How late everything is on this machine right now, in ms. Add it to every upper limit on time. On a busy
-   * machine, that can be seconds, which would hide a bug that causes a shorter delay. So use `timeoutScale` to
-   * make the bug's delay longer, too.
+   * The scheduling delay to allow for on this machine right now, in ms. Add it to every upper limit on time. On a busy
+   * machine, it can be seconds, which would hide a bug that causes a shorter delay. So use `scaleTimeout` to make the
+   * bug's delay longer, too.
    */
   readonly slackMs: number;
   /** Unique in this run: `unique('task')` -> `task-7f3a-12`. */
@@ -284,12 +285,12 @@ export interface CheckContext {
    * that still breaks the promise.
    */
   leavesOut(step: string): boolean;
-  /** Whether this run is part of the deeper search, which takes a deep seed and a check with `deepSeeds`. */
+  /** Whether this run is part of a deep search: its seed is at least `DEEP`, and the check has `deepSeeds`. */
   readonly isDeep: boolean;
   /**
-   * Whether this run has a feature, such as `large values`. Only deep seeds turn features on, and they take turns:
-   * out of every `oneIn` seeds (default: 2), one has it. The report names those that it took to break the promise.
-   * See Groce et al., "Swarm Testing" (2012).
+   * Whether this run has a feature, such as `large values`. Only deep seeds turn features on: one out of every `oneIn`
+   * seeds (default: 2) has it. The report names the features that were needed to break the promise. See Groce et al.,
+   * "Swarm Testing" (2012).
    */
   turnsOn(feature: string, oneIn?: number): boolean;
   /** Undefined on live nodes. */
@@ -336,7 +337,7 @@ export interface Property {
   hints: Hints;
   /** A page and heading in the book: `fundamentals/02-message-passing.md#retry-with-the-same-id`. */
   chapter: string;
-  /** Set for those who build from scratch. Then `chapter` is a section of the contract. */
+  /** Set only on the from-scratch track, where `chapter` is a section of the contract. */
   stage?: Stage;
 }
 
@@ -388,18 +389,18 @@ export interface Check extends Property {
    * there, and the report names this part.
    */
   liveCannotShow?: string;
-  /** Why the check is worth keeping even though no mutant needs it. */
+  /** Why the check is worth keeping even though mutation testing doesn't need it to catch any mutant. */
   worthKeeping?: string;
-  /** Set if it's only a small step for those who build from scratch. Guided learners don't run it. */
+  /** Set if it's only a small intermediate stage of the from-scratch track. Guided learners don't run it. */
   isStep?: boolean;
-  /** Set if it plays a scenario. A worker thread makes the same check from this. */
+  /** Set if it plays a scenario. A worker thread rebuilds the check from this plan. */
   scenario?: ScenarioPlan;
   run(context: CheckContext): Promise<void>;
 }
 
-/** What's measured after a pass from scratch: `lessons/session-NN/benchmark.ts`. */
+/** The workload that's measured after a from-scratch program passes: `lessons/session-NN/benchmark.ts`. */
 export interface Benchmark extends Pick<Check, 'services' | 'settings'> {
-  /** What a request is: `write`. Without it, requests only ask how the nodes are, and messages count per second. */
+  /** What a request is called: `write`. If unset, requests only poll the nodes, and messages are counted per second. */
   per?: string;
   clients(context: CheckContext): BenchmarkClients;
 }
@@ -407,7 +408,7 @@ export interface Benchmark extends Pick<Check, 'services' | 'settings'> {
 export interface BenchmarkClients {
   /** Makes the nth request, and returns whether it was served. Several can be under way at once. */
   request(number: number): Promise<boolean>;
-  /** Finds the node that matters most, and whether it has to come back because no other can take its place. */
+  /** Picks the node to kill. `isNeeded` means that no other node can take its place, so it has to be restarted. */
   victim(): Promise<{ node: string; isNeeded?: boolean }>;
   /** How many messages the clients have gotten so far, apart from responses. */
   pushed?(): number;

@@ -1,4 +1,4 @@
-/** Reads the contract, which is the one source of what a stage asks for. */
+/** Reads the contract (`book/src/promises/`), which is the single source of truth for what each stage asks for. */
 import { readFile } from 'node:fs/promises';
 import { packagePath } from '../machine/package-root.ts';
 import type { Stage } from './check.ts';

@@ -23,7 +23,7 @@ export interface Wanted {
 /** What's left for live nodes to do. */
 export interface LivePhase {
   checks: readonly Check[];
-  /** Whether the code has passed in virtual time, so that the learner already has good news. */
+  /** Whether the live phase can be delayed, because every check has already passed in virtual time. */
   canWait: boolean;
 }
 
@@ -53,7 +53,7 @@ export function decideLivePhase(wanted: Wanted, virtual: VerifyResult | undefine
   // What live nodes can't show doesn't matter if virtual time has shown it.
   const withoutCaveat = ({ liveCannotShow: _, ...check }: Check) => check;
   const kept = needed.filter((check) => isKept(virtual, check)).map(withoutCaveat);
-  // Those without a verdict come first, because they're the likeliest to fail.
+  // Checks that haven't passed in virtual time come first, because they're the likeliest to fail.
   const open = needed.filter((check) => !isKept(virtual, check));
   return { checks: [...open, ...kept], canWait: isSimulated };
 }
@@ -80,7 +80,7 @@ export function simulationGap({ id }: Check): NotJudged {
   return { kind: 'not-judged', reason: 'not-simulated', why };
 }
 
-/** Once the simulation has been wrong about a program, none of its failures count. */
+/** Replaces every outcome except `kept` with `gap`, because the simulation has proven wrong about this program. */
 export function withoutFailures(virtual: VerifyResult, gap: NotJudged): VerifyResult {
   const results = virtual.results.map((result) =>
     result.outcome.kind === 'kept' ? result : { ...result, outcome: gap },

@@ -1,4 +1,4 @@
-/** Judges code: a plan goes in, and events and a result come out. It never prints, and never touches a learner's progress. */
+/** Judges code according to a plan, and emits events and a result. It never prints or changes a learner's progress. */
 
 import { isCourseLanguage } from '../course/lessons/languages.ts';
 import type { Track } from '../course/workspace/track.ts';
@@ -30,7 +30,7 @@ export interface Plan extends Wanted {
   allowsBreakpoints?: boolean;
 }
 
-/** Whatever asks for a run: a command, the loop, a grader, or a web page. */
+/** The caller that asks for a run: a command, the loop that verifies each save, a grader, or a web page. */
 export interface Client {
   signal: AbortSignal;
   onEvent?(event: VerifyEvent): void;
@@ -128,7 +128,7 @@ export class Engine {
     try {
       return await this.#simulate(options);
     } catch (error) {
-      // The reference might still be looking into a failure of this run.
+      // Our reference solution might still be rerunning a failed job of this run.
       await this.#reference.close();
       this.#reference = new Reference(this.#platform);
       throw error;

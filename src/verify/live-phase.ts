@@ -19,10 +19,9 @@ const MAX_ATTEMPTS = 2;
 const BAD_DAYS = 3;
 
 /**
- * Runs the checks, in order, against the live nodes. Each starts with new nodes and empty
- * data, except as `canFollow` allows. Each check's randomness depends only on the seed and its own id, so with `--only`, a check
- * does exactly what it did in the full run. Checks that need virtual time are left out.
- * @returns the verdicts with their evidence
+ * Runs the checks, in order, against the live nodes. Each starts with new nodes and empty data, except as `canFollow`
+ * allows. Each check's randomness depends only on the seed and its own id, so with `--only`, a check does exactly what
+ * it did in the full run. Checks that need virtual time are left out.
  */
 export async function verifyLive(options: RunOptions & { stack: Stack }): Promise<VerifyResult> {
   const timeoutScale = new MeasuredTimeoutScale();
@@ -52,14 +51,14 @@ export async function verifyLive(options: RunOptions & { stack: Stack }): Promis
   }
 }
 
-/** Whether a check can use another's nodes, which saves every guided pass some seconds. `live` checks edit no files. */
+/** Whether a check can reuse the previous one's nodes, which saves a few seconds. `live` checks edit no files. */
 function canFollow(before: Check | undefined, check: Check): boolean {
   const nodesOf = ({ services, settings }: Check) => JSON.stringify([services, settings]);
   if (!before?.live || !check.live) return false;
   return nodesOf(before) === nodesOf(check);
 }
 
-/** A deep search tries one deep seed after another, until one doesn't pass. Otherwise, there's one ordinary day. */
+/** In a deep search, tries up to `BAD_DAYS` deep seeds until one doesn't pass. Otherwise, runs the check once. */
 async function runBadDays(check: Check, run: Run, { search }: Track): Promise<Judgment> {
   const began = performance.now();
   const seeds =
@@ -75,7 +74,7 @@ async function runBadDays(check: Check, run: Run, { search }: Track): Promise<Ju
   return { ...judgment, ms: performance.now() - began };
 }
 
-/** The result if the code doesn't even build. It's the first check that fails, like when a node exits at once. */
+/** The result for code that doesn't build. The first check fails, as it does when a node exits on startup. */
 export function notBuilt(error: NodeDidNotStart, options: RunOptions): Promise<VerifyResult> {
   const judge = async () => explainStart(error);
   return judgeInOrder(
@@ -86,8 +85,8 @@ export function notBuilt(error: NodeDidNotStart, options: RunOptions): Promise<V
 }
 
 /**
- * Runs a check, and runs it again if there was no verdict. The second time, a node that lost its port to
- * another program gets a new one. A broken promise is final.
+ * Runs a check, and retries if its situation never arose or another program took a node's port. That node gets a new
+ * port for the retry. A broken promise is final.
  */
 async function runCheck(check: Check, run: Run): Promise<Judgment> {
   const began = performance.now();
@@ -102,7 +101,7 @@ async function runCheck(check: Check, run: Run): Promise<Judgment> {
   }
 }
 
-/** A check can be over while one of its calls is still waiting. The result of that call no longer matters. */
+/** Ignores unhandled rejections from calls that were still pending when their check ended. Rethrows all others. */
 function forgetLateVerdict(reason: unknown): void {
   if (reason instanceof DOMException) return; // Interrupted, or the check's deadline.
   const decided = [CheckEnded, PromiseBroken, CheckInconclusive, NodeDidNotStart];

@@ -19,8 +19,8 @@ export async function loadChecks(session: number, lessons = lessonsPath()): Prom
 }
 
 /**
- * The checks as someone who builds from scratch meets them: with the steps, and after the two that all sessions
- * begin with. The `chapter` of each is its section of the contract.
+ * The stages of the from-scratch track: the two that every session begins with, and then the session's checks,
+ * including those with `isStep`. The `chapter` of each is its section of the contract.
  * @param comesFirst see `Stage`
  * @throws like `loadChecks`
  */
@@ -65,13 +65,13 @@ export async function loadPredictions(session: number, lessons = lessonsPath()):
   return (await importFrom<{ predictions: Predict }>(folder, 'predictions')).predictions;
 }
 
-/** What's measured after a pass from scratch, from `benchmark.ts` in the session's folder. */
+/** Loads `benchmark.ts` from the session's folder. */
 export async function loadBenchmark(session: number): Promise<Benchmark> {
   const folder = join(lessonsPath(), sessionFolder(session));
   return (await importFrom<{ benchmark: Benchmark }>(folder, 'benchmark')).benchmark;
 }
 
-/** For each function's name in TypeScript, the runs in which its listed mutants did impact, most useful first. */
+/** By each function's TypeScript name: the runs in which its listed mutants affected a client, most useful first. */
 export type ImpactRuns = Record<string, { id: string; seed: number }[]>;
 
 /** Reads `impact-runs.ts` in the session's folder. Without one, the search for impact is only slower. */

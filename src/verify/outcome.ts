@@ -1,4 +1,4 @@
-/** What came of judging one promise. It's plain JSON, and every report switches over its `kind`. */
+/** The outcome of judging one promise. It's plain JSON, and every report switches on its `kind`. */
 
 import type { StartFailure } from '../stack/startup/start-failure.ts';
 import type { Hints } from './check.ts';
@@ -15,7 +15,7 @@ export type Outcome =
   | Inconclusive
   | NotJudged;
 
-/** The outcomes that prove a mistake in the learner's code. */
+/** The outcomes that prove a bug in the learner's code. */
 export type Failure = NotStarted | WrongFunction | BrokenPromise;
 
 export interface Kept {
@@ -77,7 +77,7 @@ export interface BrokenPromise extends Mismatch {
   timeline: Timeline;
   /** The last lines that the nodes printed, each after its node's name. */
   output: string[];
-  /** The impact to a client, as a clause: `node1 and node3 both lead in term 4`. */
+  /** The impact on a client, as a clause: `node1 and node3 both lead in term 4`. */
   impact?: string | undefined;
   blame?: Blame;
   /** Help for this particular mistake. */
@@ -139,9 +139,9 @@ export interface Blame {
 
 /** What a function was called with, and what it did. */
 export interface Account {
-  /** The values that decide, most important first. */
+  /** The values that determine the correct result, most important first. */
   facts: Fact[];
-  /** Empty if there's nothing to tell but the call. */
+  /** The test case's events, in order. Empty if there's nothing to show but the call. */
   story: StoryEvent[];
 }
 
@@ -154,7 +154,7 @@ export interface StoryEvent {
   /** Ms since the test case began. */
   at: number;
   text: string;
-  /** How the text goes on, with what came of it: ` returns 3`. It matters more than the end of the text. */
+  /** The event's result, appended to `text`: ` returns 3`. If space is short, it matters more than the end of `text`. */
   result: string;
   /** Where there's no room for all events, those with the lowest ranks are shown. Rank 0 always is. */
   rank: number;

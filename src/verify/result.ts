@@ -27,9 +27,9 @@ export interface VerifyResult {
   runtime: string;
   languages: string[];
   seed: number;
-  /** About what was asked for, which can be less than the session. */
+  /** Covers only the promises that were asked for, which can be fewer than the whole session's. */
   verdict: Verdict;
-  /** Whether the session is passed: both phases ran, and every promise was kept that can be judged for this program here. */
+  /** Whether the session is passed: both phases ran, and the code kept every promise that can be judged here. */
   passed: boolean;
   ms: number;
   /** The factor by which waiting was extended because this machine is busy or slow; 1 on an idle one. */
@@ -45,18 +45,18 @@ export interface VerifyResult {
   unconfirmed?: string | undefined;
   /** Set if a program that's built from scratch has kept all promises in virtual time. */
   comparison?: Comparison;
-  /** Set on call. */
+  /** Set only on the on-call track. */
   incident?: IncidentReport;
 }
 
-/** A program's figures, and those of our solution with the same seeds. */
+/** A program's benchmark results, and those of our solution with the same seeds. */
 export interface Comparison {
   yours: Figures;
   ours: Figures;
 }
 
 export interface Figures {
-  /** What the messages are counted for: `write`, or `second`. */
+  /** The unit that `messages` is counted per: `write`, or `second`. */
   per: string;
   /** Requests between nodes, and frames to clients. Responses don't count. */
   messages: number;
@@ -71,7 +71,10 @@ export function overallVerdict(results: readonly Pick<CheckResult, 'outcome'>[])
   return worstFirst.find((verdict) => verdicts.includes(verdict)) ?? 'inconclusive';
 }
 
-/** The result that a report is about: a failure or a stage to build, or else the next function to write, or else an inconclusive one. */
+/**
+ * The result that a report explains: the first failure or stage to build, or else the next function to write, or else
+ * the first inconclusive one.
+ */
 export function firstToExplain<Result extends Pick<CheckResult, 'outcome'>>(
   results: readonly Result[],
 ): Result | undefined {
@@ -83,7 +86,7 @@ export function firstToExplain<Result extends Pick<CheckResult, 'outcome'>>(
   return problems.sort((one, other) => rank(one) - rank(other))[0];
 }
 
-/** A run's verdict, except that code that isn't written yet hasn't failed. */
+/** A run's verdict, or `unwritten` if the problem to explain is code that isn't written yet. */
 export function statusOfRun({ results, verdict }: VerifyResult): CheckStatus {
   const first = firstToExplain(results);
   return first && statusOf(first.outcome) === 'unwritten' ? 'unwritten' : verdict;
@@ -95,7 +98,7 @@ export function subjectOf({ id, outcome }: Pick<CheckResult, 'id' | 'outcome'>):
   return blameOf(outcome)?.culprit?.id ?? id;
 }
 
-/** The hint to show beside a failure. Once dsc knows the place, a general hint could only lead away from it. */
+/** The hint to show beside a failure. If dsc has located the bug, a general hint is left out: it could mislead. */
 export function nudgeOf({
   outcome,
   hints: [nudge],

@@ -51,9 +51,9 @@ export interface RunOptions extends NodeCode {
 export interface Run extends Pick<RunOptions, 'lesson' | 'seed' | 'onEvent' | 'signal'> {
   stack: BareStack;
   timeoutScale: TimeoutScale;
-  /** Whether the check goes on with the nodes and the data of the one before. */
+  /** Whether the check reuses the nodes and the data of the previous check. */
   keepsNodes?: boolean;
-  /** What only virtual time can do. */
+  /** Set only in virtual time. */
   simulation?: Simulation;
   /** Called after each attempt, with what the check's own clients sent and got. */
   onRequests?: (requests: ProxyMessage[]) => void;
@@ -64,7 +64,7 @@ export interface Attempt {
   outcome: Exclude<Outcome, ToWrite | ToBuild>;
   /** The ids of the exercises whose stubs were called. */
   unwritten?: string[] | undefined;
-  /** Whether the nodes don't seem to know the request at all. */
+  /** Whether the nodes don't seem to implement the request at all. */
   looksMissing?: boolean;
   /** Set if the nodes ran, and dsc interfered with neither them nor their messages. */
   isWithoutFaults?: boolean;
@@ -152,7 +152,7 @@ export function resultOf(
   };
 }
 
-/** Code that doesn't exist yet hasn't failed. */
+/** Turns a failure into `to-build` or `to-write` if its cause is code that isn't written yet. */
 async function classify(
   { outcome, unwritten, looksMissing }: Attempt,
   { stage }: Property,

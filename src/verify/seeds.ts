@@ -1,6 +1,6 @@
 import type { Verdict } from './outcome.ts';
 
-/** Seeds from this one on are deep: they can turn on more than a guided run has time for. See `CheckContext.turnsOn`. */
+/** Seeds from this one on are "deep": they turn on features too slow for a guided run. See `CheckContext.turnsOn`. */
 export const DEEP = 1_000_000;
 
 /** More than any check's `deepSeeds`, so that runs with neighboring seeds share no bad days. */

@@ -47,7 +47,7 @@ export async function run(options: OptionsOf<'book'>, context: Context): Promise
   const workspace = await findWorkspace(context.cwd);
   const progress = workspace === undefined ? undefined : await readProgress(workspace);
   const lesson = progress?.session ? await loadLesson(progress.session) : undefined;
-  // The page before the introduction is for readers without dsc.
+  // Start at the introduction, because the page before it is for readers without dsc.
   const wanted =
     options.chapter ?? (lesson ? await placeToRead(workspace!, lesson, progress!) : 'introduction');
   const { path, anchor } = await findPage(wanted);
@@ -199,7 +199,10 @@ async function serveWorkspace(
   }
 }
 
-/** Outside a workspace, the secret protects nothing but the book's text. */
+/**
+ * Opens the URL, unless there's no terminal or --no-open is set. Outside a workspace, the URL's secret only protects
+ * the book's text.
+ */
 async function openBrowser(
   url: string,
   workspace: string | undefined,

@@ -52,7 +52,7 @@ export async function run(options: OptionsOf<'doctor'>, context: Context): Promi
     ...prepared,
   ];
   if (!options.json && !(await findWorkspace(context.cwd)) && relative(packagePath(), context.cwd) !== '') {
-    // Here, `npx dsc` would ask a registry for a name that isn't ours.
+    // Outside a course folder, `npx dsc` would fetch an unrelated package from npm, so suggest the full path instead.
     const dsc = unbroken(`node ${shellWord(packagePath('bin', 'dsc.js'))}`);
     for (const finding of findings) finding.fix &&= startedWith(dsc, finding.fix);
   }

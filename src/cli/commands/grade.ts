@@ -83,11 +83,11 @@ export async function run(options: OptionsOf<'grade'>, context: Context): Promis
  * make dsc write anywhere.
  */
 function findPlaces(typed: readonly string[], output: string, cwd: string): string[] {
-  // Windows' shells leave the star to the program.
+  // Shells on Windows don't expand `*`, so do it here.
   const expand = (word: string) =>
     word.includes('*') && !existsSync(resolve(cwd, word)) ? globSync(word, { cwd }).sort() : word;
   const all = new Set(typed.flatMap(expand).map((word) => resolve(cwd, word)));
-  // In a regrade, a star also matches the reports.
+  // In a regrade, `*` also matches the folder with the reports, so leave that out.
   const places = [...all].filter((place) => place !== output && place !== join(cwd, GRADES));
   if (places.length === 0)
     throw wrongUse(

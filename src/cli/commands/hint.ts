@@ -21,10 +21,9 @@ import { readCommand } from '../output/read-command.ts';
 import type { OptionsOf } from '../program/program.ts';
 
 /**
- * `dsc hint`: gives a nudge, and the second time, says where to look. If the check has just failed, its report has
- * already given the nudge. If a function's task only states a goal, the third time gives its steps. Our version of it
- * takes `--solution`.
- * For a stage, it gives the nudge and the stage's section of the contract.
+ * `dsc hint`: shows the hints so far, and one more: a nudge, then where to look, and then the steps, if a function's
+ * task only states a goal. A nudge in the last failure's report counts as the first. `--solution` shows our version of
+ * the function. For a stage, it shows the nudge and the stage's section of the contract.
  */
 export async function run(options: OptionsOf<'hint'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
@@ -64,7 +63,7 @@ export interface Hint {
   languages: readonly Language[];
   /** How many hints to show. The third is `steps`. */
   given: number;
-  /** The recipe for a function whose task only states a goal, as Markdown. */
+  /** Step-by-step instructions, as Markdown, for a function whose task only states a goal. */
   steps: string | undefined;
   /** The error that kept dsc from recording it, such as a full disk. The hint is shown anyway. */
   notRecorded: unknown;
@@ -98,7 +97,10 @@ async function stepsOf(check: Property, languages: readonly Language[]): Promise
   return steps && inLanguage(steps, languageOf(languages, 0));
 }
 
-/** Sessions have checks with the same name. A report's `dsc hint bad-day` is about the session that was verified. */
+/**
+ * The session that a check's id refers to, because ids such as `bad-day` are in several sessions: the last one verified
+ * if the check failed or was unwritten there, and otherwise the current one.
+ */
 async function sessionMeant(workspace: string, id: string): Promise<number> {
   const results = await readResults(workspace);
   const checkStatus = results?.sessions[results.session]?.[id];
@@ -123,6 +125,7 @@ async function firstFailing(workspace: string): Promise<{ session: number; id: s
 }
 
 /**
+ * Lays out the hints given so far.
  * @param isSolution whether to show our version of the function instead
  * @throws UserError if that's asked for, but the check isn't a function
  */

@@ -46,7 +46,7 @@ async function courseLines(report: CourseReport, context: Context): Promise<stri
   );
 }
 
-/** If there's a from-scratch folder, says which of the two the list is about. */
+/** If there's a from-scratch folder, says whether the list is about that track or the guided one. */
 async function trackLines({ workspace }: CourseReport, { cwd, paint }: Context): Promise<string[]> {
   const own = await findFromScratch(cwd);
   if (!own) return [];

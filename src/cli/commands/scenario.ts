@@ -12,7 +12,7 @@ import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { EXIT_CODES } from '../verify/present.ts';
 
-/** Plays a scenario on the learner's own nodes, and shows what came of each step. */
+/** Plays a scenario on the learner's own nodes, and shows the result of each step. */
 export async function run(
   { file, live, seed = 1, json }: OptionsOf<'scenario'>,
   context: Context,

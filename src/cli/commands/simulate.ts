@@ -47,7 +47,7 @@ const NO_IMPACT: Record<NoImpact, (name: string) => string> = {
  */
 export async function run(options: OptionsOf<'simulate'>, context: Context): Promise<ExitCode> {
   context.signal.throwIfAborted(); // From here on, this command handles Ctrl-C and cleans up.
-  // A function's name can come first, and is enough to find its session.
+  // If the first argument isn't a session, it's a function's name, which is enough to find its session.
   const isNamed = options.session === undefined || sessionNumber(options.session) !== undefined;
   if (options.function !== undefined || !isNamed) return simulateFunction(options, context);
   const find = options.solution ? solutionTarget : findTarget;

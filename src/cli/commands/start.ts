@@ -274,7 +274,9 @@ async function chooseLanguages(
   return parseLanguages(await askLanguage({ ts: 'TypeScript', py: 'Python', mixed: 'both, in one cluster' }));
 }
 
-/** A program keeps its language. Without a question, a new one gets that of the latest session. */
+/**
+ * An existing program keeps its language, unless --fresh starts it over. A new one defaults to the latest session's.
+ */
 async function chooseProgramLanguage(
   { lang, fresh, yes }: OptionsOf<'start'>,
   workspace: string,

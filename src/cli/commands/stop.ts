@@ -71,7 +71,7 @@ async function stopHere({ cwd }: Context, progress: ProgressLine): Promise<strin
   return withLock(workspace, 'stop', work, { optional: true });
 }
 
-/** Removes separate nodes that a killed `verify` left behind. */
+/** Removes the temporary nodes that a killed `dsc verify` left behind. */
 async function stopNodesAside(workspace: string): Promise<string[]> {
   const stopped: string[] = [];
   for (const home of ['verify', 'verify-solution'].map((name) => stateFolder(workspace, name))) {

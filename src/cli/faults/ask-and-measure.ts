@@ -16,7 +16,7 @@ export async function askAndMeasure(
   context: Context,
 ): Promise<void> {
   const progress = await ProgressLine.create(context, json);
-  // The signal is used before the first fault, so that an interrupted command can undo it.
+  // Reading `context.signal` makes Ctrl-C wait for cleanup, so read it before injecting a fault that has to be undone.
   const { signal } = context;
   progress.step('looking at your nodes');
   try {

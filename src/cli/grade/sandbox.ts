@@ -24,7 +24,7 @@ const sandbox: Sandbox = {
 };
 
 process.umask(0o022);
-// The input ends only if `dsc grade` is gone.
+// Stdin closes only if `dsc grade` has exited.
 const input = createInterface(process.stdin).on('close', () => process.exit(ExitCode.interrupted));
 judge().then(
   (report) => process.stdout.write(`\n${JSON.stringify(report)}\n`, () => process.exit(ExitCode.ok)),
@@ -33,7 +33,7 @@ judge().then(
 
 async function judge(): Promise<PhaseReport> {
   const lines = on(input, 'line');
-  // The first line doesn't count, because some engines put the body of dockerode's own request there.
+  // Skip the first line, because some container engines put the body of dockerode's attach request there.
   await lines.next();
   const [line] = (await lines.next()).value!;
   const request: PhaseRequest = JSON.parse(line);
@@ -53,7 +53,7 @@ function feedbackFor(
     command: commandLine('verify', typed),
     again: commandLine('verify', phase === 'live' ? { ...typed, live: true } : typed),
     flags: { lang },
-    // An incident's folder has none of those commands.
+    // `hasKeys` leaves out suggested commands, which don't work in an incident's folder.
     hasKeys: incident !== undefined,
   });
   return withNpx(lines.join('\n'));

@@ -1,4 +1,4 @@
-/** What the loop leads through once a session is passed: use it, break it, the quiz, an incident, and the next session. */
+/** The steps that follow a passed session: use it, break it, the quiz, an incident, and the next session. */
 
 import { FINALE, loadIncident } from '../../course/incidents/incidents.ts';
 import { chapterNumbers } from '../../course/lessons/sessions.ts';
@@ -36,7 +36,7 @@ export interface Activity {
 const ADDRESS = /\{(\w+)\}/g;
 
 /**
- * The step where the learner is. Looking at it changes nothing, and starts no nodes.
+ * The step that the learner is at. Loading it changes nothing, and starts no nodes.
  * @param stepsBack see `Activity`
  */
 export async function currentActivity(

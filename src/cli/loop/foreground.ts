@@ -4,7 +4,7 @@ import { packagePath } from '../../machine/package-root.ts';
 import { type Context, changed } from '../context.ts';
 import { readKeys } from '../top/keys.ts';
 
-/** How long it takes to read the keys that are waiting, ms. */
+/** How long to spend discarding keys that were typed ahead, ms. */
 const TYPED_AHEAD_MS = 50;
 
 /**
@@ -28,7 +28,7 @@ export async function runDsc(words: readonly string[], { cwd, env }: Context): P
   }
 }
 
-/** Leaves what's on the screen there until the learner has read it. */
+/** Waits for Enter, q, or Escape, so that the learner can read the output before the loop redraws the screen. */
 export async function waitForEnter(context: Context): Promise<void> {
   // Keys that were pressed before this don't count.
   await readKeys(changed(context, { signal: AbortSignal.timeout(TYPED_AHEAD_MS) }), () => false);

@@ -14,7 +14,7 @@ import { goodNews, verdictLines } from './pages.ts';
 import type { Judged, LoopState } from './state.ts';
 import type { Frame } from './terminal.ts';
 
-/** The impact has its room from the start, so that the verdict doesn't change when it's found. */
+/** Reserve three lines for the bug's impact, so that the screen doesn't jump when it's found. */
 const IMPACT_LINES = 3;
 
 export function frameOf(state: LoopState, context: Context): Frame {
@@ -69,7 +69,7 @@ function linesWhileChecking({ view, options }: LoopState, room: number, context:
   const news = view.news.map(({ text, isGood }) =>
     isGood ? goodNews(text, context) : paragraph('', text, width),
   );
-  // Where lines are only appended, it's still there.
+  // If output is only appended, the previous result is still visible above.
   if (!view.previous || !view.busy || !isTTY) return news;
   const top = [...news, paint.bold('Checking again. This was the previous result:')];
   return stacked(top, verdictLines(view.previous, options, room - heightOf(top, width) - 1, context));

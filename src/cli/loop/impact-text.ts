@@ -1,4 +1,4 @@
-/** Lays out what a function's bug does to a cluster, while dsc is still searching, and afterward. */
+/** Lays out a bug's impact: the promise that a cluster breaks when it runs the learner's faulty function. */
 
 import { NO_IMPACT_FOUND, NO_IMPACT_SEARCH, searchWords, TITLES } from '../../verify/report/wording.ts';
 import type { Context } from '../context.ts';
@@ -35,7 +35,7 @@ function bestRunOf(search: ImpactSearch): BrokenRun | undefined {
 function statusLines(search: ImpactSearch, { paint, width, isTTY }: Context): string[] {
   switch (search.state) {
     case 'searching': {
-      // Where lines can only be appended, every number would take a line of its own.
+      // If output is only appended, leave out the run count, because each update would print another line.
       const words = searchWords(search.first !== undefined, isTTY ? search.progress : undefined);
       const wait = search.first ? [] : ["You don't have to wait. If you go back, dsc keeps looking."];
       return [`${words} ...`, ...wait].map((text) => paint.dim(paragraph('', text, width)));

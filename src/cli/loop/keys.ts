@@ -48,13 +48,13 @@ export function keysOf(state: LoopState): Key[] {
   return keys;
 }
 
-/** The page is there at once, so that the next key is about it, even if its lines take a moment. */
+/** Opens a page before its lines are loaded, so that the next key already applies to it. */
 export function openPage({ view }: LoopState, content: PageContent): Effect[] {
   view.page = { content, lines: [] };
   return [{ type: 'load-page', content }];
 }
 
-/** The ticket and the evidence are always a key away. */
+/** The keys in an incident's folder. Those for the ticket and the evidence are available on every screen. */
 function onCallKeys(state: LoopState): Key[] {
   const { view } = state;
   const { judged, page } = view;
@@ -86,7 +86,7 @@ function onCallKeys(state: LoopState): Key[] {
   return [...keys, { name: 'q', does: 'quit', press: () => [{ type: 'leave', to: 'quit' }] }];
 }
 
-/** A scenario's steps are on the screen already, so there's more only if a response was cut off. */
+/** The verdict's keys, without `m` (more) if the screen already shows the scenario's steps and whole responses. */
 function incidentVerdictKeys(state: LoopState, judged: Judged): Key[] {
   const { incident, results } = judged.result;
   const keys = verdictKeys(state, judged, firstToExplain(results));
@@ -118,7 +118,10 @@ function activityKeys(state: LoopState): Key[] {
   return keys;
 }
 
-/** A nudge, then where to look, and then the steps. Our version has its own key, so that no one sees it by accident. */
+/**
+ * `h` shows a nudge, then where to look, and then the steps. Our solution has its own key, so that no one sees it by
+ * accident.
+ */
 function hintKeys(state: LoopState, { snapshot }: Judged, check: CheckResult): Key[] {
   const { kind } = causeOf(check.outcome);
   const content = state.view.page?.content;
@@ -183,7 +186,7 @@ function replay(state: LoopState, run: string, check: CheckResult): Effect[] {
 
 function handOver(state: LoopState, to: Foreground): Effect[] {
   state.hasTerminal = false;
-  // A run that has no verdict yet would hold the lock, so it starts over afterward.
+  // A run without a verdict would keep holding the folder's lock, so cancel it, and run it again afterward.
   const postponed = state.view.judged ? [] : requestRun(state, 'asked');
   // The search would slow down a debugger's start, so it starts over, too.
   if (state.view.impact?.state === 'searching') postponed.push({ type: 'cancel-search' });

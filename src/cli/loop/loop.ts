@@ -1,4 +1,7 @@
-/** The loop's shell: it turns saves and keys into events for `step`, and carries out the effects. */
+/**
+ * The loop is dsc's watch mode. This file does its I/O: it turns saves and keys into events for `step`, and carries out
+ * the effects that `step` returns.
+ */
 
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -52,8 +55,8 @@ const WAIT_FOR_OTHERS_MS = 120_000;
 const KEY_NAMES: Readonly<Record<string, string>> = { return: 'Enter', escape: 'b' };
 
 /**
- * Judges the learner's code now and after every save, shows the verdict with the keys that apply, and leads on
- * through the session after a pass. If another session is started, it follows.
+ * Judges the learner's code now and after every save, shows the verdict with the keys that apply, and after a pass,
+ * guides the learner through the rest of the session. If another session is started, the loop switches to it.
  * @throws UserError if the command was used incorrectly, because saving a file can't fix that
  */
 export async function runLoop(
@@ -61,7 +64,7 @@ export async function runLoop(
   context: Context,
   engine: Engine,
 ): Promise<ExitCode> {
-  // On call, a plan can fail because of the scenario, and saving a file does fix that.
+  // In an incident's folder, don't plan yet: a bad scenario file makes planning fail, and saving a file does fix that.
   const isOnCall = await findIncident(context.cwd);
   const target = isOnCall ? await findTarget(context.cwd) : (await planCommand(options, context.cwd)).target;
   const { session } = await readProgress(target.workspace);
@@ -81,7 +84,7 @@ class Loop {
   #cancel = new AbortController();
   /** Cancels only that search. */
   #cancelSearch = new AbortController();
-  /** Runs and what they save, one after another. */
+  /** Runs, and the work that must not overlap with them, such as saving a result, one at a time. */
   readonly #runs = new Queue();
   #screen: { terminal: Terminal; close: AbortController } | undefined;
   #leavingTo: Foreground | 'quit' | undefined;
@@ -196,7 +199,7 @@ class Loop {
     }
   }
 
-  /** Errors that the learner can fix are shown, and all others end the loop. Those after `canceled` aborts don't matter. */
+  /** Shows errors that the learner can fix, and ends the loop on any other. Ignores errors once `canceled` aborts. */
   async #try<T>(work: () => Promise<T>, canceled?: AbortSignal): Promise<T | undefined> {
     try {
       return await work();
@@ -318,7 +321,7 @@ class Loop {
       },
     };
     const verify = () => verifySession(this.#engine, plan, client);
-    // On call, no live nodes run, so every change is a save.
+    // In an incident's folder, no live nodes run that could write files, so every change is the learner's.
     if (plan.target.track.kind !== 'on-call') this.#saves.beginRun();
     const result = await this.#try(
       () => withLock(workspace, 'verify', verify, { waitMs: WAIT_FOR_OTHERS_MS, signal }),
@@ -339,7 +342,7 @@ class Loop {
     const onProgress = (run: number, of: number) => report({ state: 'searching', progress: { run, of } });
     const onBroken = (first: BrokenRun) => report({ state: 'searching', first });
     const { recordImpact } = await import('../../session/record-impact.ts');
-    // The verdict stands, whatever happens to this search.
+    // If this search fails, the verdict is still valid, so only bugs in dsc are rethrown.
     const impact = await recordImpact(this.#state.target, { name, seed, signal, onProgress, onBroken }).catch(
       rethrowIfBug,
     );

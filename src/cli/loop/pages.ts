@@ -55,12 +55,15 @@ export async function pageLines(
     case 'list':
       return listLines(target, context);
     case 'impact':
-      // This page follows the search, so the frame draws it.
+      // This page changes as the search goes on, so frame.ts draws it.
       return [];
   }
 }
 
-/** The verdict, without the commands that keys stand for. @param room how many lines it should take */
+/**
+ * The verdict, without the suggested commands, because the loop has keys for those.
+ * @param room how many lines it should take
+ */
 export function verdictLines(
   judged: Judged,
   options: LoopState['options'],

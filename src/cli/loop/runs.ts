@@ -13,7 +13,7 @@ import type { Snapshot } from './snapshot.ts';
 import type { Delivered, Effect, LoopState, Occasion, View } from './state.ts';
 import { emptyView } from './state.ts';
 
-/** A learner who hasn't saved anything for this long is looking at the result, ms. */
+/** After a save, live nodes wait this long, ms, in case the learner is still typing and saves again. */
 const TYPING_STOPS_AFTER_MS = 2_000;
 
 const CHECKS_BEGIN =
@@ -26,6 +26,7 @@ export function requestRun(state: LoopState, occasion: Occasion, news?: string):
   return [{ type: 'cancel' }, ...beginDueRun(state)];
 }
 
+/** Starts the requested run, if there is one, unless a run is in progress or another program has the terminal. */
 export function beginDueRun(state: LoopState): Effect[] {
   const { due } = state;
   if (!due || !state.hasTerminal || state.run.phase !== 'idle') return [];
@@ -76,7 +77,7 @@ export function onResult({ run, view }: LoopState, delivered: Delivered): Effect
   if (run.phase !== 'judging') return [];
   const { result } = delivered;
   const first = firstToExplain(result.results);
-  // A pass takes all stages, so a resumed run that finds no problem has no verdict yet.
+  // A resumed run skips the earlier stages, so it can't pass. If it finds no problem, `onRunEnded` starts a full run.
   if (run.isResumed && !first) return [];
   view.judged = { ...delivered, snapshot: run.snapshot, isResumed: run.isResumed };
   // Someone who comes back to a solved incident doesn't need its ticket.
@@ -87,7 +88,7 @@ export function onResult({ run, view }: LoopState, delivered: Delivered): Effect
   return search;
 }
 
-/** Begins the search for impact again, if it had to make way for something else. */
+/** Restarts the search for the bug's impact, if it was canceled while another program had the terminal. */
 export function resumeSearch({ judged, impact }: View): Effect[] {
   return judged && impact?.state === 'searching' ? searchForImpact(judged.result) : [];
 }
@@ -203,10 +204,10 @@ function rememberFailure(
   state: LoopState,
   { verdict, seed, notSimulated, phases, results }: VerifyResult,
 ): void {
-  // A run that the machine stopped doesn't show that the bug is gone.
+  // Keep the seed after a problem with the environment, because such a run doesn't show that the bug is gone.
   if (verdict !== 'environment') state.seed = verdict === 'fail' ? seed : undefined;
   const first = firstToExplain(results);
-  // A compiler's error says nothing about how far the program has come.
+  // If the nodes didn't start, as after a compile error, keep the stage at which the next run resumes.
   if (first && causeOf(first.outcome).kind === 'not-started') return;
   const isLiveOnly = notSimulated !== undefined || phases.every(({ runtime }) => runtime !== 'simulated');
   state.stuckAt = first?.stage && isLiveOnly && state.options.simulated !== true ? first.id : undefined;

@@ -1,6 +1,6 @@
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 
-/** Files that no node writes. Others can be code, too. */
+/** File names that are certainly code, so a node didn't write them. Other files can be code, too. */
 const CODE =
   /(\.([cm]?[jt]s|py|go|rs|java|kt|scala|cs|[ch](pp)?|cc|rb|php|exs?|erl|hs|ml|swift|zig|sh|toml|ya?ml)|Dockerfile|Makefile)$/;
 
@@ -8,9 +8,9 @@ const CODE =
 const TEMPORARY = /\.([cm]?[jt]s|py|go|rs|java)[._][^\\/]+$/;
 
 /**
- * Tells a learner's saves from what nodes write next to their code, which would start one run after another. A name
- * such as `config.json` doesn't show which it is. So every change is a save, unless the file also changed during the
- * latest run and isn't clearly code.
+ * Distinguishes a learner's saves from files that nodes write next to their code, which would trigger runs endlessly. A
+ * name such as `config.json` could be either. So every change is a save, unless the file also changed during the latest
+ * run and isn't clearly code.
  */
 export class Saves {
   readonly #data = new Set<string>();

@@ -59,7 +59,7 @@ function lastRunFile(workspace: string): string {
   return stateFolder(workspace, 'last-pass.json');
 }
 
-/** By session. Finding them takes longer than a save should wait. */
+/** The names of each session's tasks, cached because loading them is too slow to repeat on every save. */
 const taskNames = new Map<number, string[]>();
 
 async function ownFunctions({ lesson, languages, track }: SessionTarget): Promise<FunctionCheck[]> {

@@ -1,4 +1,4 @@
-/** The loop's state, what can happen to it, and what it can ask for. `step.ts` connects the three. */
+/** The state, events, and effects of the loop (dsc's watch mode). `step.ts` has the transitions. */
 
 import type { Named } from '../../course/derive/our-versions.ts';
 import type { IncidentHints } from '../../session/on-call/incident-hints.ts';
@@ -23,9 +23,9 @@ export interface LoopState {
   /** False while something else, such as a debugger, has the terminal. No run begins then. */
   hasTerminal: boolean;
   run: RunPhase;
-  /** The run that has to come next, and the sentence that announces it. */
+  /** The requested run that hasn't started yet, and the sentence that announces it. */
   due: { occasion: Occasion; news: string | undefined } | undefined;
-  /** The seed of the last failure. It's used until the code passes, or else a rare bug would come and go. */
+  /** The seed of the last failure. The next run reuses it, so that a rare bug doesn't seem fixed by chance. */
   seed: number | undefined;
   /** The stage at which the last run on live nodes ended. The next save resumes there, because live stages are slow. */
   stuckAt: string | undefined;
@@ -49,7 +49,7 @@ export type RunPhase =
 
 /** What's on the screen. Each run begins with a new one. */
 export interface View {
-  /** What there is to say until there's a verdict. */
+  /** Progress messages, shown until there's a verdict. */
   news: { text: string; isGood: boolean }[];
   /** What dsc is doing right now. */
   busy: string | undefined;
@@ -84,7 +84,7 @@ export interface Delivered extends SessionResult {
   task?: TaskDetails | undefined;
 }
 
-/** The search for a cluster that a function's bug breaks. */
+/** The search for a bug's impact: a simulated run in which the learner's faulty function breaks a promise. */
 export type ImpactSearch =
   | { state: 'searching'; progress?: { run: number; of: number }; first?: BrokenRun }
   | ({ state: 'found'; run: string | undefined } & BrokenRun)

@@ -14,8 +14,8 @@ import type { Effect, LoopEvent, LoopState } from './state.ts';
 import { emptyView } from './state.ts';
 
 /**
- * Every decision of the loop. Like the Raft core that learners write, it has no clock, files, or terminal: it updates
- * the state, and returns what the shell in `loop.ts` has to do.
+ * The loop's state machine. Like the Raft core that learners write, it has no clock, files, or terminal: it updates
+ * `state` in place, and returns the effects for `loop.ts` to carry out.
  */
 export function step(state: LoopState, event: LoopEvent): Effect[] {
   const { view } = state;
@@ -39,7 +39,7 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
         `${event.names.length === 1 ? event.names[0] : 'Your files'} changed.`,
       );
     case 'progress-changed':
-      // The error might have been a merge conflict in that very file.
+      // After an error, run again, because it might have been a merge conflict in the progress file.
       return [{ type: 'read-session' }, ...(view.error ? requestRun(state, 'arrived') : [])];
     case 'session-read':
       return onSessionRead(state, event.target);
@@ -89,7 +89,7 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
   }
 }
 
-/** Catches up with what other commands have done. */
+/** Handles changes that other commands made to the learner's progress, such as starting another session. */
 function onSessionRead(state: LoopState, target: SessionTarget): Effect[] {
   const isSame =
     target.lesson.number === state.target.lesson.number && formatTrack(target) === formatTrack(state.target);

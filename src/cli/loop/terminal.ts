@@ -11,7 +11,7 @@ export interface Frame {
   title: string;
   /** @param room how many lines fit; Infinity if there's no limit */
   body(room: number): string[];
-  /** Whether the body's end matters most if it doesn't fit. */
+  /** Whether to start scrolled to the end if the body doesn't fit. */
   fromEnd?: boolean;
   /** What dsc is doing right now. Undefined if it's waiting for the learner. */
   busy?: string | undefined;
@@ -61,7 +61,7 @@ export function wholeScreen(context: Context, current: () => Frame): Terminal {
     firstLines = begins;
     top = Math.max(0, Math.min(top, body.length - room));
     const rows = Array.from({ length: room }, (_, line) => body[top + line] ?? '').join('\n');
-    // An address can be clicked only if it's the terminal that wraps it.
+    // Join long lines again, because a URL is clickable only if the terminal wraps it itself.
     const shown = rows.replaceAll(`\n${CONTINUED}`, '').replace(CONTINUED, '').split('\n');
     const more = `Lines ${top + 1} to ${top + room} of ${body.length}. The arrow keys and Space scroll.`;
     const status = (busy ?? [cut(body.length > room ? more : WAITING, width)]).map((line) => paint.dim(line));

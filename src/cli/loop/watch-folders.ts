@@ -23,9 +23,9 @@ export interface FolderListener {
 }
 
 /**
- * Reports changes to source files in these folders, no matter how an editor or git writes them. If a folder
- * doesn't exist yet, it's watched as soon as it's created.
- * @param anyLanguage whether the folders can hold any program, rather than the guided code
+ * Reports changes to source files in these folders, no matter how an editor or git writes them. If a folder doesn't
+ * exist yet, it's watched as soon as it's created.
+ * @param anyLanguage whether the folders hold a program written from scratch, so that `IGNORED` doesn't apply
  * @returns once it's ready to notice every change; `close` stops watching
  */
 export async function watchFolders(

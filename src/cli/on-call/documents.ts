@@ -1,4 +1,4 @@
-/** What there is to read during an incident. */
+/** Renders the texts that a learner can read during an incident, such as the ticket, the hints, and the answer. */
 
 import { join } from 'node:path';
 import { describeChanges } from '../../course/incidents/deployment.ts';
@@ -26,7 +26,10 @@ const TIMELINE_INDENT = 17;
 const CHANGES_COME_LATER = `The recent changes arrive once your scenario reproduces the incident, and needs each of its
 faults. Then you'll have a theory to check them against. You can read the code already.`;
 
-/** The answer comes with the recent changes. @param target in an incident's folder */
+/**
+ * Showing the answer also writes the list of recent changes (`changes.md`) to the incident's folder.
+ * @param target must be in an incident's folder
+ */
 export async function documentLines(
   document: IncidentDocument,
   target: SessionTarget,

@@ -15,7 +15,7 @@ const BUILT: Readonly<Record<SystemName, string>> = {
   consensus: 'Raft, and a linearizable store on top of it',
 };
 
-/** What the learner has built and survived. It lists only what their progress shows. */
+/** Lists the systems whose sessions the learner has all passed, and the incidents that they've solved. */
 export async function endingLines(cwd: string, { paint, width }: Page): Promise<string[]> {
   const { sessions } = await readProgress(dirname(await onCallFolder(cwd)));
   const bySystem = [...Map.groupBy(await loadLessons(), ({ system }) => system)];

@@ -1,4 +1,4 @@
-/** What other commands do in an incident's folder, where most of them would give its bug away. */
+/** Restricts dsc's commands in an incident's folder, where most of them would give the bug away. */
 
 import { sessionNumber } from '../../course/lessons/sessions.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
@@ -11,7 +11,7 @@ import { ProgressLine } from '../output/progress.ts';
 import type { CommandName } from '../program/program.ts';
 import { documentLines } from './documents.ts';
 
-/** The commands that work as usual, each with the options that it can have. */
+/** The commands that are allowed, each with its allowed options. */
 const ALLOWED: Partial<Record<CommandName, readonly string[]>> = {
   verify: ['watch', 'json', 'reporter', 'output'],
   start: ['runtime', 'yes', 'fresh', 'set', 'book', 'json'],
@@ -54,7 +54,7 @@ export function notInIncident(): UserError {
   });
 }
 
-/** Each call adds one. */
+/** Shows the hints so far, and one more. */
 async function giveHint(target: SessionTarget, context: Context): Promise<void> {
   const engine = new Engine(LOCAL);
   const progress = await ProgressLine.create(context, false);

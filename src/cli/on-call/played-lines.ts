@@ -6,14 +6,14 @@ import { inline } from '../output/inline.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
 import { stacked } from '../output/rows.ts';
 
-/** A response gets this many columns, unless the learner asks for more. */
+/** A response is cut to this many columns, unless the output is verbose. */
 const RESULT_COLUMNS = 200;
 
 const INDENT = '    ';
 
 type Options = Page & { verbose?: boolean };
 
-/** Each step with its response, and the nodes and the people whenever they've changed. */
+/** Lists each step of a scenario with its response, plus the nodes' states and the users' screens when they change. */
 export function playedLines(played: readonly PlayedStep[], { paint, width, verbose }: Options): string[] {
   return played.flatMap(
     ({ line, text, result, nodes, screens, showsImpact, isInBackground, endedAt = 0 }, index) => {
@@ -36,7 +36,7 @@ export function playedLines(played: readonly PlayedStep[], { paint, width, verbo
   );
 }
 
-/** @returns undefined if one of the session's checks has failed, which is explained as usual */
+/** @returns undefined if one of the session's checks failed; the caller explains that like any other failed check */
 export function incidentLines(
   { folder, phase, played, text }: IncidentReport,
   options: Options & { hasKeys?: boolean },
@@ -63,7 +63,7 @@ export function incidentLines(
   return stacked(playedLines(played, options), [...verdict, paint.dim(say(where))]);
 }
 
-/** Whether `playedLines` leaves anything out, unless it's verbose. */
+/** Whether `playedLines` cuts off any response when it isn't verbose. */
 export function isShortened(played: readonly PlayedStep[]): boolean {
   return played.some(({ result = '' }) => cut(result, RESULT_COLUMNS) !== result);
 }

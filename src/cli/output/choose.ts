@@ -9,7 +9,7 @@ export function besideMarks({ paint, width }: Page): Page {
 }
 
 /**
- * Asks the person at the terminal to choose the right option.
+ * Asks the person at the terminal to choose an option.
  * @param message the question; it can have several lines, like the options
  * @returns the index of the chosen option
  */

@@ -43,7 +43,10 @@ export function paragraph(lead: string, text: string, width: number): string {
   return lead + wrap(asTyped(text), Math.max(LEAST_ROOM, room)).replaceAll('\n', `\n${indent}`);
 }
 
-/** @param hard also break long words, so that nothing sticks out of a table's cell */
+/**
+ * Wraps a text at `width` columns, keeping commands and `unbroken` text on one line.
+ * @param hard also break commands and long words, so that nothing sticks out of a table's cell
+ */
 export function wrap(text: string, width: number, { hard = false } = {}): string {
   if (width === Infinity) return text.replaceAll(NO_BREAK_SPACE, ' ');
   const whole = hard ? text : text.replace(COMMAND, unbroken);

@@ -5,7 +5,7 @@ import { timelineNote } from '../../verify/report/wording.ts';
 import { cut } from './cut.ts';
 import { wrap } from './paragraph.ts';
 
-/** The width of a lane, which must be even. */
+/** The width of a lane (a participant's column), which must be even. */
 const WIDEST_LANE = 12;
 const NARROWEST_LANE = 6;
 

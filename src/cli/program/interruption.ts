@@ -8,7 +8,7 @@ import { asTyped } from '../output/as-typed.ts';
  */
 const SAME_INTERRUPTION_MS = 1_000;
 
-/** How many programs have been given the terminal. */
+/** How many `runInForeground` calls are in progress. While there are any, Ctrl-C doesn't interrupt dsc itself. */
 let inForeground = 0;
 
 /** Nothing is reading the output anymore, because the pipe's reader exited or the terminal was closed. */
@@ -35,7 +35,10 @@ export class Interruption {
     stderr.on('error', () => {});
   }
 
-  /** Aborts when the command should end. Once a command has used this, it has to end on its own. */
+  /**
+   * Aborts when the command should end. Reading this property installs the signal handlers, so from then on, the
+   * command has to end on its own.
+   */
   get signal(): AbortSignal {
     if (!this.#isHandled) {
       this.#isHandled = true;

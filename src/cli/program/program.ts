@@ -328,7 +328,7 @@ type Declared = ReturnType<
   ReturnType<typeof addCourseCommands | typeof addClusterCommands | typeof addOtherCommands>[number]['opts']
 >;
 
-/** Lets a caller pass on an option that might be missing. */
+/** Lets optional fields also be set to undefined, so that a caller can pass on an option that might be missing. */
 type MayBeUndefined<Options> = {
   [Key in keyof Options]: undefined extends Options[Key] ? Options[Key] | undefined : Options[Key];
 };
@@ -355,7 +355,7 @@ interface CommandHelp {
 /** @param usage the command's name and its arguments: `logs [node]` */
 type Add = <Usage extends string>(usage: Usage, help: CommandHelp) => Command<[], WordsOf<Usage>>;
 
-/** The commands that it adds get their arguments by name, like their options. */
+/** Returns a function that declares commands. Each one dispatches its arguments by name, together with its options. */
 function adderFor(program: Command, dispatch: Dispatch): Add {
   return <Usage extends string>(usage: Usage, { summary, description, example }: CommandHelp) => {
     const command = program

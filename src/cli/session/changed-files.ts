@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import type { Scaffolded } from '../../course/workspace/scaffold.ts';
 import { unbroken } from '../output/paragraph.ts';
 
-/** How many files a sentence names. It counts the rest. */
+/** The most files that a sentence lists by name before it says "and 3 more". */
 const MOST_NAMED = 4;
 
 /**

@@ -10,7 +10,7 @@ import { readProgressWithRuns } from '../../session/saved-results.ts';
 import { type CourseEntry, courseEntries } from './course-entries.ts';
 
 export interface CourseReport {
-  /** Undefined if there's no course folder, and so is `progress`. */
+  /** This and `progress` are undefined if there's no course folder. */
   workspace: string | undefined;
   progress: Progress | undefined;
   sessions: SessionReport[];

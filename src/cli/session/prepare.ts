@@ -17,7 +17,7 @@ import type { Report } from '../../stack/runtime.ts';
 import type { Finding } from '../output/finding.ts';
 import { commandLine, commandWords, type OptionsOf } from '../program/program.ts';
 
-/** This check needs the proxy, a disk, and every package that nodes import. */
+/** The check that shows a machine is ready. It uses the proxy, a disk, and every package that nodes import. */
 const PROOF = { session: '7', check: ['two-servers-one-room'], solution: true as const };
 
 /** With `DSC_OFFLINE`, dsc pulls no images, and its Docker builds have no network. */
@@ -68,7 +68,7 @@ export async function prepareMachine(report: Report, signal: AbortSignal): Promi
   return [...findings, summary];
 }
 
-/** Pins the environment, because the class might be months away. */
+/** Creates the Python environment, and exempts it from cache pruning, because the class might be months away. */
 async function preparePython(report: Report): Promise<void> {
   await pin(environmentOf(await pythonEnvironment(report)));
 }

@@ -43,7 +43,7 @@ export function renderEntries(entries: readonly CourseEntry[], { paint, width }:
   return rows.map(([label, title]) => paragraph(`${label}  `, title!, width));
 }
 
-/** Like `renderEntries`, but once there's progress, with as many columns for it as there's room for. */
+/** Like `renderEntries`, but adds as many progress columns as fit, if there's any progress to show. */
 export function renderProgressTable(sessions: readonly SessionReport[], page: Page): string[] {
   if (!sessions.some((session) => hasBegun(session) || session.quiz)) return renderEntries(sessions, page);
   const longestTitle = widest(sessions.map(({ title }) => title));

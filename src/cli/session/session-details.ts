@@ -71,7 +71,10 @@ export async function renderChecks(session: number, context: Context): Promise<s
   return [heading, ...rows, ...notJudgedSection(open, context)];
 }
 
-/** The functions and checks of a session, in the order in which dsc asks for them, each with its last result; null if there's none, and perhaps why. */
+/**
+ * A session's functions and checks, in the order that dsc asks for them. `verdict` is the last result, or null if there's
+ * none. In that case, `why` can give the reason.
+ */
 async function checksOf(
   session: number,
   cwd: string,

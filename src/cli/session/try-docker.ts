@@ -30,7 +30,7 @@ export async function tryDocker(
     state,
     text: `${engine.description}${text}`,
   });
-  // Another finding says if there's no course folder, or a damaged one.
+  // A missing or damaged course folder is reported by another finding.
   const target = await findTarget(cwd).catch(rethrowIfBug);
   if (target && (await chosenRuntime(target.workspace))) {
     return [finding('good', '; not tried, because this course folder uses processes')];

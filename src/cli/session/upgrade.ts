@@ -30,7 +30,7 @@ async function currentWorkspace(context: Context): Promise<string | undefined> {
 }
 
 /**
- * Writing a session's files makes the folder this version's, so this asks first if it's from an older one.
+ * Asks for confirmation if the course folder is from an older dsc, because writing a session's files upgrades it.
  * @param yes whether the learner has already agreed
  * @returns false if the learner declined
  * @throws UserError `folder-newer`, or `needs-yes` without a terminal

@@ -32,7 +32,7 @@ export interface Started extends Pick<SessionTarget, 'lesson' | 'languages' | 't
   solution: boolean;
 }
 
-/** The book in the browser, with the nodes next to the text. */
+/** The result of serving the book, which shows the running nodes next to the text. */
 export interface BookBeside {
   /** The URL of the session's chapter. */
   url?: string;
@@ -118,7 +118,7 @@ async function languageNotes({ lesson, languages, before, here, written }: Start
 
 /**
  * Where to read, and the command that comes next.
- * @param here the course folder; undefined if there's nothing to type
+ * @param here the course folder's path; undefined to leave out the next command
  */
 export function nextSteps(
   firstPage: string,

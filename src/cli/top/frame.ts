@@ -27,7 +27,7 @@ export interface FrameOptions extends Size {
   notice?: string;
 }
 
-/** The lines that a part's heading takes up. If there's no room for more, the part is left out. */
+/** The lines that a section's heading takes up. A section is left out if there's only room for its heading. */
 const LEAST_LINES = 2;
 const MAX_FAULTS = 3;
 
@@ -95,7 +95,7 @@ function glyphOf({ role, cut }: NodeSign): string {
   return cut && role === 'follower' ? '◌' : GLYPHS[role];
 }
 
-/** As in the book: yellow leads, red is cut off, and gray is dead. */
+/** The same colors as in the book: yellow for the leader, red for a node that's cut off, and gray for a dead one. */
 function colorOf({ role, cut }: NodeSign, paint: ChalkInstance): ChalkInstance {
   if (cut) return paint.red;
   if (role === 'dead') return paint.gray;

@@ -3,7 +3,7 @@ import { type SystemView, systemOf } from '../../systems/systems.ts';
 import { cut } from '../output/cut.ts';
 import { renderTable } from '../output/table.ts';
 
-/** What matters about a system, in lines of at most `width` columns. */
+/** The system-specific state of the nodes, as a table in lines of at most `width` columns. */
 export function systemLines(view: SystemView, width: number): string[] {
   const { about, heads, rows } = systemOf(view).table(view);
   const table = rows.length === 0 ? [] : renderTable([heads, ...rows.map((row) => row.map(cellText))]);

@@ -1,4 +1,4 @@
-/** Lays out a check's failure. The story comes first, so that the verdict is on the screen when the report ends. */
+/** Lays out a check's failure. The timeline comes first, so that the verdict is on the screen when the report ends. */
 
 import { drawHistory } from '../../verify/linearizability/draw.ts';
 import type { BrokenPromise, Mismatch } from '../../verify/outcome.ts';
@@ -9,7 +9,7 @@ import { type Page, paragraph } from '../output/paragraph.ts';
 import { block, heightOf, row, section, stacked } from '../output/rows.ts';
 import { laneNames, renderTimeline } from '../output/timeline.ts';
 
-/** How many events are shown, whatever the terminal's size. Fewer don't tell a story. */
+/** The fewest and the most timeline events to show, whatever the terminal's size. */
 const EVENTS = { least: 6, most: 40 };
 
 interface ReportPage extends Page {
@@ -44,7 +44,7 @@ export function withStory(last: string[], failure: BrokenPromise, room: number, 
   const shown = (lines: string[]) => lines.map((line) => withShownPaths(line, page));
   const hasPrints = timeline.rows.some(({ kind }) => kind === 'print');
   const drawing = fittedTimeline(timeline, room - 1 - heightOf(verdict, width), page);
-  // If the top is off the screen, the lanes need their names again.
+  // If the top scrolls off the screen, repeat the participants' names below the timeline.
   const isTooLong = heightOf([...drawing, ...verdict], width) > room;
   if (isTooLong) drawing.push(...laneNames(timeline, paint, width - 4));
   return stacked(

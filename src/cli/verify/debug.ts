@@ -66,7 +66,7 @@ export async function debug(
   const calls: Plan = { ...plan, functions, checks: [], seed, phases: 'virtual' };
   const client = { signal: new AbortController().signal };
   let verified = await engine.verify({ ...calls, allowsBreakpoints: true }, client);
-  // Without a wrong result, a call that reaches a breakpoint will do.
+  // If no result is wrong, look for a call that reaches one of the learner's breakpoints instead.
   const isRight = !verified.failed?.call;
   if (isRight && source.languages.includes('python')) verified = await engine.verify(calls, client);
   await engine.close();

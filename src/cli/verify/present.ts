@@ -70,7 +70,7 @@ async function summarize(
   context.print(...lines, ...healedNote(healed, context));
 }
 
-/** Says that the learner's own faults are gone, if there were any. */
+/** Says that dsc has healed the faults that the learner had injected. Empty if there were none. */
 export function healedNote(healed: readonly string[], { width }: Context): string[] {
   const note = `Your nodes are running again, without the faults you had injected: ${healed.join('; ')}.`;
   return healed.length === 0 ? [] : ['', paragraph('', note, width)];
@@ -99,7 +99,7 @@ export async function prepareReport(file: string): Promise<void> {
   });
   await rm(probe);
   const existing = await stat(file).catch(() => undefined);
-  // If this run ends early, an older report mustn't pass for its result.
+  // Empty an older report, so that it isn't mistaken for this run's result if the run ends early.
   if (existing?.isFile()) await atomicWrite(file, '');
   if (!existing?.isDirectory()) return;
   throw new UserError(`${file} is a folder.`, {

@@ -10,7 +10,7 @@ import { block, heightOf, row, stacked } from '../output/rows.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
 import { expectedAndSeen, withStory } from './broken-promise.ts';
 
-/** The end of a bug's timeline matters more than empty lines. */
+/** The lines to reserve for the end of a bug's timeline. The stage's empty lines are dropped to make room. */
 const STORY_LINES = 8;
 
 type StageResult = CheckResult & { stage: Stage };
@@ -18,7 +18,7 @@ type StageResult = CheckResult & { stage: Stage };
 interface Card {
   title: string;
   mismatch: Mismatch;
-  /** The first thing to go if there's too little room, after the empty lines. */
+  /** Dropped if the card doesn't fit even without its empty lines. */
   hint: string[];
   footer: readonly string[];
 }
@@ -39,9 +39,9 @@ export function stageToBuild(
 }
 
 /**
- * The same for a bug. What led to it comes first, so that the stage is on the screen when the report ends. A screen
- * that scrolls begins with the stage instead.
- * @param footer the last rows; undefined on a screen that scrolls
+ * Like `stageToBuild`, but for a stage that fails because of a bug. The timeline comes first, so that the stage is on
+ * the screen when the report ends. The loop's scrolling screen begins with the stage instead.
+ * @param footer the last rows; undefined on the loop's screen
  */
 export function failedStage(
   check: StageResult,
@@ -62,7 +62,7 @@ export function failedStage(
     page,
   );
   if (failure.kind === 'not-started') {
-    // A program that doesn't compile or load fails the first stage, however far its author has come.
+    // A program that doesn't compile or load fails stage 1, even if it passed before, so don't show the stage then.
     const isAboutStage = check.stage.number > 1 && !failure.nodes.some(({ isBuild }) => isBuild);
     return stacked(startFailures(failure.nodes, page), isAboutStage ? card : []);
   }

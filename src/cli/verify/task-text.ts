@@ -8,8 +8,9 @@ import type { TaskDetails } from './task-details.ts';
 const INDENT = '  ';
 
 /**
- * What to write, its task, and its helpers. Without room for all of it, the empty lines go.
- * @param rows where to write it, and where to read about it. They come last unless the screen scrolls, so that they're always on it.
+ * Shows the function to write, its task, and its helpers. Empty lines are dropped if it doesn't fit.
+ * @param rows where to write it, and where to read about it. They come last, so that they stay visible, or first on the
+ * loop's screen, which starts at the top.
  */
 export function taskToWrite(
   { promise }: ToWrite,

@@ -39,7 +39,7 @@ import type { TaskDetails } from './task-details.ts';
 import { taskToWrite } from './task-text.ts';
 import { wrongFunction } from './wrong-function.ts';
 
-/** What comes after a failure: an empty line, the summary, and the prompt. */
+/** The lines reserved below a failure: an empty line, the summary, and the shell's prompt. */
 const LAST_LINES = 3;
 
 export interface SummaryOptions extends StartFailuresPage {
@@ -49,7 +49,7 @@ export interface SummaryOptions extends StartFailuresPage {
   command: string;
   /** The command with the flags that choose the same phase. By default, there are none. */
   again?: string;
-  /** The flags that other commands need to be about the same code and nodes. */
+  /** The flags that suggested commands need in order to use the same code and nodes. */
   flags?: Pick<OptionsOf<'verify'>, 'lang' | 'runtime'>;
   /** What to add to `again` to repeat exactly this run. By default, the check's id and the seed. */
   sameRun?: string;
@@ -165,7 +165,7 @@ function standsAlone({ stage, outcome }: CheckResult): boolean {
   return outcome.kind === 'not-started' || (stage !== undefined && outcome.kind !== 'inconclusive');
 }
 
-/** Says how many promises are still waiting, and sets the explanation apart. */
+/** Says how many promises haven't been checked yet, and adds an empty line before the explanation. */
 function endOfChecklist(result: VerifyResult, { paint, width }: SummaryOptions): string[] {
   const first = firstToExplain(result.results);
   const checkStatuses = result.results.map(({ outcome }) => statusOf(outcome));
@@ -177,7 +177,7 @@ function endOfChecklist(result: VerifyResult, { paint, width }: SummaryOptions):
   }
   const later = checkStatuses.filter((checkStatus) => checkStatus === 'not-reached').length;
   if (!first || standsAlone(first) || later === 0) return [''];
-  // The machine's faults, and nodes that don't start, can end even a run with --all.
+  // Problems with the environment, and nodes that don't start, can end even a run with --all.
   const couldGoOn = !result.results.some(
     ({ outcome }) => verdictOf(outcome) === 'environment' || causeOf(outcome).kind === 'not-started',
   );
@@ -207,7 +207,7 @@ function sameRun({ id }: CheckResult, { seed, incident }: VerifyResult, options:
   return `${options.again ?? options.command} ${options.sameRun ?? `--only ${id} --seed ${seed}`}`;
 }
 
-/** The command that asks for the same promises again, with a new seed. */
+/** The command that checks the same promises again, with a new seed. */
 function sameQuestion({ results }: VerifyResult, command: string, { whole }: SummaryOptions): string {
   return whole ? command : `${command} --only ${results.map(({ id }) => id).join(',')}`;
 }
@@ -218,7 +218,7 @@ function footerOf(check: CheckResult, result: VerifyResult, options: SummaryOpti
   const lines: string[] = [];
   if (blame) lines.push(row('Look at', unbroken(options.shownPath(blame.place)), options));
   if (blame?.proof) lines.push(row('', inline(blame.proof, options.paint), options));
-  // A check's hints are about the session's exercises.
+  // An incident gets no hint here, because a check's hints are about the session's exercises.
   if (result.incident)
     lines.push(row('Note', "A fix has to pass several scenarios, and the session's checks.", options));
   else lines.push(...hintRow(check, options));
@@ -291,7 +291,7 @@ function unjudged(result: VerifyResult, options: SummaryOptions): string[] {
   ];
 }
 
-/** Everything that was asked for was kept. That can be less than what it takes to pass the session. */
+/** The report if all requested promises were kept. Passing the session can take more checks, or another phase. */
 function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): string[] {
   const { paint, own, whole, next, flags } = options;
   const words = keptTitle(result);
@@ -327,7 +327,7 @@ function numberToBeat({ yours, ours }: Comparison): string {
   return `${messages}, down ${Math.round(yours.outageMs)} ms after a crash (ours: ${Math.round(ours.outageMs)})`;
 }
 
-/** The facts of the session's most impressive checks, or of all that were asked for. */
+/** The facts from the checks in `lesson.survived`. With --verbose, or if checks were named, those from all checks. */
 function factsSection({ results }: VerifyResult, { survived }: Lesson, options: SummaryOptions): string[] {
   if (options.verbose || !options.whole) {
     const facts = results.flatMap(factsOf);

@@ -8,11 +8,11 @@ import { heightOf } from '../output/rows.ts';
 /** Labels are padded to the longest one, within these limits. */
 const LABEL = { least: 9, most: 16 };
 
-/** The story gets at least this many lines, however small the terminal is. */
+/** The list of events gets at least this many lines, however small the terminal is. */
 const LEAST_LINES = 4;
 
 /**
- * One sentence that says what's wrong, the values that decide, and as much of the story as there's room for.
+ * One sentence that says what's wrong, the values involved, and as many of the events that led to it as fit.
  * @param room how many lines it may take; Infinity if there's no limit
  */
 export function wrongFunction(
@@ -50,7 +50,7 @@ function rows(facts: readonly Fact[], room: number, { paint, width }: Page): str
 
 const cut = (text: string, width: number) => `${text.slice(0, width - 4)} ...`;
 
-/** An event on a single line. Its result gets half of it, or all that the text leaves. */
+/** Cuts an event to one line. Its result can use half of the width, or more if its text is short. */
 function onOneLine({ text, result }: StoryEvent, width: number): string {
   const within = (part: string, room: number) => (part.length <= room ? part : cut(part, room));
   const end = within(result, Math.max(width - text.length, Math.floor(width / 2)));

@@ -21,6 +21,6 @@ export function answerText({ answer, scenario, realCase }: Incident): string {
   ].join('\n\n');
 }
 
-/** Follows the impact that a scenario does even to correct code. */
+/** Said after an impact that a scenario has even on correct code. */
 export const PROVES_NOTHING =
   'So it proves nothing about the recent changes: the system never promised to survive that. Use milder faults, or give the nodes time to recover.';

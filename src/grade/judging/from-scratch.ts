@@ -1,4 +1,7 @@
-/** Grades a whole program. Live nodes repeat every stage that they can show, unless it has failed in virtual time. */
+/**
+ * Grades a program built from scratch. Each stage runs in virtual time, and then on live nodes, unless it has already
+ * failed or needs virtual time.
+ */
 import type { Check } from '../../verify/check.ts';
 import { canBeLive } from '../../verify/decide.ts';
 import type { Grade } from '../points.ts';
@@ -42,7 +45,7 @@ export async function gradeFromScratch(
 
   const claimed = forLive.filter((id) => outcomes[id] === 'kept');
   const contradicted = claimed.filter((id) => live.outcomes[id] === 'broken');
-  // That's what a forgery looks like, but so does a program that can't start in the grader's sandbox.
+  // A forged report would look like this, but so would a program that can't start in the grader's sandbox.
   if (contradicted.length > claimed.length / 2) {
     throw new GradeInconclusive(
       `Live nodes break ${contradicted.length} of the ${claimed.length} stages that pass in virtual time. Read the code.`,
@@ -67,9 +70,9 @@ export async function gradeFromScratch(
 }
 
 /**
- * A half-built program leaves some stages without a verdict: they never get underway, or pass only by luck. That
- * mustn't cost it the points for the others.
- * @param claimed those that pass in virtual time. Before the first failure, such a stage does need a verdict.
+ * The inconclusive stages that count as failed: if any stage fails, those after it, and those not in `claimed`.
+ * In a half-built program, they never get underway or pass only by luck, which mustn't hold up the whole grade.
+ * @param claimed the stages that pass in virtual time
  */
 function unfinishedStages(
   ids: readonly string[],

@@ -34,7 +34,10 @@ export async function gradeSubmission({ copies, notes }: Submission, grader: Gra
   return { ...grade, notes: all };
 }
 
-/** The copy with the highest rank counts. One without a verdict might be better than any that has lost points. */
+/**
+ * The highest rank counts: forged, then full points, then inconclusive or busy (which might still earn full points), then
+ * partial points.
+ */
 function rank(grade: Grade, rubric: Rubric): number {
   if (grade.status === 'forged') return 3;
   const points = pointsOf(grade, rubric);

@@ -1,4 +1,7 @@
-/** Grades a guided session. Virtual time says which points a submission claims, and live nodes have to confirm them. */
+/**
+ * Grades a guided session. The submission runs inside the simulator and could forge its results, so those are only
+ * claims, which live nodes have to confirm.
+ */
 import { canBeLive } from '../../verify/decide.ts';
 import type { Assignment } from '../assignment.ts';
 import { type Grade, withoutPoints } from '../points.ts';
@@ -75,7 +78,7 @@ export async function findClaims(program: Program, assignment: Assignment, judge
   return claims;
 }
 
-/** @returns the report that decides, for each function */
+/** @returns by function name, the report that determines its outcome */
 async function judgeFunctions(names: string[], program: Program, assignment: Assignment, judge: Judge) {
   const together = await judge.once('virtual', program, names);
   if (keepsAll(together)) return new Map(names.map((name) => [name, together]));
@@ -102,8 +105,8 @@ async function judgeFunctions(names: string[], program: Program, assignment: Ass
 }
 
 /**
- * Runs every check that live nodes can show, whatever the submission says about it, with the functions that it claims.
- * A function loses its points if a check breaks with it alone, and passes once it's ours, too.
+ * Runs every check that can run on live nodes, using the learner's `claimed` functions and our versions of the rest.
+ * A function loses its points if a check fails when it's the learner's only one, and passes when it's replaced, too.
  */
 async function confirmLive(
   grade: Grade,

@@ -1,4 +1,4 @@
-/** Runs phases for one submission, and repeats those that leave something open. */
+/** Runs the grading phases of one submission, and retries those that crash or are inconclusive. */
 
 import type { Grade } from '../points.ts';
 import { withoutPoints } from '../points.ts';
@@ -11,7 +11,7 @@ export const SEEDS = [1, 1001] as const;
 /** Runs a phase in a new sandbox. @returns its report, or a sentence that says why there's none */
 export type RunPhase = (request: Omit<PhaseRequest, 'session'>) => Promise<PhaseReport | string>;
 
-/** The phases didn't decide, which a busy machine could explain. The message is a note for the instructor. */
+/** The phases reached no verdict, possibly because the machine was busy. The message is a note for the instructor. */
 export class GradeInconclusive extends Error {}
 
 export class Judge {
@@ -30,7 +30,10 @@ export class Judge {
     };
   }
 
-  /** Runs a phase, and repeats it only if its sandbox crashes. @throws GradeInconclusive after the second crash, or if a function can't be replaced */
+  /**
+   * Runs a phase, and retries it only if its sandbox returns no report.
+   * @throws GradeInconclusive if that happens twice, or if a function can't be replaced with our version
+   */
   async once(
     phase: PhaseRequest['phase'],
     program: Program,
@@ -50,7 +53,11 @@ export class Judge {
     return report;
   }
 
-  /** The submission runs inside this judge, so the report is only a claim. @throws GradeInconclusive */
+  /**
+   * Runs a phase in virtual time, and retries inconclusive checks with the second seed. The submission runs in the same
+   * sandbox, as the same user, so it could forge the report.
+   * @throws GradeInconclusive
+   */
   async inVirtualTime(program: Program, ids: string[]): Promise<PhaseReport> {
     const first = await this.once('virtual', program, ids);
     const second = await this.once('virtual', program, idsWith('inconclusive', first), SEEDS[1]);
@@ -59,7 +66,7 @@ export class Judge {
   }
 
   /**
-   * The machine can disturb live nodes, so a promise is broken only if it breaks twice. If it breaks once, it has no verdict.
+   * Runs a phase on live nodes. They can be flaky, so a promise is broken only if it fails twice. Once is inconclusive.
    * @throws GradeInconclusive
    */
   async live(program: Program, ids: string[]): Promise<PhaseReport> {
@@ -89,7 +96,7 @@ export function keepsAll({ outcomes }: Outcomes): boolean {
   return Object.values(outcomes).every((credit) => credit === 'kept');
 }
 
-/** @throws GradeInconclusive if any promise has none */
+/** @throws GradeInconclusive if any outcome is inconclusive */
 export function requireVerdicts(report: Outcomes): void {
   const open = idsWith('inconclusive', report);
   if (open.length > 0) throw new GradeInconclusive(`Two tries didn't decide ${aFew(open)}.`);

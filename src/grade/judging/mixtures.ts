@@ -11,9 +11,9 @@ const FAIL_TO_LOAD = {
 };
 
 /**
- * Keeps only these functions of the learner's. Files with none of them become ours entirely, so that a syntax error
- * costs only its own file.
- * @param own TypeScript names
+ * Keeps these functions of the learner's, and uses our versions of the rest. Files with none of them are replaced
+ * entirely, so that a syntax error affects only the functions in its own file.
+ * @param own the functions' TypeScript names, in either language
  */
 export async function withOnly(
   own: readonly string[],
@@ -33,7 +33,10 @@ export async function withOnly(
   return { language, files: [...files], ours };
 }
 
-/** Makes the files of these functions fail on their last line. Their code still runs, but none of it can be called. */
+/**
+ * Appends a statement that throws to the files of these functions. Their top-level code still runs, but the import fails,
+ * so a report in which one of the functions passes must be forged.
+ */
 export function withPlantedError(own: readonly string[], program: Program, assignment: Assignment): Program {
   const language = program.language!;
   const files = new Map(program.files);

@@ -7,7 +7,10 @@ import { FIXED } from '../rubric.ts';
 import type { Program } from '../sandboxes/protocol.ts';
 import { GradeInconclusive, hasBroken, incomplete, type Judge, keepsAll, requireVerdicts } from './judge.ts';
 
-/** @throws GradeInconclusive */
+/**
+ * Grades an incident: whether the learner's scenario reproduces it, and whether their fix passes.
+ * @throws GradeInconclusive
+ */
 export async function gradeOnCall(program: Program, judge: Judge): Promise<Grade> {
   const incident = await loadIncident(program.incident!);
   const withFiles = (keeps: (path: string) => boolean) => ({

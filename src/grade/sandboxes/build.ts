@@ -6,11 +6,11 @@ import { readRecipe } from '../../stack/dockerfile/recipe.ts';
 import { buildCode, loadExeca } from '../../stack/process/build.ts';
 
 const [context = '', home = '', user] = process.argv.slice(2);
-// That user can't read dsc's files.
+// Load what's needed before switching to that user, who can't read dsc's files.
 await loadExeca();
 const recipe = await readRecipe({ context, dockerfile: 'Dockerfile', args: {} });
 becomeUser(Number(user));
-// The image has compiled Go's library, but Go needs a cache that it can write to.
+// The image has a cache with Go's compiled standard library, but Go needs a copy that it can write to.
 const cache = join(home, 'go-cache');
 if (process.env.GOCACHE) await cp(process.env.GOCACHE, cache, { recursive: true }).catch(() => {});
 Object.assign(process.env, { HOME: home, XDG_CACHE_HOME: home, GOCACHE: cache });

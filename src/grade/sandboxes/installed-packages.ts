@@ -1,4 +1,4 @@
-/** Where submissions' packages are while a class is graded. Submissions with the same list share them. */
+/** Installs submissions' packages, and keeps them while a class is graded. Identical lists share an installation. */
 import { hash, randomUUID } from 'node:crypto';
 import { chmod, realpath } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -23,7 +23,7 @@ const IN_IMAGE: PackagePlace = {
 /** This user and group can neither read dsc's files nor change the image's. */
 const INSTALLER = '10002:10002';
 
-/** For sandboxes that are containers. */
+/** Builds an image for each list of packages, for sandboxes that are containers. */
 export class PackageImages {
   readonly #engine: Engine;
   readonly #base: string;
@@ -70,7 +70,7 @@ export class PackageImages {
   }
 }
 
-/** For sandboxes that are processes. */
+/** Installs each list of packages in a temporary folder, for sandboxes that are processes. */
 export class PackageFolders {
   readonly #python: string;
   readonly #parent = createTemporaryFolder('packages');

@@ -1,5 +1,5 @@
 /**
- * Installs the packages that a submission lists, before its phases, which have no network. Installing runs none of the
+ * Plans how to install a submission's packages up front, because phases have no network. Installing runs none of the
  * submission's code, and none of a package's: manifests that could name code are reduced to names and versions.
  */
 import { readFileSync } from 'node:fs';
@@ -17,7 +17,7 @@ export interface Installation {
   files: Record<string, string>;
   /** What to run in it, with `variables`. */
   commands: string[][];
-  /** The environment variables that lead the tools to that folder, both now and in the phases. */
+  /** The environment variables that point the tools to that folder, both during installation and in the phases. */
   variables: Record<string, string>;
 }
 
@@ -63,7 +63,7 @@ export function installationOf(
     return {
       manifest: MANIFESTS.python,
       files: { 'course.txt': course, 'requirements.txt': requirements.join('\n') },
-      // The submission's come last, because from then on, starting that Python can run their code.
+      // The submission's packages come last, because once they're installed, starting that Python can run their code.
       commands: [
         [...createVenv, 'venv'],
         [...pip, 'course.txt'],

@@ -50,7 +50,7 @@ const MISSING_IMPORT =
 
 const UNKNOWN_NAME = /(Attribute|Name|Reference)Error|is not a function/;
 
-/** One thread needs the same memory on any machine. The other processors have other submissions. */
+/** With one thread, memory use is the same on any machine. The other processors are grading other submissions. */
 const ONE_THREAD = { ...LOCAL, processors: 1 };
 
 /** Puts a result that isn't a pass into words for the learner. */
@@ -164,7 +164,7 @@ async function judgeSuite(
   };
 }
 
-/** Changes the files in the sandbox, unless one of the functions isn't in its file. */
+/** Replaces these functions with our versions in the sandbox's files. Changes nothing if one of them is missing. */
 async function putInOurVersions(functions: readonly Named[], target: SessionTarget, language: Language) {
   const theirs = { ...target, languages: [language] };
   const { texts } = await prepareCode(theirs, LOCAL);
@@ -178,7 +178,7 @@ async function putInOurVersions(functions: readonly Named[], target: SessionTarg
 
 /**
  * The credit for each result, by its id. After a failure, a later check might wait for something that the code never
- * does. `dsc verify` wouldn't even run that check, so it isn't earned, unless the machine is to blame.
+ * does. So an inconclusive check after a failure counts as broken, unless the machine had a problem.
  */
 function creditAll(results: readonly CheckResult[]): Map<string, Credit> {
   const checkStatuses = results.map(({ outcome }) => statusOf(outcome));
@@ -245,7 +245,11 @@ async function onLiveNodes(
   return judge(stack).finally(() => stack.remove());
 }
 
-/** @returns what `buildCode` returns @throws NodeDidNotStart with what the compiler printed */
+/**
+ * Builds the submission in a child process that runs as `user`.
+ * @returns the folder that stands in for the image's `/`; undefined if there's nothing to build
+ * @throws NodeDidNotStart with the compiler's output
+ */
 async function buildAs(user: number, target: SessionTarget): Promise<string | undefined> {
   const source = folderOfNode(target, 0);
   if (target.track.hasExercises) return undefined;

@@ -1,4 +1,4 @@
-/** What goes into a sandbox, and what comes out. Each is one line of JSON. */
+/** The request that a sandbox reads, and the report that it prints. Each is one line of JSON. */
 import type { Language } from '../../course/lessons/languages.ts';
 import type { Track } from '../../course/workspace/track.ts';
 import { FROM_SCRATCH, GUIDED, onCall } from '../../course/workspace/track.ts';
@@ -11,7 +11,7 @@ export interface Program {
   language: Language | undefined;
   /** Each file's path, with `/`, and its content in base64. */
   files: [string, string][];
-  /** The functions that the sandbox replaces with our versions. That takes a parser, which hostile code could stall. */
+  /** The functions to replace with our versions. The sandbox does that, because hostile code could stall the parser. */
   ours?: string[];
   /** Set if it's a fix for this incident. Then the scenario and the settings are among its files. */
   incident?: string;
@@ -21,7 +21,7 @@ export interface Program {
 export interface PhaseRequest extends Program {
   phase: 'virtual' | 'live';
   session: number;
-  /** Functions have their TypeScript names in both languages. */
+  /** The checks and functions to judge. Functions have their TypeScript names in both languages. */
   ids: string[];
   seed: number;
 }
@@ -58,7 +58,7 @@ export function creditFor(outcome: Outcome): Credit {
 }
 
 export interface PhaseReport {
-  /** By id. */
+  /** By the ids in the request. */
   outcomes: Record<string, Credit>;
   /** What `dsc verify` says about the first promise that wasn't kept. */
   feedback: string;
@@ -68,9 +68,9 @@ export interface PhaseReport {
   notSwapped?: string;
   /** Whether the code didn't load, or used a name that doesn't exist. */
   hasCrashed?: boolean;
-  /** Whether the judge found its machine overloaded. With Docker Desktop, that isn't the grader's machine. */
+  /** Whether the sandbox's machine was overloaded. With Docker Desktop, that's a VM rather than the host. */
   wasBusy?: boolean;
-  /** Whether something went wrong with the machine, which can leave promises without a verdict. */
+  /** Whether something went wrong with the machine, which can make outcomes inconclusive. */
   hadMachineProblem?: boolean;
   /** The id of a stage that failed in virtual time, but might pass on live nodes. */
   unconfirmed?: string | undefined;

@@ -1,4 +1,4 @@
-/** Where phases run. Each gets a new sandbox, so nothing that one leaves behind can reach the next. */
+/** Runs each grading phase in a new sandbox, so that nothing it leaves behind can affect the next. */
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { chmod, chown } from 'node:fs/promises';
@@ -21,11 +21,11 @@ import { PackageFolders, PackageImages } from './installed-packages.ts';
 import { type PhaseReport, type PhaseRequest, parseReport } from './protocol.ts';
 
 const MB = 1024 * 1024;
-/** The disk is in memory, and counts toward that limit, too. Threads count as processes. */
+/** Per sandbox; sizes are in bytes. The disk is a tmpfs, so it also counts as memory. Threads count as processes. */
 const LIMITS = { memory: 1536 * MB, disk: 512 * MB, output: MB, processes: 512 };
 const NODES_USER = 10001;
 
-/** What the live judge needs to start, stop, and clean up after another user's nodes. They get none of it. */
+/** The Linux capabilities that a live phase needs to start, stop, and clean up after the nodes, which get none. */
 const JUDGES_CAPABILITIES = ['SETUID', 'SETGID', 'KILL', 'CHOWN', 'DAC_OVERRIDE'];
 
 /** Without these, compilers would look for newer packages than those that are installed. */
@@ -44,7 +44,7 @@ export interface Sandboxes {
 
 /**
  * Runs a phase within the limits on time and output.
- * @param timeIsUp aborts with a sentence when the submission has used up its time
+ * @param timeIsUp aborts when the submission has used up its time; its reason is a sentence for the instructor
  * @returns its report, or a sentence that says why there's none
  * @throws the signal's reason
  */
@@ -160,7 +160,7 @@ function inContainer(engine: Engine, images: PackageImages, onHost: string): San
 }
 
 /**
- * For a machine that's a sandbox itself. Phases take turns, because they share its network.
+ * Runs phases as child processes, for a disposable machine such as a CI job. They share its network, so they take turns.
  * @throws UserError if Python is missing, or if dsc is root and other users can't run what it needs
  */
 export async function processes(program: string, withPython: boolean, report: Report): Promise<Sandboxes> {
@@ -217,7 +217,7 @@ function inProcess(program: string, python: string | undefined, folders: Package
       if (identity) killOrphans(identity);
       for (const stream of child.stdio) stream?.destroy();
       if (user) await endProcessesOf(user);
-      // If live nodes are left, this makes their reaper stop them.
+      // If live nodes are still running, their watchdog process stops them once this folder is gone.
       await removeFolder(home);
     }
   };

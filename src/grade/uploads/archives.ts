@@ -30,7 +30,7 @@ export function tooLarge(megabytes: number): Error {
 }
 
 /**
- * Only the content says which kind it is, because some tools write a tar file under any name that they're given.
+ * Lists a zip or tar file. The content determines the format, because some tools write a tar file under any name.
  * @param name the archive's name, for errors
  * @throws Error if it's damaged, exceeds a limit, or has a path that leads outside
  */

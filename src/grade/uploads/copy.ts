@@ -12,7 +12,7 @@ export interface Copy {
   asHandedIn?: { program: Program; changed: string[] };
   /** False if it's still as dsc wrote it. */
   isEdited: boolean;
-  /** Sentences about work that dsc might have missed. If there are any, lost points prove nothing. */
+  /** Sentences about work that dsc might have missed. If there are any, a grade with lost points is inconclusive. */
   doubts: string[];
   notes: string[];
 }
@@ -38,7 +38,7 @@ export function folderOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/') + 1);
 }
 
-/** Whether two texts are the same, apart from what a formatter changes. */
+/** Whether two texts have the same words, in any order. That ignores what a formatter changes. */
 export function hasSameWords(one: Buffer | string, other: Buffer | string): boolean {
   const words = (text: Buffer | string) => String(text).match(/\w+/g)?.sort().join();
   return words(one) === words(other);
@@ -49,7 +49,7 @@ export function aFew(names: readonly string[]): string {
   return names.slice(0, 3).join(', ') + (names.length > 3 ? `, and ${names.length - 3} more` : '');
 }
 
-/** Each copy takes memory, and each edited one is graded. */
+/** The most copies that an upload may have. Each takes memory, and each edited one is graded. */
 export const MAX_COPIES = 6;
 
 export function tooManyCopies(): Error {

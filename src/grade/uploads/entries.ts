@@ -3,7 +3,7 @@ import { lstat, readdir, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { isSource } from '../../stack/code-version.ts';
 
-/** Learners often pack their `node_modules` and `.venv`, too. */
+/** The most files that an upload may have. It's high because learners often include `node_modules` and `.venv`. */
 export const MAX_ENTRIES = 100_000;
 
 /** What macOS adds to zip files, and dsc's own files, which grading never uses. */
@@ -14,7 +14,7 @@ const IGNORED =
 export interface Entry {
   /** Relative, with `/`. */
   path: string;
-  /** The most bytes that `read` will go through. */
+  /** An upper bound on the bytes that `read` processes. */
   bytes: number;
   /** False for links, pipes, and devices, which must not be read. */
   isRegular: boolean;
@@ -25,7 +25,7 @@ export interface Entry {
 export interface Limits {
   /** How many files. */
   entries: number;
-  /** Counts bytes that are being read. @throws Error if that makes too many */
+  /** Counts bytes that are being read. @throws Error if the total exceeds the limit */
   spend(bytes: number): void;
 }
 
@@ -55,7 +55,7 @@ async function entryOnDisk(folder: string, path: string): Promise<Entry> {
   return { path, bytes: found.size, isRegular: found.isFile(), read: () => readFile(file) };
 }
 
-/** In an archive, Windows PowerShell writes backslashes, and tar begins paths with `./`. */
+/** Normalizes a path from an archive: Windows PowerShell writes backslashes, and tar begins paths with `./`. */
 export function withPlainSlashes(path: string): string {
   return path.replace(/[\\/]+/g, '/').replace(/^(\.\/)+(?=.)/, '');
 }

@@ -38,7 +38,7 @@ interface Version {
   isEdited: boolean;
 }
 
-/** An upload, and what to compare it with in one language. */
+/** An upload, and the course's files in one language to compare it with. */
 interface Search extends Assignment, Unpacked {
   language: Language;
   starter: ReadonlyMap<string, string>;
@@ -101,7 +101,7 @@ async function starterAsWritten(language: Language, session: number): Promise<Ma
   return new Map(written.filter(({ path }) => tree.has(path)).map(({ path, content }) => [path, content]));
 }
 
-/** The starter's files that have exercises of this very session. */
+/** The starter's files that have this session's exercises. */
 function sessionFiles({ tasks, language }: Search): string[] {
   return [...new Set(tasks.map(({ file }) => exerciseFile(file, language)))];
 }
@@ -189,7 +189,10 @@ function copyIn(folder: string, versions: readonly Version[], search: Search): C
   return { ...copy, asHandedIn: { program, changed: named.map(([path]) => path) } };
 }
 
-/** Says where else the work on these exercises might be. @param unwritten files that are missing or untouched */
+/**
+ * Names the unread or unrecognized files that might hold the work on these exercises.
+ * @param unwritten exercise files that are missing or unedited
+ */
 function doubtsAbout(unwritten: readonly string[], versions: readonly Version[], search: Search): string[] {
   if (unwritten.length === 0) return [];
   const { files, skipped, tasks, language, courseFiles, finder } = search;

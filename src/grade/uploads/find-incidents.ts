@@ -25,7 +25,10 @@ const EXTENSIONS = { typescript: '.ts', python: '.py' };
 /** What a browser or an LMS adds to a name that's taken: `shell-1.ts`, or `shell (1).ts`. */
 const COPY_NUMBER = /(-\d+| \(\d+\))(?=\.\w+$)/;
 
-/** Each folder with a scenario is a copy, unless it's named after another incident. Files that it lacks are last night's. */
+/**
+ * Each folder with a scenario is a copy, unless it's named after another incident. Missing files are filled in with the
+ * incident's original ones.
+ */
 export async function findIncidents(
   { files, skipped }: Unpacked,
   { track }: Assignment,

@@ -19,7 +19,7 @@ export interface LmsName {
   id: string;
   /** The name that the learner gave it. Empty if it's a folder, or text that they typed in. */
   file: string;
-  /** Only from Blackboard, whose download can have several: `2026-09-30-22-10-05`. */
+  /** The time of the attempt: `2026-09-30-22-10-05`. Only Blackboard's download can have several attempts. */
   attempt?: string;
   /** Whether it's Blackboard's note about an attempt, rather than work. */
   isReceipt?: boolean;
@@ -32,8 +32,8 @@ export function isLmsName(name: string): boolean {
 }
 
 /**
- * @param names those of all files and folders in a download
- * @param firstLineOf reads a receipt, given its index; it's empty if that fails
+ * @param names the names of all files and folders in a download
+ * @param firstLineOf returns the first line of the receipt at this index of `names`, or '' if it can't be read
  * @returns for each name, whose it is; undefined if it isn't from an LMS
  */
 export async function parseLmsNames(
@@ -42,7 +42,7 @@ export async function parseLmsNames(
 ): Promise<(LmsName | undefined)[]> {
   const others = fromCanvasOrMoodle(names);
   const blackboard = await fromBlackboard(names, firstLineOf);
-  // Learners choose how a name ends, and instructors how it begins, so one name can fit both. Then the class decides.
+  // Learners choose how a name ends, and instructors how it begins, so a name can fit two LMSs. The majority decides.
   const isBlackboard = blackboard.filter(Boolean).length > names.length / 2;
   return names.map((_, n) => (isBlackboard ? (blackboard[n] ?? others[n]) : (others[n] ?? blackboard[n])));
 }
@@ -88,7 +88,7 @@ async function fromBlackboard(
   });
 }
 
-/** Drops the words that all of them begin with, but never the last one. */
+/** Drops the leading `_`-separated words that every string in `all` shares, but never the last word. */
 function withoutCommonWords(text: string, all: readonly string[]): string {
   const words = text.split('_');
   const isCommon = (count: number) =>

@@ -1,7 +1,7 @@
-/** Tells a class in one upload from a learner who has handed in several versions. All that dsc has to go by is the paths. */
+/** Guesses from paths alone whether an upload holds several people's work, or several versions of one learner's. */
 
 /**
- * Is told where an upload has versions of the same file, which might be from several people.
+ * A callback that receives the paths of an upload's versions of one file, which might be from several people.
  * @param usual that file's path in a course folder
  */
 export type NoteVersions = (paths: readonly string[], usual: string) => void;

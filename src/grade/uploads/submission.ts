@@ -11,7 +11,7 @@ import { unpack } from './unpack.ts';
 import type { Upload } from './uploads.ts';
 
 export interface Submission {
-  /** The copies that the learner has edited, or else one that they haven't. Never empty. */
+  /** The copies that the learner has edited or, if there are none, one unedited copy. Never empty. */
   copies: Copy[];
   notes: string[];
 }

@@ -35,7 +35,7 @@ function isGzip(content: Buffer): boolean {
  */
 export async function listTar(content: Buffer, name: string, limits: Limits): Promise<Entry[]> {
   const tar = extract();
-  /** Set if it's we who stop the streams. Any other error means that the file is damaged. */
+  /** Set if one of our own rules stopped the streams. Any other error means that the file is damaged. */
   let refusal: unknown;
   const check = (rule: () => void) => {
     try {

@@ -11,13 +11,16 @@ import type { NoteVersions } from './several-people.ts';
 const LIMITS = { file: 2, files: 30 };
 const MB = 1_000_000;
 
-/** An archive can contain more of them, or even itself. */
+/** Per upload. An archive can contain other archives, or even itself. */
 const MAX_ARCHIVES = 20;
 
 /** Files that can have code in them, in a form that dsc can't read. */
 const OTHER_ARCHIVE = /\.(7z|rar|tbz2?|txz|gz|bz2|xz|zst|ipynb)$/i;
 
-/** `python/messaging/retry.py`. Anyone can write such a download, so other paths are ignored. */
+/**
+ * A valid path in a download from the book's editor: `python/messaging/retry.py`. Downloads are untrusted, so other paths
+ * are ignored.
+ */
 const PAGE_PATH = /^(\w+\/){1,4}[\w-]+\.(ts|py)$/;
 
 /** Contents by path, with `/`. */
@@ -46,7 +49,7 @@ export async function unpack(entries: readonly Entry[], noteVersions: NoteVersio
     } else if (isArchive(path)) {
       archives += 1;
       if (archives > MAX_ARCHIVES) {
-        // That's what a large class looks like, too.
+        // This might be a whole class, with an archive for each learner.
         noteVersions(waiting.map((each) => each.path).filter(isArchive), '');
         throw new Error(`It has more than ${MAX_ARCHIVES} zip or tar files.`);
       }
@@ -82,7 +85,10 @@ function withoutInstalled(entries: readonly Entry[]): Entry[] {
   return withoutDsc(withoutEnvironments(entries));
 }
 
-/** dsc's tarball and its clone have our solutions, which would earn all points. A clone can have the course folder, too. */
+/**
+ * Leaves out a copy of dsc itself (a tarball or a clone), whose solutions would earn full points. A course folder inside
+ * it stays.
+ */
 function withoutDsc(entries: readonly Entry[]): Entry[] {
   const launcher = 'bin/dsc.js';
   const marker = entries.find(({ path }) => `/${path}`.endsWith(`/${launcher}`));
@@ -91,7 +97,7 @@ function withoutDsc(entries: readonly Entry[]): Entry[] {
   return entries.filter(({ path }) => !path.startsWith(root) || path.startsWith(`${root}dsc-course/`));
 }
 
-/** A virtual environment can have any name, but it always has this file. */
+/** Leaves out a Python virtual environment. It can have any name, but it always has a `pyvenv.cfg`. */
 function withoutEnvironments(entries: readonly Entry[]): Entry[] {
   const marker = entries.find(({ path }) => path.endsWith('/pyvenv.cfg'));
   return entries.filter(({ path }) => !marker || !path.startsWith(`${posix.dirname(marker.path)}/`));

@@ -9,7 +9,7 @@ import { isLmsName, type LmsName, parseLmsNames } from './lms-names.ts';
 /** How many files a whole class can have, with everyone's packages. */
 const MAX_DOWNLOADED = 1_000_000;
 
-/** In bytes. A receipt also has the learner's comments. */
+/** In bytes. Blackboard's receipt for an attempt includes the learner's comments, so it can be long. */
 const MAX_RECEIPT = 100_000;
 
 export interface Learner {
@@ -20,7 +20,7 @@ export interface Learner {
 
 /** All that one learner has handed in. */
 export interface Upload extends Learner {
-  /** The absolute path of its first file or folder, which can lead into an archive. */
+  /** The absolute path of its first file or folder. It can point inside an archive. */
   place: string;
   /** The names of its files or folders, without what the LMS has added. */
   handedIn: string[];
@@ -35,7 +35,7 @@ type Part = Pick<Upload, 'place' | 'list'>;
 
 /**
  * @param places absolute paths. Any of them can be the download with the whole class.
- * @param onePerson the names of those that aren't
+ * @param onePerson the base names of places that must not be treated as such a download
  */
 export async function findUploads(
   places: readonly string[],
@@ -86,7 +86,7 @@ function onDisk(place: string): Part {
   return { place, list: () => listOnDisk(place) };
 }
 
-/** @returns an empty text unless it's a small file that can be read */
+/** @returns an empty string unless it's a small file that can be read */
 async function firstLineOf({ list }: Part): Promise<string> {
   const [entry] = await list().catch(() => []);
   if (!entry?.isRegular || entry.bytes > MAX_RECEIPT) return '';
@@ -118,7 +118,10 @@ async function openDownload(place: string, total: number): Promise<Part[] | unde
   return fromLms.filter(Boolean).length > parts.length / 2 ? parts : undefined;
 }
 
-/** If it can't be opened, it has no parts. Then it gets a row of its own, which says why. */
+/**
+ * The files and folders at the top of a folder. If it can't be opened, there are none, so it's treated as one learner's
+ * upload, whose row in the reports shows the error.
+ */
 async function partsOfFolder(place: string): Promise<Part[]> {
   const children = await readdir(place, { withFileTypes: true }).catch(() => []);
   const isWork = (child: Dirent) =>
@@ -126,7 +129,7 @@ async function partsOfFolder(place: string): Promise<Part[]> {
   return children.filter(isWork).map(({ name }) => onDisk(join(place, name)));
 }
 
-/** The same for an archive. If it has only one folder, the parts are what's in there. */
+/** Like `partsOfFolder`, for an archive. If everything is inside one folder, returns that folder's contents. */
 async function partsOfArchive(place: string): Promise<Part[]> {
   const entries = await readFile(place)
     .then((content) => listArchive(content, basename(place), newLimits(MAX_DOWNLOADED)))

@@ -53,7 +53,7 @@ export async function listZip(content: Buffer, name: string, limits: Limits): Pr
   return entries;
 }
 
-/** macOS writes UTF-8 without saying so. */
+/** Decodes an entry's path. macOS writes UTF-8 without setting the flag for it. */
 function pathOf({ fileNameRaw, generalPurposeBitFlag, extraFields }: yauzl.Entry): string {
   const path = isUtf8(fileNameRaw)
     ? fileNameRaw.toString()

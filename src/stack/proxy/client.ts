@@ -83,7 +83,7 @@ export class ProxyClient {
   }
 
   /**
-   * The next message to this node that a `fakePeer` interceptor caught.
+   * The next message to this node that a `fake-peer` interceptor caught.
    * @param waitMs how long to wait for one, up to 30 s
    * @returns undefined if no message was caught in time
    */

@@ -58,7 +58,7 @@ async function play(
   context: StackContext,
   { signal, simulation, onEvent, keepsNodes }: Run,
 ): Promise<Attempt> {
-  // What the learner broke by hand isn't the code's fault.
+  // Undo any faults that the learner injected by hand, so that they can't fail the check.
   await context.stack.faults.heal();
   await context.begin(!keepsNodes, signal);
   if (!simulation) onEvent({ type: 'nodes-ready', services: context.services });

@@ -5,9 +5,7 @@ import type { FakePeerHandler, FakePeerResponse, ProxyView } from '../check.ts';
 /** How long to wait for a fake peer's next call before asking again, in ms. */
 const POLL_MS = 200;
 
-/**
- * The proxy for one run of a check: without earlier messages, and with fake peers that stop when the check does.
- */
+/** The proxy as one run of a check sees it. Earlier messages are hidden, and fake peers stop when the check ends. */
 export class CheckProxy implements ProxyView {
   isIncomplete = false;
   hasInterceptors = false;

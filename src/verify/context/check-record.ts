@@ -59,14 +59,14 @@ export class CheckRecord {
     this.#enter({ kind: 'note', text });
   }
 
-  /** Records something that a client does on its own. It's neither evidence nor news for the panel. */
+  /** Adds a client's action to the timeline. Unlike `note`, it adds no evidence and doesn't call `onEvent`. */
   clientDoes(client: string, text: string): void {
     this.events.push({ type: 'note', at: now(), kind: 'note', node: client, text });
   }
 
   /**
    * Adds a fault to the timeline.
-   * @param fault undefined for a fault that isn't in the ledger
+   * @param fault its entry in the stack's fault ledger, if it has one
    */
   fault(text: string, node?: string, fault?: FaultReference): void {
     this.hasFaults = true;

@@ -39,7 +39,7 @@ export interface ContextOptions {
   check: Check;
   stack: BareStack;
   timeoutScale: TimeoutScale;
-  /** The seed of the whole run. The check context's randomness depends only on this and the check's id. */
+  /** The seed of the whole run. The check's random numbers depend only on this and its id. */
   seed: number;
   simulation?: Simulation | undefined;
   /** Called with each fault and note as it happens. */
@@ -48,9 +48,7 @@ export interface ContextOptions {
   signal: AbortSignal;
 }
 
-/**
- * A check context on a stack, live or simulated. `end` undoes everything it did, but keeps the record, which can explain a failure.
- */
+/** A check context on live or simulated nodes. `end` undoes its faults, but keeps `record` for explaining a failure. */
 export class StackContext implements CheckContext {
   readonly check: Check;
   readonly stack: BareStack;
@@ -91,7 +89,8 @@ export class StackContext implements CheckContext {
   }
 
   /**
-   * Starts the nodes with empty data. Their output is kept from the start, but the proxy's messages only once they're running.
+   * Starts the nodes, with empty data if `fresh` is set. Their output is kept from the start, but the proxy's messages
+   * only once they're running.
    */
   async begin(fresh: boolean, signal: AbortSignal): Promise<void> {
     const marks = this.services.map(async (service) => {
@@ -326,7 +325,7 @@ export class StackContext implements CheckContext {
     return { ...how, evidence: [...evidence, ...this.describeFeatures()] };
   }
 
-  /** A steady clock that leaves out the time that was skipped, ms. */
+  /** A monotonic clock that leaves out skipped virtual time, in ms. */
   #awakeMs(): number {
     return performance.now() - this.record.skippedMs;
   }

@@ -5,7 +5,7 @@ import type { Broken } from '../check.ts';
 const SHORT = 120;
 
 /**
- * Says how two JSON values differ. Of long lists and objects, it shows only what differs.
+ * Says how two JSON values differ. For long lists and objects, it shows only the part that differs.
  * @param name what the value is
  */
 export function describeDifference(actual: any, expected: any, name: string): Broken {

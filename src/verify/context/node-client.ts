@@ -7,7 +7,7 @@ import type { CallOptions, NodeClient, NodeResponse } from '../check.ts';
 import type { CheckRecord } from './check-record.ts';
 import { PromiseBroken, TooLate } from './endings.ts';
 
-/** What the proxy calls each kind of silence. */
+/** Maps each `Silence.kind` to the proxy's name for that outcome. */
 const OUTCOMES = { refused: 'unreachable', timeout: 'abandoned', broken: 'reset' } as const;
 
 /**

@@ -41,8 +41,8 @@ export async function expectOwnNodes(context: StackContext): Promise<void> {
 }
 
 /**
- * Code that writes a file next to itself works everywhere except in a container.
- * @returns undefined unless a node has tried that
+ * Detects a node that tried to write to a read-only folder. Such code works everywhere except in a container.
+ * @returns undefined if no node did
  */
 export async function findReadOnlyFile(
   context: StackContext,
@@ -59,7 +59,7 @@ export async function findReadOnlyFile(
 }
 
 /**
- * On a machine that's too busy, everything is late.
+ * Rules out an overloaded machine as the cause of a timeout.
  * @throws UserError if the check gave up waiting, and this machine is too slow for that to mean anything
  */
 export async function expectTimeEnough(

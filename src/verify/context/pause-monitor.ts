@@ -55,7 +55,7 @@ export class PauseMonitor {
   }
 }
 
-/** Explains to a learner why a check with this pause has no verdict. */
+/** Explains to a learner why this pause made the check inconclusive. */
 export function explainPause({ of, ms }: Pause): string {
   const seconds = `${(ms / 1000).toFixed(1)} s`;
   return of === 'dsc'

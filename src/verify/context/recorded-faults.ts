@@ -4,7 +4,7 @@ import { definitionOf, type Fault, faultFunctions } from '../../stack/faults/fau
 import type { Faults, VirtualFaults } from '../check.ts';
 import type { CheckRecord } from './check-record.ts';
 
-/** `ELECTION_MIN_MS=150 ELECTION_MAX_MS=300` */
+/** Formats settings on one line: `ELECTION_MIN_MS=150 ELECTION_MAX_MS=300`. */
 export function formatSettings(settings: Readonly<Record<string, string>>): string {
   return Object.entries(settings)
     .map(([name, value]) => `${name}=${value}`)

@@ -29,8 +29,8 @@ export const VIRTUAL_TIMEOUT_SCALE: TimeoutScale = {
 };
 
 /**
- * A check's settings, with its `timeLimits` extended for this machine. They grow in whole steps, because nodes are
- * restarted whenever their settings change.
+ * A check's settings, with its `timeLimits` extended for this machine. The factor is rounded down to a whole number,
+ * because nodes are restarted whenever their settings change.
  */
 export function scaledSettings(
   { settings = {}, timeLimits = [] }: Pick<Check, 'settings' | 'timeLimits'>,

@@ -1,4 +1,7 @@
-/** Recognizes the mistakes that have nothing to do with a lesson. Their hints are in `lessons/shared/common-mistakes.md`. */
+/**
+ * Recognizes general programming mistakes, such as a missing `await`, that aren't specific to a lesson. Their hints are
+ * in `lessons/shared/common-mistakes.md`.
+ */
 import type { Named } from '../../course/derive/our-versions.ts';
 import { exerciseFile, languageOfFile } from '../../course/lessons/languages.ts';
 import type { Statement } from '../../course/source/statement.ts';
@@ -11,14 +14,14 @@ import { isPartOf, type TwoVersions } from './two-versions.ts';
 
 export interface CommonMistake {
   hint: Hint;
-  /** The line in the function's file, if the source shows the common mistake. */
+  /** The mistake's line in the function's file, if it was found in the source. */
   line?: number;
 }
 
-/** Tries a new text for the function's file. @returns whether what the failure complains about is gone */
+/** Runs the test case again with this text as the function's file. @returns whether the violation is gone */
 type Resolves = (text: string) => Promise<boolean>;
 
-/** A hint with the values for its gaps. */
+/** A hint with the values for its placeholders. */
 type Recognized = Exclude<Hint, string>;
 
 /** The learner's outcome of a test case, and ours. */
@@ -33,7 +36,10 @@ interface Evidence {
   called: string | undefined;
 }
 
-/** A hint, and the pattern that calls for it. Its named groups fill the hint's gaps, and have to pass the test. */
+/**
+ * A hint, and the pattern that triggers it. The pattern's named groups have to pass `test`, and fill the hint's
+ * placeholders. The result of `test` fills the placeholder `found`.
+ */
 type Sign = [key: `#${string}`, pattern: RegExp, test?: (groups: Record<string, string>) => unknown];
 
 const RECURSION: Sign = [
@@ -41,7 +47,7 @@ const RECURSION: Sign = [
   /^(RecursionError|RangeError: Maximum call stack|InternalError: too much recursion)/,
 ];
 
-/** Errors that leave no doubt, in the words of Python, V8, Firefox, and WebKit. */
+/** Error messages that identify the mistake by themselves, as Python, V8, Firefox, and WebKit word them. */
 const CLEAR_ERRORS: Sign[] = [
   ['#not-called', /^(Type|Attribute)Error: .*('(function|method)' object|object (function|method) can't)/],
   ['#shared-coroutine', /^RuntimeError: (coroutine is being awaited|cannot reuse already awaited)/],
@@ -57,7 +63,7 @@ const CLEAR_ERRORS: Sign[] = [
   RECURSION,
 ];
 
-/** Errors that are often just the result of a slip in an earlier line. */
+/** Errors that are often just the result of a mistake in an earlier line. */
 const OTHER_ERRORS: Sign[] = [
   ['#unknown-name', /^(NameError: name '|ReferenceError: (Can't find variable: )?)(?<name>\w+)/],
   ['#never-awaited', /^(Type|Attribute)Error: .*\bcoroutine\b/],
@@ -75,7 +81,7 @@ const OTHER_ERRORS: Sign[] = [
   ['#out-of-range', /^IndexError/],
 ];
 
-/** How to correct a statement with a common mistake, well enough to see whether that's what the failure is about. */
+/** A rough fix for each mistake, by hint. It's only good enough to test whether that mistake caused the failure. */
 const REPAIRS: Record<string, (text: string, values: Recognized['values']) => string> = {
   '#spelling': (text, { name, found }) => text.replaceAll(String(name), String(found)),
   '#power': (text) => text.replaceAll('^', '**'),
@@ -107,7 +113,7 @@ const REPAIRS: Record<string, (text: string, values: Recognized['values']) => st
   '#sorted-as-text': (text) => text.replace(/(sort|toSorted)\(\)/, '$1((a, b) => a - b)'),
 };
 
-/** Looks for a slip in a function that has failed: in its error, in its source, and in the values that it made. */
+/** Looks for a common mistake in a function that has failed: in its error, its source, and the values it produced. */
 export async function findCommonMistake(
   named: Named,
   versions: TwoVersions,
@@ -137,7 +143,10 @@ function recognize(signs: readonly Sign[], text: string): Recognized | undefined
   return undefined;
 }
 
-/** Reads the statements that the learner wrote in this function and in helpers, but not in the session's other functions. */
+/**
+ * Searches the statements that the learner wrote in this function's file, except in the session's other functions. A
+ * match counts only if repairing it removes the violation.
+ */
 async function inSource(
   named: Named,
   versions: TwoVersions,
@@ -164,11 +173,11 @@ async function inSource(
 
   const source = theirs.get(exerciseFile(named.file, language)) ?? '';
   for (const alike of Map.groupBy(suspects, ({ hint }) => hint.key).values()) {
-    // The same common mistake can be in several statements. Either one of them causes this failure, or it takes all of them.
+    // The same mistake can be in several statements. Try repairing each one alone, and then all of them together.
     const tries = [...alike.map((suspect) => [suspect]), ...(alike.length > 1 ? [alike] : [])];
     for (const some of tries) {
       const { hint, line } = some[0]!;
-      // If the complaint stays, this common mistake is a second bug. It gets its own screen once the first is fixed.
+      // If the violation remains, this mistake is a second bug, which is reported once the first is fixed.
       if (await resolves(repair(source, some))) return { hint, line };
     }
   }
@@ -198,12 +207,12 @@ const BARE_CALL =
 const BARE_NAME =
   /((?<=(await |not |!|if \(?|raise |throw )([\w.#]*\.)?)|(?=#?\w+\.(?!bind|call|apply)))(?<![\w#])(?<name>#?\w+)(?![\w(])/;
 
-/** The common mistakes that a line can show. They depend on what the rest of the learner's code does, and on what ours does. */
+/** Patterns for mistakes that show in a single statement. Some depend on the rest of the learner's code, or on ours. */
 function signsInSource(their: string, named: Named, versions: TwoVersions, testCase: TestCase): Sign[] {
   const { ours, language } = versions;
   const our = codeOf(versions.statementsOf(named, 'ours'));
   let ourCode: string | undefined;
-  // Few statements raise a suspicion, and only then is it worth parsing all of our files.
+  // Parse all of our files only when a pattern needs them, which is rare.
   const all = () => {
     ourCode ??= codeOf(
       [...ours].flatMap(([path, text]) => (languageOfFile(path) ? readStatements(text, language) : [])),
@@ -245,7 +254,7 @@ function signsInSource(their: string, named: Named, versions: TwoVersions, testC
       ['#blocking-sleep', /\btime\.sleep\(/, () => has(our, 'await')],
       ['#seconds', /sleep\(.*\* ?1_?000\)/],
       ['#seconds', /^(?!.*[/*]).*sleep\((?<rest>.*)/, ({ rest }) => rest!.match(/\w+/g)?.some(isInMs)],
-      // Such a mix can be repaired on either side, and the rest of the code decides which is right.
+      // Mixing seconds and ms can be fixed by converting either one, so try both.
       ['#ms-and-clock', /(?<code>.+)/, ({ code }) => mixesClockWith(code)],
       ['#clock-in-seconds', /monotonic\(\)(?! \*)/, () => their.split('\n').some(mixesClockWith)],
       ...signs,
@@ -280,7 +289,7 @@ function inValues(
   const { returned } = seen.calls[Number(found.about)] ?? {};
   if (/^an error that was never (thrown|raised)$/.test(typeof returned === 'string' ? returned : ''))
     return '#returned-error';
-  // The lesson's hint is about what the failure says. A wrong result is the only thing that these can explain better.
+  // Prefer the lesson's own hint, unless the failure is a call's wrong result, which the hints below explain better.
   const isAboutResult = found.complaint?.kind === 'difference' && found.about !== undefined;
   if (found.hint && !isAboutResult) return undefined;
   if (
@@ -299,7 +308,7 @@ function inValues(
   const isUnconditional = ({ depth, code }: Statement) =>
     depth - 1 === signature?.depth && code.startsWith('return');
   const endsWithOne = returns.some((each) => isUnconditional(each) && !isEmpty(each));
-  // Code that returns nothing on purpose may have decided wrongly, but it hasn't forgotten anything.
+  // An explicit empty `return` next to other returns is deliberate, so it isn't a forgotten return value.
   const isOnPurpose = returns.some(isEmpty) && returns.length > 1;
   if (isEmptyHanded && !endsWithOne && !isOnPurpose) return '#no-return';
   return inValue([expected.calls, expected.fakes], [seen.calls, seen.fakes]);

@@ -14,7 +14,7 @@ import { formatName } from './names.ts';
 import { type CallContext, lastCallOf, titleOf } from './story.ts';
 import { type CallResults, type Ended, type FakeCall, mapFields, resultsOf } from './test-case.ts';
 
-/** How much two results of a calculation can differ. */
+/** Two numbers count as equal if they differ by at most this much. */
 const GRAIN = 0.01;
 
 /** Larger numbers are times, in epoch ms. Two programs never read the clock at exactly the same time. */
@@ -68,16 +68,19 @@ export interface Finding extends Violation {
   path?: readonly string[];
 }
 
-/** Says what's wrong with a result. @returns undefined if nothing is */
+/**
+ * Says what's wrong with a result: a crash, a missing `await`, a broken rule, or a difference from our solution.
+ * @returns undefined if nothing is wrong
+ */
 export function findViolation(pair: Pair): Finding | undefined {
   const { expected, seen } = pair;
   const crash = seen.calls.findIndex(({ crashed }) => crashed);
   const threw = seen.calls[crash]?.threw;
-  // If our solution passes on an error of the operating system, others can throw one of their own.
+  // If our solution also throws a built-in error, such as one from the operating system, the learner's isn't a crash.
   const ours = expected.calls[crash]?.threw;
   if (threw && !(ours && ours.error in globalThis)) return describeCrash(crash, threw, pair);
   const finding = findWrongResult(pair);
-  // Whatever goes wrong after a call that never began can be a mere consequence.
+  // Report a missing `await` first, because the wrong result might only be its consequence.
   const neverAwaited = seen.fakes.find(({ isNeverAwaited }) => isNeverAwaited);
   return finding && neverAwaited ? describeNeverAwaited(neverAwaited, pair) : finding;
 }
@@ -102,8 +105,8 @@ function findWrongResult(pair: Pair): Finding | undefined {
     difference = findDifference(views[0], views[1]);
     hint = difference && check.hintFor?.(seen, expected, testCase, difference.path);
   } catch (error) {
-    // Something that every solution has is missing, such as a field of a message, so the check can't go on.
-    // Fields that the view leaves out come last, because they might exist in only one language.
+    // A rule or the view threw, because the learner's result lacks something, such as a field of a message. Compare the
+    // raw results instead. Fields that the view leaves out come last, because they might exist in only one language.
     const all = [expected, seen].map(everythingIn);
     const compared = fieldsIn(views[0]);
     views = all.map((each) => mapFields(each, (part) => only(compared, part)));
@@ -137,7 +140,7 @@ function fieldsIn(value: unknown, found = new Set<string>()): Set<string> {
   return found;
 }
 
-/** A value whose records have only these fields, unless they have none of them. */
+/** Keeps only these fields in each record of a value. A record that has none of them stays whole. */
 function only(fields: ReadonlySet<string>, value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map((item) => only(fields, item));
@@ -146,8 +149,8 @@ function only(fields: ReadonlySet<string>, value: unknown): unknown {
 }
 
 /**
- * The first place where two values differ. undefined and null count as the same, because Python only has
- * None.
+ * The first place where two values differ. Numbers are compared with a small tolerance. undefined and null count as the
+ * same, because Python only has None.
  */
 export function findDifference(expected: any, seen: any): Difference | undefined {
   if ((expected ?? null) === (seen ?? null)) return undefined;

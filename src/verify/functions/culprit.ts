@@ -2,11 +2,11 @@ import type { Named, Sources } from '../../course/derive/our-versions.ts';
 import type { TwoVersions } from './two-versions.ts';
 
 /**
- * Finds the function that made another one fail. It takes two things to be blamed: the test case passes if only this
- * function is ours, and it fails if only this function is the learner's.
- * @param judge tries the test case with some changed files; undefined if they can't be judged
+ * Finds the function that made another one fail. A function is blamed if the test case passes when only that function
+ * is replaced by ours, and still fails when all the others are.
+ * @param judge runs the test case with some changed files; returns undefined if they can't be judged
  * @returns `others` if it passes once all other functions are ours, but no single one is to blame; undefined if it
- *   doesn't pass then, or can't be judged
+ * doesn't pass then, or can't be judged
  */
 export async function findCulprit(
   failed: Named,

@@ -28,6 +28,7 @@ const SIMULATED = /^(set|clear|performance|Date|Math|AbortSignal)/;
 const file = process.argv[2]!;
 const { testCase, folder, modules, stop }: DebuggedCall = deserialize(readFileSync(file));
 
+/** Takes the place of a compiled program: installs the simulated clock and timers, and imports the learner's files. */
 async function load(...values: any[]): Promise<unknown> {
   const given = Object.fromEntries(PARAMETERS.map((name, index) => [name, values[index]]));
   const globals = Object.fromEntries(Object.entries(given).filter(([name]) => SIMULATED.test(name)));
@@ -41,9 +42,9 @@ async function load(...values: any[]): Promise<unknown> {
   return (name: string) => loaded.get(name);
 }
 
-// As when a function is judged, only its results count.
+// Ignore unhandled rejections. As when a function is judged, only the calls' results count.
 process.on('unhandledRejection', () => {});
 stopClockForFiles();
-// An editor's debugger has opened the inspector.
+// If the inspector is already open, an editor's debugger is attached, so the terminal's isn't needed.
 if (!inspector.url()) debugInTerminal(folder, stop);
 await new TypeScriptLibrary(load).perform([testCase]);

@@ -27,13 +27,13 @@ import { isPartOf, TwoVersions } from './two-versions.ts';
 export interface Diagnosing extends Judging {
   /** All functions of the session. */
   functions: readonly FunctionCheck[];
-  /** The learner's functions, with other texts in place of some files. */
+  /** Loads the learner's functions, with the text of some files replaced. */
   libraryWith(changed: Sources): Promise<Library>;
 }
 
 /**
- * Finds out which function or line has the mistake. If it's another function, the result is that function's own
- * failure, so that a bug is explained in the same way, whichever function ran into it first.
+ * Finds the function or line that has the bug. If it's in another function, the result is that function's own failure,
+ * so that a bug gets the same explanation no matter which function ran into it first.
  */
 export async function diagnose(
   check: FunctionCheck,
@@ -67,7 +67,7 @@ interface Inquiry extends Diagnosing {
   setup: Setup;
 }
 
-/** Judges a function with all inputs. @returns undefined unless it's written, and wrong */
+/** Judges a function with all inputs. @returns undefined if it passes, isn't written yet, or can't be judged */
 async function ownFailure(check: FunctionCheck, inquiry: Inquiry): Promise<Counterexample | undefined> {
   const found = await judgeFunction(check, { ...inquiry, inputs: INPUTS, half: undefined })
     .catch(ignoreIfNotCallable)
@@ -75,7 +75,10 @@ async function ownFailure(check: FunctionCheck, inquiry: Inquiry): Promise<Count
   return found && !found.unwritten && !found.outcome.leftover ? found : undefined;
 }
 
-/** Only a change to the provided code can make it fail both with our other functions, and with our version of itself. */
+/**
+ * Whether the test case still fails with our version of the failing function. That's only tried if the learner has
+ * changed provided code, because it can't be the cause otherwise.
+ */
 async function failsWithOurVersion(
   check: FunctionCheck,
   found: Counterexample,
@@ -100,7 +103,7 @@ async function firstToFail(failed: FunctionCheck, found: Counterexample, inquiry
   return undefined;
 }
 
-/** A counterexample whose place is never a line of provided code that crashed. */
+/** A counterexample whose `place`, after a crash in provided code, is the learner's line that called that code. */
 interface Traced extends Counterexample {
   providedCrash?: ProvidedCrash;
 }
@@ -113,7 +116,7 @@ async function traceCrash(found: Counterexample, { versions, libraryWith }: Inqu
   return { ...found, place, account, providedCrash };
 }
 
-/** The mistake is in this function, or in provided code that it uses. */
+/** Explains a bug that's in this function, or in provided code that it uses. */
 async function explainOwnMistake(
   check: FunctionCheck,
   found: Counterexample,
@@ -136,7 +139,10 @@ async function explainOwnMistake(
   return { outcome: { ...outcome, blame, hints: commonMistake?.hints ?? outcome.hints ?? general }, call };
 }
 
-/** The culprit passes on its own, so only its caller shows the mistake. The caller's hints would lead away from it. */
+/**
+ * Explains a bug in a function that passes on its own, and fails only when `caller` uses it. The caller's hints are
+ * left out, because they would point to the wrong function.
+ */
 async function explainThroughCaller(
   culprit: FunctionCheck,
   caller: FunctionCheck,
@@ -172,7 +178,7 @@ function blameFunction(
 }
 
 /**
- * Looks for a common common mistake, such as a missing `await`, that explains the failure.
+ * Looks for a common mistake, such as a missing `await`, that explains the failure.
  * @param called the function that `found` is a counterexample for
  */
 async function commonMistakeIn(
@@ -186,7 +192,7 @@ async function commonMistakeIn(
   const [expected] = await reference.perform([testCase]);
   if (!expected) return undefined;
   const resolves = async (text: string) => {
-    // An endless loop isn't tried again. What its source shows is all there is to go by.
+    // An endless loop isn't run again, so accept a mistake that's found in the source without confirming it.
     if (!found.complaint) return true;
     const again = await tryAgain(
       new Map([[exerciseFile(culprit.file, language), text]]),

@@ -19,7 +19,10 @@ export interface Explained extends Required<Pick<JobResult, 'call'>> {
   outcome: WrongFunction;
 }
 
-/** Says what a counterexample shows by itself. Its place is the line that crashed, or else the function's file. */
+/**
+ * Turns a counterexample into a failure, without looking for its cause (see `diagnose`). It blames the line that
+ * crashed or hung, or else the function's file.
+ */
 export function explainCounterexample(
   { id, file, hintTexts }: FunctionCheck,
   found: Counterexample,
@@ -35,7 +38,7 @@ export function explainCounterexample(
     account,
     blame: { place: join(code[language], where) },
   };
-  // In a mixed cluster, only the function's own language counts.
+  // Even in a mixed cluster, hints are only for the language in which the function failed.
   if (hint) outcome.hints = helpWith({ hints: lookUpHint(hintTexts, hint) }, undefined, [language]);
   if (place || found.complaint?.kind === 'crash') outcome.hasCrashed = true;
   if (found.outcome.leftover) outcome.hints = LEFTOVER;

@@ -13,27 +13,27 @@ const PYTHON_WORDS: Record<string, string> = {
 
 export interface FormatOptions {
   language: Language;
-  /** The fields that matter. A record that has some of them is shown without its others. By default, all do. */
+  /** The fields to show. A record that has none of them is shown whole. By default, all fields are shown. */
   fields?: ReadonlySet<string> | undefined;
   types?: PythonTypes | undefined;
   /** The name of the field that holds the value, or of the function that returned it. */
   holder?: string | undefined;
 }
 
-/** The same options, but every field matters. */
+/** The same options, but with all fields shown. */
 export const inFull = (options: FormatOptions): FormatOptions => ({ ...options, fields: undefined });
 
 /** A record belongs to a class if they have at least this share of their fields in common. */
 const LEAST_LIKENESS = 0.4;
 
-/** Accents that are characters of their own. An e followed by one looks just like an é. */
+/** Combining accents. They're shown escaped, because an e followed by one looks just like an é. */
 const COMBINING = /[\u0300-\u036f]/g;
 
 /** How many characters of a string are shown, and how many items of a list or a map. */
 const MAX_CHARACTERS = 48;
 const MAX_ITEMS = 20;
 
-/** Of a longer string, pieces with this many characters are shown. */
+/** A longer string is shortened to two or three excerpts of this many characters. */
 const PIECE = 10;
 
 /** A value with up to this many characters is shown with all its fields. */
@@ -44,7 +44,7 @@ const NEAR_START_MS = 1e10;
 
 /**
  * Formats a value in the learner's language.
- * @param other what it's compared with: of anything long, the part around the first difference is shown
+ * @param other the value that it's compared with; a long value is shortened to the part around the first difference
  */
 export function formatValue(value: unknown, options: FormatOptions, other?: any): string {
   if (typeof value === 'string') return formatString(value, other);
@@ -60,7 +60,7 @@ export function formatValue(value: unknown, options: FormatOptions, other?: any)
   return collection === 'tuple' ? `(${list.slice(1, -1)}${value.length === 1 ? ',' : ''})` : list;
 }
 
-/** What a field holds in Python, or what a function returns, unless it's a list or no collection at all. */
+/** The Python collection type that a field holds or a function returns. Undefined for a list, or a non-collection. */
 export function collectionIn(
   holder = '',
   { types }: FormatOptions,
@@ -157,7 +157,7 @@ function formatList(items: any[], options: FormatOptions, other: any): string {
   return `[${around(items, differs < 0 ? items.length : differs, format).join(', ')}]`;
 }
 
-/** A log as a row of terms: `[entries 1-4 with terms 1 1 2 2]`. @returns undefined for any other list */
+/** Summarizes a Raft log by its terms: `[entries 1-4 with terms 1 1 2 2]`. @returns undefined for any other list */
 function termsOf(items: any[]): string | undefined {
   const first = items[0]?.index;
   if (!first || !items.every((item, n) => item?.index === first + n && Number.isInteger(item.term))) return;

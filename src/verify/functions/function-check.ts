@@ -21,7 +21,7 @@ export interface FunctionDescription extends Omit<Property, 'hints'> {
   testCases: Arbitrary<TestCase>;
   /** The largest input that the contract allows. It's tried once, because only it reveals slow algorithms. */
   largest?: TestCase;
-  /** For what a comparison can't judge, such as random results. They come before the comparison. */
+  /** Assertions for what a comparison with our solution can't judge, such as random results. They run first. */
   rules?: Rules;
   /**
    * The parts of an outcome to compare, without anything that the contract, the task, and the docstring leave
@@ -35,9 +35,9 @@ export interface FunctionDescription extends Omit<Property, 'hints'> {
    * objects were created. They always see the arguments.
    */
   facts?: (testCase: TestCase) => Facts;
-  /** The names of fakes that a story leaves out, because they explain nothing. */
+  /** The names of fakes whose calls are left out of a failure's story (see story.ts), because they explain nothing. */
   untold?: readonly string[];
-  /** What to call its arguments, if it destructures one, which leaves that without a name. */
+  /** The parameter names to show. Only needed if the function destructures a parameter, which then has no name. */
   parameters?: readonly string[];
 }
 
@@ -60,22 +60,21 @@ export interface Violation {
   /** "yours returns 3" */
   seen: string;
   /**
-   * Where it shows: the index of one of the test case's calls, or one of the outcome's `fakes`. The story is told around
-   * that. By default, it's the last call of the function.
+   * Where the violation shows: the index of one of the test case's calls, or one of the outcome's `fakes`. The report
+   * shows the events around it. By default, it's the last call of the function.
    */
   about?: number | FakeCall | undefined;
-  /** The values that decide, if the sentence has no room for them. */
+  /** The values that explain the violation, if they don't fit in the sentence. */
   facts?: Facts;
-  /** Only one whose premise holds in this very case. Without one, the failure shows the function's general hint. */
+  /**
+   * Set it only if all that the hint assumes is true in this case. By default, the function's general hint is shown.
+   */
   hint?: Hint | undefined;
   /** The name of the rule that's broken. `firstViolation` sets it. */
   rule?: string;
 }
 
-/**
- * Refers to a heading in `hints.md`: `#out-of-time`. If its text has gaps, such as `${term}`, `values` fills
- * them.
- */
+/** Refers to a heading in `hints.md`: `#out-of-time`. `values` fills its text's placeholders, such as `${term}`. */
 export type Hint = `#${string}` | { key: `#${string}`; values: Record<string, string | number> };
 
 /** The texts in `hints.md`, by their heading, with a `#` in front. */

@@ -20,7 +20,7 @@ export function parseHints(markdown: string): HintTexts {
   return texts;
 }
 
-/** @throws Error if there's no such hint */
+/** A hint's two texts, with their placeholders filled in. @throws Error if there's no such hint */
 export function lookUpHint(texts: HintTexts, hint: Hint): Hints {
   const { key, values } = typeof hint === 'string' ? { key: hint, values: {} } : hint;
   const found = texts.get(key);

@@ -17,8 +17,8 @@ import type { TypeScriptLibrary } from './typescript-library.ts';
 const AT_ONCE = 25;
 
 /**
- * How much work may go into looking for a smaller input, in steps of test cases. Time would be simpler to measure, but
- * then a seed would give another example on a busy machine.
+ * The budget for shrinking a failing input, in steps of test cases. A time limit would be simpler, but then the same
+ * seed would give a different example on a busy machine.
  */
 const SHRINK_STEPS = 40_000;
 
@@ -35,7 +35,7 @@ export interface Judging {
   inputs: number;
   /** Which half of the work to do. Default: both. */
   half?: Half | undefined;
-  /** Whether a leftover `breakpoint()` is no violation. */
+  /** Whether to ignore a leftover `breakpoint()`, rather than report it. */
   allowsBreakpoints?: boolean | undefined;
 }
 
@@ -44,7 +44,7 @@ export interface Counterexample extends Omit<Finding, 'rows' | 'path'> {
   testCase: TestCase;
   outcome: CallResults;
   account: Account;
-  /** What it takes to format more of its values. */
+  /** What's needed to format more of its values. */
   context: CallContext;
   /** The line that crashed or never ended, if that's what's wrong. */
   place?: Place | undefined;
@@ -72,8 +72,8 @@ export async function judgeFunction(
 }
 
 /**
- * The learner's code can't run this input again, but ours still shows its parameters' names, and the fields that matter.
- * A test case without calls is enough to learn the learner's classes.
+ * Describes a failure whose input isn't run again on the learner's code, such as an endless loop. Running our solution
+ * still gives the parameter names and the fields that matter, and an empty test case gives the learner's classes.
  */
 async function tellFinal(found: Found, { library, reference }: Judging): Promise<Counterexample> {
   if (found.unwritten) return describeFinding(found, []);
@@ -84,7 +84,7 @@ async function tellFinal(found: Found, { library, reference }: Judging): Promise
   ]);
 }
 
-/** Carries out a test case in a new process, and finds out what it takes to explain it. */
+/** Runs a test case in a new process, and records the details that explain a failure (see `TestCase.watched`). */
 async function watch(
   library: Library,
   testCase: TestCase,
@@ -111,8 +111,9 @@ async function simplest(check: FunctionDescription, first: Found, judging: Judgi
       found = next;
     }
   };
-  // What earlier test cases have left in the learner's modules must not affect the example. That's rare, and new
-  // processes are slow, so every round gets one only if the quick example doesn't hold on its own.
+  // State that earlier test cases left in the learner's modules must not affect the example. That's rare, and new
+  // processes are slow. So shrink in one process first, and if the result doesn't fail in a new process, shrink again
+  // with a new one for every round.
   let found = await shrink(false);
   if (!found.isFinal) {
     restart();
@@ -125,7 +126,10 @@ async function simplest(check: FunctionDescription, first: Found, judging: Judgi
   return describeFinding(found, [theirs, await watch(judging.reference, testCase, check)]);
 }
 
-/** A violation has been found already, so it doesn't matter if other inputs can't be tried. */
+/**
+ * For `catch`: ignores code that can't be called or simulated, and rethrows other errors. Use it once a violation has
+ * been found, when it no longer matters that other inputs can't be tried.
+ */
 export function ignoreIfNotCallable(error: unknown): undefined {
   if (error instanceof NotCallable || error instanceof LeftSimulation) return undefined;
   throw error;
@@ -138,7 +142,7 @@ async function firstSmaller(
   work: { steps: number },
 ): Promise<Found | undefined> {
   const smaller = check.testCases.shrink(input.value_, input.context)[Symbol.iterator]();
-  // Often, one of the first few fails, and the others would be tried in vain.
+  // Start with small batches, because one of the first few inputs often fails.
   for (let count = 4; work.steps < SHRINK_STEPS; count = Math.min(AT_ONCE, 2 * count)) {
     const inputs = handle(count, smaller);
     if (inputs.length === 0) break;

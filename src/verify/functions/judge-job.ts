@@ -13,7 +13,7 @@ import { TypeScriptLibrary } from './typescript-library.ts';
 
 /**
  * Judges one of the learner's functions, in each language that the nodes run.
- * @param functions those of the session
+ * @param functions all of the session's functions; `job.id` names the one to judge
  */
 export async function judgeFunctionJob(
   functions: readonly FunctionCheck[],

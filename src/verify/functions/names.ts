@@ -1,5 +1,6 @@
 import type { Language } from '../../course/lessons/languages.ts';
 
+/** Spells the camelCase names in a text for a language: `votedFor` becomes `voted_for` in Python. */
 export function formatName(name: string, language: Language): string {
   if (language !== 'python') return name;
   // Other words with capitals aren't names from the code, but data, such as the room "R1".

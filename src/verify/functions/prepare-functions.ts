@@ -14,7 +14,10 @@ interface Reference {
   modules: string[];
 }
 
-/** Reads what workers need to call the learner's functions, and those of the course's own solution. */
+/**
+ * Bundles the learner's TypeScript functions, and those of the course's solution, for workers to call.
+ * @returns `own` is undefined if no node runs TypeScript
+ */
 export async function prepareFunctions(
   { lesson, languages, code, texts }: Setup,
   platform: Platform,
@@ -29,7 +32,7 @@ export async function prepareFunctions(
   return { own, reference: program, modules: present };
 }
 
-/** The learner's functions in TypeScript, with other texts in place of some files. */
+/** Bundles the learner's TypeScript functions again, with the text of some files replaced. */
 export async function rebuild(
   { code, texts, functions }: Setup,
   changed: Sources,
@@ -45,7 +48,7 @@ async function buildReference(session: number, { buildLibrary }: Tools): Promise
   const modules = [...tree.keys()]
     .flatMap((path) => /^(.+\/.+(?<!\/main))\.ts$/.exec(path)?.[1] ?? [])
     .filter((name) => !needsPackage(`${name}.ts`, tree));
-  // This folder has the same files, but as they are at the end of the course.
+  // `solutions` has the same files as `tree`, but as they are at the end of the course.
   return { program: await buildLibrary(packagePath('solutions'), modules, tree), modules };
 }
 

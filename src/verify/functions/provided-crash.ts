@@ -14,7 +14,9 @@ import { parameterName, thrownAtRow } from './story.ts';
 import { type Frame, given, type Library } from './test-case.ts';
 import { isPartOf, type TwoVersions } from './two-versions.ts';
 
-/** Code for a function's arguments. An outcome leaves out functions, so they go by their names. */
+/**
+ * Source code that lists a function's arguments. Results can't hold functions, so those are replaced by their names.
+ */
 const ARGUMENTS =
   "[...arguments].map((each) => typeof each === 'function' ? { $: 'given', name: each.name } : each)";
 
@@ -27,7 +29,7 @@ export interface ProvidedCrash {
   facts: Fact[];
 }
 
-/** The learner's functions, with other texts in place of some files. */
+/** Loads the learner's functions, with the text of some files replaced. */
 type LibraryWith = (changed: Sources) => Promise<Library>;
 
 /** @returns undefined unless the failure is a crash in a provided statement that the learner hasn't changed */
@@ -95,8 +97,8 @@ async function argumentsInTypeScript(
 }
 
 /**
- * The call that the learner's line made. A record that their function only passes on has its name, and a row with the
- * fields that the function had changed by then.
+ * Rows that show the call that the learner's line made. A record that their function received and passed on is shown by
+ * its parameter's name, and a second row lists the fields that the function had changed by then.
  */
 function callRows(name: string, args: readonly unknown[] | undefined, found: Counterexample): Fact[] {
   const { testCase, outcome, context } = found;

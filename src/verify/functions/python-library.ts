@@ -23,7 +23,7 @@ export class PythonLibrary implements Library {
   readonly #changed: Sources | undefined;
   #caller: Caller | undefined;
 
-  /** @param changed texts to import in place of some files */
+  /** @param changed source texts, by path, to import instead of the files on disk */
   constructor(program: Callable, changed?: Sources) {
     this.#program = program;
     this.#changed = changed;
@@ -55,7 +55,7 @@ function placeOf([file, line]: NonNullable<Response['endless']>): Place | true {
   return file === null ? true : { file, line };
 }
 
-/** JSON has neither Maps nor Sets. In Python, type hints say what to turn an object or a list into. */
+/** Turns Maps into objects and Sets into arrays, for JSON. In Python, type hints say what to turn them back into. */
 export function withoutMaps(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value) || value instanceof Set) return [...value].map(withoutMaps);

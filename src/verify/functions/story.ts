@@ -1,4 +1,7 @@
-/** Tells a function's failure: the values that it was called with, and the events around the violation. */
+/**
+ * Builds the report of a function's failure: the values that it was called with, and its story, which is the list of
+ * events (calls, timers, printed lines) around the violation.
+ */
 import { inLanguage } from '../../course/derive/stub.ts';
 import type { Place } from '../../simulator/index.ts';
 import type { Account, Fact, StoryEvent } from '../outcome.ts';
@@ -23,10 +26,10 @@ import {
   type TimerCall,
 } from './test-case.ts';
 
-/** No story has more events, even where there's room for any number of lines. */
+/** The most events in a story, even if the output's height isn't limited. */
 const MAX_EVENTS = 40;
 
-/** Arguments move out of a call, longest first, until they take up no more characters than this. */
+/** A call's arguments get rows of their own, longest first, until the rest fit in this many characters. */
 const ARGUMENTS_ROOM = 44;
 /** An argument is replaced by its name only if that saves more than this many characters. */
 const LEAST_SAVING = 8;
@@ -34,10 +37,10 @@ const LEAST_SAVING = 8;
 /** A fact with up to this many characters shares a row with others. */
 const SHORT_FACT = 32;
 
-/** A string that's in more calls than this doesn't set any of them apart. */
+/** A string argument that's in more calls than this is too common to mark them as related. */
 const MAX_RELATED = 8;
 
-/** How many events are told after the call of a fake that shows the violation. */
+/** If a fake's call shows the violation, this many events are shown after it. */
 const AFTER_A_FAKE = 3;
 
 /** How many characters are shown of a printed line. */
@@ -139,7 +142,7 @@ export function parameterName(call: number, n: number, { parameters, check, lang
   return formatName(parameters?.[call]?.[n] || check.parameters?.[n] || `arg${n + 1}`, language);
 }
 
-/** Whether there's anything to learn from a value: it's more than fakes, or a record that's yet to be filled. */
+/** Whether a value is worth showing. Fakes, empty collections, and records with only such fields aren't. */
 function holdsData(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return Boolean(value) || value === 0;
   if (isSpecial(value)) return value.$ === 'data';
@@ -173,7 +176,7 @@ export function accountOf({ expected, about, facts = {} }: Violation, context: C
   };
 }
 
-/** Says where an error comes from. */
+/** A row with the file and line where an error was thrown. */
 export function thrownAtRow({ file, line }: Place, { language }: FormatOptions): Fact {
   return { label: language === 'python' ? 'Raised at' : 'Thrown at', text: `${file}:${line}` };
 }
@@ -214,7 +217,7 @@ interface StoryContext extends CallContext {
   answers: ReadonlyMap<number, Answer[]>;
 }
 
-/** The steps that belong in a story: not the check's own calls, and no ends that say nothing. */
+/** The steps that belong in a story. Leaves out probes, and the ends of calls that return nothing and take no time. */
 function toldSteps({ shownBy, about }: Focus, { check, testCase, seen }: CallContext): Step[] {
   const own = new Set(ownCalls(testCase));
   const untold = new Set(check.untold);
@@ -253,7 +256,7 @@ function storyOf(where: Focus, context: StoryContext): StoryEvent[] {
   const marked =
     typeof about === 'object' ? find('fake', seen.fakes.indexOf(about)) : find('end', about ?? -1);
   const focus = marked < 0 ? steps.length - 1 : marked;
-  // What a call has returned can't depend on what comes later.
+  // Drop the events after the violation, because they can't have caused it.
   steps.splice(focus + 1 + (typeof about === 'object' ? AFTER_A_FAKE : 0));
   const related = relatedCalls(where.shownBy, testCase);
   // Events with a low rank are the last to be left out.
@@ -266,7 +269,7 @@ function storyOf(where: Focus, context: StoryContext): StoryEvent[] {
     // What earlier calls did matters much less than that they were made.
     if (position < began) return 8 * distance;
     if (kind === 'timer') return distance;
-    // What the code was told explains more than what it did next.
+    // A fake's call that returned data or threw explains more than one that didn't.
     const { returns, throws } = kind === 'fake' ? answerTo(seen.fakes[what]!, context) : {};
     return throws || holdsData(returns) || returns === false ? distance / 2 : 3 * distance;
   };
@@ -392,7 +395,7 @@ function answerTo({ serial, answer = -1 }: FakeCall, { answers }: StoryContext):
   return answers.get(serial)?.[answer] ?? {};
 }
 
-/** Formats what the learner's code has produced, with all its fields. An argument that it passes on has its name. */
+/** Formats a value from the learner's code, with all its fields. An argument that it passes on is shown by name. */
 function formatOutput(value: unknown, context: StoryContext): string {
   const argument = context.moved.find((each) => JSON.stringify(each.value) === JSON.stringify(value));
   return argument?.label ?? formatValue(value, inFull(context));

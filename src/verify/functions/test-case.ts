@@ -9,13 +9,13 @@ export interface TestCase {
   /** Objects that the calls need, by name, in the order in which they're created. */
   given?: Record<string, unknown>;
   calls: Call[];
-  /** The value of every random number, 0 <= x < 1. By default, they differ. */
+  /** If set, every random number has this value, 0 <= x < 1. By default, they come from a seeded generator. */
   chance?: number;
-  /** How far somebody sets the wall clock back right after the beginning, ms. */
+  /** How far the wall clock is set back right after the test case begins, ms. */
   setBackMs?: number;
   /**
-   * The function's file, without its extension. It's set to find out what's only needed to explain a failure, because
-   * that's slow: `read`, `parameters`, `types`, and the timers that this file sets.
+   * The function's file, without its extension. If it's set, the results also have `read`, `parameters`, `types`, and
+   * the timers that this file sets. Recording those is slow, so it's only done to explain a failure.
    */
   watched?: string;
 }
@@ -31,9 +31,9 @@ export interface Call {
    * waits for them.
    */
   at?: number;
-  /** Set if it's only the check's way to look at the state. A story leaves it out, unless it shows what's wrong. */
+  /** Set if the call only inspects the state. A failure's story (see story.ts) omits it, unless it shows the bug. */
   probe?: true;
-  /** What a story says instead of the call, if that isn't the learner's: `the broker restarts`. */
+  /** What a failure's story says instead of the call, if that isn't the learner's: `the broker restarts`. */
   description?: string;
 }
 
@@ -60,15 +60,16 @@ export type Special =
   /** A function that calls a method of a given object, which can be created later. */
   | { $: 'method'; of: string; name: string }
   /**
-   * Records the calls of a real method among those of the fakes, and lets it do its work.
-   * `of` leads from a given object to the method's: `keyValues.applied`.
+   * Wraps a real method, so that its calls are recorded in `CallResults.fakes`. `of` is the path from a given object to
+   * the one that has the method: `keyValues.applied`.
    */
   | { $: 'spy'; of: string; name: string };
 
+/** How a fake responds to a call. */
 export interface Answer {
-  /** The first arguments, or parts of them. */
+  /** Applies only to calls whose first arguments match these. An object matches if it has at least these fields. */
   when?: unknown[];
-  /** Ms since the test case began. */
+  /** Applies only before this time, in ms since the test case began. */
   until?: number;
   /** A method of a given object to call first. */
   does?: Omit<Call, 'at'>;
@@ -82,7 +83,7 @@ export interface Answer {
   after?: number | 'timeout';
 }
 
-/** What happened. Maps become objects, Sets become sorted lists, and given objects become their names. */
+/** The results of a test case. Maps become objects, Sets become sorted lists, and given objects become their names. */
 export interface CallResults {
   calls: Ended[];
   /** The calls of fakes, in order. */
@@ -132,7 +133,7 @@ export interface FakeCall {
   begun: number;
   /** The index of the answer that it got. Absent if the fake has none. */
   answer?: number;
-  /** Set if that answer is a coroutine of Python's, and nobody has started it. */
+  /** Set if that answer is a Python coroutine that the code never awaited. */
   isNeverAwaited?: boolean;
 }
 
@@ -161,7 +162,7 @@ export interface Frame extends Place {
   args?: unknown[];
 }
 
-/** The functions in a folder. */
+/** Runs test cases against one version of the code: the learner's or ours, in one language. */
 export interface Library {
   /**
    * Carries out test cases, one after the other. Time starts over for each. If one never ends, the rest are
@@ -213,7 +214,10 @@ export function mapFields(object: object, convert: (value: unknown) => unknown):
   return copy;
 }
 
-/** The calls of the learner's functions. Fakes are called, too, to see whether other code gets its turn. */
+/**
+ * The calls of the learner's functions. A test case can also call fakes directly, to see whether other code gets to
+ * run.
+ */
 export function ownCalls({ given = {}, calls }: TestCase): Call[] {
   return calls.filter(({ of, name }) => {
     const target = (given[of] as Record<string, unknown> | undefined)?.[name];
@@ -222,9 +226,9 @@ export function ownCalls({ given = {}, calls }: TestCase): Call[] {
 }
 
 /**
- * What each call returned or threw. The text of an error is for people, so it only matters whether there is one, if the
- * error is sent to a client. If it has a code, that's what counts, because code can throw a subclass with fields of its
- * own.
+ * What each call returned or threw, in the form that's compared. An error's message is left out, except that an error
+ * for a client (one with a `status`) must not have an empty one. If an error has a `code`, only that and the status
+ * count, because code can throw a subclass with fields of its own.
  */
 export function resultsOf({ calls }: CallResults): unknown[] {
   return calls.map(({ returned, threw, at }) => {

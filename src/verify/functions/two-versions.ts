@@ -13,7 +13,7 @@ export class TwoVersions {
   readonly language: Language;
   /** By a file's text. */
   readonly #parsed = new Map<string, Statement[]>();
-  /** By whose it is, and its id. */
+  /** By `theirs` or `ours`, and the function's id. */
   readonly #found = new Map<string, Definition | undefined>();
 
   constructor(theirs: Sources, ours: Sources, functions: readonly Named[], language: Language) {
@@ -63,7 +63,7 @@ export class TwoVersions {
     return keyOf('theirs') !== keyOf('ours');
   }
 
-  /** The files that change if these functions are ours. */
+  /** The learner's files that change if these functions are replaced by our versions. */
   withOurs(functions: readonly Named[]): Swapped {
     return withOurVersions(this.theirs, this.ours, functions, this.language);
   }

@@ -27,14 +27,17 @@ import {
 /** A call that hasn't ended after this much virtual time never will, ms. */
 const FOREVER_MS = 30_000;
 
-/** A pause between calls that's longer than this, ms, passes in leaps, or a periodic timer would fire millions of times. */
+/**
+ * In a pause between calls that's longer than this, in ms, the clock jumps ahead in `LEAPS` steps. Otherwise, a
+ * periodic timer would fire millions of times.
+ */
 const LONG_PAUSE_MS = 3_600_000;
 const LEAPS = 10;
 
-/** How long a test case goes on after its last call, ms. Code can leave some of its work for the next moment. */
+/** How long a test case keeps running after its last call, ms, so that work that the code deferred can finish. */
 const AFTERWARD_MS = 1;
 
-/** When somebody sets the wall clock back, ms. By then, the first calls have begun. */
+/** When the wall clock is set back by `TestCase.setBackMs`, ms. By then, the first calls have begun. */
 const SET_BACK_AT_MS = 1;
 
 /** What every node finds in its environment. Code often uses it to label what it prints, or to name a debug file. */
@@ -91,7 +94,7 @@ export class TypeScriptLibrary implements Library {
   }
 }
 
-/** A process with a world of its own. */
+/** A simulated process that runs test cases, with its own virtual clock and scheduler. */
 class Sandbox {
   readonly #world = new World(SEED);
   readonly #process: NodeProcess;
@@ -227,7 +230,7 @@ class TestCaseRun {
     }
   }
 
-  /** An error that nobody caught has ended the process, and with it, the first call that was still running. */
+  /** After an uncaught error has ended the process, records it as the result of the first call still running. */
   noteCrash(): void {
     const { output } = this.#process;
     const first = output.findLastIndex((line) => /^\w*Error\b/.test(line));
@@ -310,7 +313,7 @@ class TestCaseRun {
     }
   }
 
-  /** Notes which of its fields are read. A Proxy would be simpler, but `structuredClone` refuses those. */
+  /** Wraps a record to note which fields are read. A Proxy would be simpler, but `structuredClone` rejects those. */
   #watched(record: Record<string, unknown>): Record<string, unknown> {
     const { read } = this.outcome;
     const watched = {};

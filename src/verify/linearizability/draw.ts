@@ -15,7 +15,7 @@ export function drawExplanation({ bars }: Pick<Explanation, 'bars'>, width: numb
   return drawBars(bars, layOut(bars).spans, width).join('\n');
 }
 
-/** The same for a failure's report. Its timeline has the times, so each line ends with the node instead. */
+/** Like `drawExplanation`, but each line ends with the node, because a failure's timeline already shows the times. */
 export function drawHistory(bars: readonly Bar[], width: number): string[] {
   const nodes = bars.map(({ request }) => request?.node ?? '');
   return drawBars(bars, nodes, width);

@@ -51,7 +51,7 @@ export async function explain<State, Input, Output>(
   { budgetMs = BUDGET_MS }: CheckHistoryOptions = {},
 ): Promise<Explanation | undefined> {
   const deadline = performance.now() + budgetMs;
-  /** Also false if there was no time to find out. */
+  /** Whether a history is proven not to be linearizable. False if the check ran out of time. */
   const isWrong = async (history: readonly Operation<Input, Output>[], maxMs = SHARE_OF_ONE * budgetMs) => {
     const leftMs = Math.min(maxMs, deadline - performance.now());
     const { verdict } = await checkHistory(model, history, { budgetMs: leftMs });
@@ -135,7 +135,7 @@ function barsOf<State, Input, Output>(
     }));
 }
 
-/** For a contradiction that the model has no words for: the responses, in the order of their calls. */
+/** The fallback if `model.summarize` gives no sentence: lists the responses in the order of their calls. */
 function listResponses<State, Input, Output>(
   model: Model<State, Input, Output>,
   { operations, last }: Contradiction<Input, Output>,

@@ -64,7 +64,7 @@ export function canonical(value: unknown): string {
   );
 }
 
-/** The text that an append adds to. */
+/** A key's value as the string that an append extends: empty if the key is absent, and JSON if it isn't a string. */
 export function text(state: KeyState): string {
   if (state === ABSENT) return '';
   return typeof state.value === 'string' ? state.value : canonical(state.value);

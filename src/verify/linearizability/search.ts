@@ -1,10 +1,7 @@
 import type { Operation } from './history.ts';
 import { type Model, REJECTED } from './model.ts';
 
-/**
- * The beginning of an order: the operations that have taken effect, as a set of bits, and the state they
- * left.
- */
+/** A prefix of a linearization: the operations that have taken effect, as a bit set, and the state after them. */
 interface Configuration<State> {
   readonly done: bigint;
   readonly state: State;

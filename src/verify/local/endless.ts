@@ -9,7 +9,7 @@ const FOUND_WITHIN_MS = 10_000;
 
 const REMIND_EVERY_MS = 100;
 
-/** How long to wait for a thread to halt, ms. A thread that runs only microtasks never does. */
+/** How long to wait for the debugger to pause a thread, in ms. A thread that runs only microtasks never pauses. */
 const HALTS_WITHIN_MS = 3_000;
 
 const PROFILED_FOR_MS = 200;
@@ -62,7 +62,7 @@ export class Inspector {
     return line === undefined ? undefined : placeIn(program, line);
   }
 
-  /** The line of the program at which the thread halts. */
+  /** Pauses the thread in the debugger, and returns the innermost line of the learner's program on its stack. */
   async #haltedLine(thread: string, program: Program): Promise<number | undefined> {
     const halted = this.#event<Debugger.PausedEventDataType>('Debugger.paused');
     await this.#call(thread, 'Debugger.enable');

@@ -1,4 +1,4 @@
-/** Finds out what the nodes start, because the simulation must never judge other code that lies beside it. */
+/** Finds out which program the nodes start, so that the simulation never judges different code than live nodes run. */
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { folderOfNode, isCourseLanguage, type Language, languageOf } from '../../course/lessons/languages.ts';

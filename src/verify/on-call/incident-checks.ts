@@ -11,10 +11,10 @@ import { loadChecks } from '../load-checks.ts';
 import { scenarioCheck } from '../scenario/scenario-check.ts';
 import type { ScenarioPlan } from '../scenario/scenario-plan.ts';
 
-/** The promise that comes before all checks. */
+/** An incident's first promise, which is judged before any check runs. */
 export const REPRODUCED = { id: 'reproduced', promise: 'Your scenario reproduces the incident' };
 
-/** The one that comes next. It's only a step of the work, so it isn't graded. */
+/** An incident's second promise. It's only an intermediate step, so it isn't graded. */
 export const NARROWED = { id: 'narrowed', promise: 'Your scenario needs each of its faults' };
 
 export const OUR_SCENARIO = 'our-scenario';

@@ -19,7 +19,8 @@ export async function readScenario(folder: string, incident: LoadedIncident): Pr
 }
 
 /**
- * A setting can be changed only if a recent change has touched it. Otherwise, it could hide a bug in the code.
+ * Reads the learner's settings. They can change only those that one of the incident's recent changes touched, because
+ * any other could hide a bug in the code.
  * @throws UserError `fixed-setting`, or `env-invalid`
  */
 export async function readSettings(

@@ -18,14 +18,17 @@ import { trySeeds } from '../seeds.ts';
 import { showsImpact } from '../virtual/impact.ts';
 import { unlessAborted } from '../virtual/virtual-phase.ts';
 
-/** The first seed of everything on call. The same scenario has to get the same verdict after every save. */
+/** The first seed of every on-call run. It's fixed, so that a scenario gets the same verdict after every save. */
 export const ON_CALL_SEED = 1;
 
 /** How many verdicts to remember. Each has a whole recording. */
 const MAX_VERDICTS = 12;
 
 export interface Reproduction {
-  /** A scenario is `unfair` if it impacts clients even with correct code. If it's `unfinished`, that isn't its fault. */
+  /**
+   * `unfair`: the scenario affects clients even with correct code. `too-long`: it hit the check's deadline.
+   * `unfinished`: the run ended for a reason other than the scenario.
+   */
   kind: 'reproduced' | 'harmless' | 'unfair' | 'too-long' | 'unfinished';
   /** The run that shows it. */
   run: JobResult;
@@ -44,7 +47,8 @@ export class Reproducer {
   }
 
   /**
-   * A scenario counts if last night's code harms a client with some seed, and our fixed code doesn't with any.
+   * A scenario reproduces the incident if the buggy code affects a client with some seed, and our fixed code doesn't
+   * with any.
    * @throws the signal's reason
    */
   async reproduce(
@@ -67,7 +71,7 @@ export class Reproducer {
       return { kind: showsImpact(control) ? 'unfair' : whyUnfinished(control), run: control };
     };
     const found = await decide();
-    // The machine might be the reason for that.
+    // Don't cache `unfinished`, because the machine might have caused it.
     if (found.kind !== 'unfinished') this.#verdicts.set(key, found);
     for (const old of [...this.#verdicts.keys()].slice(0, -MAX_VERDICTS)) this.#verdicts.delete(old);
     return found;
@@ -75,7 +79,7 @@ export class Reproducer {
 
   /**
    * Plays a scenario without each of its faults in turn.
-   * @returns the first fault without which it still counts; undefined if it needs them all
+   * @returns the first fault that isn't needed to reproduce the incident; undefined if all are needed
    * @throws the signal's reason
    */
   async findSpareFault(

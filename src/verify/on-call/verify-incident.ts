@@ -1,4 +1,7 @@
-/** Judges the work on an incident. Until the learner has narrowed a scenario down, no check runs, because that would name the bug. */
+/**
+ * Judges the work on an incident. No check runs until the learner has narrowed their scenario down, because a failing
+ * check would give the bug away.
+ */
 
 import { dirname } from 'node:path';
 import { type LoadedIncident, loadIncident } from '../../course/incidents/incidents.ts';
@@ -22,7 +25,7 @@ import { faultsOfPlan, Reproducer, type Reproduction } from './reproducer.ts';
 
 const reproducers = new WeakMap<Engine, Reproducer>();
 
-/** It uses the engine's threads, and is closed along with them. */
+/** The engine's `Reproducer`, created on first use. It shares the engine's threads, and is closed along with them. */
 export function reproducerOf(engine: Engine): Reproducer {
   const known = reproducers.get(engine);
   if (known) return known;
@@ -38,8 +41,9 @@ export type Diagnosis =
   | { phase: 'narrow'; reproduction: Reproduction; spare: FaultLines };
 
 /**
- * Once a learner has the recent changes, their scenario can have any faults.
- * @param folder the incident's
+ * Finds the learner's phase by running their scenario on the incident's buggy code. Once the list of recent changes is
+ * in their folder, the scenario can have unneeded faults.
+ * @param folder the incident's folder
  * @throws the signal's reason
  */
 export async function diagnose(
@@ -105,7 +109,7 @@ export async function verifyIncident(engine: Engine, plan: Plan, client: Client)
   };
 }
 
-/** Doesn't say which fault is spare. */
+/** Deliberately doesn't say which fault is unneeded. */
 function askToNarrow(faults: readonly FaultLines[]): string {
   return `Now narrow it down: at least one of your ${faults.length} faults isn't needed. Which ones matter? Delete the others, and you get the recent changes.`;
 }

@@ -45,7 +45,7 @@ export interface FunctionPrograms {
   modules?: readonly string[];
 }
 
-/** An event that never ends, so its node does nothing else from then on. */
+/** A simulated event whose handler never returns, so its node does nothing else from then on. */
 export interface Endless {
   /** The event's number. */
   event: number;
@@ -68,7 +68,7 @@ export interface Job {
   inputs?: number;
   /** Which half of the work this job does. Default: both. */
   half?: Half;
-  /** See `Judging`. */
+  /** Whether a leftover `breakpoint()` is ignored, rather than reported. */
   allowsBreakpoints?: boolean | undefined;
   seed: number;
   /** Whether to return a recording, even if the check passes. */
@@ -85,7 +85,7 @@ export interface Job {
 export const LIVE_ONLY = 'live-only';
 
 /**
- * Why a promise has no verdict after a program left the simulation, and what the learner can do about it.
+ * The outcome for a program that did something the simulator doesn't support, with what the learner can do about it.
  * @param isFunction whether the promise is about a function, which live nodes can't judge
  */
 export function leftSimulation(
@@ -124,17 +124,17 @@ export interface JobResult extends Attempt {
   recording?: Recording;
   /** The requests and frames of the check's own clients, if the job asked for a recording. */
   requests?: Recording['messages'];
-  /** What came of each step of a scenario. */
+  /** The result of each step of a scenario. */
   played?: PlayedStep[];
   /** What a benchmark has measured. */
   figures?: Figures;
-  /** What shows a function's failure. */
+  /** The test case that a function failed. */
   call?: { testCase: TestCase; language: Language };
-  /** Set if a program left the simulation, so that this run says nothing about it. */
+  /** Set if a program did something that can't be simulated, so this run says nothing about it. */
   unsimulated?: Unsimulated;
 }
 
-/** A job, which is all it takes to repeat a run, and what came of it. */
+/** A job and its result. The job is all it takes to repeat the run. */
 export interface FinishedJob {
   job: Job;
   result: JobResult;
@@ -143,17 +143,20 @@ export interface FinishedJob {
 export type ToWorker =
   | { type: 'setup'; setup: Setup }
   | { type: 'cluster'; cluster: NodeProgram }
-  /** No other thread of this process has the same lane until the job is done. */
+  /** `lane` picks the CPU that Python nodes are pinned to. No other running job of this process has the same one. */
   | { type: 'judge'; job: Job; lane: number }
   /** Checks whether the thread is still responding. */
   | { type: 'ping' };
 
 export type FromWorker =
-  /** A thread that's broken can't judge anything else. */
+  /** `isBroken` means that the thread's Python interpreter is unusable, so the thread has to be replaced. */
   | { type: 'done'; result: JobResult; isBroken: boolean }
   /** The job will never end. */
   | { type: 'stuck'; in: Endless }
   | { type: 'failed'; error: unknown }
-  /** Sent at once, because a program that catches the error might never let its thread finish the job. */
+  /**
+   * A program did something that can't be simulated. It's sent at once, because a program that catches the error might
+   * never let its thread finish the job.
+   */
   | { type: 'left'; by: Unsimulated }
   | { type: 'pong' };

@@ -23,7 +23,7 @@ import {
   type Setup,
 } from './jobs.ts';
 
-/** Runs a check once, in a world of its own. The same seed gives the same run, down to the last byte. */
+/** Runs a check once, in a new simulated world. The same seed gives the same run, down to the last byte. */
 export async function judgeCheck(
   given: Check,
   { seed, record, endless = [], only, size }: Job,
@@ -89,7 +89,7 @@ export async function judgeCheck(
   };
 }
 
-/** The check and its cluster. @param wanted how many nodes; by default, the seed chooses */
+/** Resizes the cluster for a check that has `sizes`. @param wanted how many nodes; by default, the seed chooses */
 function sized(check: Check, seed: number, wanted: number | undefined, usual: ComposeModel) {
   const sizes = (seed >= DEEP && check.deepSizes) || check.sizes || [];
   const size = wanted ?? sizes[seed % sizes.length];
@@ -110,7 +110,7 @@ function describeEndless({ endless }: World, known: readonly Endless[]): string[
   });
 }
 
-/** If a program leaves the simulation, only live nodes can show whether it's correct. */
+/** Turns `LeftSimulation` into a `not-judged` outcome, because only live nodes can judge such a program. */
 function liveOnly(error: unknown): Attempt & Pick<JobResult, 'unsimulated'> {
   if (!(error instanceof LeftSimulation)) throw error;
   return { outcome: leftSimulation(error.by), unsimulated: error.by };

@@ -1,4 +1,4 @@
-/** What the judge needs from its home: a machine (`verify/local/`), or a browser (`web/judge/`). */
+/** What the engine needs from its host: a machine (`verify/local/`), or a browser (`web/judge/`). */
 import type { Sources } from '../../course/derive/our-versions.ts';
 import type { Language, NodeCode } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
@@ -60,25 +60,25 @@ export interface Copies {
   remove(): Promise<void>;
 }
 
-/** A thread, from the outside. It emits `message` with a `FromWorker`, `error`, and `exit`. */
+/** The main thread's handle to a worker thread. It emits `message` with a `FromWorker`, `error`, and `exit`. */
 export interface Thread {
   on(event: string, listener: (value: any) => void): unknown;
   off(event: string, listener: (value: any) => void): unknown;
   postMessage(message: ToWorker): void;
   terminate(): Promise<unknown>;
-  /** The CPU time that it has used, ms. A thread that can't be measured has to say `stuck` by itself. */
+  /** The CPU time that it has used, in ms. A thread without this method has to send the `stuck` message itself. */
   cpuMs?(): Promise<number>;
   /** Where it hangs. @param program the learner's code that it runs */
   findEndless?(program: Program | undefined): Promise<Endless>;
 }
 
-/** A thread, from the inside. */
+/** What the code inside a worker thread needs from its host. */
 export interface ThreadPlatform extends Pick<Tools, 'buildLibrary'> {
   send(message: FromWorker): void;
-  /** Its first element is set to the number of the event that's happening. */
+  /** Its first element holds the number of the current simulated event, which identifies the event if it hangs. */
   counter: Int32Array<ArrayBuffer>;
   loadChecks(session: number): Promise<Check[]>;
-  /** See `scenario/scenario-check.ts`. A page's editor has no scenarios. */
+  /** See `scenario/scenario-check.ts`. The browser's editor has no scenarios. */
   scenarioCheck?(plan: ScenarioPlan, played: PlayedStep[]): Promise<Check>;
   /** Called at most once, with `Setup.python`. */
   startPython(python: string): PythonHost | Promise<PythonHost>;

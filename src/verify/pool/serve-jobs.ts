@@ -121,7 +121,7 @@ async function prepare(
 
 async function judgeJob(job: Job, lane: number, cluster: NodeProgram | undefined): Promise<JobResult> {
   const { setup, checks, functions, python } = await ready!;
-  // A function's inputs go to Python in batches, so there are hardly any turns to speed up.
+  // A function's inputs go to Python in batches, so pinning it to a CPU with `inLane` would gain little.
   if (job.isFunction) return judgeFunctionJob(functions, job, setup, python, platform);
   const whole = { ...setup, ...cluster! };
   const measured: Measured = {};

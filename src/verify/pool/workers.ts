@@ -23,7 +23,7 @@ const BLOCKED_AFTER_MS = 60_000;
 /** How often to check whether a thread is still responding, ms. */
 const PING_EVERY_MS = 250;
 
-/** The lanes of this process's threads that are judging a check right now. */
+/** The lanes of the jobs running in this process. A lane picks the CPU that a job's Python nodes are pinned to. */
 const busyLanes = new Set<number>();
 
 /** Threads that judge checks. Each judges one check at a time, and can be reused for other code. */
@@ -74,7 +74,7 @@ export class Workers {
     return mightBeDevice ? { ...result, outcome: DEVICE_TOO_SLOW } : result;
   }
 
-  /** What the code is said to use if its thread falls silent. */
+  /** The `Unsimulated.what` to report if a thread stops responding. */
   get #blocks(): string {
     return `a call that blocks for more than ${this.#blockedAfterMs / 1_000} s`;
   }
@@ -206,7 +206,7 @@ function takeLane(): number {
   return lane;
 }
 
-/** Stands for a node's name if it isn't known which node it was. */
+/** The placeholder for a node's name if the node is unknown. */
 const CODE = 'A node';
 
 /** The code isn't stuck, but it does so much that judging it here takes too long. */

@@ -21,7 +21,7 @@ export interface Prediction {
 
 export interface PredictionQuestion {
   ask: string;
-  /** At least two. Chance must not decide between them. */
+  /** At least two. Which one is right must not depend on chance. */
   options: string[];
 }
 

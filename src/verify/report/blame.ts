@@ -1,4 +1,7 @@
-/** Finds the statements that cause a failure, by putting ours in their place. Formatting, comments, and prints don't count. */
+/**
+ * Locates a bug by replacing the learner's statements with our solution's and repeating the failed run. Formatting,
+ * comments, and print statements are ignored.
+ */
 import { join } from 'node:path';
 import { diffArrays } from 'diff';
 import { solutionOf } from '../../course/derive/derive-tree.ts';
@@ -22,7 +25,7 @@ const NEARBY = 4;
 
 type Judged = Pick<Setup, 'lesson' | 'languages' | 'code' | 'texts'>;
 
-/** Repeats the failed run. */
+/** Repeats the failed run with one file replaced, and returns whether it passes. */
 type PassesWith = (swap: Swap) => Promise<boolean>;
 
 /** Our version of a file, and how the learner's differs from it. */
@@ -34,7 +37,7 @@ interface Differing extends Swap {
   hasOwnPrints: boolean;
 }
 
-/** Some of the learner's statements in a row, and what we have there. Either can be empty. */
+/** A diff hunk: consecutive statements of the learner's, and ours in the same place. Either can be empty. */
 interface Change {
   /** Where it begins in `Differing.yours`. */
   index: number;

@@ -80,8 +80,9 @@ export async function explain(
 }
 
 /**
- * Whether a node doesn't know the check's last request, or didn't get past the first one, without crashing on it. After
- * a fault, or on a route that has worked before, the same response is a bug.
+ * Whether the failure looks like a route that isn't implemented yet: the last request got a generic 404, 405, or 501,
+ * or the check failed on its first request without a 5xx. After a fault, or on a route that has worked before, the same
+ * response is a bug.
  */
 export function looksMissing({ messages: requests, events }: CheckRecord): boolean {
   const last = requests.at(-1);

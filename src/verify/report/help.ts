@@ -3,10 +3,10 @@ import type { Language } from '../../course/lessons/languages.ts';
 import type { Hints, Property } from '../check.ts';
 
 /**
- * The hints for a broken promise, with code as it's spelled in the learner's language. The second one is
- * about our code, so a stage has its task from the contract instead.
+ * The hints for a broken promise, with code as it's spelled in the learner's language. The second hint refers to
+ * provided code, so a from-scratch stage gets its task from the contract instead.
  * @param failure what went wrong; its own hints fit better than those of the promise
- * @param languages those of the nodes; the first one counts
+ * @param languages the nodes' languages; only the first is used
  */
 export function helpWith(
   { hints, stage }: Pick<Property, 'hints' | 'stage'>,

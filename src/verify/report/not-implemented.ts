@@ -1,7 +1,7 @@
 /** The error that an exercise throws until it's written, with the exercise's id. */
 export const NOT_IMPLEMENTED = /not implemented: ([a-z-]+)/;
 
-/** A stub throws the id of its exercise, which explains more than the errors that follow. */
+/** The exercise ids in any "not implemented" errors in these texts; undefined if there are none. */
 export function stubsIn(texts: readonly string[]): string[] | undefined {
   const ids = texts.flatMap((text) => NOT_IMPLEMENTED.exec(text)?.[1] ?? []);
   return ids.length > 0 ? [...new Set(ids)] : undefined;

@@ -1,4 +1,4 @@
-/** Reports for programs. */
+/** Machine-readable reports: JSON and JUnit XML. */
 
 import type { Outcome } from '../outcome.ts';
 import { isFailure, isNotJudged, statusOf } from '../outcome.ts';

@@ -4,7 +4,7 @@ import { readBody } from '../../systems/bodies.ts';
 import { CLIENT, type MessageEvent, type NodeEvent } from '../../systems/events.ts';
 import type { Subject } from '../check.ts';
 
-/** Tells an id, a key, or a unique value from a word or a number: `task-7f3a`, `x2.3`, `2.17`. */
+/** Matches an id, a key, or a unique value, but not a word or an integer: `task-7f3a`, `x2.3`, `2.17`. */
 const ID = /^(?!\d+$)(?=\S*\d)\S+$/;
 
 /**
@@ -29,7 +29,7 @@ export function completeSubject(
   return { nodes: accused, values: ids.filter((id) => !nodes.includes(id)), message, ...about };
 }
 
-/** The check and the proxy each count their own messages. */
+/** Compares the sender as well as `seq`, because the check and the proxy number their messages separately. */
 export function isSameMessage(event: NodeEvent, message: Subject['message']): boolean {
   return event.type === 'message' && event.seq === message?.seq && event.from === (message.from ?? CLIENT);
 }

@@ -38,14 +38,14 @@ export interface Timeline {
   /** When the check began, epoch ms. */
   began: number;
   participants: string[];
-  /** The participants that dsc played, in place of the learner's nodes. */
+  /** The fake peers: participants that dsc played in place of the learner's nodes. */
   played?: string[];
   rows: TimelineRow[];
   /** The number of earlier rows that were left out. */
   earlier: number;
 }
 
-/** What a timeline is made from. The words of the failure aren't among it, so they can't change it. */
+/** The input for a timeline. It has none of the failure's text, so rewording a failure can't change the timeline. */
 export interface TimelineSources {
   /** When the check began, epoch ms. */
   began: number;
@@ -59,7 +59,7 @@ export interface TimelineSources {
   history?: readonly Bar[] | undefined;
   /** Epoch ms at which the timeline ends. Default: now. */
   until?: number | undefined;
-  /** Whether it's a run with random faults. Such a run goes on for a while after the damage is done. */
+  /** Whether it's a run with random faults. Such a run continues for a while after the promise is broken. */
   isRandom?: boolean;
 }
 
@@ -158,7 +158,7 @@ function asPlayed(row: TimelineRow, stopped: readonly string[]): TimelineRow {
   return row.from === CLIENT ? { ...row, from: peer, label: peerLabel(event) } : { ...row, to: peer };
 }
 
-/** What tells two requests of the same type apart is more useful than their first fields. */
+/** Sets `shortLabel` to the fields that differ between requests of the same type. */
 function addShortLabels(rows: readonly TimelineRow[]): void {
   const requests = rows.flatMap((row) => {
     const { event, kind } = row;

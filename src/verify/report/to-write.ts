@@ -11,8 +11,8 @@ import type { ToWrite } from '../outcome.ts';
 import { NOT_IMPLEMENTED } from './not-implemented.ts';
 
 /**
- * Finds the first stub of these exercises, and the function that it's in. That needn't be the function that ran
- * into it, and it can be left over from an earlier session.
+ * Finds the first stub among these exercises, and the function that contains it. That might not be the function that
+ * was being judged, and it can be left over from an earlier session.
  * @returns undefined if the nodes' code has no such stub
  */
 export async function findToWrite(

@@ -1,4 +1,4 @@
-/** The sentences of a verdict, which the terminal and the page each lay out in their own way. */
+/** The sentences of a verdict, which the terminal and the web page each lay out in their own way. */
 
 import { drawHistory } from '../linearizability/draw.ts';
 import type { CheckStatus, Inconclusive, Mismatch, Outcome, StoryEvent } from '../outcome.ts';
@@ -34,11 +34,11 @@ export function searchWords(hasBroken: boolean, progress?: { run: number; of: nu
   return `Looking for ${goal}${progress ? `: run ${progress.run} of at most ${progress.of}` : ''}`;
 }
 
-/** What to say if the search for a function's impact ends without any. */
+/** Shown if no run reveals what a function's bug does to a cluster. */
 export const NO_IMPACT_FOUND =
   "This bug didn't break any cluster that dsc tried. Some bugs take rare timing to do harm.";
 
-/** What to say if there couldn't be a search. */
+/** Shown if the search for a bug's impact couldn't run. */
 export const NO_IMPACT_SEARCH =
   "dsc couldn't run this code in a simulated cluster, so it can't show what the bug does.";
 
@@ -64,7 +64,7 @@ export function storyTimes(story: readonly StoryEvent[]): string[] {
   return story.map(({ at }) => (story.at(-1)!.at < 1 ? '' : formatMs(at, ' ')));
 }
 
-/** Exact, but with days apart, because nobody can read 2592000001 ms: `30days+1ms`. */
+/** Formats a duration to the ms. From two days on, the days are split off for readability: `30days+1ms`. */
 export function formatMs(ms: number, space = ''): string {
   const days = Math.floor(ms / DAY_MS);
   const rest = Math.round(ms % DAY_MS);
@@ -72,7 +72,7 @@ export function formatMs(ms: number, space = ''): string {
   return `${days}${space}days${rest === 0 ? '' : `+${rest}${space}ms`}`;
 }
 
-/** For the other nodes that didn't start. */
+/** Says that these other nodes failed to start for the same reason. */
 export function sameProblemWords(nodes: readonly string[]): string {
   return `${listed(nodes)} ${nodes.length > 1 ? 'have' : 'has'} the same problem.`;
 }
@@ -119,8 +119,8 @@ export function keptTitle(result: VerifyResult): string {
 }
 
 /**
- * The facts that a pass shows about what the nodes went through.
- * @param survived the ids of the checks to take them from
+ * The first fact of each of these checks, which tells what the nodes survived in a passing run.
+ * @param survived the checks' ids
  */
 export function survivedFacts(results: readonly CheckResult[], survived: readonly string[]): string[] {
   return survived.flatMap((id) => results.filter((check) => check.id === id).flatMap(factsOf)[0] ?? []);
@@ -184,7 +184,7 @@ export function timelineNote({ earlier, played }: Pick<Timeline, 'earlier' | 'pl
   return notes.join(' · ');
 }
 
-/** What was left open about promises that were otherwise kept, one sentence for each such thing. */
+/** Names the parts of kept promises that weren't judged (`Kept.unseen`), one sentence for each. */
 export function unseenWords({ results }: VerifyResult): string[] {
   const partly = results.flatMap(({ id, outcome }) =>
     outcome.kind === 'kept' && outcome.unseen ? { id, unseen: outcome.unseen } : [],

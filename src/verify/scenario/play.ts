@@ -1,4 +1,4 @@
-/** Goes through a scenario line by line, and notes what came of each step. */
+/** Runs a scenario line by line, and records the result of each step. */
 import type { Bulk, ClientCall, Impact, Seen } from '../../course/incidents/incident.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { Runner } from '../../scenario/runner.ts';
@@ -8,7 +8,7 @@ import type { CheckContext } from '../check.ts';
 import type { ContextDriver } from './context-driver.ts';
 import type { PlayedStep } from './scenario-plan.ts';
 
-/** The time after each step, ms. It's enough for messages to arrive, and too short for the usual timeouts. */
+/** The pause after each step, in ms. It's enough for messages to arrive, and too short for the usual timeouts. */
 const SETTLE_MS = 120;
 
 /** How long to wait for an event, and how often to look for it, ms. */
@@ -38,7 +38,10 @@ export class Play {
     this.#played = played;
   }
 
-  /** A step that can't be done gets a `problem`, and the scenario goes on. Without a first leader, the check context ends. */
+  /**
+   * Plays the lines. A step that can't be done gets a `problem`, and the scenario continues.
+   * @throws PromiseBroken if `hasElections` is set and the nodes elect no initial leader
+   */
   async run(lines: readonly Line[], hasElections: boolean, bulk?: Bulk): Promise<void> {
     if (hasElections) await this.#electFirstNode();
     for (const person of this.#driver.people) {
@@ -70,7 +73,7 @@ export class Play {
     await this.#look(played);
   }
 
-  /** Clients get the time to finish what they've begun, so that a right idea doesn't fail for lack of a last `wait`. */
+  /** Waits for pending calls and unsent chat messages, so that a scenario doesn't need a final `wait`. */
   async #finish(): Promise<void> {
     await Promise.all(this.#openCalls);
     const isSent = async () => (await this.#watch()).people.every(({ unsent }) => unsent.length === 0);
@@ -102,7 +105,10 @@ export class Play {
     this.#losses.push({ played, isLost });
   }
 
-  /** So that a scenario means the same with every seed, any other leader's messages to that node are lost until it runs itself. */
+  /**
+   * Tries to make the first node the leader, so that a scenario means the same with every seed. If another node leads,
+   * its messages to the first node are dropped to trigger a new election.
+   */
   async #electFirstNode(): Promise<void> {
     const first = this.#driver.nodes[0]!;
     const leader = () => this.#driver.settledLeader();
@@ -162,7 +168,7 @@ export class Play {
     const { call } = await this.#runner.perform(step);
     if (step.kind === 'lose-reply') this.#expectLoss(step, played);
     const noted = Promise.resolve(call?.then((ended) => noteResponse(ended, played)));
-    // If the check context ends early, nothing waits for it.
+    // If the check ends early, nothing awaits this promise.
     noted.catch(() => {});
     if (isInBackground) this.#openCalls.push(noted);
     else await noted;
@@ -171,7 +177,7 @@ export class Play {
 
   async #wait(wait: Wait, played: PlayedStep): Promise<void> {
     if (wait.until === 'time') {
-      // What people see can be wrong for only a part of this time.
+      // A chat screen might be wrong for only part of the wait, so keep polling.
       const everyMs = this.#driver.people.length > 0 ? LOOK_EVERY_MS : wait.ms;
       for (let left = wait.ms; left > 0; left -= everyMs) {
         await this.#context.elapse(Math.min(left, everyMs));

@@ -10,7 +10,7 @@ import { ContextDriver } from './context-driver.ts';
 import { Play } from './play.ts';
 import type { PlayedStep, ScenarioPlan } from './scenario-plan.ts';
 
-/** The seed decides elections and random losses, so a scenario gets this many. */
+/** How many seeds each scenario runs with, because elections and random losses depend on the seed. */
 export const SCENARIO_SEEDS = 6;
 
 export function scenarioTargetOf(lesson: Lesson, nodes: readonly string[], isLive = false): ScenarioTarget {
@@ -18,7 +18,7 @@ export function scenarioTargetOf(lesson: Lesson, nodes: readonly string[], isLiv
 }
 
 /**
- * @param played gets each step of a run
+ * @param played each step of a run is appended to this array
  * @throws UserError `bad-scenario`
  */
 export async function scenarioCheck(plan: ScenarioPlan, played: PlayedStep[] = []): Promise<Check> {
@@ -27,7 +27,7 @@ export async function scenarioCheck(plan: ScenarioPlan, played: PlayedStep[] = [
   const incident = plan.incident === undefined ? undefined : await loadIncident(plan.incident);
   const need = incident?.choice?.needs.find((each) => each.id === id);
   const { impact = () => undefined } = need ?? incident ?? {};
-  // A pause of dsc's own can look like a delay, and most needs are about delays.
+  // A pause in dsc itself can look like a delay, and most of an incident's `needs` are about delays.
   const conclusive = !need && !incident?.impactIsDelay;
   const scenarioTarget = scenarioTargetOf(lesson, nodes);
   const lines = parseScenario(plan.source, scenarioTarget);

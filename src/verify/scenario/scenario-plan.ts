@@ -11,7 +11,10 @@ export interface ScenarioPlan {
   nodes: readonly string[];
   /** Environment variables that differ from the Compose file. */
   settings: Readonly<Record<string, string>>;
-  /** The incident whose impact breaks the promise. If one of its needs has this plan's id, that need's impact does. */
+  /**
+   * The id of the incident whose `impact` function judges the run. If one of its `needs` has this plan's id, that
+   * need's `impact` is used instead.
+   */
   incident?: string;
 }
 
@@ -22,7 +25,7 @@ export interface PlayedStep {
   text: string;
   /** When it began, epoch ms. */
   at: number;
-  /** Whether a client did it, rather than bad luck. */
+  /** Whether the step is a client's action (a call or a chat message), rather than a fault or a wait. */
   isByClient: boolean;
   /** Set for a call whose response the next step didn't wait for. */
   isInBackground?: true;
@@ -34,7 +37,7 @@ export interface PlayedStep {
   problem?: string;
   /** Set for the step during which a client first saw the impact. */
   showsImpact?: true;
-  /** Afterward, by name: `leader (term 2)`, or `dead`. */
+  /** Each node's state after the step, by name: `leader (term 2)`, or `dead`. */
   nodes: Record<string, string>;
   /** What each person's screen shows afterward. */
   screens: Record<string, string>;

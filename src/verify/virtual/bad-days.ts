@@ -58,7 +58,7 @@ export async function simulate(options: SimulateOptions): Promise<Simulation> {
   if (result.verdict === 'pass' && seeds > 1) {
     const others = { first: firstSeed + 1, count: seeds - 1, atOnce: availableParallelism() };
     const [broken] = (await unlessAborted(trySeeds(others, onlyVerdict), signal)).notPassed;
-    // The same seed makes it happen again.
+    // Runs are deterministic, so repeat that seed to get the full report.
     if (broken) result = await explain(broken.seed);
   }
   return { result: { ...result, ms: performance.now() - began }, runs, failed };

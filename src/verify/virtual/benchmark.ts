@@ -1,4 +1,4 @@
-/** A number to beat: how a program that keeps its promises compares with our solution. */
+/** Benchmarks a passing program against our solution: how many messages it sends, and how long an outage lasts. */
 import type { Benchmark, Check, CheckContext } from '../check.ts';
 import type { Job, JobResult } from '../pool/jobs.ts';
 import type { Comparison, Figures } from '../result.ts';
@@ -6,14 +6,14 @@ import type { Comparison, Figures } from '../result.ts';
 /** The id of the job that measures a program. No check has it. */
 export const BENCHMARK = '_benchmark';
 
-/** Always the same ones, so that the figures change only when the code does. */
+/** Fixed, so that the results change only when the code does. */
 const SEEDS = [1, 2, 3];
 const REQUESTS = 20;
 const PAUSE_MS = 100;
 /** How often clients try while they wait for service, ms. */
 const TRY_EVERY_MS = 25;
 
-/** A check that promises nothing, and hands over its figures if it gets that far. */
+/** Wraps a benchmark in a check that asserts nothing. It calls `report` with the results if it runs to the end. */
 export function measuring({ per, clients, ...nodes }: Benchmark, report: (figures: Figures) => void): Check {
   const run = async (context: CheckContext) => {
     const { request, victim, pushed = () => 0 } = clients(context);

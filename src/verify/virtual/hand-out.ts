@@ -28,14 +28,14 @@ export interface Batch extends RunOptions {
   functions?: readonly FunctionCheck[];
   /** How many inputs each function gets. By default, that depends on the function. */
   inputs?: number | undefined;
-  /** The same for all functions but the first. */
+  /** How many inputs each function after the first gets, unless `inputs` is set. */
   othersInputs?: number;
-  /** See `Judging`. */
+  /** Whether a leftover `breakpoint()` is ignored, rather than reported. */
   allowsBreakpoints?: boolean | undefined;
   workers: Workers;
 }
 
-/** Whether it's a function that isn't written in this session. */
+/** Whether it's a function from an earlier session. */
 export function isReview(item: FunctionCheck | Check, { lesson }: Batch): boolean {
   return 'testCases' in item && !lesson.exercises.some(({ id }) => id === item.exercise);
 }
@@ -134,7 +134,7 @@ async function judgeSeeds(
 }
 
 /**
- * Tries a check's deep seeds. It takes many seconds, so call it when it's the check's turn.
+ * Tries a check's deep seeds. That takes many seconds, so call it only when the check's result is needed.
  * @returns like `judgeSeeds`
  */
 export async function judgeDeepSeeds({ id, deepSeeds = 0 }: Check, options: Batch): Promise<FinishedJob> {
@@ -157,10 +157,10 @@ export async function judgeDeepSeeds({ id, deepSeeds = 0 }: Check, options: Batc
   return { job: worst.job, result: { ...worst.result, ms: performance.now() - began } };
 }
 
-/** Learners wait for the first function, and then for the last one, so two workers share the inputs of each. */
+/** Judges a function. Learners wait for the first and the last one, so each of those is split across two workers. */
 async function judgeInputs(check: FunctionCheck, options: Batch, signal: AbortSignal): Promise<FinishedJob> {
   const { seed, workers, functions, allowsBreakpoints } = options;
-  // In the loop, the first function is the one that was just edited.
+  // When dsc verifies on each save, the first function is the one that was just edited.
   const isFirst = check === functions?.[0];
   const { othersInputs = isReview(check, options) ? REVIEW_INPUTS : INPUTS } = options;
   const { inputs = isFirst ? INPUTS : othersInputs } = options;

@@ -23,10 +23,10 @@ import { unlessAborted, verifySimulated } from './virtual-phase.ts';
 
 /** How many bad days are tried. Every other check is tried once. */
 const BAD_DAYS = 12;
-/** How many more are tried after those, with deep seeds. Their stories are longer, so they come last. */
+/** How many more are tried after those, with deep seeds. They take longer to explain, so they come last. */
 const DEEP_DAYS = 24;
 
-/** How much virtual time may go into shortening the story, ms. A learner who has to wait fixes the bug without it. */
+/** The virtual time to spend on shrinking the failing run, in ms. It's short, because the learner is waiting. */
 const SHRINK_MS = 40_000;
 
 /** How many inputs the other functions get. If a rare bug in one of them breaks a run, the control run shows that. */
@@ -38,12 +38,15 @@ const THREADS = 2;
 export interface ImpactOptions extends Code {
   /** The function's name, in either language. If it fails because of another one, the search is about that one. */
   name: string;
-  /** With the same code, the same seed gives the same story. */
+  /** With the same code, the same seed gives the same result. */
   seed: number;
   signal: AbortSignal;
   /** Called before each run, with its number from 1, and the most runs that the search will try. */
   onProgress?: (run: number, of: number) => void;
-  /** Called with the first run that breaks a promise. The search goes on for one that's shorter, or that harms a client. */
+  /**
+   * Called with the first run that breaks a promise. The search then looks for a shorter one, or one that affects a
+   * client.
+   */
   onBroken?: (impact: Impact) => void;
 }
 
@@ -60,7 +63,10 @@ export interface Impact {
   sentence: string;
 }
 
-/** Why there's no impact to show. It's `unclear` if the function isn't written, can't be called or simulated, or isn't to blame. */
+/**
+ * Why there's no impact to show. It's `unclear` if the function isn't written, can't be called or simulated, or isn't
+ * to blame.
+ */
 export type NoImpact = 'passes' | 'unclear' | 'not-found';
 
 /**
@@ -150,7 +156,7 @@ async function impactOf(
   const describe = async (run: FinishedJob): Promise<Impact> => {
     const check = checks.find(({ id }) => id === run.job.id)!;
     const failed = buggy.asLearners(run.result);
-    // A check's hints guess at the mistake, so they can only lead away from its place.
+    // A check's hints only guess at the bug, so drop them now that its location is known.
     const outcome = { ...(failed.outcome as BrokenPromise), blame, hints: undefined };
     const result = await judgeInOrder(
       [check],
@@ -173,7 +179,10 @@ async function impactOf(
   return impact;
 }
 
-/** The runs to try after those that are known to do harm, in order. Checks from the function's own section of the book are the most likely to break. */
+/**
+ * The runs to try, in order, after those from `loadImpactRuns`. Checks from the function's own section of the book come
+ * first, because they're the most likely to break.
+ */
 export function jobsFor({ chapter }: FunctionCheck, checks: readonly Check[], seed: number): Job[] {
   const others = checks.slice(0, -1);
   const once = (isNear: boolean) =>
@@ -185,7 +194,8 @@ export function jobsFor({ chapter }: FunctionCheck, checks: readonly Check[], se
 }
 
 /**
- * The first confirmed failure that says what its impact is, or else the first confirmed one, shrunk.
+ * Finds and shrinks the first confirmed failure that has an impact, or else the first confirmed one. A failure is
+ * confirmed if the same job passes with our version of the function.
  * @param onFirst called with the first confirmed one
  */
 async function bestRun(
@@ -204,7 +214,7 @@ async function bestRun(
     onProgress?.(index + 1, jobs.length);
     const result = await running[index]!;
     if (result.unsimulated && index === 0) return 'unclear';
-    // A bug can flood one run with messages, and still show in another. Those runs are slow, so any story will do.
+    // A bug can flood one run with messages and still show in another. Such runs are slow, so settle for what we have.
     if (result.unsimulated && best) break;
     const isBetter = best ? showsImpact(result) : isBroken(result);
     if (!isBetter || !(await isOwn({ job, result }))) continue;

@@ -5,8 +5,8 @@ import { type Code, prepare } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
 
 /**
- * The course's own solution. If it fails a check, too, then the check is wrong, or its world is too harsh,
- * and the failure says nothing about the learner's code.
+ * Runs jobs on the course's own solution. If that fails a check, too, then the check is wrong or its simulated faults
+ * are too harsh, and the failure says nothing about the learner's code.
  */
 export class Reference {
   readonly #platform: Platform;

@@ -8,9 +8,9 @@ import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
 const BUDGET_MS = 150_000;
 
 /**
- * Looks for a shorter version of a random run that broke its promise. It tries fewer nodes first. Then it leaves out faults, clients, and
- * requests, as long as the promise still breaks: half of them at first, and one at a time in the end. The
- * idea is from Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input" (2002).
+ * Looks for a shorter version of a random run that broke its promise. It tries fewer nodes first. Then it leaves out
+ * faults, clients, and requests, as long as the promise still breaks: half of them at first, and one at a time in the
+ * end. The idea is from Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input" (2002).
  */
 export async function shrink(
   failed: FinishedJob,
@@ -24,7 +24,7 @@ export async function shrink(
     spentMs += result.virtualMs;
     return { job, result };
   };
-  /** Runs them at the same time, because there's more than one processor. */
+  /** Runs the jobs in parallel, and returns the first one in the list that shows the bug. */
   const firstWithBug = async (jobs: Job[]) =>
     (await Promise.all(jobs.map(run))).find(({ result }) => showsBug(result));
 

@@ -15,7 +15,7 @@ import type { Reference } from './reference.ts';
 import { shrink } from './shrink.ts';
 
 export interface SimulatedOptions extends Batch {
-  /** Confirms failures, and finds their place. Without it, every failure counts. */
+  /** Our solution, used to confirm failures and locate their cause. Without it, every failure counts. */
   reference?: Pick<Reference, 'passes' | 'passesWith'>;
   /** Called with the first job that fails. It has a check's recording, or a function's failing call. */
   onFailure?: (failed: JobResult) => void;
@@ -33,7 +33,7 @@ export async function verifySimulated(options: SimulatedOptions): Promise<Verify
   try {
     return await judgeInOrder(promises, virtualJudge(promises, options, over.signal), options);
   } finally {
-    // In the loop, the next save needs the workers.
+    // Drop the jobs that haven't begun, so that the workers are free for the learner's next save.
     over.abort();
   }
 }
@@ -121,8 +121,8 @@ const FAILS_FOR_US_TOO: Inconclusive = {
 };
 
 /**
- * A broken promise counts only if the course's own solution keeps it in the same world.
- * @param isFirst whether it's the failure that the report explains, so that its place is worth looking for
+ * A broken promise counts only if the course's own solution keeps it in the same job. Otherwise, it's inconclusive.
+ * @param isFirst whether it's the failure that the report explains, so that its cause is worth locating
  * @returns the shortest run found that shows the failure
  */
 async function confirmed(
@@ -139,7 +139,7 @@ async function confirmed(
     const { blameFile } = await import('../report/blame.ts');
     const code = await prepareCode(options, workers.platform);
     const blame = await blameFile(code, (swap) => reference.passesWith(swap, job, options));
-    // A check's hints guess at the mistake, so they can only lead away from its place.
+    // A check's hints only guess at the bug, so drop them if its location is known.
     return blame ? { ...result, outcome: { ...result.outcome, blame, hints: undefined } } : result;
   }
   return { ...failed.result, outcome: FAILS_FOR_US_TOO };
