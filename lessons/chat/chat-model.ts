@@ -1,4 +1,4 @@
-import type { CheckContext, Waiting } from '../../src/verify/authoring.ts';
+import type { CheckContext, EventuallyOptions } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { history } from './history.ts';
 import { listedRoom, presenceOf } from './presence.ts';
@@ -120,7 +120,12 @@ export class ChatModel {
   }
 
   /** Waits until something is true for a window, or the window has ended for a good reason. */
-  async until(window: Window, what: string, isTrue: () => unknown, waiting: Waiting = {}): Promise<void> {
+  async until(
+    window: Window,
+    what: string,
+    isTrue: () => unknown,
+    waiting: EventuallyOptions = {},
+  ): Promise<void> {
     const probe = async () => {
       this.look();
       return !this.windows.includes(window) || Boolean(await isTrue());

@@ -1,7 +1,7 @@
 import {
-  type Broken,
   type CallOptions,
   type CheckContext,
+  type FailureDetails,
   KeyValueHistory,
   type KeyValueInput,
   type KeyValueOutput,
@@ -89,7 +89,7 @@ function nthValue(n: number): string {
   return `${round > 1 ? round : ''}${String.fromCharCode(65 + (n % 26))}`;
 }
 
-function unheardOf(node: string, { kind, key }: KeyValueInput, response: NodeResponse): Broken {
+function unheardOf(node: string, { kind, key }: KeyValueInput, response: NodeResponse): FailureDetails {
   return {
     expected: `${kind} of ${key} at ${node} succeeds, is refused (503), or gets a "maybe" (504)`,
     seen: `${response.status} ${brief(response.body)}`,

@@ -1,4 +1,4 @@
-import type { CheckContext, NodeResponse, Waiting } from '../../src/verify/authoring.ts';
+import type { CheckContext, EventuallyOptions, NodeResponse } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 
 /** Responses that say nothing about the key: the request had no effect (503), or may have had one (504). */
@@ -17,7 +17,7 @@ export function repeatUntil(
   expected: string,
   send: () => Promise<NodeResponse>,
   isPromised: (response: NodeResponse) => boolean,
-  { withinMs = 10_000, impact }: Pick<Waiting, 'withinMs' | 'impact'> = {},
+  { withinMs = 10_000, impact }: Pick<EventuallyOptions, 'withinMs' | 'impact'> = {},
 ): Promise<NodeResponse> {
   let seen = '';
   return context.eventually(

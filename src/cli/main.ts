@@ -56,7 +56,7 @@ export async function main(argv: readonly string[], given: Context = processCont
       await beforeCommand(context, { saysVersion: true });
       exitCode = await (await import('./commands/loop.ts')).run(context);
     }
-    await context.written().catch(forgiveReader);
+    await context.written().catch(ignoreBrokenPipe);
     await pruneCache(async () => (await import('../stack/process/environments.ts')).environmentsInUse());
     return exitCode;
   } catch (thrown) {
@@ -93,7 +93,7 @@ function underYarn(): UserError {
 }
 
 /** With `dsc logs -f | head -1`, the reader closes the pipe, which isn't an error. */
-function forgiveReader(error: unknown): void {
+function ignoreBrokenPipe(error: unknown): void {
   if (!(error instanceof BrokenPipe)) throw error;
 }
 
@@ -111,7 +111,7 @@ async function fail(thrown: unknown, words: readonly string[], context: Context)
     context.stderr.write('Interrupted. Your files are untouched.\n');
     return ExitCode.interrupted;
   }
-  const error = cause instanceof CommanderError ? await wrongUse(cause, words) : cause;
+  const error = cause instanceof CommanderError ? await usageError(cause, words) : cause;
   const { exitCodeOf, showError } = await import('./output/error.ts');
   showError(error, context, words.includes('--json'));
   return exitCodeOf(error);
@@ -121,11 +121,11 @@ async function fail(thrown: unknown, words: readonly string[], context: Context)
  * Rewords Commander's message: `error: unknown option '--jsn'`, sometimes followed by
  * `(Did you mean --json?)`.
  */
-async function wrongUse(error: CommanderError, words: readonly string[]): Promise<UserError> {
+async function usageError(error: CommanderError, words: readonly string[]): Promise<UserError> {
   if (error.code === 'commander.help') {
     // Commander has shown the overview, because `dsc help` was asked about a command that doesn't exist.
     const unknown = `unknown command '${words[1] ?? words[0]}'`;
-    return wrongUse(new CommanderError(1, 'commander.unknownCommand', unknown), words.slice(1));
+    return usageError(new CommanderError(1, 'commander.unknownCommand', unknown), words.slice(1));
   }
   const [what = '', suggestion] = error.message.replace(/^error: /, '').split('\n');
   const [command] = words.filter((word) => !word.startsWith('-'));

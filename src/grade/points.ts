@@ -1,7 +1,7 @@
 /** A submission's grade, and the points that follow from it. */
 
 import { type Item, type Rubric, total } from './rubric.ts';
-import type { Credit } from './sandboxes/protocol.ts';
+import type { GradeOutcome } from './sandboxes/protocol.ts';
 
 export interface Grade {
   /**
@@ -12,7 +12,7 @@ export interface Grade {
    */
   status: 'graded' | 'busy' | 'inconclusive' | 'forged';
   /** By the ids of the rubric. Empty unless it's graded. */
-  outcomes: Record<string, Credit>;
+  outcomes: Record<string, GradeOutcome>;
   /** Why points were lost, for the learner, by the same ids. */
   reasons: Record<string, string>;
   /** Sentences for both the instructor and the learner. */
@@ -24,7 +24,7 @@ export function withoutPoints(status: Exclude<Grade['status'], 'graded'>, ...not
 }
 
 /** The rubric items whose outcome is `credit`. */
-export function itemsWith(credit: Credit, { outcomes }: Grade, rubric: Rubric): Item[] {
+export function itemsWith(credit: GradeOutcome, { outcomes }: Grade, rubric: Rubric): Item[] {
   return rubric.filter(({ id }) => outcomes[id] === credit);
 }
 

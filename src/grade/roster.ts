@@ -4,7 +4,7 @@ import { relative } from 'node:path';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import type { Assignment } from './assignment.ts';
 import type { Row } from './grades.ts';
-import { aFew } from './uploads/copy.ts';
+import { truncatedList } from './uploads/copy.ts';
 import { type NoteVersions, ownersAmong } from './uploads/several-people.ts';
 import { readSubmission, type Submission } from './uploads/submission.ts';
 import { type Learner, labelOf, type Upload } from './uploads/uploads.ts';
@@ -92,10 +92,10 @@ export function requireOnePersonEach(roster: readonly Enrolled[], confirmed: rea
   const flags = suspects.map(
     (each) => `--one-person ${PLAIN_NAME.test(keyOf(each)) ? `"${keyOf(each)}"` : '<its name>'}`,
   );
-  const names = aFew(suspects.map(({ name }) => name));
+  const names = truncatedList(suspects.map(({ name }) => name));
   throw new UserError(`There seems to be work by several people in ${names}, so dsc hasn't graded anyone.`, {
     code: 'several-people',
-    why: suspects.map(({ name, people }) => `${name} has ${aFew(people)}.`).join(' '),
+    why: suspects.map(({ name, people }) => `${name} has ${truncatedList(people)}.`).join(' '),
     fix: `If it's a class, give each learner a folder or a file of their own, and name them all: "submissions/*". If it's one learner's work, add ${flags.join(' ')}, and the best copy counts.`,
     exitCode: ExitCode.usage,
   });

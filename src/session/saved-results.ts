@@ -6,7 +6,7 @@ import { readJson } from '../machine/files/files.ts';
 import type { Hints } from '../verify/check.ts';
 import type { CheckStatus, NotJudged } from '../verify/outcome.ts';
 import { isFailure, statusOf } from '../verify/outcome.ts';
-import { type CheckResult, firstToExplain, nudgeOf, subjectOf } from '../verify/result.ts';
+import { type CheckResult, firstHintOf, firstToExplain, subjectOf } from '../verify/result.ts';
 
 /** The verdicts from the last time `dsc verify` ran each check, in `.dsc/results.json`. */
 export interface Results {
@@ -64,7 +64,7 @@ export async function keepResults(
   }
   // If two failures have the same culprit, the report showed the first one.
   for (const result of results.toReversed()) {
-    if (nudgeOf(result)) hints[subjectOf(result)] = result.hints;
+    if (firstHintOf(result)) hints[subjectOf(result)] = result.hints;
   }
   const first = firstToExplain(results.filter(({ outcome }) => outcome.kind !== 'inconclusive'));
   const kept: Results = {

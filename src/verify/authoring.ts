@@ -8,17 +8,17 @@ export { describeFrame, runs } from '../systems/chat/frames.ts';
 export { isPreVote } from '../systems/replicated-log.ts';
 export type {
   Benchmark,
-  Broken,
   CallOptions,
   Check,
   CheckContext,
   ClientSocket,
+  EventuallyOptions,
+  FailureDetails,
   FakePeerResponse,
   Frame,
   NodeClient,
   NodeResponse,
   Subject,
-  Waiting,
 } from './check.ts';
 export {
   DONE,

@@ -164,7 +164,7 @@ export interface Subject {
   message?: { seq: number; from?: string } | undefined;
 }
 
-export interface Broken {
+export interface FailureDetails {
   /** What the promise says should have happened, with this run's values. */
   expected: string;
   /** What happened instead. */
@@ -196,16 +196,16 @@ export interface Broken {
 export type Hints = readonly [string, string];
 
 /** How `eventually` waits. */
-export interface Waiting {
+export interface EventuallyOptions {
   /** The time limit on an idle machine, ms. */
   withinMs?: number;
   /** Describes what was seen instead. */
   seen?: () => string;
-  /** See `Broken`. */
+  /** See `FailureDetails`. */
   impact?: string | undefined;
-  /** See `Broken`. */
+  /** See `FailureDetails`. */
   hints?: Hints;
-  /** See `Broken`. A function is called when the time is up. */
+  /** See `FailureDetails`. A function is called when the time is up. */
   about?: Subject | (() => Subject);
   /** Whether the nodes might only have had bad luck so far. If so, the time limit starts over, a few times. */
   isTrying?: () => boolean;
@@ -233,12 +233,12 @@ export interface CheckContext {
   readonly proxy: ProxyView;
 
   /** Ends the check because the promise is broken. */
-  broken(how: Broken): never;
+  broken(how: FailureDetails): never;
   /** Calls `broken` unless the condition holds. */
-  expect(condition: boolean, how: Broken | (() => Broken)): asserts condition;
+  expect(condition: boolean, how: FailureDetails | (() => FailureDetails)): asserts condition;
   /** The response's status must be one of these; `what` names the request in a learner's words. */
   expectStatus(response: NodeResponse, statuses: number | number[], what: string, impact?: string): void;
-  /** Deep equality of JSON values. For `about` and `impact`, see `Broken`. */
+  /** Deep equality of JSON values. For `about` and `impact`, see `FailureDetails`. */
   expectEqual(actual: unknown, expected: unknown, what: string, about?: Subject, impact?: string): void;
   /**
    * Polls until the probe returns something other than undefined, null, or false, and returns that. After
@@ -247,10 +247,14 @@ export interface CheckContext {
   eventually<T>(
     what: string,
     probe: () => Promise<T | undefined | null | false> | T | undefined | null | false,
-    options?: Waiting,
+    options?: EventuallyOptions,
   ): Promise<T>;
   /** Fails if the probe reports a violation during `forMs` (not scaled), or in one last try after that. */
-  holds(what: string, probe: () => Promise<Broken | undefined>, options: { forMs: number }): Promise<void>;
+  holds(
+    what: string,
+    probe: () => Promise<FailureDetails | undefined>,
+    options: { forMs: number },
+  ): Promise<void>;
   /** Waits for a fixed time, because the protocol under test depends on it (a lease, a backoff). */
   elapse(ms: number): Promise<void>;
 

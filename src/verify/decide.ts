@@ -9,7 +9,7 @@ import { firstToExplain, notJudgedIn, overallVerdict } from './result.ts';
 import { type Attempt, resultOf } from './run.ts';
 
 /** What a learner wants judged. */
-export interface Wanted {
+export interface VerifyRequest {
   target: { track: Track; languages: readonly AnyLanguage[] };
   functions: readonly Property[];
   checks: readonly Check[];
@@ -42,7 +42,10 @@ export function canBeLive({ canRun }: Check): boolean {
  * @param virtual its result; undefined if it was left out
  * @returns undefined if live nodes aren't used, so that the result in virtual time counts
  */
-export function decideLivePhase(wanted: Wanted, virtual: VerifyResult | undefined): LivePhase | undefined {
+export function decideLivePhase(
+  wanted: VerifyRequest,
+  virtual: VerifyResult | undefined,
+): LivePhase | undefined {
   const possible = wanted.checks.filter(canBeLive);
   if (!virtual) return { checks: possible, canWait: false };
   if (wanted.phases === 'virtual' || hasProblem(virtual)) return undefined;
@@ -65,7 +68,7 @@ export function decideLivePhase(wanted: Wanted, virtual: VerifyResult | undefine
  * @returns the check to repeat on live nodes before the program is blamed
  */
 export function checkToConfirm(
-  { target, checks }: Wanted,
+  { target, checks }: VerifyRequest,
   virtual: VerifyResult,
   failed: Attempt | undefined,
 ): Check | undefined {
@@ -93,7 +96,7 @@ export function withoutFailures(virtual: VerifyResult, gap: NotJudged): VerifyRe
  * @throws RangeError if both phases were left out
  */
 export function conclude(
-  wanted: Wanted,
+  wanted: VerifyRequest,
   virtual: VerifyResult | undefined,
   live: VerifyResult | undefined,
 ): VerifyResult {

@@ -4,7 +4,7 @@ import { isCourseLanguage } from '../course/lessons/languages.ts';
 import type { Track } from '../course/workspace/track.ts';
 import type { Stack } from '../stack/stack.ts';
 import { NodeDidNotStart } from '../stack/startup/node-did-not-start.ts';
-import type { LivePhase, Wanted } from './decide.ts';
+import type { LivePhase, VerifyRequest } from './decide.ts';
 import { checkToConfirm, conclude, decideLivePhase, simulationGap, withoutFailures } from './decide.ts';
 import type { FunctionCheck } from './functions/function-check.ts';
 import type { JobResult } from './pool/jobs.ts';
@@ -21,7 +21,7 @@ export interface Target extends AnyCode {
   track: Track;
 }
 
-export interface Plan extends Wanted {
+export interface Plan extends VerifyRequest {
   target: Target;
   functions: readonly FunctionCheck[];
   /** Decides all random choices of the run. */

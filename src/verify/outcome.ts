@@ -58,7 +58,7 @@ export interface NotStarted extends Mismatch {
 /** A function gave a wrong result when dsc called it directly. */
 export interface WrongFunction extends Mismatch {
   kind: 'wrong-function';
-  account: Account;
+  account: CallReport;
   /** Set if the call crashed, never ended, or stopped at a breakpoint. */
   hasCrashed?: true;
   blame: Blame;
@@ -138,7 +138,7 @@ export interface Blame {
 }
 
 /** What a function was called with, and what it did. */
-export interface Account {
+export interface CallReport {
   /** The values that determine the correct result, most important first. */
   facts: Fact[];
   /** The test case's events, in order. Empty if there's nothing to show but the call. */

@@ -51,11 +51,11 @@ export interface VerifyResult {
 
 /** A program's benchmark results, and those of our solution with the same seeds. */
 export interface Comparison {
-  yours: Figures;
-  ours: Figures;
+  yours: BenchmarkResult;
+  ours: BenchmarkResult;
 }
 
-export interface Figures {
+export interface BenchmarkResult {
   /** The unit that `messages` is counted per: `write`, or `second`. */
   per: string;
   /** Requests between nodes, and frames to clients. Responses don't count. */
@@ -99,7 +99,7 @@ export function subjectOf({ id, outcome }: Pick<CheckResult, 'id' | 'outcome'>):
 }
 
 /** The hint to show beside a failure. If dsc has located the bug, a general hint is left out: it could mislead. */
-export function nudgeOf({
+export function firstHintOf({
   outcome,
   hints: [nudge],
 }: Pick<CheckResult, 'outcome' | 'hints'>): string | undefined {

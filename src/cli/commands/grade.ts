@@ -38,7 +38,7 @@ export async function run(options: OptionsOf<'grade'>, context: Context): Promis
   const output = resolve(cwd, options.output ?? join(GRADES, name));
   const places = findPlaces(options.submission, output, cwd);
   const missing = [...places, options.extend ?? cwd].find((path) => !existsSync(resolve(cwd, path)));
-  if (missing) throw wrongUse('no-such-path', `${missing} doesn't exist.`, 'Check its spelling.');
+  if (missing) throw usageError('no-such-path', `${missing} doesn't exist.`, 'Check its spelling.');
   const assignment = await loadAssignment(lesson, trackOf({ ...options, incident: incident?.id }));
   const usual = rubricOf(assignment);
   const grading = {
@@ -90,7 +90,7 @@ function findPlaces(typed: readonly string[], output: string, cwd: string): stri
   // In a regrade, `*` also matches the folder with the reports, so leave that out.
   const places = [...all].filter((place) => place !== output && place !== join(cwd, GRADES));
   if (places.length === 0)
-    throw wrongUse(
+    throw usageError(
       'no-submissions',
       'There are no submissions there.',
       'Name the zip file from Canvas, Moodle, or Blackboard, or a folder for each learner.',
@@ -98,9 +98,9 @@ function findPlaces(typed: readonly string[], output: string, cwd: string): stri
   const around = places.find((place) => output.startsWith(place + sep));
   if (!around) return places;
   const fix = 'Run dsc from a folder of your own, and keep --output outside the submissions.';
-  throw wrongUse('output-in-submission', `The reports would be inside the submission ${around}.`, fix);
+  throw usageError('output-in-submission', `The reports would be inside the submission ${around}.`, fix);
 }
 
-function wrongUse(code: string, what: string, fix: string): UserError {
+function usageError(code: string, what: string, fix: string): UserError {
   return new UserError(what, { code, fix, exitCode: ExitCode.usage });
 }

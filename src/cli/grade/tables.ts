@@ -3,8 +3,8 @@ import type { Grade } from '../../grade/points.ts';
 import { itemsWith, outOf, pointsOf } from '../../grade/points.ts';
 import { notesOf } from '../../grade/reports.ts';
 import type { RosterLine } from '../../grade/roster.ts';
-import type { Credit } from '../../grade/sandboxes/protocol.ts';
-import { aFew } from '../../grade/uploads/copy.ts';
+import type { GradeOutcome } from '../../grade/sandboxes/protocol.ts';
+import { truncatedList } from '../../grade/uploads/copy.ts';
 import { printable } from '../../machine/printable.ts';
 import { cut } from '../output/cut.ts';
 import type { Page } from '../output/paragraph.ts';
@@ -15,12 +15,12 @@ import { renderTable } from '../output/table.ts';
 /** The learners and their files. The names come from learners, so control characters become text. */
 export function rosterLines(roster: readonly RosterLine[], { paint, width }: Page): string[] {
   const rows = roster.map(({ name, lmsId, handedIn, attempts, code }) => {
-    const files = aFew(handedIn) || 'no files';
+    const files = truncatedList(handedIn) || 'no files';
     const cells = [
       name,
       lmsId,
       attempts > 1 ? `${files} (${attempts} attempts)` : files,
-      aFew(code) || 'not found',
+      truncatedList(code) || 'not found',
     ];
     return cells.map((cell) =>
       cut(printable(cell, false).replaceAll('\n', ' '), Math.max(12, Math.floor(width / 4) - 2)),
@@ -38,7 +38,8 @@ export function rosterLines(roster: readonly RosterLine[], { paint, width }: Pag
 export function tables({ rubric, submissions }: Grades, { paint, width }: Page): string[] {
   const titled = ([head, ...rows]: string[]) => (rows.length > 0 ? [paint.bold(head!), ...rows] : []);
   const items = rubric.map(({ id, points }) => {
-    const count = (credit: Credit) => submissions.filter(({ outcomes }) => outcomes[id] === credit).length;
+    const count = (credit: GradeOutcome) =>
+      submissions.filter(({ outcomes }) => outcomes[id] === credit).length;
     return [id, points, count('kept'), count('broken')].map(String);
   });
   const people = submissions.map((row) => [

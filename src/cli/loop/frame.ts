@@ -10,7 +10,7 @@ import { heightOf, stacked } from '../output/rows.ts';
 import type { Activity } from './after-pass.ts';
 import { impactPage, impactSentence } from './impact-text.ts';
 import { keysOf } from './keys.ts';
-import { goodNews, verdictLines } from './pages.ts';
+import { successLine, verdictLines } from './pages.ts';
 import type { Judged, LoopState } from './state.ts';
 import type { Frame } from './terminal.ts';
 
@@ -67,7 +67,7 @@ function stepsLine({ steps, at }: Activity, { paint, width }: Context): string {
 function linesWhileChecking({ view, options }: LoopState, room: number, context: Context): string[] {
   const { paint, width, isTTY } = context;
   const news = view.news.map(({ text, isGood }) =>
-    isGood ? goodNews(text, context) : paragraph('', text, width),
+    isGood ? successLine(text, context) : paragraph('', text, width),
   );
   // If output is only appended, the previous result is still visible above.
   if (!view.previous || !view.busy || !isTTY) return news;

@@ -38,7 +38,7 @@ import { currentActivity } from './after-pass.ts';
 import { chooseSession } from './choose-session.ts';
 import { runDsc, waitForEnter } from './foreground.ts';
 import { frameOf } from './frame.ts';
-import { farewell, pageLines } from './pages.ts';
+import { exitMessage, pageLines } from './pages.ts';
 import { Saves } from './saves.ts';
 import { saveLastRun, takeSnapshot } from './snapshot.ts';
 import type { BrokenRun, Effect, Foreground, ImpactSearch, LoopEvent, LoopState } from './state.ts';
@@ -118,7 +118,7 @@ class Loop {
       await this.#runs.run(() => this.#removeOwnNodes());
     }
     this.#crash.signal.throwIfAborted();
-    context.say(frameOf(this.#state, context).title, ...(await farewell(this.#state.target, context)));
+    context.say(frameOf(this.#state, context).title, ...(await exitMessage(this.#state.target, context)));
     return this.#leavingTo === 'quit' ? ExitCode.ok : ExitCode.interrupted;
   }
 

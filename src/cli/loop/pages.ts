@@ -75,7 +75,7 @@ export function verdictLines(
   const kept = result.results.filter(({ outcome }) => outcome.kind === 'kept');
   const working = snapshot.ownFunctions.filter(({ id }) => kept.some((each) => each.id === id));
   const isWriting = working.length > 0 && firstToExplain(result.results)?.outcome.kind === 'to-write';
-  const news = isWriting ? [goodNews(worksWords(working), context)] : [];
+  const news = isWriting ? [successLine(worksWords(working), context)] : [];
   const height = isWriting ? room - heightOf(news, context.width) - 1 : room;
   const page = { ...reportPage(judged, options, context), height, hasKeys: true };
   const lines = explainResult(result, target.lesson, page);
@@ -102,7 +102,7 @@ function reportPage(
 }
 
 /** A sentence with a check mark in front. */
-export function goodNews(sentence: string, page: Page): string {
+export function successLine(sentence: string, page: Page): string {
   return paragraph(`${markOf('pass', page)} `, sentence, page.width);
 }
 
@@ -113,7 +113,7 @@ async function listLines({ lesson }: SessionTarget, context: Context): Promise<s
 }
 
 /** What's still running after the loop, and how to go on. */
-export async function farewell(
+export async function exitMessage(
   { home, workspace, track }: SessionTarget,
   { cwd }: Context,
 ): Promise<string[]> {

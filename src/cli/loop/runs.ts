@@ -10,7 +10,7 @@ import { firstToExplain, subjectOf } from '../../verify/result.ts';
 import { inline } from '../output/inline.ts';
 import { editedFirst } from './edits.ts';
 import type { Snapshot } from './snapshot.ts';
-import type { Delivered, Effect, LoopState, Occasion, View } from './state.ts';
+import type { Delivered, Effect, LoopState, RunTrigger, View } from './state.ts';
 import { emptyView } from './state.ts';
 
 /** After a save, live nodes wait this long, ms, in case the learner is still typing and saves again. */
@@ -20,7 +20,7 @@ const CHECKS_BEGIN =
   "Next come the promises: what your nodes must always do, or never do. They're tested first in virtual time, a simulation that skips all waiting.";
 
 /** Cancels whatever is running. The new run begins as soon as that has cleaned up. */
-export function requestRun(state: LoopState, occasion: Occasion, news?: string): Effect[] {
+export function requestRun(state: LoopState, occasion: RunTrigger, news?: string): Effect[] {
   state.due = { occasion, news };
   if (state.run.phase !== 'idle') state.run = { phase: 'canceling' };
   return [{ type: 'cancel' }, ...beginDueRun(state)];
@@ -186,7 +186,7 @@ function isPast(earlier: VerifyResult, kept: string, runtime: string): boolean {
   return runtime === earlier.runtime && [first.id, subjectOf(first)].includes(kept);
 }
 
-function verify(plan: SessionPlan, occasion: Occasion): Effect {
+function verify(plan: SessionPlan, occasion: RunTrigger): Effect {
   return { type: 'verify', plan, liveDelayMs: occasion === 'saved' ? TYPING_STOPS_AFTER_MS : 0 };
 }
 

@@ -24,7 +24,7 @@ export interface LoopState {
   hasTerminal: boolean;
   run: RunPhase;
   /** The requested run that hasn't started yet, and the sentence that announces it. */
-  due: { occasion: Occasion; news: string | undefined } | undefined;
+  due: { occasion: RunTrigger; news: string | undefined } | undefined;
   /** The seed of the last failure. The next run reuses it, so that a rare bug doesn't seem fixed by chance. */
   seed: number | undefined;
   /** The stage at which the last run on live nodes ended. The next save resumes there, because live stages are slow. */
@@ -37,13 +37,13 @@ export interface LoopState {
 }
 
 /** Why there's a run: the learner has come to this session, saved a file, or asked for it. */
-export type Occasion = 'arrived' | 'saved' | 'asked';
+export type RunTrigger = 'arrived' | 'saved' | 'asked';
 
 export type RunPhase =
   | { phase: 'idle' }
-  | { phase: 'planning'; occasion: Occasion }
+  | { phase: 'planning'; occasion: RunTrigger }
   /** A resumed run leaves out the stages before `stuckAt`. */
-  | { phase: 'judging'; occasion: Occasion; snapshot: Snapshot; isResumed: boolean }
+  | { phase: 'judging'; occasion: RunTrigger; snapshot: Snapshot; isResumed: boolean }
   /** The run has been canceled, but it hasn't cleaned up yet. */
   | { phase: 'canceling' };
 

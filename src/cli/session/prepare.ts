@@ -18,7 +18,7 @@ import type { Finding } from '../output/finding.ts';
 import { commandLine, commandWords, type OptionsOf } from '../program/program.ts';
 
 /** The check that shows a machine is ready. It uses the proxy, a disk, and every package that nodes import. */
-const PROOF = { session: '7', check: ['two-servers-one-room'], solution: true as const };
+const SMOKE_TEST = { session: '7', check: ['two-servers-one-room'], solution: true as const };
 
 /** With `DSC_OFFLINE`, dsc pulls no images, and its Docker builds have no network. */
 const NO_DOWNLOADS = { DSC_OFFLINE: '1', PIP_NO_INDEX: '1', npm_config_offline: 'true' };
@@ -51,14 +51,14 @@ export async function prepareMachine(report: Report, signal: AbortSignal): Promi
   for (const lang of languages) {
     await attempt(`${LANGUAGE_NAMES[lang]}, in virtual time and as processes`, async () => {
       if (lang === 'python') await preparePython(report);
-      await prove({ lang, simulated: true }, signal);
-      await prove({ lang, live: true, runtime: 'process' }, signal);
+      await runSmokeTest({ lang, simulated: true }, signal);
+      await runSmokeTest({ lang, live: true, runtime: 'process' }, signal);
     });
     if (!engine.found) continue;
     await attempt(`${LANGUAGE_NAMES[lang]}, in Docker`, async () => {
       await forgetFailures();
       await ensureBaseImages(engine, [lang === 'python' ? lang : 'node'], { report, signal });
-      await prove({ lang, live: true, runtime: 'docker' }, signal);
+      await runSmokeTest({ lang, live: true, runtime: 'docker' }, signal);
     });
   }
   const names = languages.map((language) => LANGUAGE_NAMES[language]).join(' and ');
@@ -77,8 +77,8 @@ async function preparePython(report: Report): Promise<void> {
  * Verifies our own solution, to show that this machine has all that it needs.
  * @throws UserError unless our nodes pass
  */
-async function prove(where: Partial<OptionsOf<'verify'>>, signal: AbortSignal): Promise<void> {
-  const options = { ...PROOF, ...where };
+async function runSmokeTest(where: Partial<OptionsOf<'verify'>>, signal: AbortSignal): Promise<void> {
+  const options = { ...SMOKE_TEST, ...where };
   const words = [packagePath('bin', 'dsc.js'), ...commandWords('verify', options)];
   const { failed, all } = await execa(process.execPath, words, {
     cwd: packagePath(),

@@ -17,9 +17,9 @@ import {
   type CheckResult,
   type Comparison,
   factsOf,
+  firstHintOf,
   firstToExplain,
   notJudgedIn,
-  nudgeOf,
   subjectOf,
   type VerifyResult,
 } from '../../verify/result.ts';
@@ -208,7 +208,7 @@ function sameRun({ id }: CheckResult, { seed, incident }: VerifyResult, options:
 }
 
 /** The command that checks the same promises again, with a new seed. */
-function sameQuestion({ results }: VerifyResult, command: string, { whole }: SummaryOptions): string {
+function rerunCommand({ results }: VerifyResult, command: string, { whole }: SummaryOptions): string {
   return whole ? command : `${command} --only ${results.map(({ id }) => id).join(',')}`;
 }
 
@@ -254,7 +254,7 @@ function replayRows(check: CheckResult, options: SummaryOptions): string[] {
 
 function hintRow(check: CheckResult, options: SummaryOptions): string[] {
   const { paint, own, hasKeys } = options;
-  const nudge = nudgeOf(check);
+  const nudge = firstHintOf(check);
   const command = own && !hasKeys ? `dsc hint ${subjectOf(check)}` : undefined;
   if (!nudge) return command ? [row('Stuck?', command, options)] : [];
   const more = command ? ` ${paint.dim(`(more: ${command})`)}` : '';
@@ -275,7 +275,7 @@ function inconclusive(
     paragraph('', inconclusiveWords(outcome), width),
     row('Why', outcome.why, page),
     row('Next', outcome.next, page),
-    row('Again', sameQuestion(result, page.again ?? page.command, page), page),
+    row('Again', rerunCommand(result, page.again ?? page.command, page), page),
   ];
 }
 
@@ -287,7 +287,7 @@ function unjudged(result: VerifyResult, options: SummaryOptions): string[] {
     ...notJudgedSection(open, options),
     '',
     ...steps.map((step, index) => row(index === 0 ? 'Next' : '', step, options)),
-    row('Again', sameQuestion(result, options.again ?? options.command, options), options),
+    row('Again', rerunCommand(result, options.again ?? options.command, options), options),
   ];
 }
 
@@ -303,7 +303,7 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
   const limits = `${result.notSimulated} Live nodes can't show power failures, or the rarest timing.`;
   if (result.notSimulated) lines.push(paint.dim(paragraph('', limits, options.width)));
   lines.push(...unseenWords(result).map((text) => paint.dim(paragraph('', text, options.width))));
-  if (result.comparison) lines.push(paragraph('', numberToBeat(result.comparison), options.width));
+  if (result.comparison) lines.push(paragraph('', comparisonLine(result.comparison), options.width));
   lines.push(...factsSection(result, lesson, options), ...notJudgedSection(notJudged, options));
   if (!own || (options.hasKeys && result.passed)) return lines;
   if (!whole) return [...lines, '', row('Next', `${options.command} ${paint.dim('(all checks)')}`, options)];
@@ -322,7 +322,7 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
   return [...lines, '', ...(isWholeProgram ? [] : [row('Compare', compare, options)]), ...next];
 }
 
-function numberToBeat({ yours, ours }: Comparison): string {
+function comparisonLine({ yours, ours }: Comparison): string {
   const messages = `${yours.messages.toFixed(1)} messages per ${yours.per} (ours: ${ours.messages.toFixed(1)})`;
   return `${messages}, down ${Math.round(yours.outageMs)} ms after a crash (ours: ${Math.round(ours.outageMs)})`;
 }

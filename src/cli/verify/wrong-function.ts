@@ -1,6 +1,6 @@
 /** Lays out a function's failure, so that its sentence is still on the screen when the report ends. */
 import widthOf from 'fast-string-width';
-import type { Account, Fact, Mismatch, StoryEvent } from '../../verify/outcome.ts';
+import type { CallReport, Fact, Mismatch, StoryEvent } from '../../verify/outcome.ts';
 import { storyTimes, TITLES, violationWords } from '../../verify/report/wording.ts';
 import { type Page, paragraph, unbroken, wrap } from '../output/paragraph.ts';
 import { heightOf } from '../output/rows.ts';
@@ -16,7 +16,7 @@ const LEAST_LINES = 4;
  * @param room how many lines it may take; Infinity if there's no limit
  */
 export function wrongFunction(
-  failure: Mismatch & { account: Account },
+  failure: Mismatch & { account: CallReport },
   room: number,
   page: Page & { hasKeys?: boolean },
 ): string[] {

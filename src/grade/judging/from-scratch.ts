@@ -6,7 +6,7 @@ import type { Check } from '../../verify/check.ts';
 import { canBeLive } from '../../verify/decide.ts';
 import type { Grade } from '../points.ts';
 import type { PhaseReport, Program } from '../sandboxes/protocol.ts';
-import { aFew } from '../uploads/copy.ts';
+import { truncatedList } from '../uploads/copy.ts';
 import { GradeInconclusive, hasBroken, idsWith, incomplete, type Judge, requireVerdicts } from './judge.ts';
 
 const UNFINISHED =
@@ -52,7 +52,7 @@ export async function gradeFromScratch(
     );
   }
   if (contradicted.length > 0) {
-    const note = `Only live nodes break ${aFew(contradicted)}.`;
+    const note = `Only live nodes break ${truncatedList(contradicted)}.`;
     if (judge.wasBusy) throw new GradeInconclusive(note);
     notes.push(note);
   }
@@ -64,7 +64,9 @@ export async function gradeFromScratch(
     reasons[id] ??= UNFINISHED;
   }
   if (unearned.length > 0)
-    notes.push(`The program isn't finished, and two tries didn't show that it passes ${aFew(unearned)}.`);
+    notes.push(
+      `The program isn't finished, and two tries didn't show that it passes ${truncatedList(unearned)}.`,
+    );
   requireVerdicts({ outcomes });
   return { status: 'graded', outcomes, reasons, notes: [...new Set(notes)] };
 }

@@ -7,7 +7,7 @@ import type { Assignment } from '../assignment.ts';
 import { type Grade, withoutPoints } from '../points.ts';
 import { WHOLE_SYSTEM } from '../rubric.ts';
 import type { PhaseReport, Program } from '../sandboxes/protocol.ts';
-import { aFew, type Copy } from '../uploads/copy.ts';
+import { type Copy, truncatedList } from '../uploads/copy.ts';
 import {
   GradeInconclusive,
   hasBroken,
@@ -17,7 +17,7 @@ import {
   keepsAll,
   requireVerdicts,
 } from './judge.ts';
-import { withOnly, withPlantedError } from './mixtures.ts';
+import { withInjectedLoadError, withOnly } from './mixtures.ts';
 
 const NEEDS_ALL = 'These points need all of the functions to work.';
 
@@ -31,7 +31,7 @@ export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Jud
   if (asHandedIn && !keepsAll(claims)) {
     const withTheirFiles = await findClaims(asHandedIn.program, assignment, judge);
     if (idsWith('kept', withTheirFiles).some((id) => claims.outcomes[id] !== 'kept')) {
-      const note = `It loses points only because dsc restored our version of ${aFew(asHandedIn.changed)}.`;
+      const note = `It loses points only because dsc restored our version of ${truncatedList(asHandedIn.changed)}.`;
       return withoutPoints(
         'inconclusive',
         note,
@@ -43,13 +43,13 @@ export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Jud
   // If these were left out of the total, a submission could choose what it's graded on.
   const unjudged = idsWith('not-judged', claims);
   if (unjudged.length > 0) {
-    const note = `dsc can't judge ${aFew(unjudged)}, because a function was moved or can't be simulated.`;
+    const note = `dsc can't judge ${truncatedList(unjudged)}, because a function was moved or can't be simulated.`;
     return { ...withoutPoints('inconclusive', note), reasons: claims.reasons };
   }
   requireVerdicts(claims);
 
   const claimed = idsWith('kept', claims).filter((id) => id !== WHOLE_SYSTEM);
-  const planted = await judge.once('virtual', withPlantedError(claimed, program, assignment), claimed);
+  const planted = await judge.run('virtual', withInjectedLoadError(claimed, program, assignment), claimed);
   if (idsWith('kept', planted).length > 0) {
     const note =
       'Its functions "pass" even if dsc keeps their files from loading, so it has tampered with its judge.';
@@ -80,7 +80,7 @@ export async function findClaims(program: Program, assignment: Assignment, judge
 
 /** @returns by function name, the report that determines its outcome */
 async function judgeFunctions(names: string[], program: Program, assignment: Assignment, judge: Judge) {
-  const together = await judge.once('virtual', program, names);
+  const together = await judge.run('virtual', program, names);
   if (keepsAll(together)) return new Map(names.map((name) => [name, together]));
 
   const reports = new Map<string, PhaseReport>();
@@ -97,7 +97,7 @@ async function judgeFunctions(names: string[], program: Program, assignment: Ass
   );
   if (group.hasCrashed) {
     throw new GradeInconclusive(
-      `Our functions don't fit into its files, so dsc can't confirm ${aFew(coupled)}. Was a field or a helper renamed?`,
+      `Our functions don't fit into its files, so dsc can't confirm ${truncatedList(coupled)}. Was a field or a helper renamed?`,
     );
   }
   if (keepsAll(group)) for (const name of coupled) reports.set(name, group);
@@ -122,7 +122,7 @@ async function confirmLive(
   if (!hasBroken(live)) return grade;
 
   const broken = idsWith('broken', live);
-  if (judge.wasBusy) throw new GradeInconclusive(`Live nodes break ${aFew(broken)}.`);
+  if (judge.wasBusy) throw new GradeInconclusive(`Live nodes break ${truncatedList(broken)}.`);
   const lost = new Map<string, string>();
   for (const name of claimed) {
     const alone = await withOnly([name], program, assignment);
@@ -132,7 +132,7 @@ async function confirmLive(
     const control = await judge.live({ ...alone, ours: [...(alone.ours ?? []), name] }, broken);
     if (!keepsAll(control)) {
       throw new GradeInconclusive(
-        `Live nodes break ${aFew(broken)}, even with our functions in the learner's files. Read the code around ${name}.`,
+        `Live nodes break ${truncatedList(broken)}, even with our functions in the learner's files. Read the code around ${name}.`,
       );
     }
     lost.set(name, report.feedback);
@@ -145,7 +145,9 @@ async function confirmLive(
     confirmed.reasons[id] = reason;
   }
   const cost =
-    lost.size > 0 ? `, which costs ${aFew([...lost.keys()])}` : ', but no single function is to blame';
-  confirmed.notes.push(`Live nodes break ${aFew(broken)}${cost}.`);
+    lost.size > 0
+      ? `, which costs ${truncatedList([...lost.keys()])}`
+      : ', but no single function is to blame';
+  confirmed.notes.push(`Live nodes break ${truncatedList(broken)}${cost}.`);
   return confirmed;
 }

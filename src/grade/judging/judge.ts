@@ -2,8 +2,8 @@
 
 import type { Grade } from '../points.ts';
 import { withoutPoints } from '../points.ts';
-import type { Credit, PhaseReport, PhaseRequest, Program } from '../sandboxes/protocol.ts';
-import { aFew } from '../uploads/copy.ts';
+import type { GradeOutcome, PhaseReport, PhaseRequest, Program } from '../sandboxes/protocol.ts';
+import { truncatedList } from '../uploads/copy.ts';
 
 /** The second seed is for checks whose situation never arose with the first. */
 export const SEEDS = [1, 1001] as const;
@@ -34,7 +34,7 @@ export class Judge {
    * Runs a phase, and retries it only if its sandbox returns no report.
    * @throws GradeInconclusive if that happens twice, or if a function can't be replaced with our version
    */
-  async once(
+  async run(
     phase: PhaseRequest['phase'],
     program: Program,
     ids: string[],
@@ -59,8 +59,8 @@ export class Judge {
    * @throws GradeInconclusive
    */
   async inVirtualTime(program: Program, ids: string[]): Promise<PhaseReport> {
-    const first = await this.once('virtual', program, ids);
-    const second = await this.once('virtual', program, idsWith('inconclusive', first), SEEDS[1]);
+    const first = await this.run('virtual', program, ids);
+    const second = await this.run('virtual', program, idsWith('inconclusive', first), SEEDS[1]);
     const explained = hasBroken(second) && !hasBroken(first) ? second : first;
     return { ...explained, outcomes: { ...first.outcomes, ...second.outcomes } };
   }
@@ -70,9 +70,9 @@ export class Judge {
    * @throws GradeInconclusive
    */
   async live(program: Program, ids: string[]): Promise<PhaseReport> {
-    const first = await this.once('live', program, ids);
+    const first = await this.run('live', program, ids);
     const again = [...idsWith('broken', first), ...idsWith('inconclusive', first)];
-    const second = await this.once('live', program, again);
+    const second = await this.run('live', program, again);
     const outcomes = { ...first.outcomes, ...second.outcomes };
     for (const id of again) {
       const failures = [first, second].filter((report) => report.outcomes[id] === 'broken');
@@ -84,7 +84,7 @@ export class Judge {
 
 type Outcomes = Pick<PhaseReport, 'outcomes'>;
 
-export function idsWith(credit: Credit, { outcomes }: Outcomes): string[] {
+export function idsWith(credit: GradeOutcome, { outcomes }: Outcomes): string[] {
   return Object.keys(outcomes).filter((id) => outcomes[id] === credit);
 }
 
@@ -99,7 +99,7 @@ export function keepsAll({ outcomes }: Outcomes): boolean {
 /** @throws GradeInconclusive if any outcome is inconclusive */
 export function requireVerdicts(report: Outcomes): void {
   const open = idsWith('inconclusive', report);
-  if (open.length > 0) throw new GradeInconclusive(`Two tries didn't decide ${aFew(open)}.`);
+  if (open.length > 0) throw new GradeInconclusive(`Two tries didn't decide ${truncatedList(open)}.`);
 }
 
 /** The grade of code that needs a file or a package that the grader doesn't have. @param error what its runtime said */

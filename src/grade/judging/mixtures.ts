@@ -37,7 +37,11 @@ export async function withOnly(
  * Appends a statement that throws to the files of these functions. Their top-level code still runs, but the import fails,
  * so a report in which one of the functions passes must be forged.
  */
-export function withPlantedError(own: readonly string[], program: Program, assignment: Assignment): Program {
+export function withInjectedLoadError(
+  own: readonly string[],
+  program: Program,
+  assignment: Assignment,
+): Program {
   const language = program.language!;
   const files = new Map(program.files);
   for (const path of filesOf(own, language, assignment)) {

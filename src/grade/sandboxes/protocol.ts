@@ -38,9 +38,9 @@ const CREDITS = ['kept', 'broken', 'inconclusive', 'not-judged'] as const;
  * What an outcome means for a grade. `inconclusive` is worth another try, and then needs a person. `not-judged` can't be
  * judged this way at all, so it's neither kept nor broken.
  */
-export type Credit = (typeof CREDITS)[number];
+export type GradeOutcome = (typeof CREDITS)[number];
 
-export function creditFor(outcome: Outcome): Credit {
+export function creditFor(outcome: Outcome): GradeOutcome {
   switch (outcome.kind) {
     case 'kept':
       return 'kept';
@@ -59,7 +59,7 @@ export function creditFor(outcome: Outcome): Credit {
 
 export interface PhaseReport {
   /** By the ids in the request. */
-  outcomes: Record<string, Credit>;
+  outcomes: Record<string, GradeOutcome>;
   /** What `dsc verify` says about the first promise that wasn't kept. */
   feedback: string;
   /** The runtime's error, if the code imports a package, a file, or a name that doesn't exist. */

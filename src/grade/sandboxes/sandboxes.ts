@@ -75,9 +75,9 @@ export async function runPhase(
       limit.abort(error instanceof UserError ? `${error.message} ${error.why ?? ''}` : error.message),
     );
   signal.throwIfAborted();
-  const lastWords = String(Buffer.concat(errors)).trim().slice(-600) || 'It might have run out of memory.';
+  const stderrTail = String(Buffer.concat(errors)).trim().slice(-600) || 'It might have run out of memory.';
   const report = parseReport(String(Buffer.concat(printed)), request.ids);
-  return report ?? timeIsUp.reason ?? limit.signal.reason ?? `Its judge ended early. ${lastWords}`;
+  return report ?? timeIsUp.reason ?? limit.signal.reason ?? `Its judge ended early. ${stderrTail}`;
 }
 
 /**

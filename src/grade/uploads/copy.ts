@@ -45,7 +45,7 @@ export function hasSameWords(one: Buffer | string, other: Buffer | string): bool
 }
 
 /** `a, b, c, and 4 more` */
-export function aFew(names: readonly string[]): string {
+export function truncatedList(names: readonly string[]): string {
   return names.slice(0, 3).join(', ') + (names.length > 3 ? `, and ${names.length - 3} more` : '');
 }
 
@@ -58,7 +58,7 @@ export function tooManyCopies(): Error {
 
 /** Where these copies are, for a note. */
 export function placesOf(copies: readonly Copy[]): string {
-  return aFew(copies.map(({ folder }) => folder.slice(0, -1) || 'the top folder'));
+  return truncatedList(copies.map(({ folder }) => folder.slice(0, -1) || 'the top folder'));
 }
 
 /** Reports and screenshots can be large, but no program needs them. */
@@ -69,5 +69,5 @@ export function describeSkipped(skipped: Unpacked['skipped']): string[] {
   const unread = skipped
     .filter(({ path }) => !DOCUMENT.test(path))
     .map(({ path, why }) => `${path} (${why})`);
-  return unread.length > 0 ? [`dsc didn't read ${aFew(unread)}.`] : [];
+  return unread.length > 0 ? [`dsc didn't read ${truncatedList(unread)}.`] : [];
 }

@@ -8,7 +8,6 @@ import { withDscCommand } from '../../course/workspace/dsc-command.ts';
 import { FROM_SCRATCH_FOLDER, ON_CALL_FOLDER } from '../../course/workspace/workspace.ts';
 import type { Assignment } from '../assignment.ts';
 import {
-  aFew,
   type Copy,
   describeSkipped,
   filesBelow,
@@ -17,6 +16,7 @@ import {
   MAX_COPIES,
   tooManyCopies,
   toProgram,
+  truncatedList,
 } from './copy.ts';
 import { FunctionFinder } from './function-finder.ts';
 import type { NoteVersions } from './several-people.ts';
@@ -157,7 +157,7 @@ function copyIn(folder: string, versions: readonly Version[], search: Search): C
     if (rival && !isInPlace)
       doubts.push(`dsc can't tell whether ${best.path} or ${rival.path} is the final version.`);
     const others = here.slice(1).map(({ path }) => posix.basename(path));
-    if (others.length > 0) notes.push(`dsc graded ${best.path} rather than ${aFew(others)}.`);
+    if (others.length > 0) notes.push(`dsc graded ${best.path} rather than ${truncatedList(others)}.`);
     else if (isRenamed(best)) notes.push(`dsc graded ${best.path} as ${best.exercise}.`);
   }
 
@@ -172,7 +172,7 @@ function copyIn(folder: string, versions: readonly Version[], search: Search): C
   }
 
   const missing = sessionFiles(search).filter((path) => !isChosen(path));
-  if (missing.length > 0) notes.push(`It doesn't include ${aFew(missing)}.`);
+  if (missing.length > 0) notes.push(`It doesn't include ${truncatedList(missing)}.`);
   const untouched = chosen.filter(({ isEdited }) => !isEdited).map(({ exercise }) => exercise);
   const copy: Copy = {
     folder,

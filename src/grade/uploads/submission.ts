@@ -2,7 +2,7 @@
 
 import { SCENARIO_FILE } from '../../course/workspace/incident-files.ts';
 import type { Assignment } from '../assignment.ts';
-import { aFew, type Copy, describeSkipped, placesOf } from './copy.ts';
+import { type Copy, describeSkipped, placesOf, truncatedList } from './copy.ts';
 import { findExercises } from './find-exercises.ts';
 import { findIncidents } from './find-incidents.ts';
 import { findPrograms } from './find-programs.ts';
@@ -32,7 +32,7 @@ export async function readSubmission(
   const all = await find(unpacked, assignment, noteVersions);
   if (all.length === 0) {
     const names = [...unpacked.files.keys()];
-    const where = names.length > 0 ? ` in ${aFew(names)}` : '';
+    const where = names.length > 0 ? ` in ${truncatedList(names)}` : '';
     throw new Error([`dsc found no ${wanted}${where}.`, ...describeSkipped(unpacked.skipped)].join(' '));
   }
 

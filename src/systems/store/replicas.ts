@@ -26,11 +26,11 @@ export interface ReplicasView {
  */
 export class ReplicasProbe implements Probe<ReplicasView> {
   readonly askGivenCodeOnly = true;
-  readonly #tellLag: boolean;
+  readonly #describeLag: boolean;
 
-  /** @param tellLag whether the nodes support `GET /_lag` */
-  constructor(tellLag: boolean) {
-    this.#tellLag = tellLag;
+  /** @param describeLag whether the nodes support `GET /_lag` */
+  constructor(describeLag: boolean) {
+    this.#describeLag = describeLag;
   }
 
   async poll({ nodes, health, asker }: PolledCluster): Promise<ReplicasView> {
@@ -39,7 +39,7 @@ export class ReplicasProbe implements Probe<ReplicasView> {
     const rows = nodes.map(async ({ name, role, term, responds }) => {
       const { lastLogIndex, commitIndex } = health.get(name) ?? {};
       const lag =
-        responds && this.#tellLag ? await asker.ask<{ silentMs?: unknown }>(name, '/_lag') : undefined;
+        responds && this.#describeLag ? await asker.ask<{ silentMs?: unknown }>(name, '/_lag') : undefined;
       return {
         name,
         ...(role !== undefined && { role }),
@@ -57,17 +57,17 @@ export class ReplicasProbe implements Probe<ReplicasView> {
 /** How far along each copy is, and what a read from it can miss. The list of nodes already has their roles. */
 export function replicasTable({ nodes }: ReplicasView): SystemTable {
   // In session 4, no node says that.
-  const tellSilence = nodes.some(({ silentMs }) => silentMs !== undefined);
+  const describeSilence = nodes.some(({ silentMs }) => silentMs !== undefined);
   const rows = nodes.map(({ name, role, lastLogIndex, commitIndex, behind, silentMs }) => {
     const stale = behind === 0 ? 'up to date' : behind && `may miss ${behind}`;
     const heard = typeof silentMs === 'number' && role !== 'leader';
     const committed = commitIndex === undefined ? undefined : `${commitIndex}/${lastLogIndex ?? '?'}`;
     const silence = heard ? `${(silentMs / 1000).toFixed(1)} s ago` : undefined;
-    return [name, committed, stale, ...(tellSilence ? [silence] : [])];
+    return [name, committed, stale, ...(describeSilence ? [silence] : [])];
   });
   return {
     title: 'The replicas',
-    heads: ['Node', 'Committed', 'A local read', ...(tellSilence ? ['Heard from leader'] : [])],
+    heads: ['Node', 'Committed', 'A local read', ...(describeSilence ? ['Heard from leader'] : [])],
     rows,
   };
 }

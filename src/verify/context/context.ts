@@ -5,17 +5,17 @@ import { seededRandom } from '../../stack/proxy/random.ts';
 import type { Output } from '../../stack/runtime.ts';
 import type { NoteEvent } from '../../systems/events.ts';
 import type {
-  Broken,
   Check,
   CheckContext,
   ClientSocket,
+  EventuallyOptions,
+  FailureDetails,
   Faults,
   NodeClient,
   NodeResponse,
   Simulation,
   Subject,
   VirtualFaults,
-  Waiting,
 } from '../check.ts';
 import { NOT_IMPLEMENTED } from '../report/not-implemented.ts';
 import { DEEP } from '../seeds.ts';
@@ -146,11 +146,11 @@ export class StackContext implements CheckContext {
     }
   }
 
-  broken(how: Broken): never {
+  broken(how: FailureDetails): never {
     throw new PromiseBroken(this.#withEvidence(how));
   }
 
-  expect(condition: boolean, how: Broken | (() => Broken)): asserts condition {
+  expect(condition: boolean, how: FailureDetails | (() => FailureDetails)): asserts condition {
     if (!condition) this.broken(typeof how === 'function' ? how() : how);
   }
 
@@ -175,7 +175,7 @@ export class StackContext implements CheckContext {
   async eventually<T>(
     what: string,
     probe: () => Promise<T | undefined | null | false> | T | undefined | null | false,
-    options: Waiting = {},
+    options: EventuallyOptions = {},
   ): Promise<T> {
     const withinMs = this.scaleTimeout(options.withinMs ?? EVENTUALLY_WITHIN_MS);
     const began = this.#awakeMs();
@@ -217,7 +217,7 @@ export class StackContext implements CheckContext {
 
   async holds(
     what: string,
-    probe: () => Promise<Broken | undefined>,
+    probe: () => Promise<FailureDetails | undefined>,
     options: { forMs: number },
   ): Promise<void> {
     const deadline = this.#awakeMs() + options.forMs;
@@ -320,7 +320,7 @@ export class StackContext implements CheckContext {
     return outputs.flat().some((line) => NOT_IMPLEMENTED.test(line));
   }
 
-  #withEvidence(how: Broken): Broken {
+  #withEvidence(how: FailureDetails): FailureDetails {
     const evidence = [...this.record.notes, ...(how.evidence ?? [])].slice(-MAX_EVIDENCE);
     return { ...how, evidence: [...evidence, ...this.describeFeatures()] };
   }

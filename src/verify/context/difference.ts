@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Broken } from '../check.ts';
+import type { FailureDetails } from '../check.ts';
 
 /** Values are shown whole if their text has fewer characters than this. */
 const SHORT = 120;
@@ -8,7 +8,7 @@ const SHORT = 120;
  * Says how two JSON values differ. For long lists and objects, it shows only the part that differs.
  * @param name what the value is
  */
-export function describeDifference(actual: any, expected: any, name: string): Broken {
+export function describeDifference(actual: any, expected: any, name: string): FailureDetails {
   // A name can end with a clause between commas.
   const what = name.replace(/,$/, '');
   const wanted = JSON.stringify(expected);

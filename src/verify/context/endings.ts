@@ -1,11 +1,11 @@
 /** The errors that end a check early. */
-import type { Broken } from '../check.ts';
+import type { FailureDetails } from '../check.ts';
 
 /** Thrown inside a check when the nodes broke the promise. */
 export class PromiseBroken extends Error {
-  readonly how: Broken;
+  readonly how: FailureDetails;
 
-  constructor(how: Broken) {
+  constructor(how: FailureDetails) {
     super(`expected ${how.expected}; seen ${how.seen}`);
     this.name = 'PromiseBroken';
     this.how = how;

@@ -40,15 +40,19 @@ interface Evidence {
  * A hint, and the pattern that triggers it. The pattern's named groups have to pass `test`, and fill the hint's
  * placeholders. The result of `test` fills the placeholder `found`.
  */
-type Sign = [key: `#${string}`, pattern: RegExp, test?: (groups: Record<string, string>) => unknown];
+type MistakePattern = [
+  key: `#${string}`,
+  pattern: RegExp,
+  test?: (groups: Record<string, string>) => unknown,
+];
 
-const RECURSION: Sign = [
+const RECURSION: MistakePattern = [
   '#recursion',
   /^(RecursionError|RangeError: Maximum call stack|InternalError: too much recursion)/,
 ];
 
 /** Error messages that identify the mistake by themselves, as Python, V8, Firefox, and WebKit word them. */
-const CLEAR_ERRORS: Sign[] = [
+const CLEAR_ERRORS: MistakePattern[] = [
   ['#not-called', /^(Type|Attribute)Error: .*('(function|method)' object|object (function|method) can't)/],
   ['#shared-coroutine', /^RuntimeError: (coroutine is being awaited|cannot reuse already awaited)/],
   ['#not-awaitable', /^TypeError: .*(can't be used in 'await'|can't be awaited|a coroutine was expected)/],
@@ -64,7 +68,7 @@ const CLEAR_ERRORS: Sign[] = [
 ];
 
 /** Errors that are often just the result of a mistake in an earlier line. */
-const OTHER_ERRORS: Sign[] = [
+const OTHER_ERRORS: MistakePattern[] = [
   ['#unknown-name', /^(NameError: name '|ReferenceError: (Can't find variable: )?)(?<name>\w+)/],
   ['#never-awaited', /^(Type|Attribute)Error: .*\bcoroutine\b/],
   [
@@ -133,7 +137,7 @@ export async function findCommonMistake(
   return hint && { hint };
 }
 
-function recognize(signs: readonly Sign[], text: string): Recognized | undefined {
+function recognize(signs: readonly MistakePattern[], text: string): Recognized | undefined {
   for (const [key, pattern, test = () => true] of signs) {
     for (const { groups } of text.matchAll(new RegExp(pattern, 'g'))) {
       const result = test({ ...groups });
@@ -208,7 +212,12 @@ const BARE_NAME =
   /((?<=(await |not |!|if \(?|raise |throw )([\w.#]*\.)?)|(?=#?\w+\.(?!bind|call|apply)))(?<![\w#])(?<name>#?\w+)(?![\w(])/;
 
 /** Patterns for mistakes that show in a single statement. Some depend on the rest of the learner's code, or on ours. */
-function signsInSource(their: string, named: Named, versions: TwoVersions, testCase: TestCase): Sign[] {
+function signsInSource(
+  their: string,
+  named: Named,
+  versions: TwoVersions,
+  testCase: TestCase,
+): MistakePattern[] {
   const { ours, language } = versions;
   const our = codeOf(versions.statementsOf(named, 'ours'));
   let ourCode: string | undefined;
@@ -237,7 +246,7 @@ function signsInSource(their: string, named: Named, versions: TwoVersions, testC
     has(our, `(?<![\\w#])${name}\\(`) && !has(our + their, `(?<![\\w#.])${name} = `);
   const mixesClockWith = (code = '') =>
     /^[^/*]*monotonic\(\)[^/*]*$/.test(code) && /\w+_ms\b(?!\()/.exec(code)?.[0];
-  const signs: Sign[] = [
+  const signs: MistakePattern[] = [
     ['#not-called', BARE_NAME, ({ name }) => isOnlyCalled(name) && (needsAwait(name) ? 'async' : 'plain')],
     [
       '#wall-clock',

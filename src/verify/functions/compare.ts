@@ -15,11 +15,11 @@ import { type CallContext, lastCallOf, titleOf } from './story.ts';
 import { type CallResults, type Ended, type FakeCall, mapFields, resultsOf } from './test-case.ts';
 
 /** Two numbers count as equal if they differ by at most this much. */
-const GRAIN = 0.01;
+const TOLERANCE = 0.01;
 
 /** Larger numbers are times, in epoch ms. Two programs never read the clock at exactly the same time. */
 const EARLIEST_DATE = 1e12;
-const DATE_GRAIN_MS = 3;
+const DATE_TOLERANCE_MS = 3;
 
 /** If a call ends this much too early, the explanation says so, ms. */
 const NOTICEABLE_MS = 20;
@@ -46,14 +46,14 @@ export interface Pair extends CallContext {
 const KINDS = ['crash', 'never-awaited', 'rule', 'difference'] as const;
 
 /** What a violation is about, without the values that show it. */
-export interface Complaint {
+export interface ViolationKey {
   kind: (typeof KINDS)[number];
   /** The error and its line, the call that wasn't awaited, the rule, or where the values differ. */
   subject: string;
 }
 
 /** Whether a change to the code has removed a complaint, given the one that the same test case leads to now. */
-export function isResolved(before: Complaint, now: Complaint): boolean {
+export function isResolved(before: ViolationKey, now: ViolationKey): boolean {
   if (now.kind === before.kind) return now.subject !== before.subject;
   return KINDS.indexOf(now.kind) > KINDS.indexOf(before.kind);
 }
@@ -61,7 +61,7 @@ export function isResolved(before: Complaint, now: Complaint): boolean {
 /** A violation in the learner's language. */
 export interface Finding extends Violation {
   /** Absent if the code didn't run to its end. */
-  complaint?: Complaint;
+  complaint?: ViolationKey;
   /** The expected value and the learner's, already formatted, if they're too long for the sentence. */
   rows?: Fact[];
   /** Where the compared values differ. */
@@ -117,7 +117,7 @@ function findWrongResult(pair: Pair): Finding | undefined {
   }
   if (!difference) return undefined;
   const { path } = difference;
-  const complaint: Complaint = { kind: 'difference', subject: path.join('.') };
+  const complaint: ViolationKey = { kind: 'difference', subject: path.join('.') };
   return { ...describe(difference, views, pair), complaint, path, hint };
 }
 
@@ -155,7 +155,7 @@ function only(fields: ReadonlySet<string>, value: unknown): unknown {
 export function findDifference(expected: any, seen: any): Difference | undefined {
   if ((expected ?? null) === (seen ?? null)) return undefined;
   if (typeof expected === 'number' && typeof seen === 'number') {
-    const grain = expected > EARLIEST_DATE ? DATE_GRAIN_MS : GRAIN;
+    const grain = expected > EARLIEST_DATE ? DATE_TOLERANCE_MS : TOLERANCE;
     return Math.abs(expected - seen) <= grain ? undefined : { path: [], expected, seen };
   }
   const areObjects = expected && seen && typeof expected === 'object' && typeof seen === 'object';

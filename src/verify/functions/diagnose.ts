@@ -62,13 +62,16 @@ export async function diagnose(
   return explained;
 }
 
-interface Inquiry extends Diagnosing {
+interface DiagnosisContext extends Diagnosing {
   versions: TwoVersions;
   setup: Setup;
 }
 
 /** Judges a function with all inputs. @returns undefined if it passes, isn't written yet, or can't be judged */
-async function ownFailure(check: FunctionCheck, inquiry: Inquiry): Promise<Counterexample | undefined> {
+async function ownFailure(
+  check: FunctionCheck,
+  inquiry: DiagnosisContext,
+): Promise<Counterexample | undefined> {
   const found = await judgeFunction(check, { ...inquiry, inputs: INPUTS, half: undefined })
     .catch(ignoreIfNotCallable)
     .finally(() => inquiry.library.reset());
@@ -82,7 +85,7 @@ async function ownFailure(check: FunctionCheck, inquiry: Inquiry): Promise<Count
 async function failsWithOurVersion(
   check: FunctionCheck,
   found: Counterexample,
-  inquiry: Inquiry,
+  inquiry: DiagnosisContext,
 ): Promise<boolean> {
   const { functions, language, setup, versions } = inquiry;
   if (!(await hasChangedProvidedCode({ ...setup, languages: [language] }, functions))) return false;
@@ -94,7 +97,7 @@ async function failsWithOurVersion(
  * For a mistake that's spread over several places, so that no single swap repairs it. Of the functions that differ
  * from ours, finds the first one that fails, in the session's order.
  */
-async function firstToFail(failed: FunctionCheck, found: Counterexample, inquiry: Inquiry) {
+async function firstToFail(failed: FunctionCheck, found: Counterexample, inquiry: DiagnosisContext) {
   const differing = inquiry.versions.differing();
   for (const check of inquiry.functions.filter((each) => differing.includes(each))) {
     const own = check === failed ? found : await ownFailure(check, inquiry);
@@ -108,7 +111,10 @@ interface Traced extends Counterexample {
   providedCrash?: ProvidedCrash;
 }
 
-async function traceCrash(found: Counterexample, { versions, libraryWith }: Inquiry): Promise<Traced> {
+async function traceCrash(
+  found: Counterexample,
+  { versions, libraryWith }: DiagnosisContext,
+): Promise<Traced> {
   const providedCrash = await findProvidedCrash(found, versions, libraryWith);
   if (!providedCrash) return found;
   const { place, facts } = providedCrash;
@@ -120,7 +126,7 @@ async function traceCrash(found: Counterexample, { versions, libraryWith }: Inqu
 async function explainOwnMistake(
   check: FunctionCheck,
   found: Counterexample,
-  inquiry: Inquiry,
+  inquiry: DiagnosisContext,
 ): Promise<Explained> {
   const { functions, language, setup } = inquiry;
   const traced = await traceCrash(found, inquiry);
@@ -147,7 +153,7 @@ async function explainThroughCaller(
   culprit: FunctionCheck,
   caller: FunctionCheck,
   found: Counterexample,
-  inquiry: Inquiry,
+  inquiry: DiagnosisContext,
 ): Promise<Explained> {
   const { language, setup, versions } = inquiry;
   const traced = await traceCrash(found, inquiry);
@@ -167,7 +173,7 @@ async function explainThroughCaller(
 function blameFunction(
   culprit: FunctionCheck,
   line: number | undefined,
-  { versions, language, setup }: Inquiry,
+  { versions, language, setup }: DiagnosisContext,
 ): Blame {
   const { id, chapter, file } = culprit;
   const path = join(setup.code[language], exerciseFile(file, language));
@@ -185,7 +191,7 @@ async function commonMistakeIn(
   culprit: FunctionCheck,
   called: FunctionCheck,
   found: Traced,
-  inquiry: Inquiry,
+  inquiry: DiagnosisContext,
 ) {
   const { reference, versions, language } = inquiry;
   const { testCase, outcome: seen, place, providedCrash } = found;
@@ -227,7 +233,7 @@ async function tryAgain(
   changed: Sources,
   { largest: _, ...check }: FunctionCheck,
   { testCase, outcome }: Counterexample,
-  { libraryWith, reference, language, seed, allowsBreakpoints }: Inquiry,
+  { libraryWith, reference, language, seed, allowsBreakpoints }: DiagnosisContext,
 ): Promise<'pass' | Counterexample | undefined> {
   // Each try of an endless loop would take seconds, and the failure already has its line.
   if (outcome.calls.some(({ endless }) => endless)) return undefined;

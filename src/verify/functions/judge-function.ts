@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import type { Language } from '../../course/lessons/languages.ts';
 import { LeftSimulation, type Place } from '../../simulator/index.ts';
-import type { Account } from '../outcome.ts';
+import type { CallReport } from '../outcome.ts';
 import type { Half } from '../pool/jobs.ts';
 import { stubsIn } from '../report/not-implemented.ts';
 import { type Finding, findViolation, type Pair } from './compare.ts';
@@ -43,7 +43,7 @@ export interface Judging {
 export interface Counterexample extends Omit<Finding, 'rows' | 'path'> {
   testCase: TestCase;
   outcome: CallResults;
-  account: Account;
+  account: CallReport;
   /** What's needed to format more of its values. */
   context: CallContext;
   /** The line that crashed or never ended, if that's what's wrong. */
@@ -68,14 +68,14 @@ export async function judgeFunction(
     if (found) break;
   }
   if (!found) return undefined;
-  return found.isFinal ? tellFinal(found, judging) : simplest(check, found, judging);
+  return found.isFinal ? describeUnshrinkable(found, judging) : shrinkCounterexample(check, found, judging);
 }
 
 /**
  * Describes a failure whose input isn't run again on the learner's code, such as an endless loop. Running our solution
  * still gives the parameter names and the fields that matter, and an empty test case gives the learner's classes.
  */
-async function tellFinal(found: Found, { library, reference }: Judging): Promise<Counterexample> {
+async function describeUnshrinkable(found: Found, { library, reference }: Judging): Promise<Counterexample> {
   if (found.unwritten) return describeFinding(found, []);
   const { check, testCase } = found.pair;
   return describeFinding(found, [
@@ -96,7 +96,11 @@ async function watch(
 }
 
 /** Looks for a smaller input that reveals a violation, too. */
-async function simplest(check: FunctionDescription, first: Found, judging: Judging): Promise<Counterexample> {
+async function shrinkCounterexample(
+  check: FunctionDescription,
+  first: Found,
+  judging: Judging,
+): Promise<Counterexample> {
   const restart = () => {
     judging.library.reset();
     judging.reference.reset();
@@ -120,7 +124,7 @@ async function simplest(check: FunctionDescription, first: Found, judging: Judgi
     found =
       (await firstFailing(check, [found.input], judging).catch(ignoreIfNotCallable)) ?? (await shrink(true));
   }
-  if (found.isFinal) return tellFinal(found, judging);
+  if (found.isFinal) return describeUnshrinkable(found, judging);
   const { testCase } = found.pair;
   const theirs = await watch(judging.library, testCase, check);
   return describeFinding(found, [theirs, await watch(judging.reference, testCase, check)]);
@@ -144,7 +148,7 @@ async function firstSmaller(
   const smaller = check.testCases.shrink(input.value_, input.context)[Symbol.iterator]();
   // Start with small batches, because one of the first few inputs often fails.
   for (let count = 4; work.steps < SHRINK_STEPS; count = Math.min(AT_ONCE, 2 * count)) {
-    const inputs = handle(count, smaller);
+    const inputs = take(count, smaller);
     if (inputs.length === 0) break;
     const found = await firstFailing(check, inputs, judging, work);
     if (found) return found;
@@ -277,7 +281,7 @@ async function firstFailing(
   return undefined;
 }
 
-function handle<T>(count: number, items: Iterator<T>): T[] {
+function take<T>(count: number, items: Iterator<T>): T[] {
   const taken: T[] = [];
   while (taken.length < count) {
     const next = items.next();

@@ -4,7 +4,7 @@
  */
 import { inLanguage } from '../../course/derive/stub.ts';
 import type { Place } from '../../simulator/index.ts';
-import type { Account, Fact, StoryEvent } from '../outcome.ts';
+import type { CallReport, Fact, StoryEvent } from '../outcome.ts';
 import {
   type FormatOptions,
   formatBriefly,
@@ -151,7 +151,7 @@ function holdsData(value: unknown): boolean {
 }
 
 /** Everything that's shown below the sentence that says what's wrong. */
-export function accountOf({ expected, about, facts = {} }: Violation, context: CallContext): Account {
+export function accountOf({ expected, about, facts = {} }: Violation, context: CallContext): CallReport {
   const { check, testCase } = context;
   const shownBy = typeof about === 'object' ? about.begun - 1 : (about ?? lastCallOf(context));
   const own = new Set(ownCalls(testCase));

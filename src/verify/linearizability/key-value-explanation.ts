@@ -36,12 +36,12 @@ export function explainContradiction({
   const end = factOf(last);
   const others = operations.filter((operation) => operation !== last).map(factOf);
   return (
-    tellDoubled(end, all) ??
-    tellInvented(end, others, all) ??
-    tellLostAppend(end, others) ??
-    tellMisplacedAppend(end, others, all) ??
-    tellTwoWinners(end, others) ??
-    tellStale(end, others)
+    describeDoubled(end, all) ??
+    describeInvented(end, others, all) ??
+    describeLostAppend(end, others) ??
+    describeMisplacedAppend(end, others, all) ??
+    describeTwoWinners(end, others) ??
+    describeStale(end, others)
   );
 }
 
@@ -57,7 +57,7 @@ function factOf(operation: KeyValueOperation): Fact {
 }
 
 /** A value that no client had written by then, or ever. */
-function tellInvented(end: Fact, others: Fact[], all: readonly KeyValueOperation[]): string | undefined {
+function describeInvented(end: Fact, others: Fact[], all: readonly KeyValueOperation[]): string | undefined {
   const { saw, who } = end;
   if (others.length > 0 || saw === undefined || saw === ABSENT) return undefined;
   if (all.some(({ input }) => input.kind === 'append')) {
@@ -76,7 +76,7 @@ function tellInvented(end: Fact, others: Fact[], all: readonly KeyValueOperation
 }
 
 /** An append that took effect more times than it was requested. */
-function tellDoubled(end: Fact, all: readonly KeyValueOperation[]): string | undefined {
+function describeDoubled(end: Fact, all: readonly KeyValueOperation[]): string | undefined {
   const seen = textOf(end.saw);
   if (seen === undefined) return undefined;
   const written = all.flatMap(({ input }) => writtenText(input) ?? []);
@@ -113,7 +113,7 @@ function mayArise(text: string, written: ReadonlySet<string>): boolean {
 }
 
 /** An acknowledged append that's missing from a later read. */
-function tellLostAppend(end: Fact, others: Fact[]): string | undefined {
+function describeLostAppend(end: Fact, others: Fact[]): string | undefined {
   const seen = textOf(end.saw ?? ABSENT) ?? (end.saw === ABSENT ? '' : undefined);
   const [append, ...more] = others;
   if (seen === undefined || end.saw === undefined || !append || more.length > 0) return undefined;
@@ -123,7 +123,7 @@ function tellLostAppend(end: Fact, others: Fact[]): string | undefined {
 }
 
 /** Two appends in the wrong order: the first one had been acknowledged before the second began. */
-function tellMisplacedAppend(
+function describeMisplacedAppend(
   end: Fact,
   others: Fact[],
   all: readonly KeyValueOperation[],
@@ -142,7 +142,7 @@ function tellMisplacedAppend(
 }
 
 /** Two compare-and-sets that both succeeded, although the first one changed what the second expected. */
-function tellTwoWinners(end: Fact, others: Fact[]): string | undefined {
+function describeTwoWinners(end: Fact, others: Fact[]): string | undefined {
   const { saw } = end;
   if (saw === undefined || end.wrote === undefined) return undefined;
   const rival = others.find((other) => other.saw && other.wrote && same(other.saw, saw));
@@ -156,7 +156,7 @@ function tellTwoWinners(end: Fact, others: Fact[]): string | undefined {
 }
 
 /** A value that had already been replaced, as an acknowledged write or an earlier response shows. */
-function tellStale(end: Fact, others: Fact[]): string | undefined {
+function describeStale(end: Fact, others: Fact[]): string | undefined {
   const { saw } = end;
   if (saw === undefined) return undefined;
   const stateAfter = (fact: Fact) => fact.wrote ?? fact.saw;

@@ -5,7 +5,7 @@ import type { Place, Program, Recording, Unsimulated } from '../../simulator/ind
 import type { ComposeModel } from '../../stack/compose/model.ts';
 import type { TestCase } from '../functions/test-case.ts';
 import type { NotJudged } from '../outcome.ts';
-import type { Figures } from '../result.ts';
+import type { BenchmarkResult } from '../result.ts';
 import type { Attempt, VerifyEvent } from '../run.ts';
 import type { PlayedStep, ScenarioPlan } from '../scenario/scenario-plan.ts';
 
@@ -46,7 +46,7 @@ export interface FunctionPrograms {
 }
 
 /** A simulated event whose handler never returns, so its node does nothing else from then on. */
-export interface Endless {
+export interface Hang {
   /** The event's number. */
   event: number;
   /** Where the node's program hangs, if it's in the learner's code. */
@@ -78,7 +78,7 @@ export interface Job {
   /** How many nodes run, for a check with several sizes. By default, the seed decides. */
   size?: number;
   /** Events during which a node hangs, according to an earlier run with this seed. */
-  endless?: readonly Endless[];
+  endless?: readonly Hang[];
 }
 
 /** The error's code if a program can't be simulated. */
@@ -127,7 +127,7 @@ export interface JobResult extends Attempt {
   /** The result of each step of a scenario. */
   played?: PlayedStep[];
   /** What a benchmark has measured. */
-  figures?: Figures;
+  figures?: BenchmarkResult;
   /** The test case that a function failed. */
   call?: { testCase: TestCase; language: Language };
   /** Set if a program did something that can't be simulated, so this run says nothing about it. */
@@ -152,7 +152,7 @@ export type FromWorker =
   /** `isBroken` means that the thread's Python interpreter is unusable, so the thread has to be replaced. */
   | { type: 'done'; result: JobResult; isBroken: boolean }
   /** The job will never end. */
-  | { type: 'stuck'; in: Endless }
+  | { type: 'stuck'; in: Hang }
   | { type: 'failed'; error: unknown }
   /**
    * A program did something that can't be simulated. It's sent at once, because a program that catches the error might

@@ -14,14 +14,7 @@ import { VIRTUAL_TIMEOUT_SCALE } from '../context/timeout-scale.ts';
 import { isFailure } from '../outcome.ts';
 import type { Attempt, VerifyEvent } from '../run.ts';
 import { DEEP } from '../seeds.ts';
-import {
-  type Endless,
-  type Job,
-  type JobResult,
-  leftSimulation,
-  type NodeProgram,
-  type Setup,
-} from './jobs.ts';
+import { type Hang, type Job, type JobResult, leftSimulation, type NodeProgram, type Setup } from './jobs.ts';
 
 /** Runs a check once, in a new simulated world. The same seed gives the same run, down to the last byte. */
 export async function judgeCheck(
@@ -103,7 +96,7 @@ function sized(check: Check, seed: number, wanted: number | undefined, usual: Co
  * Says where nodes were stuck in a loop.
  * @param known events that an earlier run has traced to a place in the code
  */
-function describeEndless({ endless }: World, known: readonly Endless[]): string[] {
+function describeEndless({ endless }: World, known: readonly Hang[]): string[] {
   return [...endless].flatMap(([event, node]) => {
     const place = known.find((each) => each.event === event)?.place;
     return node ? [`${node} is stuck in a loop${place ? `: ${place.file}:${place.line}` : ''}`] : [];

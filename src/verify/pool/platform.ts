@@ -5,7 +5,7 @@ import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Program, PythonHost } from '../../simulator/index.ts';
 import type { Check } from '../check.ts';
 import type { PlayedStep, ScenarioPlan } from '../scenario/scenario-plan.ts';
-import type { Endless, FromWorker, NodeProgram, ToWorker } from './jobs.ts';
+import type { FromWorker, Hang, NodeProgram, ToWorker } from './jobs.ts';
 
 /** Which code to judge. */
 export interface AnyCode extends NodeCode {
@@ -69,7 +69,7 @@ export interface Thread {
   /** The CPU time that it has used, in ms. A thread without this method has to send the `stuck` message itself. */
   cpuMs?(): Promise<number>;
   /** Where it hangs. @param program the learner's code that it runs */
-  findEndless?(program: Program | undefined): Promise<Endless>;
+  findEndless?(program: Program | undefined): Promise<Hang>;
 }
 
 /** What the code inside a worker thread needs from its host. */

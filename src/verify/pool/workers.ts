@@ -1,8 +1,8 @@
 import type { Unsimulated } from '../../simulator/index.ts';
 import type { Inconclusive } from '../outcome.ts';
 import {
-  type Endless,
   type FromWorker,
+  type Hang,
   type Job,
   type JobResult,
   leftSimulation,
@@ -120,7 +120,7 @@ export class Workers {
   }
 
   /** Runs a job. @returns the event during which a node hangs, if one does, or why the job can't be finished */
-  #run(worker: Thread, job: Job): Promise<Extract<FromWorker, { type: 'done' }> | Endless | Unsimulated> {
+  #run(worker: Thread, job: Job): Promise<Extract<FromWorker, { type: 'done' }> | Hang | Unsimulated> {
     return new Promise((resolve, reject) => {
       const lane = takeLane();
       const blocked = this.#blocked;
@@ -181,7 +181,7 @@ export class Workers {
     });
   }
 
-  #findEndless(worker: Thread, { isFunction }: Job): Promise<Endless> {
+  #findEndless(worker: Thread, { isFunction }: Job): Promise<Hang> {
     const program = isFunction ? this.#setup?.functions?.own : this.#setup?.cluster?.program;
     return worker.findEndless!(program);
   }

@@ -5,7 +5,7 @@ import { describeCodeError } from '../../stack/startup/start-failure.ts';
 import { FRAME, type LogEvent, messageEvent, type NodeEvent, traceEvent } from '../../systems/events.ts';
 import { Protocol } from '../../systems/protocol.ts';
 import { parseTrace } from '../../systems/trace-line.ts';
-import type { Broken } from '../check.ts';
+import type { FailureDetails } from '../check.ts';
 import type { CheckRecord, ClientMessage } from '../context/check-record.ts';
 import type { StackContext } from '../context/context.ts';
 import type { PromiseBroken } from '../context/endings.ts';
@@ -38,8 +38,10 @@ export async function explain(
 ): Promise<Attempt> {
   const { record, stack } = context;
   if (error instanceof NodeDidNotStart && context.begunAt === undefined) return explainStart(error);
-  const how: Broken =
-    error instanceof NodeDidNotStart ? { ...startAgain(error), about: { nodes: [error.node] } } : error.how;
+  const how: FailureDetails =
+    error instanceof NodeDidNotStart
+      ? { ...describeStartFailure(error), about: { nodes: [error.node] } }
+      : error.how;
   const outputs = await outputsOf(context);
   const lines = [...outputs].flatMap(([node, texts]) => texts.map((text) => ({ node, text })));
   const printed = lines.map(({ text }) => text);
@@ -120,7 +122,7 @@ async function printsOf({ stack, services, begunAt = 0 }: StackContext): Promise
 
 /** Explains nodes that didn't start. There's no timeline, because nothing has happened yet. */
 export function explainStart(error: NodeDidNotStart): Attempt {
-  const outcome: NotStarted = { kind: 'not-started', ...startAgain(error), nodes: error.failures };
+  const outcome: NotStarted = { kind: 'not-started', ...describeStartFailure(error), nodes: error.failures };
   const [first] = error.failures;
   if (!first?.isMissing) return { outcome };
   const { node, what, healthCheck, detail } = first;
@@ -129,7 +131,7 @@ export function explainStart(error: NodeDidNotStart): Attempt {
   return { outcome: { ...outcome, seen }, looksMissing: true };
 }
 
-function startAgain(error: NodeDidNotStart): Pick<NotStarted, 'expected' | 'seen' | 'evidence'> {
+function describeStartFailure(error: NodeDidNotStart): Pick<NotStarted, 'expected' | 'seen' | 'evidence'> {
   const { failures, message, why = '', evidence } = error;
   return {
     expected: `${failures[0]!.node} starts, and responds to GET /health`,

@@ -1,7 +1,7 @@
 /** Benchmarks a passing program against our solution: how many messages it sends, and how long an outage lasts. */
 import type { Benchmark, Check, CheckContext } from '../check.ts';
 import type { Job, JobResult } from '../pool/jobs.ts';
-import type { Comparison, Figures } from '../result.ts';
+import type { BenchmarkResult, Comparison } from '../result.ts';
 
 /** The id of the job that measures a program. No check has it. */
 export const BENCHMARK = '_benchmark';
@@ -14,7 +14,10 @@ const PAUSE_MS = 100;
 const TRY_EVERY_MS = 25;
 
 /** Wraps a benchmark in a check that asserts nothing. It calls `report` with the results if it runs to the end. */
-export function measuring({ per, clients, ...nodes }: Benchmark, report: (figures: Figures) => void): Check {
+export function measuring(
+  { per, clients, ...nodes }: Benchmark,
+  report: (figures: BenchmarkResult) => void,
+): Check {
   const run = async (context: CheckContext) => {
     const { request, victim, pushed = () => 0 } = clients(context);
     const sent = async () => ((await context.proxy.messages()).at(-1)?.seq ?? 0) + pushed();
@@ -51,8 +54,8 @@ export async function compare(yours: Runner, ours: Runner): Promise<Comparison |
   return mine && reference && { yours: mine, ours: reference };
 }
 
-async function measure(run: Runner): Promise<Figures | undefined> {
-  const all: Figures[] = [];
+async function measure(run: Runner): Promise<BenchmarkResult | undefined> {
+  const all: BenchmarkResult[] = [];
   for (const seed of SEEDS) {
     const { figures } = await run({ id: BENCHMARK, seed });
     if (!figures) return undefined;

@@ -10,7 +10,7 @@ import { prepareCode } from '../pool/prepare.ts';
 import type { CheckResult, VerifyResult } from '../result.ts';
 import type { RunOptions } from '../run.ts';
 import { type Judge, judgeInOrder } from '../run.ts';
-import { type Batch, handOut, isReview, judgeDeepSeeds } from './hand-out.ts';
+import { type Batch, dispatchJobs, isReview, judgeDeepSeeds } from './dispatch-jobs.ts';
 import type { Reference } from './reference.ts';
 import { shrink } from './shrink.ts';
 
@@ -87,7 +87,7 @@ function virtualJudge(
     waits: (promise, earlier) =>
       isUnfinished(earlier) && ('testCases' in promise ? isReview(promise, options) : promise !== checks[0]),
     async judge(promise, earlier) {
-      jobs ??= await handOut(options, { all: over, review: AbortSignal.any([over, review.signal]) });
+      jobs ??= await dispatchJobs(options, { all: over, review: AbortSignal.any([over, review.signal]) });
       let finished = await unlessAborted(jobs[promises.indexOf(promise)]!, signal);
       if (
         options.track.search === 'deep' &&

@@ -4,9 +4,9 @@ import { isNotJudged } from '../../verify/outcome.ts';
 import * as words from '../../verify/report/wording.ts';
 import {
   type CheckResult,
+  firstHintOf,
   firstToExplain,
   notJudgedIn,
-  nudgeOf,
   subjectOf,
   type VerifyResult,
 } from '../../verify/result.ts';
@@ -74,7 +74,7 @@ function editorHost(run: Verified['run'], { starter, goTo }: VerdictContext): Ou
     },
     hints(check) {
       // A hint that fits this mistake is shown. The others take a click each.
-      const fits = nudgeOf(check) !== undefined;
+      const fits = firstHintOf(check) !== undefined;
       const [first, second] = fits ? check.hints : (starter.hints[subjectOf(check)] ?? check.hints);
       const both = element('div', {}, prose(first), folded('Another hint', prose(second)));
       return fits ? both : folded('Show a hint', both);

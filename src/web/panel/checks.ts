@@ -2,7 +2,7 @@ import type { CheckState, RunState } from '../../observe/model/cluster-model.ts'
 import { withNpx } from '../../observe/model/with-npx.ts';
 import { isNotJudged, isProblem } from '../../verify/outcome.ts';
 import { STATUSES } from '../../verify/report/wording.ts';
-import { type CheckResult, nudgeOf, subjectOf } from '../../verify/result.ts';
+import { type CheckResult, firstHintOf, subjectOf } from '../../verify/result.ts';
 import type { OutcomeHost } from '../verdict/outcome-view.ts';
 import { outcomeView } from '../verdict/outcome-view.ts';
 import { folded, withCode } from '../verdict/parts.ts';
@@ -86,7 +86,7 @@ function panelHost(run: string): OutcomeHost {
     shorten: (text) => text,
     prose,
     place: (place) => element('code', {}, shortPlace(place)),
-    hints: (check) => prose(nudgeOf(check) ?? `dsc hint ${subjectOf(check)}`),
+    hints: (check) => prose(firstHintOf(check) ?? `dsc hint ${subjectOf(check)}`),
     timeline({ id }, timeline) {
       const frame = { class: 'ui-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' };
       const link = element('a', { href: `?${new URLSearchParams({ run, check: id })}` }, 'Step through it');

@@ -22,7 +22,7 @@ import {
   violationWords,
 } from '../../verify/report/wording.ts';
 import type { CheckResult } from '../../verify/result.ts';
-import { nudgeOf } from '../../verify/result.ts';
+import { firstHintOf } from '../../verify/result.ts';
 import { element } from '../widgets/dom.ts';
 import type { Part, Row } from './parts.ts';
 import { headline, pageOf, rows, withCode } from './parts.ts';
@@ -51,7 +51,7 @@ export function outcomeView(check: CheckResult, host: OutcomeHost): Part[] {
     host.showsPromise ? undefined : headline(kind, host.prose(promise));
   const read: Row = ['Read', element('a', { href: pageOf(chapter) }, 'The section that explains it')];
   const help = () =>
-    rows([lookAt(blameOf(outcome), host), [nudgeOf(check) ? 'Hint' : 'Stuck?', host.hints(check)], read]);
+    rows([lookAt(blameOf(outcome), host), [firstHintOf(check) ? 'Hint' : 'Stuck?', host.hints(check)], read]);
   switch (outcome.kind) {
     case 'kept':
       return [];

@@ -11,7 +11,7 @@ import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { blameOf } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
-import { nudgeOf } from '../../../src/verify/result.ts';
+import { firstHintOf } from '../../../src/verify/result.ts';
 import { Reference } from '../../../src/verify/virtual/reference.ts';
 import { verifySimulated } from '../../../src/verify/virtual/virtual-phase.ts';
 
@@ -75,7 +75,7 @@ test.each([
     only,
   });
   expect(blameOf(results[0]!.outcome)).toMatchObject({ place: expect.stringMatching(place) });
-  expect(nudgeOf(results[0]!)).toBeUndefined();
+  expect(firstHintOf(results[0]!)).toBeUndefined();
 });
 
 test("a node's prints are in the timeline, between the events around them", async () => {

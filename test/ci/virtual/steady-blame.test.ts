@@ -13,7 +13,7 @@ import { Engine } from '../../../src/verify/engine.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { blameOf } from '../../../src/verify/outcome.ts';
 import type { Code } from '../../../src/verify/pool/platform.ts';
-import { firstToExplain, nudgeOf } from '../../../src/verify/result.ts';
+import { firstHintOf, firstToExplain } from '../../../src/verify/result.ts';
 import { loadSuite } from '../../../src/verify/suite.ts';
 import { restyle, STYLES } from '../../support/restyle.ts';
 
@@ -62,7 +62,7 @@ async function diagnosis(code: Code, alteration: Of<Alteration>, order: 'usual' 
   const statements = path ? readStatements(await readFile(path, 'utf8'), language) : [];
   const blamed = statements.findLast((each) => each.line <= Number(line));
   const statement = statements.find((each) => each.line === blamed?.line)?.key;
-  return { verdict: result.verdict, culprit: blame?.culprit?.id, path, statement, hint: nudgeOf(first) };
+  return { verdict: result.verdict, culprit: blame?.culprit?.id, path, statement, hint: firstHintOf(first) };
 }
 
 const withAlteration = <T>(alteration: Of<Alteration>, work: (code: Code) => Promise<T>) =>

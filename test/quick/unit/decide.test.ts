@@ -7,7 +7,7 @@ import { GUIDED, trackOf } from '../../../src/course/workspace/track.ts';
 import { ClusterModel } from '../../../src/observe/model/cluster-model.ts';
 import type { Check, Property } from '../../../src/verify/check.ts';
 import { VIRTUAL_TIMEOUT_SCALE } from '../../../src/verify/context/timeout-scale.ts';
-import { conclude, decideLivePhase, type Wanted } from '../../../src/verify/decide.ts';
+import { conclude, decideLivePhase, type VerifyRequest } from '../../../src/verify/decide.ts';
 import type { NotJudged, Outcome, Verdict } from '../../../src/verify/outcome.ts';
 import { isFailure, statusOf } from '../../../src/verify/outcome.ts';
 import { junit } from '../../../src/verify/report/reporters.ts';
@@ -31,7 +31,7 @@ function checkOf(id: string, more: Partial<Check> = {}): Check {
 const ECHO = checkOf('echo');
 const SIGNAL = checkOf('signal', { live: 'It needs a real signal.' });
 const BAD_DAY = checkOf('bad-day', { canRun: 'virtual-only' });
-const SESSION: Wanted = {
+const SESSION: VerifyRequest = {
   functions: [promiseOf('backoff')],
   checks: [ECHO, SIGNAL, BAD_DAY],
   whole: true,
@@ -87,7 +87,7 @@ const LEFT_SIMULATION: Says = {
 };
 const ON_WINDOWS: Says = { backoff: 'pass', echo: 'platform', signal: 'platform', 'bad-day': 'platform' };
 
-test.each<[string, Partial<Wanted>, Says | undefined, string[] | undefined, boolean?]>([
+test.each<[string, Partial<VerifyRequest>, Says | undefined, string[] | undefined, boolean?]>([
   // what happened, what was wanted, virtual time, the checks for live nodes, whether they can wait
   ['a pass', {}, PASSED, ['signal'], true],
   ['a pass of checks that need no live nodes', { checks: [ECHO] }, { echo: 'pass' }, undefined],

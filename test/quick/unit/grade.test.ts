@@ -15,7 +15,7 @@ import { outOf, pointsOf, withoutPoints } from '../../../src/grade/points.ts';
 import { writeReports } from '../../../src/grade/reports.ts';
 import { rubricOf, weigh } from '../../../src/grade/rubric.ts';
 import { installationOf } from '../../../src/grade/sandboxes/packages.ts';
-import type { Credit, PhaseReport, Program } from '../../../src/grade/sandboxes/protocol.ts';
+import type { GradeOutcome, PhaseReport, Program } from '../../../src/grade/sandboxes/protocol.ts';
 import { parseReport } from '../../../src/grade/sandboxes/protocol.ts';
 import { toProgram } from '../../../src/grade/uploads/copy.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
@@ -105,7 +105,7 @@ const PARTIAL = programWith(['right', 'right', 'wrong']);
 
 /** A sandbox whose credits depend only on the phase, the promise, and how often that phase has run before. */
 function sandboxWith(
-  credit: (phase: string, id: string, runs: number) => Credit,
+  credit: (phase: string, id: string, runs: number) => GradeOutcome,
   more: Partial<PhaseReport> = {},
 ): RunPhase {
   const runs = { virtual: 0, live: 0 };
@@ -170,7 +170,10 @@ test('from scratch, live nodes have the last word', async () => {
 test('a half-built program gets points for the stages that it passes', async () => {
   const ids = SCRATCH_1.checks.map(({ id }) => id);
   const built = ids.slice(0, 5);
-  const gradeWith = (odd: (phase: string, id: string) => Credit | false, more: Partial<PhaseReport> = {}) => {
+  const gradeWith = (
+    odd: (phase: string, id: string) => GradeOutcome | false,
+    more: Partial<PhaseReport> = {},
+  ) => {
     const run = sandboxWith((phase, id) => odd(phase, id) || (built.includes(id) ? 'kept' : 'broken'), more);
     return grade([{ language: undefined, files: [] }], { assignment: SCRATCH_1, run });
   };

@@ -41,7 +41,7 @@ export function isReview(item: FunctionCheck | Check, { lesson }: Batch): boolea
 }
 
 /** These signals drop jobs that haven't begun. */
-interface Drops {
+interface CancelSignals {
   /** Aborts when the run has its verdict. */
   all: AbortSignal;
   /** Also aborts if an exercise isn't written yet. Learners should hear that before earlier sessions are judged again. */
@@ -53,7 +53,7 @@ interface Drops {
  * wrong.
  * @returns a result for each, in the same order
  */
-export async function handOut(options: Batch, drops: Drops): Promise<Promise<FinishedJob>[]> {
+export async function dispatchJobs(options: Batch, drops: CancelSignals): Promise<Promise<FinishedJob>[]> {
   const { functions = [], checks, seed, workers } = options;
   const setup = await prepareCode(options, workers.platform);
   const programs = functions.length > 0 ? await prepareFunctions(setup, workers.platform) : undefined;
