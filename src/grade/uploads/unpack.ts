@@ -1,6 +1,5 @@
 /** Reads an upload into memory. An archive, or a download from the book's editor, becomes a folder of the same name. */
 
-import { posix } from 'node:path';
 import { parsePageWork } from '../../course/derive/edited-file.ts';
 import { asUtf8 } from '../../machine/files/files.ts';
 import { isArchive, listArchive, newLimits, tooLarge } from './archives.ts';
@@ -86,19 +85,23 @@ function withoutInstalled(entries: readonly Entry[]): Entry[] {
 }
 
 /**
- * Leaves out a copy of dsc itself (a tarball or a clone), whose solutions would earn full points. A course folder inside
- * it stays.
+ * Leaves out every copy of dsc itself (a tarball or a clone), whose solutions would earn full points. A course folder
+ * inside one stays.
  */
 function withoutDsc(entries: readonly Entry[]): Entry[] {
-  const launcher = 'bin/dsc.js';
-  const marker = entries.find(({ path }) => `/${path}`.endsWith(`/${launcher}`));
-  if (!marker) return [...entries];
-  const root = marker.path.slice(0, -launcher.length);
-  return entries.filter(({ path }) => !path.startsWith(root) || path.startsWith(`${root}dsc-course/`));
+  const roots = foldersWith('bin/dsc.js', entries);
+  const isInside = (path: string, root: string) =>
+    path.startsWith(root) && !path.startsWith(`${root}dsc-course/`);
+  return entries.filter(({ path }) => !roots.some((root) => isInside(path, root)));
 }
 
-/** Leaves out a Python virtual environment. It can have any name, but it always has a `pyvenv.cfg`. */
+/** Leaves out Python's virtual environments. They can have any name, but each has a `pyvenv.cfg`. */
 function withoutEnvironments(entries: readonly Entry[]): Entry[] {
-  const marker = entries.find(({ path }) => path.endsWith('/pyvenv.cfg'));
-  return entries.filter(({ path }) => !marker || !path.startsWith(`${posix.dirname(marker.path)}/`));
+  const roots = foldersWith('pyvenv.cfg', entries).filter((root) => root !== '');
+  return entries.filter(({ path }) => !roots.some((root) => path.startsWith(root)));
+}
+
+/** The folders that have this file. Each ends with `/`, except for the top one, which is empty. */
+function foldersWith(file: string, entries: readonly Entry[]): string[] {
+  return entries.flatMap(({ path }) => (`/${path}`.endsWith(`/${file}`) ? path.slice(0, -file.length) : []));
 }

@@ -113,6 +113,15 @@ test.for<[string, number, Tree]>([
   expect((await read(await folderWith(tree))).copies[0]!.doubts).toHaveLength(count);
 });
 
+test('no copy of dsc or of a virtual environment counts as work, however many there are', async () => {
+  const tree: Tree = { 'retry.ts': UNTOUCHED };
+  for (const name of ['one', 'other']) {
+    tree[`${name}/bin/dsc.js`] = tree[`${name}-env/pyvenv.cfg`] = '';
+    tree[`${name}/solutions/messaging/retry.ts`] = tree[`${name}-env/messaging/retry.ts`] = RETRY;
+  }
+  expect((await read(await folderWith(tree))).copies).toMatchObject([{ isEdited: false }]);
+});
+
 /** Overwrites a field of the first entry in a zip's central directory (APPNOTE.TXT, section 4.3.12). */
 function withField(offset: number, value: number, content: Buffer): Buffer {
   content.writeUInt32LE(value, content.indexOf('PK\x01\x02') + offset);
