@@ -78,7 +78,7 @@ export class Judge {
       const failures = [first, second].filter((report) => report.outcomes[id] === 'broken');
       if (failures.length === 1) outcomes[id] = 'inconclusive';
     }
-    return { ...second, outcomes };
+    return { ...second, outcomes, ...(first.hadMachineProblem && { hadMachineProblem: true }) };
   }
 }
 

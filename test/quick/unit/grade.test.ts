@@ -196,6 +196,17 @@ test('a half-built program gets points for the stages that it passes', async () 
     phase === 'live' && id === ids[2] && 'inconclusive';
   expect(await gradeWith(inconclusiveEarly)).toMatchObject({ points: null });
   expect(await gradeWith(neverUnderway, { hadMachineProblem: true })).toMatchObject({ points: null });
+  const usual = sandboxWith(
+    (phase, id) => neverUnderway(phase, id) || (built.includes(id) ? 'kept' : 'broken'),
+  );
+  let livePhases = 0;
+  const run: RunPhase = async (request) => {
+    const report = await usual(request);
+    const hadMachineProblem = request.phase === 'live' && ++livePhases === 1;
+    return typeof report === 'string' ? report : { ...report, hadMachineProblem };
+  };
+  const afterBadFirstTry = await grade([{ language: undefined, files: [] }], { assignment: SCRATCH_1, run });
+  expect(afterBadFirstTry).toMatchObject({ points: null });
   expect(await gradeWith(neverUnderway, { wasBusy: true })).toMatchObject({ status: 'busy' });
   expect(await gradeWith(() => 'broken', { missingImport: 'No module named a' })).toMatchObject({
     points: null,
