@@ -19,7 +19,7 @@ const FAULTS = Object.keys(CHAOS_USAGE);
 
 /** `dsc completion`: prints a shell script, generated from the definitions of the commands. */
 export async function run(options: OptionsOf<'completion'>, context: Context): Promise<ExitCode> {
-  const script = SHELLS[options.shell];
+  const script = Object.hasOwn(SHELLS, options.shell) && SHELLS[options.shell];
   if (!script) {
     throw new UserError(`There's no completion for ${options.shell}.`, {
       code: 'unknown-shell',

@@ -3,24 +3,26 @@ import { nearest } from '../../machine/nearest.ts';
 import { CHAOS_USAGE } from '../../session/faults/chaos-usage.ts';
 
 /** Commands that people know from other tools, and their names in dsc. */
-const EXPECTED: Readonly<Record<string, string>> = {
-  answer: 'solution',
-  begin: 'start',
-  continue: 'next',
-  docs: 'book',
-  down: 'stop',
-  init: 'start',
-  menu: '',
-  new: 'start',
-  progress: 'list',
-  ps: 'status',
-  read: 'book',
-  report: 'list',
-  sessions: 'list',
-  solve: 'solution',
-  undo: 'chaos heal',
-  up: 'start',
-};
+const EXPECTED = new Map(
+  Object.entries({
+    answer: 'solution',
+    begin: 'start',
+    continue: 'next',
+    docs: 'book',
+    down: 'stop',
+    init: 'start',
+    menu: '',
+    new: 'start',
+    progress: 'list',
+    ps: 'status',
+    read: 'book',
+    report: 'list',
+    sessions: 'list',
+    solve: 'solution',
+    undo: 'chaos heal',
+    up: 'start',
+  }),
+);
 
 /**
  * Suggests a command for words that don't start with one.
@@ -32,9 +34,9 @@ export function suggestCommand(program: Command, words: readonly string[]): stri
   const names = program.commands.flatMap((command) => [command.name(), ...command.aliases()]);
   const faults = Object.keys(CHAOS_USAGE);
   const fault = faults.includes(word) ? `chaos ${word}` : undefined;
-  const known = fault ?? EXPECTED[word] ?? nearest(word, [...names, ...Object.keys(EXPECTED), ...faults]);
+  const known = fault ?? EXPECTED.get(word) ?? nearest(word, [...names, ...EXPECTED.keys(), ...faults]);
   if (known === undefined) return undefined;
-  const meant = faults.includes(known) ? `chaos ${known}` : (EXPECTED[known] ?? known);
+  const meant = faults.includes(known) ? `chaos ${known}` : (EXPECTED.get(known) ?? known);
   return ['dsc', meant, ...(rest.length > 0 ? rest : [needs(program, meant)])].filter(Boolean).join(' ');
 }
 

@@ -133,6 +133,7 @@ function describeMisplacedAppend(
   if (seen === undefined || first?.operation.input.kind !== 'append' || more.length > 0) return undefined;
   const { text } = first.operation.input;
   const place = seen.indexOf(text);
+  if (place < 0) return undefined;
   for (const { client, input, called } of all) {
     if (input.kind !== 'append' || called <= first.returned || !seen.slice(0, place).includes(input.text))
       continue;

@@ -177,3 +177,10 @@ test("verify doesn't blame the learner for another session's provided code, or f
     );
   }
 });
+
+test('a word that every object has, such as constructor, is an ordinary mistake', async () => {
+  for (const words of [['constructor'], ['completion', 'constructor']]) {
+    const { exitCode, stderr } = await dsc(words, await temporaryFolder());
+    expect({ exitCode, stderr }).toEqual({ exitCode: 2, stderr: expect.not.stringContaining('function') });
+  }
+});
