@@ -49,7 +49,8 @@ export async function run(options: OptionsOf<'book'>, context: Context): Promise
   const lesson = progress?.session ? await loadLesson(progress.session) : undefined;
   // Start at the introduction, because the page before it is for readers without dsc.
   const wanted =
-    options.chapter ?? (lesson ? await placeToRead(workspace!, lesson, progress!) : 'introduction');
+    options.chapter ??
+    (workspace && progress && lesson ? await placeToRead(workspace, lesson, progress) : 'introduction');
   const { path, anchor } = await findPage(wanted);
   const listChapters = async () => {
     if (!lesson || options.chapter) return;

@@ -49,7 +49,8 @@ async function gradeCopy(copy: Copy, { assignment, rubric, run, isBusy }: Grader
   const judge = new Judge(run, isBusy);
   try {
     if (assignment.track.kind === 'guided') return await gradeGuided(copy, assignment, judge);
-    if (assignment.track.kind === 'on-call') return await gradeOnCall(copy.program, judge);
+    if (assignment.track.kind === 'on-call')
+      return await gradeOnCall(copy.program, assignment.track.incident, judge);
     const stages = assignment.checks.filter((check) => rubric.some(({ id }) => id === check.id));
     return await gradeFromScratch(copy.program, stages, judge);
   } catch (error) {

@@ -11,8 +11,8 @@ import { GradeInconclusive, hasBroken, incomplete, type Judge, keepsAll, require
  * Grades an incident: whether the learner's scenario reproduces it, and whether their fix passes.
  * @throws GradeInconclusive
  */
-export async function gradeOnCall(program: Program, judge: Judge): Promise<Grade> {
-  const incident = await loadIncident(program.incident!);
+export async function gradeOnCall(program: Program, incidentId: string, judge: Judge): Promise<Grade> {
+  const incident = await loadIncident(incidentId);
   const withFiles = (keeps: (path: string) => boolean) => ({
     ...program,
     files: program.files.filter(([path]) => keeps(path)),

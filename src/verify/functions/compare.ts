@@ -97,7 +97,7 @@ function findWrongResult(pair: Pair): Finding | undefined {
     if (violation)
       return {
         ...violation,
-        complaint: { kind: 'rule', subject: violation.rule! },
+        complaint: { kind: 'rule', subject: violation.rule },
         expected: formatSentence(violation.expected, language),
         seen: formatSentence(violation.seen, language),
       };

@@ -107,7 +107,7 @@ export type Rules<Subject extends unknown[] = Parameters<Rule>> = Readonly<Recor
 export function firstViolation<Subject extends unknown[]>(
   rules: Rules<Subject>,
   ...subject: Subject
-): Violation | undefined {
+): (Violation & { rule: string }) | undefined {
   for (const [name, rule] of Object.entries(rules)) {
     const violation = rule(...subject);
     if (violation) return { rule: name, ...violation };

@@ -1,6 +1,12 @@
 import { type CheckHistoryOptions, checkHistory } from './check.ts';
-import type { SentRequest } from './history.ts';
-import { clientName, historyUntil, type Operation, withoutResponse } from './history.ts';
+import {
+  clientName,
+  historyUntil,
+  isCompleted,
+  type Operation,
+  type SentRequest,
+  withoutResponse,
+} from './history.ts';
 import type { Contradiction, Model } from './model.ts';
 
 /** Why a part of a history isn't linearizable, as plain data. */
@@ -60,11 +66,13 @@ export async function explain<State, Input, Output>(
   if (!(await isWrong(operations, budgetMs))) return undefined;
 
   const known = await shortestPrefix(operations, isWrong);
-  const latestFirst = known
-    .filter(({ response }) => response)
-    .sort((a, b) => b.response!.at - a.response!.at);
+  const latestFirst = known.filter(isCompleted).sort((a, b) => b.response.at - a.response.at);
   const needed = await minimalSubset(latestFirst, (kept) =>
-    isWrong(known.map((operation) => (kept.includes(operation) ? operation : withoutResponse(operation)))),
+    isWrong(
+      known.map((operation) =>
+        kept.some((each) => each === operation) ? operation : withoutResponse(operation),
+      ),
+    ),
   );
   const last = latestFirst.find((operation) => needed.includes(operation))!;
   const contradiction = { operations: needed, last, all: operations };
@@ -121,7 +129,7 @@ function barsOf<State, Input, Output>(
   const { operations, last } = contradiction;
   const roleOf = (operation: Operation<Input, Output>): Bar['role'] => {
     if (operation === last) return 'last';
-    return operations.includes(operation) ? 'contradiction' : 'context';
+    return operations.some((each) => each === operation) ? 'contradiction' : 'context';
   };
   return [...operations, ...(model.writers?.(contradiction) ?? [])]
     .sort((a, b) => a.called - b.called)

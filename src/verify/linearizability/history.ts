@@ -16,6 +16,15 @@ export interface Operation<Input, Output> {
   readonly response?: Response<Output>;
 }
 
+/** An operation that got its response. */
+export type Completed<Input, Output> = Operation<Input, Output> & { readonly response: Response<Output> };
+
+export function isCompleted<Each extends Operation<unknown, unknown>>(
+  operation: Each,
+): operation is Each & { response: NonNullable<Each['response']> } {
+  return operation.response !== undefined;
+}
+
 /** Where a request went, and which of the check's requests it was. Only explanations use it. */
 export interface SentRequest {
   node: string;

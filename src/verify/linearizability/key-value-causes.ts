@@ -79,8 +79,8 @@ export function writers({
     return left !== undefined && states.some((state) => same(state, left));
   };
   const latestFirst = all
-    .filter((operation) => !operations.includes(operation) && wrote(operation))
+    .filter((operation) => !operations.some((each) => each === operation) && wrote(operation))
     .sort((a, b) => b.called - a.called);
-  const before = latestFirst.filter(({ called }) => called <= last.response!.at);
+  const before = latestFirst.filter(({ called }) => called <= last.response.at);
   return before.length > 0 ? before.slice(0, MAX_WRITERS) : latestFirst.slice(-1);
 }

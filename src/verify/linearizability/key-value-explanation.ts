@@ -1,4 +1,4 @@
-import { clientName } from './history.ts';
+import { type Completed, clientName } from './history.ts';
 import {
   ABSENT,
   type KeyState,
@@ -45,12 +45,12 @@ export function explainContradiction({
   );
 }
 
-function factOf(operation: KeyValueOperation): Fact {
+function factOf(operation: Completed<KeyValueInput, KeyValueOutput>): Fact {
   return {
     operation,
     who: clientName(operation.client),
     called: operation.called,
-    returned: operation.response!.at,
+    returned: operation.response.at,
     saw: stateFound(operation),
     wrote: stateLeft(operation),
   };

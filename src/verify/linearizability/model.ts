@@ -1,4 +1,4 @@
-import type { Operation } from './history.ts';
+import type { Completed, Operation } from './history.ts';
 
 /**
  * What a correct service does if it handles one request at a time: the sequential specification that a
@@ -43,9 +43,9 @@ export const REJECTED: unique symbol = Symbol('rejected');
 /** Operations whose responses can't all be right, no matter what happened to the other operations. */
 export interface Contradiction<Input, Output> {
   /** None of them can be left out. */
-  readonly operations: readonly Operation<Input, Output>[];
+  readonly operations: readonly Completed<Input, Output>[];
   /** The operation whose response arrived last. */
-  readonly last: Operation<Input, Output>;
+  readonly last: Completed<Input, Output>;
   /** Every operation in the part. */
   readonly all: readonly Operation<Input, Output>[];
 }

@@ -1,4 +1,4 @@
-import type { Operation } from './history.ts';
+import { isCompleted, type Operation } from './history.ts';
 import { type Model, REJECTED } from './model.ts';
 
 /** A prefix of a linearization: the operations that have taken effect, as a bit set, and the state after them. */
@@ -34,7 +34,7 @@ export function* findOrder<State, Input, Output>(
   const all = relevant
     .toSorted((a, b) => (b.response?.at ?? Infinity) - (a.response?.at ?? Infinity) || b.called - a.called)
     .map((operation, index) => ({ ...operation, bit: 1n << BigInt(index) }));
-  const returned = all.filter(({ response }) => response).reverse();
+  const returned = all.filter(isCompleted).reverse();
   const mustBeDone = returned.reduce((bits, { bit }) => bits | bit, 0n);
 
   /**
@@ -61,7 +61,7 @@ export function* findOrder<State, Input, Output>(
     if (first === undefined) return true;
     if (wasVisited(configuration)) continue;
     for (const { bit, called, input, response } of all) {
-      if ((done & bit) !== 0n || called > first.response!.at) continue;
+      if ((done & bit) !== 0n || called > first.response.at) continue;
       const next = model.step(state, input, response?.output);
       if (next !== REJECTED) open.push({ done: done | bit, state: next });
     }

@@ -9,7 +9,7 @@ import { readCompose } from '../../stack/compose/read-compose.ts';
 import type { Check } from '../check.ts';
 import { loadChecks } from '../load-checks.ts';
 import { scenarioCheck } from '../scenario/scenario-check.ts';
-import type { ScenarioPlan } from '../scenario/scenario-plan.ts';
+import type { IncidentPlan, ScenarioPlan } from '../scenario/scenario-plan.ts';
 
 /** An incident's first promise, which is judged before any check runs. */
 export const REPRODUCED = { id: 'reproduced', promise: 'Your scenario reproduces the incident' };
@@ -34,7 +34,7 @@ export async function planFor(
   incident: LoadedIncident,
   source: string,
   settings: ScenarioPlan['settings'] = {},
-): Promise<ScenarioPlan> {
+): Promise<IncidentPlan> {
   return {
     id: YOUR_SCENARIO,
     promise: 'Your scenario should do no harm',

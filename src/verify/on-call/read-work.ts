@@ -7,11 +7,11 @@ import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { parseScenario } from '../../scenario/scenario.ts';
 import { parseEnvFile } from '../../stack/compose/env-file.ts';
 import { scenarioTargetOf } from '../scenario/scenario-check.ts';
-import type { ScenarioPlan } from '../scenario/scenario-plan.ts';
+import type { IncidentPlan } from '../scenario/scenario-plan.ts';
 import { planFor } from './incident-checks.ts';
 
 /** The learner's scenario, with their settings. @throws UserError that names the line with a mistake */
-export async function readScenario(folder: string, incident: LoadedIncident): Promise<ScenarioPlan> {
+export async function readScenario(folder: string, incident: LoadedIncident): Promise<IncidentPlan> {
   const source = (await readText(join(folder, SCENARIO_FILE))) ?? '';
   const plan = await planFor(incident, source, await readSettings(folder, incident));
   parseScenario(source, scenarioTargetOf(incident.lesson, plan.nodes), SCENARIO_FILE);

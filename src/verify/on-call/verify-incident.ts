@@ -8,6 +8,7 @@ import { type LoadedIncident, loadIncident } from '../../course/incidents/incide
 import { PROVES_NOTHING } from '../../course/incidents/texts.ts';
 import { courseLanguages, type Language } from '../../course/lessons/languages.ts';
 import { hasChanges } from '../../course/workspace/incident-files.ts';
+import { requireIncident } from '../../course/workspace/track.ts';
 import type { FaultLines } from '../../scenario/fault-lines.ts';
 import type { Check } from '../check.ts';
 import { VIRTUAL_TIMEOUT_SCALE } from '../context/timeout-scale.ts';
@@ -18,7 +19,7 @@ import { outcomeWords } from '../report/wording.ts';
 import type { VerifyResult } from '../result.ts';
 import { firstToExplain } from '../result.ts';
 import { judgeInOrder, resultOf } from '../run.ts';
-import type { IncidentReport, PlayedStep, ScenarioPlan } from '../scenario/scenario-plan.ts';
+import type { IncidentPlan, IncidentReport, PlayedStep } from '../scenario/scenario-plan.ts';
 import { showsImpact } from '../virtual/impact.ts';
 import { NARROWED, OLD_SETTINGS, REPRODUCED, YOUR_SCENARIO } from './incident-checks.ts';
 import { faultsOfPlan, Reproducer, type Reproduction } from './reproducer.ts';
@@ -48,10 +49,10 @@ export type Diagnosis =
  */
 export async function diagnose(
   engine: Engine,
-  { folder, scenario, language }: { folder: string; scenario: ScenarioPlan; language: Language },
+  { folder, scenario, language }: { folder: string; scenario: IncidentPlan; language: Language },
   { signal, onEvent }: Client,
 ): Promise<Diagnosis> {
-  const incident = await loadIncident(scenario.incident!);
+  const incident = await loadIncident(scenario.incident);
   const reproducer = reproducerOf(engine);
   onEvent?.({ type: 'step', text: "running your scenario on last night's code" });
   const reproduction = await reproducer.reproduce(scenario, incident, language, signal);
@@ -69,8 +70,8 @@ export async function diagnose(
 export async function verifyIncident(engine: Engine, plan: Plan, client: Client): Promise<Verified> {
   const { target, checks } = plan;
   const theirs = checks[0]!;
-  const scenario = theirs.scenario!;
-  const incident = await loadIncident(scenario.incident!);
+  const scenario = { ...theirs.scenario!, incident: requireIncident(target.track) };
+  const incident = await loadIncident(scenario.incident);
   const [language] = courseLanguages(target.languages);
   const folder = dirname(target.code[language]);
   const { phase, reproduction } = await diagnose(engine, { folder, scenario, language }, client);

@@ -57,3 +57,6 @@ export interface IncidentReport {
   /** The verdict on that run, in a few sentences. */
   text: string;
 }
+
+/** A scenario on an incident's cluster. */
+export type IncidentPlan = ScenarioPlan & { incident: string };
