@@ -14,7 +14,7 @@ import { LOCAL } from '../src/verify/local/platform.ts';
 import type { Job } from '../src/verify/pool/jobs.ts';
 import { prepare } from '../src/verify/pool/prepare.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
-import { DEEP } from '../src/verify/seeds.ts';
+import { FIRST_DEEP_SEED } from '../src/verify/seeds.ts';
 import { loadSuite } from '../src/verify/suite.ts';
 import { jobsFor, showsImpact } from '../src/verify/virtual/impact.ts';
 import { mutantsOf, nameOf } from './alteration.ts';
@@ -29,7 +29,7 @@ await sideBySide(named.length > 0 ? named : await availableSessions(), async (se
   const { functions, checks } = await loadSuite(GUIDED, session);
   const found: ImpactRuns = {};
   for (const each of functions) {
-    const candidates = jobsFor(each, checks, 1).filter(({ seed }) => seed < DEEP);
+    const candidates = jobsFor(each, checks, 1).filter(({ seed }) => seed < FIRST_DEEP_SEED);
     const runs = await impactRunsOf(each.id, session, candidates, workers);
     if (runs.length > 0) found[each.id] = runs;
   }

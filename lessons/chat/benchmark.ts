@@ -1,7 +1,7 @@
 import type { Benchmark, ClientSocket } from '../../src/verify/authoring.ts';
-import { ROOM_OF } from './servers.ts';
+import { ROOM_BY_SEQUENCER } from './servers.ts';
 
-const ROOM = ROOM_OF.chat1;
+const ROOM = ROOM_BY_SEQUENCER.chat1;
 const HEARD_WITHIN_MS = 200;
 const LOOK_EVERY_MS = 5;
 

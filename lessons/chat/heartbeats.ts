@@ -1,10 +1,10 @@
 /** Settings for one server. settings.ts adds those for several. */
 
 /** Clients can be silent for a minute. This is for checks in which nothing should happen just because time passes. */
-export const calm = { HEARTBEAT_MS: '1000', PRESENCE_TIMEOUT_MS: '60000' } as const;
+export const longTimeouts = { HEARTBEAT_MS: '1000', PRESENCE_TIMEOUT_MS: '60000' } as const;
 
 /** A bad day is long enough for a silent client to be dropped. */
-export const watchful = { ...calm, PRESENCE_TIMEOUT_MS: '8000' } as const;
+export const watchful = { ...longTimeouts, PRESENCE_TIMEOUT_MS: '8000' } as const;
 
 /** Servers soon give up on a silent client. */
 export const attentive = { HEARTBEAT_MS: '100', PRESENCE_TIMEOUT_MS: '1000' } as const;

@@ -6,4 +6,4 @@ export function otherThan(server: Server): Server {
 }
 
 /** A room that each server numbers, by the contract's ring. */
-export const ROOM_OF = { chat1: 'cellar', chat2: 'garden' } as const;
+export const ROOM_BY_SEQUENCER = { chat1: 'cellar', chat2: 'garden' } as const;

@@ -6,12 +6,12 @@ const between = {
   SUBSCRIBE_MS: '300',
 } as const;
 
-export const calm = { ...alone.calm, ...between } as const;
+export const longTimeouts = { ...alone.longTimeouts, ...between } as const;
 export const attentive = { ...alone.attentive, ...between } as const;
 
 /** Servers soon notice that they can't reach each other. */
 export const brisk = {
-  ...calm,
+  ...longTimeouts,
   PUBLISH_TIMEOUT_MS: '600',
 } as const;
 
@@ -22,7 +22,7 @@ export const watchful = { ...brisk, ...alone.watchful } as const;
  * to happen while a history is being sent.
  */
 export const roomy = {
-  ...calm,
+  ...longTimeouts,
   MAX_BUFFER_BYTES: '67108864',
   PUBLISH_TIMEOUT_MS: '10000',
 } as const;

@@ -1,5 +1,5 @@
 import type { CheckContext } from '../../src/verify/authoring.ts';
-import { SUBJECT } from '../shared/peer.ts';
+import { NODE_UNDER_TEST } from '../shared/peer.ts';
 import { KeyValues } from './key-values.ts';
 import type { Command } from './messages.ts';
 import { RaftPeer } from './peer.ts';
@@ -11,7 +11,7 @@ export async function expectApplied(context: CheckContext, commands: Command[], 
   await peer.expectAccepted('committed entries', peer.end, entries, { leaderCommit: entries.length });
   for (const [key, value] of Object.entries(copy)) {
     await new KeyValues(context).expectLocal(
-      [SUBJECT],
+      [NODE_UNDER_TEST],
       key,
       value,
       `${entries.length} entries are committed`,

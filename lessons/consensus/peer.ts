@@ -1,5 +1,5 @@
 import type { CheckContext } from '../../src/verify/authoring.ts';
-import { type AppendOptions, Peer, SUBJECT } from '../shared/peer.ts';
+import { type AppendOptions, NODE_UNDER_TEST, Peer } from '../shared/peer.ts';
 import type { Position } from '../shared/position.ts';
 import { RaftCluster } from './cluster.ts';
 import type { AppendResult, LogEntry, Status } from './messages.ts';
@@ -24,7 +24,7 @@ export class RaftPeer extends Peer<LogEntry, AppendResult & { term: number }> {
 
   static async meet(context: CheckContext): Promise<RaftPeer> {
     const cluster = new RaftCluster(context);
-    return new RaftPeer(context, cluster, await cluster.status(SUBJECT));
+    return new RaftPeer(context, cluster, await cluster.status(NODE_UNDER_TEST));
   }
 
   /**
@@ -50,7 +50,7 @@ export class RaftPeer extends Peer<LogEntry, AppendResult & { term: number }> {
     { term = this.term, from = 'node2', leaderCommit = 0 }: AppendOptions = {},
   ): Promise<AppendResult & { term: number }> {
     const data = { prevLogIndex: prev.index, prevLogTerm: prev.term, entries, leaderCommit };
-    const message = { type: 'AppendEntries', term, from, to: SUBJECT, data };
+    const message = { type: 'AppendEntries', term, from, to: NODE_UNDER_TEST, data };
     const response = await this.cluster.send<AppendResult>(message);
     return { ...response.data, success: response.data.success === true, term: response.term };
   }
@@ -71,12 +71,12 @@ export class RaftPeer extends Peer<LogEntry, AppendResult & { term: number }> {
     const { success, term } = await this.inLaterTerm((later) =>
       this.append(prev, entries(later), { ...options, term: later }),
     );
-    this.context.expectEqual(success, true, `"success" in the response of ${SUBJECT} to ${what}`);
+    this.context.expectEqual(success, true, `"success" in the response of ${NODE_UNDER_TEST} to ${what}`);
     return term;
   }
 
   status(): Promise<Status> {
-    return this.#cluster.status(SUBJECT);
+    return this.#cluster.status(NODE_UNDER_TEST);
   }
 
   protected entry({ index, term }: Position, key: string): LogEntry {

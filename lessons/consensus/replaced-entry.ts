@@ -1,15 +1,15 @@
 import type { CheckContext, NodeClient } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
-import { SUBJECT } from '../shared/peer.ts';
-import { BEGINNING, position } from '../shared/position.ts';
+import { NODE_UNDER_TEST } from '../shared/peer.ts';
+import { EMPTY_LOG, position } from '../shared/position.ts';
 import { tooBusy } from '../shared/too-busy.ts';
 import { RaftPeer } from './peer.ts';
-import { electing } from './settings.ts';
+import { withElections } from './settings.ts';
 import { Voters } from './voters.ts';
 
 /** Elections are far enough apart for an entry to be written, replaced, and committed in between. */
 export const unhurried = {
-  ...electing,
+  ...withElections,
   ELECTION_MIN_MS: '600',
   ELECTION_MAX_MS: '700',
   REQUEST_TIMEOUT_MS: '3000',
@@ -28,27 +28,27 @@ export async function expectMaybeWhenReplaced(
   const voters = await Voters.play(context);
   const peer = await RaftPeer.meet(context);
   await voters.leadsAndCommits();
-  const base = (await voters.log()).at(-1) ?? BEGINNING;
+  const base = (await voters.log()).at(-1) ?? EMPTY_LOG;
   const index = base.index + 1;
   voters.fallSilent();
   const key = context.unique('waiting');
-  const waiting = send(context.node(SUBJECT), key, context.scaleTimeout(8_000));
+  const waiting = send(context.node(NODE_UNDER_TEST), key, context.scaleTimeout(8_000));
   let refused = false;
   void waiting.then(({ response }) => {
     refused = response !== undefined && response.status !== 504;
   });
   const written = await context.eventually(
-    `${SUBJECT} writes the command to its log`,
+    `${NODE_UNDER_TEST} writes the command to its log`,
     async () => {
       const log = await voters.log(index);
       return log.some((entry) => entry.command?.key === key) ? 'yes' : refused && 'no';
     },
-    { about: { nodes: [SUBJECT] } },
+    { about: { nodes: [NODE_UNDER_TEST] } },
   );
   if (written === 'no')
-    tooBusy(context, `${SUBJECT} stepped down before it could write the command to its log.`);
+    tooBusy(context, `${NODE_UNDER_TEST} stepped down before it could write the command to its log.`);
   const forwarded = await context.proxy.intercept({
-    from: SUBJECT,
+    from: NODE_UNDER_TEST,
     to: 'node3',
     path: '/kv/',
     action: 'reset',
@@ -62,7 +62,7 @@ export async function expectMaybeWhenReplaced(
   );
   const { response, silence } = await waiting;
   context.expect((await forwarded.caught()).length === 0, {
-    expected: `${SUBJECT} responds with a 504, because it has already put the write of ${key} into its log`,
+    expected: `${NODE_UNDER_TEST} responds with a 504, because it has already put the write of ${key} into its log`,
     seen: 'it forwarded the same request to node3',
     about: { values: [key] },
     hints: [
@@ -73,7 +73,7 @@ export async function expectMaybeWhenReplaced(
   context.expect(response?.status === 504, {
     expected: `the client whose command was entry ${index}, which was replaced by another entry, gets 504`,
     seen: response ? `${response.status} ${brief(response.body)}` : `no response (${silence?.kind})`,
-    about: { nodes: [SUBJECT], fields: { index } },
+    about: { nodes: [NODE_UNDER_TEST], fields: { index } },
     ...(response?.status === 503 && {
       hints: [
         'The command was in the log of a leader. Can the client be sure that it will never take effect?',

@@ -5,7 +5,7 @@ export const ELECTION_MIN_MS = 300;
 export const ELECTION_MAX_MS = 600;
 
 /** Three nodes that elect a leader. */
-export const electing = {
+export const withElections = {
   HEARTBEAT_MS: '60',
   ELECTION_MIN_MS: String(ELECTION_MIN_MS),
   ELECTION_MAX_MS: String(ELECTION_MAX_MS),
@@ -19,7 +19,7 @@ export const CAMPAIGNING_MAX_MS = 500;
 
 /** A node that starts elections. The checker plays the voters, and can take its time. */
 export const campaigning = {
-  ...electing,
+  ...withElections,
   HEARTBEAT_MS: '50',
   ELECTION_MIN_MS: String(CAMPAIGNING_MIN_MS),
   ELECTION_MAX_MS: String(CAMPAIGNING_MAX_MS),
@@ -27,9 +27,9 @@ export const campaigning = {
 } as const;
 
 /** For bad days: few heartbeats and small messages, so that faults have more time to affect clients. */
-export const underNemesis = { ...electing, HEARTBEAT_MS: '100', MAX_ENTRIES_PER_APPEND: '3' } as const;
+export const underNemesis = { ...withElections, HEARTBEAT_MS: '100', MAX_ENTRIES_PER_APPEND: '3' } as const;
 /** Raft depends on how these relate to each other, so on a busy machine, they all grow together. */
-export const TIME_LIMITS = Object.keys(electing);
+export const TIME_LIMITS = Object.keys(withElections);
 
 /** The longest election timeout that the nodes really have, ms. */
 export function electionMaxOf(context: CheckContext): number {

@@ -2,7 +2,7 @@ import type { Check } from '../../src/verify/authoring.ts';
 import { expectPoliteEnd } from '../shared/polite-end.ts';
 import { RaftCluster } from './cluster.ts';
 import { NODES } from './nodes.ts';
-import { electing } from './settings.ts';
+import { withElections } from './settings.ts';
 
 /** Sessions 8 to 10 make the same promise. */
 export const leaderStopsPolitely: Check = {
@@ -14,7 +14,7 @@ export const leaderStopsPolitely: Check = {
   ],
   chapter: 'promises/every-node.md#stopping',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   live: 'a real process gets a real signal',
   worthKeeping:
     'The code that stops a node is provided; the check shows learners whether their own code holds it up.',

@@ -1,7 +1,7 @@
 import { type CheckContext, isPreVote } from '../../src/verify/authoring.ts';
 import type { Message } from '../shared/cluster.ts';
 import { parseJson } from '../shared/parse-json.ts';
-import { SUBJECT } from '../shared/peer.ts';
+import { NODE_UNDER_TEST } from '../shared/peer.ts';
 import { preVoteTerm } from '../shared/pre-vote.ts';
 import { RaftCluster } from './cluster.ts';
 import { FollowerLog } from './follower-log.ts';
@@ -44,7 +44,7 @@ export class Voters {
 
   private constructor(context: CheckContext, names: readonly string[]) {
     this.#context = context;
-    this.#cluster = new RaftCluster(context, [SUBJECT]);
+    this.#cluster = new RaftCluster(context, [NODE_UNDER_TEST]);
     this.names = names;
     this.logs = new Map(names.map((name) => [name, new FollowerLog()]));
   }
@@ -52,13 +52,19 @@ export class Voters {
   /** @param log the entries that all of them already have */
   static async play(
     context: CheckContext,
-    { names = without(SUBJECT) as readonly string[], log = [] as readonly LogEntry[] } = {},
+    { names = without(NODE_UNDER_TEST) as readonly string[], log = [] as readonly LogEntry[] } = {},
   ): Promise<Voters> {
     const voters = new Voters(context, names);
     for (const follower of voters.logs.values()) follower.entries.push(...log);
     await Promise.all(
       names.map(async (to) => {
-        await context.proxy.intercept({ from: SUBJECT, to, path: '/raft', action: 'fake-peer', times: 0 });
+        await context.proxy.intercept({
+          from: NODE_UNDER_TEST,
+          to,
+          path: '/raft',
+          action: 'fake-peer',
+          times: 0,
+        });
         context.proxy.respondAs(to, ({ body, sentAt }) => {
           // Undefined if the message was too long for the proxy to record in full.
           const message: Message | undefined = parseJson(body);
@@ -83,9 +89,9 @@ export class Voters {
   /** Waits until node1 asks for votes in a term later than this one. */
   candidacy(after: number): Promise<Received<RequestVote>> {
     return this.#context.eventually(
-      `${SUBJECT} asks for votes in a term after ${after}`,
+      `${NODE_UNDER_TEST} asks for votes in a term after ${after}`,
       () => this.votes.find(({ message }) => message.term > after),
-      { withinMs: CANDIDATE_WITHIN_MS, about: { nodes: [SUBJECT] } },
+      { withinMs: CANDIDATE_WITHIN_MS, about: { nodes: [NODE_UNDER_TEST] } },
     );
   }
 
@@ -93,7 +99,7 @@ export class Voters {
   leads(after = 0): Promise<Status> {
     let seen: Status | undefined;
     return this.#context.eventually(
-      `${SUBJECT}, which gets the votes of the others, leads`,
+      `${NODE_UNDER_TEST}, which gets the votes of the others, leads`,
       async () => {
         seen = await this.status();
         return seen.state === 'leader' && seen.currentTerm > after && seen;
@@ -101,7 +107,7 @@ export class Voters {
       {
         withinMs: LEADS_WITHIN_MS,
         seen: () => (seen ? `it is ${seen.state} in term ${seen.currentTerm}` : 'it is silent'),
-        about: { nodes: [SUBJECT], fields: { type: 'RequestVote' } },
+        about: { nodes: [NODE_UNDER_TEST], fields: { type: 'RequestVote' } },
       },
     );
   }
@@ -111,7 +117,7 @@ export class Voters {
     await this.leads();
     let counts: number[] = [];
     await this.#context.eventually(
-      `${SUBJECT} sends each of the others ${HEARTBEATS} messages while it leads`,
+      `${NODE_UNDER_TEST} sends each of the others ${HEARTBEATS} messages while it leads`,
       async () => {
         const { currentTerm } = await this.status();
         const sent = this.appends.filter(({ message }) => message.term === currentTerm);
@@ -120,7 +126,7 @@ export class Voters {
       },
       {
         seen: () => this.names.map((name, n) => `${name} got ${counts[n]}`).join(', '),
-        about: { nodes: [SUBJECT] },
+        about: { nodes: [NODE_UNDER_TEST] },
       },
     );
   }
@@ -128,22 +134,22 @@ export class Voters {
   /** Waits until node1 leads, and has committed everything in its log. Returns its status. */
   leadsAndCommits(after = 0): Promise<Status> {
     return this.#context.eventually(
-      `${SUBJECT} leads and has committed its first entry`,
+      `${NODE_UNDER_TEST} leads and has committed its first entry`,
       async () => {
         const status = await this.status();
         const isReady = status.state === 'leader' && status.commitIndex === status.lastLogIndex;
         return isReady && status.currentTerm > after && status;
       },
-      { about: { nodes: [SUBJECT], fields: { type: 'AppendEntries' } } },
+      { about: { nodes: [NODE_UNDER_TEST], fields: { type: 'AppendEntries' } } },
     );
   }
 
   status(): Promise<Status> {
-    return this.#cluster.status(SUBJECT);
+    return this.#cluster.status(NODE_UNDER_TEST);
   }
 
   log(from = 1): Promise<LogEntry[]> {
-    return this.#cluster.log(SUBJECT, from);
+    return this.#cluster.log(NODE_UNDER_TEST, from);
   }
 
   async #reply(received: Received<any>): Promise<Reply<unknown>> {

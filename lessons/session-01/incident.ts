@@ -1,7 +1,7 @@
-import type { Impact, Incident } from '../../src/verify/authoring.ts';
+import type { ImpactDetector, Incident } from '../../src/verify/authoring.ts';
 
 /** A node has added up more than clients have asked for. */
-const chargedTwice: Impact = ({ calls }) => {
+const chargedTwice: ImpactDetector = ({ calls }) => {
   const sum = (messages: any[]) =>
     messages.reduce((all, each) => all + (each?.type === 'add' ? Number(each.data?.n) || 0 : 0), 0);
   for (const { node, path, body, response } of calls) {

@@ -1,8 +1,8 @@
-import type { Impact, Incident } from '../../src/verify/authoring.ts';
+import type { ImpactDetector, Incident } from '../../src/verify/authoring.ts';
 
 const MAX_RETRIES = 1;
 
-const neverGivenUp: Impact = ({ calls }) => {
+const neverGivenUp: ImpactDetector = ({ calls }) => {
   const tasks = calls.flatMap(({ response }) => response?.body?.task ?? response?.body ?? []);
   const task = tasks.find(({ retries, status }) => retries > MAX_RETRIES && status !== 'failed');
   return (

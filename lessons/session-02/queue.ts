@@ -204,7 +204,7 @@ export class Queue {
   }
 
   /** The response must be 409 `lease_lost`. */
-  expectLost(response: NodeResponse, what: string): void {
+  expectLeaseLost(response: NodeResponse, what: string): void {
     this.#context.expectStatus(response, 409, what);
     this.#context.expectEqual(response.body?.error, 'lease_lost', `the error of ${what}`);
   }

@@ -1,5 +1,5 @@
 /** Leases that outlast any check, and long pauses: for checks in which nothing should happen just because time passes. */
-export const calm = {
+export const longTimeouts = {
   LEASE_MS: '60000',
   BACKOFF_BASE_MS: '1000',
   BACKOFF_MAX_MS: '4000',

@@ -1,8 +1,8 @@
-import type { Impact, Incident } from '../../src/verify/authoring.ts';
+import type { ImpactDetector, Incident } from '../../src/verify/authoring.ts';
 import { lostWrite } from '../shared/impacts.ts';
 
 /** The last read fails, or takes longer than this many ms. */
-function slowerThan(ms: number): Impact {
+function slowerThan(ms: number): ImpactDetector {
   return ({ calls }) => {
     const read = calls.findLast(({ method }) => method === 'GET');
     if (!read) return undefined;

@@ -1,9 +1,9 @@
-import type { Impact, Incident } from '../../src/verify/authoring.ts';
+import type { ImpactDetector, Incident } from '../../src/verify/authoring.ts';
 
 /** The timeout, one more sweep, and some slack. */
 const GONE_WITHIN_MS = 5000;
 
-const stillOnline: Impact = ({ people }) => {
+const stillOnline: ImpactDetector = ({ people }) => {
   for (const { name, goneMs } of people) {
     const other = people.find((each) => each.goneMs === 0 && each.present.includes(name));
     if (other && goneMs > GONE_WITHIN_MS)

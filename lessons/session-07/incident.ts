@@ -1,6 +1,6 @@
-import type { Impact, Incident } from '../../src/verify/authoring.ts';
+import type { ImpactDetector, Incident } from '../../src/verify/authoring.ts';
 
-const postedTwice: Impact = ({ people, calls }) => {
+const postedTwice: ImpactDetector = ({ people, calls }) => {
   const histories = calls.filter(
     ({ path, response }) => path.endsWith('/messages') && response?.status === 200,
   );

@@ -1,13 +1,13 @@
-import type { Impact, Incident } from '../../src/verify/authoring.ts';
+import type { ImpactDetector, Incident } from '../../src/verify/authoring.ts';
 
-const noLeader: Impact = ({ calls }) => {
+const noLeader: ImpactDetector = ({ calls }) => {
   const asked = calls.find(
     ({ response, isDuringOutage }) => response?.body?.leader === null && !isDuringOutage,
   );
   return asked && `${asked.node} has no leader to run the job`;
 };
 
-const stillDeadLeader: Impact = ({ calls }) => {
+const stillDeadLeader: ImpactDetector = ({ calls }) => {
   const asked = calls.find(({ response }) => !['node2', 'node3'].includes(response?.body.leader));
   return asked && `${asked.node} has no new leader yet`;
 };

@@ -1,6 +1,6 @@
-import type { Impact, Incident } from '../../src/verify/authoring.ts';
+import type { ImpactDetector, Incident } from '../../src/verify/authoring.ts';
 
-const lostCommand: Impact = ({ calls }) => {
+const lostCommand: ImpactDetector = ({ calls }) => {
   const answered = calls.filter(({ response }) => response?.status === 200);
   for (const { body, response } of answered.filter(({ path }) => path === '/command')) {
     const { index, term } = response!.body;

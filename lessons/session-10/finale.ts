@@ -1,7 +1,7 @@
-import type { Impact, Incident } from '../../src/verify/authoring.ts';
+import type { ImpactDetector, Incident } from '../../src/verify/authoring.ts';
 import { lostWrite } from '../shared/impacts.ts';
 
-const wrongConfirmation: Impact = (seen) => {
+const wrongConfirmation: ImpactDetector = (seen) => {
   for (const { method, path, body, response } of seen.calls) {
     if (method !== 'PUT' || response?.status !== 200) continue;
     const [sent, confirmed] = [body.value, response.body.value].map((value) => JSON.stringify(value));

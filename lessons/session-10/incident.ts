@@ -1,7 +1,7 @@
-import type { Impact, Incident } from '../../src/verify/authoring.ts';
+import type { ImpactDetector, Incident } from '../../src/verify/authoring.ts';
 
 /** A value is longer than all the different requests for its key can explain. */
-const billedTwice: Impact = ({ calls }) => {
+const billedTwice: ImpactDetector = ({ calls }) => {
   for (const { path, response } of calls) {
     const texts = new Map<string, string>();
     for (const [index, { headers, body }] of calls.filter((call) => call.path === path).entries()) {
@@ -20,7 +20,7 @@ const billedTwice: Impact = ({ calls }) => {
 };
 
 /** The same request was confirmed with two versions. */
-const writtenTwice: Impact = ({ calls }) => {
+const writtenTwice: ImpactDetector = ({ calls }) => {
   const versions = new Map<string, number>();
   for (const { method, path, headers, response } of calls) {
     if (method === 'GET' || !headers['x-request-id'] || response?.status !== 200) continue;

@@ -2,10 +2,10 @@
 import { type CheckContext, type FakePeerResponse, isPreVote } from '../../src/verify/authoring.ts';
 import { Cluster, type Message } from './cluster.ts';
 import { parseJson } from './parse-json.ts';
-import { type Peer, SUBJECT } from './peer.ts';
-import { BEGINNING } from './position.ts';
+import { NODE_UNDER_TEST, type Peer } from './peer.ts';
+import { EMPTY_LOG } from './position.ts';
 import { below, oneOf, type RandomSource, shuffled, streamOf } from './rng.ts';
-import { step } from './stages.ts';
+import { stageCheck } from './stages.ts';
 
 const PEERS = ['node2', 'node3'] as const;
 const MIN_MS = 300;
@@ -35,14 +35,14 @@ interface Dialect {
 
 /** The stage that runs this model. */
 export function anyPeers(dialect: Dialect) {
-  return step({
+  return stageCheck({
     id: 'any-peers',
     promise: 'Whatever its peers say, and however late, a node keeps its term, its vote, and its timer right',
     hints: [
       'A response can be several terms old when it arrives. What has changed since its request left?',
       "Compare a response's term with the node's term now, not with the request's. Restart the timer only for the current leader, and for a vote that you grant.",
     ],
-    services: [SUBJECT],
+    services: [NODE_UNDER_TEST],
     seeds: 2,
     settings: {
       HEARTBEAT_MS: '100',
@@ -102,12 +102,18 @@ class ElectionModel {
   async begin(): Promise<void> {
     const { proxy } = this.#context;
     for (const to of PEERS) {
-      await proxy.intercept({ from: SUBJECT, to, path: this.#dialect.path, action: 'fake-peer', times: 0 });
+      await proxy.intercept({
+        from: NODE_UNDER_TEST,
+        to,
+        path: this.#dialect.path,
+        action: 'fake-peer',
+        times: 0,
+      });
       proxy.respondAs(to, ({ body, sentAt }) => this.#receive(parseJson(body), sentAt));
     }
     const term = this.#peer.term + 10;
     this.#winners.set(term, 'peers');
-    await this.#peer.append(BEGINNING, this.#peer.entries(0, [term], 'first'), {
+    await this.#peer.append(EMPTY_LOG, this.#peer.entries(0, [term], 'first'), {
       term,
       from: leaderIn(term),
     });
@@ -123,7 +129,7 @@ class ElectionModel {
     for (let tries = this.#context.virtual ? 1 : LIVE_TRIES; ; tries--) {
       const wrong = await this.#watchTimer(first, repeated);
       if (!wrong) return;
-      if (tries === 1) this.#context.broken({ ...wrong, about: { nodes: [SUBJECT] } });
+      if (tries === 1) this.#context.broken({ ...wrong, about: { nodes: [NODE_UNDER_TEST] } });
     }
   }
 
@@ -183,13 +189,13 @@ class ElectionModel {
         );
         if (!last || electedAt >= last.sentAt + MIN_MS - EARLY_MS) return undefined;
         return {
-          expected: `after ${last.what}, ${SUBJECT} waits at least ${MIN_MS} ms before it starts an election`,
+          expected: `after ${last.what}, ${NODE_UNDER_TEST} waits at least ${MIN_MS} ms before it starts an election`,
           seen: `it asked for votes in term ${term + 1} after ${Math.round(electedAt - last.sentAt)} ms`,
         };
       }
       if (this.#term === term && sentAt > mayHaveRestartedAt + limitMs) {
         return {
-          expected: `${SUBJECT} starts an election within ${MAX_MS} ms, because ${what} doesn't restart its timer`,
+          expected: `${NODE_UNDER_TEST} starts an election within ${MAX_MS} ms, because ${what} doesn't restart its timer`,
           seen: `after ${Math.round(sentAt - mayHaveRestartedAt)} ms of those, it was still in term ${term}`,
         };
       }
@@ -207,7 +213,7 @@ class ElectionModel {
     this.#winners.set(term, 'peers');
     const longer = { index: 1_000, term: term - 1 };
     if (move.as === 'leader') {
-      const previous = { fits: BEGINNING, differs: { index: 1, term }, longer }[move.log];
+      const previous = { fits: EMPTY_LOG, differs: { index: 1, term }, longer }[move.log];
       const response = await this.#peer.append(previous, [], { term, from: leaderIn(term) });
       this.#noteTerm(response.term);
       if (response.term > term)
@@ -217,7 +223,7 @@ class ElectionModel {
         what: `a message from its leader${response.success ? '' : " that doesn't fit its log"}`,
       };
     }
-    const response = await this.#peer.askForVote(term, move.log === 'empty' ? BEGINNING : longer, move.from);
+    const response = await this.#peer.askForVote(term, move.log === 'empty' ? EMPTY_LOG : longer, move.from);
     this.#noteTerm(response.term);
     if (!response.granted)
       return {
@@ -230,24 +236,24 @@ class ElectionModel {
   }
 
   async #expectRightRole(): Promise<void> {
-    const health = await new Cluster(this.#context, [SUBJECT]).health(SUBJECT);
+    const health = await new Cluster(this.#context, [NODE_UNDER_TEST]).health(NODE_UNDER_TEST);
     if (!health) return;
     const { role, term } = health;
     this.#noteTerm(term);
-    for (const election of this.#elections.keys()) this.#noteVote(election, SUBJECT);
+    for (const election of this.#elections.keys()) this.#noteVote(election, NODE_UNDER_TEST);
     this.#context.expect(role !== 'leader' || this.#winners.get(term) === 'node1', {
-      expected: `${SUBJECT} doesn't lead in term ${term}, because no peer has voted for it in that term`,
+      expected: `${NODE_UNDER_TEST} doesn't lead in term ${term}, because no peer has voted for it in that term`,
       seen: 'it says that it leads',
-      about: { nodes: [SUBJECT], fields: { type: 'RequestVote' } },
+      about: { nodes: [NODE_UNDER_TEST], fields: { type: 'RequestVote' } },
       conclusive: true,
     });
   }
 
   #noteTerm(term: number): void {
     this.#context.expect(term >= this.#term, {
-      expected: `${SUBJECT}'s term never goes down, and it was ${this.#term}`,
+      expected: `${NODE_UNDER_TEST}'s term never goes down, and it was ${this.#term}`,
       seen: `it's back in term ${term}, so it could vote a second time`,
-      about: { nodes: [SUBJECT], fields: { term } },
+      about: { nodes: [NODE_UNDER_TEST], fields: { term } },
       conclusive: true,
     });
     this.#term = term;
@@ -256,9 +262,9 @@ class ElectionModel {
   #noteVote(term: number, candidate: string): void {
     const earlier = this.#votes.get(term) ?? candidate;
     this.#context.expect(earlier === candidate, {
-      expected: `${SUBJECT} votes only once in term ${term}`,
+      expected: `${NODE_UNDER_TEST} votes only once in term ${term}`,
       seen: `it voted for both ${earlier} and ${candidate}`,
-      about: { nodes: [SUBJECT], fields: { term } },
+      about: { nodes: [NODE_UNDER_TEST], fields: { term } },
       conclusive: true,
     });
     this.#votes.set(term, candidate);

@@ -1,8 +1,8 @@
 /** Complaints that several incidents have in common. Pages load this file, too, so it imports only types. */
-import type { ClientCall, Impact } from '../../src/verify/authoring.ts';
+import type { ClientCall, ImpactDetector } from '../../src/verify/authoring.ts';
 
 /** A read contradicts the last confirmed write of its key, and no other write explains that. */
-export const lostWrite: Impact = ({ calls }) => {
+export const lostWrite: ImpactDetector = ({ calls }) => {
   for (const read of calls.filter(isAnsweredRead)) {
     const writes = calls.filter(({ method, path }) => method !== 'GET' && path === read.path);
     const confirmed = writes.findLast(

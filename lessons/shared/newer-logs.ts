@@ -1,6 +1,6 @@
 import type { CheckContext } from '../../src/verify/authoring.ts';
-import { type Peer, SUBJECT } from './peer.ts';
-import { BEGINNING, type Position } from './position.ts';
+import { NODE_UNDER_TEST, type Peer } from './peer.ts';
+import { EMPTY_LOG, type Position } from './position.ts';
 
 /**
  * Expects node1 to vote only for a candidate whose log is at least as up to date as its own. (Raft paper,
@@ -18,7 +18,7 @@ export async function expectVotesForNewerLogs<Entry extends Position>(
   const candidates: [log: Position, granted: boolean, why: string][] = [
     [{ index: last.index + 10, term }, false, 'is longer, but its last entry is from an earlier term'],
     [{ index: last.index - 1, term: last.term }, false, 'ends in the same term, but is shorter'],
-    [BEGINNING, false, 'is empty'],
+    [EMPTY_LOG, false, 'is empty'],
     [last, true, 'is equal to its own'],
     [{ index: last.index + 1, term: last.term }, true, 'ends in the same term and is longer'],
     [{ index: 1, term: last.term + 1 }, true, 'is shorter, but its last entry is from a later term'],
@@ -26,9 +26,9 @@ export async function expectVotesForNewerLogs<Entry extends Position>(
   let candidateTerm = last.term;
   for (const [log, granted, why] of candidates) {
     candidateTerm += 2;
-    const vote = await peer.insistOnVote(candidateTerm, log);
+    const vote = await peer.requestVoteWithRetry(candidateTerm, log);
     context.expect(vote.granted === granted, {
-      expected: `${SUBJECT}, whose log ends with entry ${last.index} from term ${last.term}, ${granted ? 'votes' : "doesn't vote"} for a candidate whose log ${why}`,
+      expected: `${NODE_UNDER_TEST}, whose log ends with entry ${last.index} from term ${last.term}, ${granted ? 'votes' : "doesn't vote"} for a candidate whose log ${why}`,
       seen: `it ${vote.granted ? 'did' : "didn't"}, and that log ends with entry ${log.index} from term ${log.term}`,
     });
     context.expectEqual(

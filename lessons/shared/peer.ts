@@ -4,10 +4,10 @@ import type { LogCluster } from './cluster.ts';
 import type { Position } from './position.ts';
 
 /** The node under test when the checker plays all other nodes, which aren't running. */
-export const SUBJECT = 'node1';
+export const NODE_UNDER_TEST = 'node1';
 
 /** The settings of a node that never starts an election by itself. */
-export const quiet = {
+export const noElections = {
   ELECTION_MIN_MS: '600000',
   ELECTION_MAX_MS: '600000',
 } as const;
@@ -92,7 +92,7 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
   ): Promise<Response> {
     const response = await this.append(prev, entries, options);
     this.context.expect(response.success === success, {
-      expected: `${SUBJECT} ${success ? 'accepts' : 'refuses'} ${what}`,
+      expected: `${NODE_UNDER_TEST} ${success ? 'accepts' : 'refuses'} ${what}`,
       seen: `it ${success ? 'refused' : 'accepted'}: ${brief(response)}`,
     });
     return response;
@@ -105,7 +105,7 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
     from = 'node2',
   ): Promise<{ granted: boolean; term: number }> {
     const data = { lastLogIndex: last.index, lastLogTerm: last.term };
-    const response = await this.cluster.send({ type: 'RequestVote', term, from, to: SUBJECT, data });
+    const response = await this.cluster.send({ type: 'RequestVote', term, from, to: NODE_UNDER_TEST, data });
     // Session 4 calls it `granted`, and Raft calls it `voteGranted`.
     const { granted, voteGranted } = response.data;
     return { granted: (granted ?? voteGranted) === true, term: response.term };
@@ -115,14 +115,15 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
    * Like askForVote, but the request has to be considered. A node that stays with its leader forgets that leader in a
    * restart, and is then asked again. (Raft paper, section 6)
    */
-  async insistOnVote(
+  async requestVoteWithRetry(
     term: number,
     last: Position,
     from?: string,
   ): Promise<{ granted: boolean; term: number }> {
     const vote = await this.askForVote(term, last, from);
-    if (vote.granted || vote.term >= term || !(await this.cluster.health(SUBJECT))?.leader) return vote;
-    await this.context.faults.restart(SUBJECT);
+    if (vote.granted || vote.term >= term || !(await this.cluster.health(NODE_UNDER_TEST))?.leader)
+      return vote;
+    await this.context.faults.restart(NODE_UNDER_TEST);
     return this.askForVote(term, last, from);
   }
 
@@ -134,9 +135,9 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
     why: string,
     last: Position = this.end,
   ): Promise<number> {
-    const vote = await this.insistOnVote(term, last, from);
+    const vote = await this.requestVoteWithRetry(term, last, from);
     this.context.expect(vote.granted === granted, {
-      expected: `in term ${term}, ${SUBJECT} ${granted ? 'votes' : "doesn't vote"} for ${from}, ${why}`,
+      expected: `in term ${term}, ${NODE_UNDER_TEST} ${granted ? 'votes' : "doesn't vote"} for ${from}, ${why}`,
       seen: vote.granted ? 'it did' : "it didn't",
     });
     return vote.term;
@@ -144,13 +145,13 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
 
   /** Reads node1's log after an index. */
   logAfter(index: number): Promise<Entry[]> {
-    return this.cluster.log(SUBJECT, index + 1);
+    return this.cluster.log(NODE_UNDER_TEST, index + 1);
   }
 
   /** Since it first met this peer, node1 must have added exactly these entries. `when` is for the explanation: "after a gap". */
   async expectLog(entries: readonly Entry[], when: string): Promise<void> {
     const part = this.end.index > 0 ? ` from entry ${this.end.index + 1} on` : '';
-    const what = `${when}, the log of ${SUBJECT}${part}`;
+    const what = `${when}, the log of ${NODE_UNDER_TEST}${part}`;
     this.context.expectEqual(await this.logAfter(this.end.index), entries, what);
   }
 }

@@ -5,7 +5,7 @@ export interface Position {
 }
 
 /** The position before the first entry. */
-export const BEGINNING: Position = { index: 0, term: 0 };
+export const EMPTY_LOG: Position = { index: 0, term: 0 };
 
 export function position({ index, term }: Position): Position {
   return { index, term };

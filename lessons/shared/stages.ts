@@ -2,13 +2,13 @@
 import type { Check, CheckContext } from '../../src/verify/authoring.ts';
 
 /** A check that only serves as a step. Its help is its section of the contract, which `order.ts` names. */
-export function step(check: Omit<Check, 'hints' | 'chapter'> & Partial<Pick<Check, 'hints'>>): Check {
+export function stageCheck(check: Omit<Check, 'hints' | 'chapter'> & Partial<Pick<Check, 'hints'>>): Check {
   return { hints: ['', ''], chapter: '', ...check, isStep: true };
 }
 
 /** The stages that every session begins with, on the nodes of its own first check. */
 export function firstStages({ services, settings = {} }: Check): { check: Check; section: string }[] {
-  const listens = step({
+  const listens = stageCheck({
     id: 'listens',
     promise: 'A node listens for HTTP requests',
     services,
@@ -16,7 +16,7 @@ export function firstStages({ services, settings = {} }: Check): { check: Check;
     // Before any check runs, dsc waits for the nodes to respond.
     run: async () => {},
   });
-  const health = step({
+  const health = stageCheck({
     id: 'health',
     promise: 'A node responds to /health with its id',
     services,

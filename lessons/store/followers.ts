@@ -1,7 +1,7 @@
 import { type CheckContext, type FakePeerResponse, isPreVote } from '../../src/verify/authoring.ts';
 import type { Health, Message } from '../shared/cluster.ts';
 import { parseJson } from '../shared/parse-json.ts';
-import { SUBJECT } from '../shared/peer.ts';
+import { NODE_UNDER_TEST } from '../shared/peer.ts';
 import { preVoteTerm } from '../shared/pre-vote.ts';
 import { type LogEntry, StoreCluster } from './cluster.ts';
 
@@ -37,7 +37,13 @@ export class Followers {
   static async play(context: CheckContext, names: readonly string[]): Promise<Followers> {
     const followers = new Followers(context, names);
     for (const to of names) {
-      await context.proxy.intercept({ from: SUBJECT, to, path: '/_rpc', action: 'fake-peer', times: 0 });
+      await context.proxy.intercept({
+        from: NODE_UNDER_TEST,
+        to,
+        path: '/_rpc',
+        action: 'fake-peer',
+        times: 0,
+      });
       context.proxy.respondAs(to, ({ body }) => followers.#respond(parseJson(body)));
     }
     return followers;
@@ -56,12 +62,12 @@ export class Followers {
   leads(after = 0): Promise<Health> {
     const cluster = new StoreCluster(this.#context);
     return this.#context.eventually(
-      `${SUBJECT}, which gets the votes of the others, leads`,
+      `${NODE_UNDER_TEST}, which gets the votes of the others, leads`,
       async () => {
-        const health = await cluster.health(SUBJECT);
+        const health = await cluster.health(NODE_UNDER_TEST);
         return health?.role === 'leader' && health.term > after && health;
       },
-      { about: { nodes: [SUBJECT], fields: { type: 'RequestVote' } } },
+      { about: { nodes: [NODE_UNDER_TEST], fields: { type: 'RequestVote' } } },
     );
   }
 

@@ -1,7 +1,7 @@
 import type { CheckContext } from '../../src/verify/authoring.ts';
 
 /** The latest version of each key that one client has seen. It must never see an older one again. */
-export class Guarantees {
+export class SessionGuarantees {
   readonly #context: CheckContext;
   readonly #client: string;
   readonly #written = new Map<string, number>();

@@ -1,5 +1,5 @@
 import type { CheckContext } from '../../src/verify/authoring.ts';
-import { type Appended, type AppendOptions, Peer, SUBJECT } from '../shared/peer.ts';
+import { type Appended, type AppendOptions, NODE_UNDER_TEST, Peer } from '../shared/peer.ts';
 import type { Position } from '../shared/position.ts';
 import { type LogEntry, StoreCluster } from './cluster.ts';
 
@@ -10,8 +10,8 @@ const AHEAD = 100;
 export class StorePeer extends Peer<LogEntry> {
   static async meet(context: CheckContext): Promise<StorePeer> {
     const cluster = new StoreCluster(context);
-    const health = await context.node(SUBJECT).call('GET', '/health');
-    const last = (await cluster.log(SUBJECT)).at(-1);
+    const health = await context.node(NODE_UNDER_TEST).call('GET', '/health');
+    const last = (await cluster.log(NODE_UNDER_TEST)).at(-1);
     const end = { index: last?.index ?? 0, term: last?.term ?? 0 };
     return new StorePeer(context, cluster, Number(health.body?.term) + 1, end);
   }
@@ -22,7 +22,7 @@ export class StorePeer extends Peer<LogEntry> {
     { term = this.term, from = 'node2', leaderCommit = 0 }: AppendOptions = {},
   ): Promise<Appended> {
     const data = { prevIndex: prev.index, prevTerm: prev.term, entries, commitIndex: leaderCommit };
-    const response = await this.cluster.send({ type: 'Replicate', term, from, to: SUBJECT, data });
+    const response = await this.cluster.send({ type: 'Replicate', term, from, to: NODE_UNDER_TEST, data });
     return { success: response.data.ok === true, term: response.term };
   }
 
@@ -32,7 +32,7 @@ export class StorePeer extends Peer<LogEntry> {
     { from = 'node2', commitIndex = 0, lastLogIndex = this.end.index } = {},
   ): Promise<Appended> {
     const data = { leader: from, commitIndex, lastLogIndex: Math.max(lastLogIndex, commitIndex) };
-    const response = await this.cluster.send({ type: 'Heartbeat', term, from, to: SUBJECT, data });
+    const response = await this.cluster.send({ type: 'Heartbeat', term, from, to: NODE_UNDER_TEST, data });
     return { success: response.data.ok === true, term: response.term };
   }
 
@@ -41,7 +41,7 @@ export class StorePeer extends Peer<LogEntry> {
    * @returns that entry
    */
   async overrule(prev: Position, from: string): Promise<LogEntry> {
-    const health = await this.context.node(SUBJECT).call('GET', '/health');
+    const health = await this.context.node(NODE_UNDER_TEST).call('GET', '/health');
     const term = Number(health.body?.term) + AHEAD;
     const [entry] = this.entries(prev.index, [term], this.context.unique('other'));
     const options = { term, from, leaderCommit: entry.index };

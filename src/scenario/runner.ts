@@ -1,5 +1,5 @@
 /** Carries out a scenario's steps, and remembers what clients have seen. Pages, virtual time, and live nodes all use it. */
-import type { ChatUser, ClientCall, Seen } from '../course/incidents/incident.ts';
+import type { ChatUser, ClientCall, ClientHistory } from '../course/incidents/incident.ts';
 import type { Fault } from '../stack/faults/fault.ts';
 import type { Interceptor } from '../stack/proxy/protocol.ts';
 import type { Screen } from './chat-screen.ts';
@@ -84,7 +84,7 @@ export class Runner {
     return {};
   }
 
-  async seen(): Promise<Seen> {
+  async seen(): Promise<ClientHistory> {
     const now = this.#driver.now();
     const people: ChatUser[] = [];
     for (const name of this.#driver.people) {

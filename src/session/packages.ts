@@ -6,7 +6,7 @@ import type { SessionTarget } from './session-target.ts';
 
 /**
  * Installs the packages that the code's manifest lists, which the simulation needs even if live nodes run in Docker.
- * Compilers get their own packages when they build.
+ * Go, Java, and Rust need nothing here, because their builds fetch their packages.
  * @throws UserError if Python is missing, or a package can't be installed; the signal's reason
  */
 export async function installPackages(

@@ -17,7 +17,7 @@ import type { RuntimeName } from '../stack/runtime.ts';
 import type { Plan } from '../verify/engine.ts';
 import { isCalled } from '../verify/functions/load-functions.ts';
 import { loadStages } from '../verify/load-checks.ts';
-import { DEEP } from '../verify/seeds.ts';
+import { FIRST_DEEP_SEED } from '../verify/seeds.ts';
 import { findPromise, loadSuite, promisesOf } from '../verify/suite.ts';
 import { findCheck, unknownCheck } from './find-check.ts';
 import { findTarget, otherLanguage, type SessionTarget, solutionTarget } from './session-target.ts';
@@ -52,7 +52,7 @@ export interface PlanOptions {
  */
 export async function planVerify(options: PlanOptions, cwd: string): Promise<SessionPlan> {
   const { session, names } = await sessionAndNames(options, cwd);
-  const { solution = false, all = false, seed = randomInt(DEEP), runtime } = options;
+  const { solution = false, all = false, seed = randomInt(FIRST_DEEP_SEED), runtime } = options;
   const target = solution ? await solutionTarget(cwd, session) : await findTarget(cwd, session);
   if (target.track.kind === 'on-call')
     return (await import('./on-call/plan-incident.ts')).planIncident(target);

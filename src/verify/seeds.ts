@@ -1,17 +1,17 @@
 import type { Verdict } from './outcome.ts';
 
 /** Seeds from this one on are "deep": they turn on features too slow for a guided run. See `CheckContext.turnsOn`. */
-export const DEEP = 1_000_000;
+export const FIRST_DEEP_SEED = 1_000_000;
 
 /** More than any check's `deepSeeds`, so that runs with neighboring seeds share no bad days. */
 const STRIDE = 31;
 
 /** Maps an ordinary seed to the first of its own block of deep seeds. A seed that's already deep stays as it is. */
 export function deepSeed(seed: number): number {
-  if (seed >= DEEP) return seed;
+  if (seed >= FIRST_DEEP_SEED) return seed;
   // Blocks are counted from seed 1, so seed 0 wraps around to the end.
-  const block = (seed + DEEP - 1) % DEEP;
-  return DEEP + 1 + STRIDE * block;
+  const block = (seed + FIRST_DEEP_SEED - 1) % FIRST_DEEP_SEED;
+  return FIRST_DEEP_SEED + 1 + STRIDE * block;
 }
 
 export interface Seeds {

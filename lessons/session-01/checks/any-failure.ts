@@ -1,9 +1,9 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'any-failure',
   promise: 'A node also tries again after a 5xx, or after half a response',
   hints: [

@@ -1,8 +1,8 @@
 import { expectObjectsOnly, expectTooLarge } from '../../shared/bad-requests.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { brisk } from '../settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'bad-bodies',
   promise: "A node refuses a body that's too large, or isn't a JSON object",
   services: ['node2'],

@@ -1,8 +1,8 @@
 import { expectRoutes } from '../../shared/bad-requests.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { brisk } from '../settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'bad-routes',
   promise: 'A node refuses unknown paths and methods',
   services: ['node2'],

@@ -1,7 +1,7 @@
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { Messages } from '../messages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'echoes',
   promise: 'A node responds to an echo with its data',
   services: ['node1'],

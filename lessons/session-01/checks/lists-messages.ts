@@ -1,7 +1,7 @@
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { Messages } from '../messages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'lists-messages',
   promise: 'A node lists the messages that it has handled',
   services: ['node1'],

@@ -1,5 +1,5 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { CROWD } from '../message-model.ts';
 import { Messages } from '../messages.ts';
 import { brisk, NODES } from '../settings.ts';
@@ -10,7 +10,7 @@ const NEVER_MS = 600_000;
 /** Few enough connections at once for the shortest backlog that servers have. */
 const BATCH = 5;
 
-export const check = step({
+export const check = stageCheck({
   id: 'many-at-once',
   promise: `A node can wait for ${CROWD} replies at once`,
   hints: [

@@ -1,8 +1,8 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { Messages } from '../messages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'takes-its-time',
   promise: 'A slow message takes its time',
   services: ['node1'],

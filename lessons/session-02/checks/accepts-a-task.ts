@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
 const LARGE = 200_000;
 
@@ -13,9 +13,9 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/03-queue-system.md#producer-and-consumer',
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const queue = new Queue(context, calm);
+    const queue = new Queue(context, longTimeouts);
     await postAsCurlDoes(context, queue);
     const payloads = makePayloads();
     for (const payload of payloads) {

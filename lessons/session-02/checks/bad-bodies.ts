@@ -1,12 +1,12 @@
 import { expectObjectsOnly, expectRefused, expectTooLarge } from '../../shared/bad-requests.ts';
-import { step } from '../../shared/stages.ts';
-import { calm } from '../settings.ts';
+import { stageCheck } from '../../shared/stages.ts';
+import { longTimeouts } from '../settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'bad-bodies',
   promise: "The broker refuses a body that's too large, or isn't a JSON object",
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context) {
     await expectObjectsOnly(context, 'broker', ['/task', '/lease']);
     await expectRefused(context, 'broker', [

@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type BadRequest, expectRefused } from '../../shared/bad-requests.ts';
 import { brief } from '../../shared/brief.ts';
 import { Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 import { check as badBodies } from './bad-bodies.ts';
 import { check as badRoutes } from './bad-routes.ts';
 
@@ -25,9 +25,9 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/03-queue-system.md#bad-input',
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const queue = new Queue(context, calm);
+    const queue = new Queue(context, longTimeouts);
     const { id } = await queue.add('stays as it is');
     await queue.expectLease('w1', `${id} is waiting`);
     const noLease: BadRequest = ['POST', `/task/${id}/complete`, { result: 1 }, 400, 'bad_request'];

@@ -1,11 +1,11 @@
 import { expectRoutes } from '../../shared/bad-requests.ts';
-import { step } from '../../shared/stages.ts';
-import { calm } from '../settings.ts';
+import { stageCheck } from '../../shared/stages.ts';
+import { longTimeouts } from '../settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'bad-routes',
   promise: 'The broker refuses unknown paths and methods',
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   run: (context) => expectRoutes(context, 'broker', '/stats'),
 });

@@ -1,9 +1,9 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type Grant, Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
 /** A pause after a failure outlasts the check. */
-const settings = { ...calm, BACKOFF_BASE_MS: '600000', BACKOFF_MAX_MS: '600000' } as const;
+const settings = { ...longTimeouts, BACKOFF_BASE_MS: '600000', BACKOFF_MAX_MS: '600000' } as const;
 
 export const check: Check = {
   id: 'crash-recovery',
@@ -39,7 +39,7 @@ export const check: Check = {
       1,
       `the retries of ${failed.id}, which had failed once before,`,
     );
-    await voidLease(context, queue, before);
+    await expectLeaseRevoked(context, queue, before);
     const second = await leaseAgain(context, queue, before);
     await crash(context, queue);
     const third = await leaseAgain(context, queue, second);
@@ -67,7 +67,7 @@ async function crash(context: CheckContext, queue: Queue): Promise<void> {
   queue.voidLeases();
 }
 
-async function voidLease(context: CheckContext, queue: Queue, old: Grant): Promise<void> {
+async function expectLeaseRevoked(context: CheckContext, queue: Queue, old: Grant): Promise<void> {
   const { id } = old.task;
   const { status, retries } = await queue.task(id);
   context.expectEqual(
@@ -81,7 +81,7 @@ async function voidLease(context: CheckContext, queue: Queue, old: Grant): Promi
 async function refused(queue: Queue, old: Grant): Promise<void> {
   const what = `completing ${old.task.id} under ${old.leaseId}, a lease from before the crash`;
   await queue.expectUnchanged(old.task.id, what, async () =>
-    queue.expectLost(await queue.complete(old, 'late'), what),
+    queue.expectLeaseLost(await queue.complete(old, 'late'), what),
   );
 }
 

@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Queue } from '../queue.ts';
-import { calm, poisoned } from '../settings.ts';
+import { longTimeouts, poisoned } from '../settings.ts';
 
 const MAX_RETRIES = Number(poisoned.MAX_RETRIES);
 
@@ -23,7 +23,7 @@ export const check: Check = {
     const fails = await queue.add({ op: 'fail', times: 99 });
     await deliverUntilFailed(context, queue, fails.id, true);
     // That failure was the last request before the crash. From here on, leases don't have to run out.
-    await context.faults.restart('broker', { settings: { ...calm } });
+    await context.faults.restart('broker', { settings: { ...longTimeouts } });
     queue.voidLeases();
     const ids = [killer.id, fails.id];
     for (const id of ids) {

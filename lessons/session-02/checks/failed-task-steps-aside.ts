@@ -1,8 +1,8 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { CLOCK_GRAIN_MS, Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
-const SHORTEST_PAUSE_MS = Number(calm.BACKOFF_BASE_MS) / 2;
+const SHORTEST_PAUSE_MS = Number(longTimeouts.BACKOFF_BASE_MS) / 2;
 
 export const check: Check = {
   id: 'failed-task-steps-aside',
@@ -13,9 +13,9 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/03-queue-system.md#failure-and-backoff',
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const queue = new Queue(context, calm);
+    const queue = new Queue(context, longTimeouts);
     const [failing, behind] = [await queue.add('burns'), await queue.add('is fine')];
     const first = await queue.expectLease('w1', 'two are waiting');
     context.expectEqual(first.task.id, failing.id, 'the id of the task that is given out first, the oldest,');
@@ -33,7 +33,7 @@ export const check: Check = {
     );
     const late = 'the lease under which it failed, used again';
     await queue.expectUnchanged(failing.id, late, async () =>
-      queue.expectLost(await queue.complete(first), late),
+      queue.expectLeaseLost(await queue.complete(first), late),
     );
     const second = await queue.lease('w2');
     context.expect(second !== undefined, {
@@ -55,7 +55,7 @@ export const check: Check = {
     async function expectPause(id: string, gotAt: number): Promise<void> {
       const pauseMs = gotAt - failedAt;
       context.expect(id !== failing.id || pauseMs >= SHORTEST_PAUSE_MS - CLOCK_GRAIN_MS, {
-        expected: `${failing.id} waits at least ${SHORTEST_PAUSE_MS} ms after it failed (BACKOFF_BASE_MS is ${calm.BACKOFF_BASE_MS})`,
+        expected: `${failing.id} waits at least ${SHORTEST_PAUSE_MS} ms after it failed (BACKOFF_BASE_MS is ${longTimeouts.BACKOFF_BASE_MS})`,
         seen: `it was given out again after ${Math.round(pauseMs)} ms`,
         about: { values: [failing.id] },
       });

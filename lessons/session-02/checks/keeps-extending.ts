@@ -1,13 +1,13 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
-const settings = { ...calm, LEASE_MS: '900' } as const;
+const settings = { ...longTimeouts, LEASE_MS: '900' } as const;
 /** Longer than the check, ms. */
 const WORK_MS = 600_000;
 
-export const check = step({
+export const check = stageCheck({
   id: 'keeps-extending',
   promise: 'A worker keeps extending its lease, even after an extension has failed',
   services: ['broker', 'worker1'],

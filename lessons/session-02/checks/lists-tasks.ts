@@ -1,15 +1,15 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'lists-tasks',
   promise: 'The broker lists and counts its tasks',
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const queue = new Queue(context, calm);
+    const queue = new Queue(context, longTimeouts);
     for (const dish of ['soup', 'pasta']) await queue.add(dish);
     context.expectEqual(
       (await queue.tasks()).map((task) => task?.payload),

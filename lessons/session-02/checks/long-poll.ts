@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { CLOCK_GRAIN_MS, Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
 const SHORT_MS = 200;
 const LONG_MS = 20_000;
@@ -14,9 +14,9 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/03-queue-system.md#workers',
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const queue = new Queue(context, calm);
+    const queue = new Queue(context, longTimeouts);
     await waitsInVain(context, queue);
     await hearsOfATask(context, queue);
   },

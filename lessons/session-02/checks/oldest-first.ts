@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type Grant, Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'oldest-first',
@@ -11,9 +11,9 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/03-queue-system.md#leases',
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const queue = new Queue(context, calm);
+    const queue = new Queue(context, longTimeouts);
     const tasks = [];
     for (const dish of ['soup', 'pasta', 'cake']) tasks.push(await queue.add({ dish }));
     const grants: Grant[] = [];

@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type Grant, inParallel, Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
 const TASKS = 200;
 const WORKERS = 16;
@@ -14,9 +14,9 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/03-queue-system.md#leases',
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const queue = new Queue(context, calm);
+    const queue = new Queue(context, longTimeouts);
     const ids = Array.from({ length: TASKS }, () => context.unique('shared'));
     await inParallel(ids, WORKERS, async (id) => void (await queue.add(null, id)));
     const grants: Grant[] = [];

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { brief } from '../../shared/brief.ts';
 import { Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
 const COPIES = 8;
 
@@ -14,9 +14,9 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/03-queue-system.md#one-task-for-one-id',
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const queue = new Queue(context, calm);
+    const queue = new Queue(context, longTimeouts);
     await oneAfterTheOther(context, queue);
     await allAtOnce(context, queue);
     await otherData(context, queue);

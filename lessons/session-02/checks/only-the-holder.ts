@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { type Grant, Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'only-the-holder',
@@ -11,9 +11,9 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/03-queue-system.md#fencing-tokens',
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const queue = new Queue(context, calm);
+    const queue = new Queue(context, longTimeouts);
     const tasks = [await queue.add({ n: 1 }), await queue.add({ n: 2 }), await queue.add({ n: 3 })];
     const grant = await queue.expectLease('w1', 'three are waiting');
     const foreign = await queue.expectLease('w2', 'two are waiting');
@@ -42,7 +42,7 @@ async function refusesOthers(queue: Queue, grant: Grant, foreign: Grant): Promis
     ] as const) {
       const what = `POST /task/${id}/${action} with the lease ${leaseId} (the current one is ${grant.leaseId})`;
       await queue.expectUnchanged(id, what, async () => {
-        queue.expectLost(
+        queue.expectLeaseLost(
           await queue.broker.call('POST', `/task/${id}/${action}`, { leaseId, ...fields }),
           what,
         );
@@ -54,7 +54,7 @@ async function refusesOthers(queue: Queue, grant: Grant, foreign: Grant): Promis
 async function refusesUnleased(queue: Queue, never: Grant): Promise<void> {
   const what = `completing ${never.task.id}, which no worker holds`;
   await queue.expectUnchanged(never.task.id, what, async () =>
-    queue.expectLost(await queue.complete(never, 'x'), what),
+    queue.expectLeaseLost(await queue.complete(never, 'x'), what),
   );
 }
 

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { failAfterEachMessage, type Operation } from '../../shared/power-failure.ts';
 import { type Grant, Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'power-failure',
@@ -15,10 +15,10 @@ export const check: Check = {
   world: 'rough',
   worthKeeping: 'It tries every moment, and the other checks only one.',
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   liveCannotShow: 'whether a node calls fsync',
   async run(context: CheckContext) {
-    const queue = new Queue(context, calm);
+    const queue = new Queue(context, longTimeouts);
     const count = await failAfterEachMessage(context, ['broker'], () => everythingAtOnce(context, queue));
     context.fact(`the power failed at ${count} different moments`);
   },

@@ -1,9 +1,9 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
 import { working } from '../settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'producer-adds',
   promise: 'The producer adds its tasks',
   services: ['broker', 'producer'],

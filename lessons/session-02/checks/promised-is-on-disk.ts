@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { startLoad } from '../load.ts';
 import { Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
 const CLIENTS = 12;
 const ENOUGH = 40;
@@ -17,9 +17,9 @@ export const check: Check = {
   chapter: 'fundamentals/03-queue-system.md#write-before-you-promise',
   live: 'a real process is killed, and its disk is real',
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const queue = new Queue(context, calm);
+    const queue = new Queue(context, longTimeouts);
     // Writing a large record takes a moment, so a response that doesn't wait for the disk comes too early.
     const filler = 'x'.repeat(LARGE);
     const heavy = startLoad(context, queue.broker, 3, (id) => ({ id, filler }));

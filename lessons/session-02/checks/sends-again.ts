@@ -1,12 +1,12 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
 /** No lease runs out, so a report that's dropped is never made up for. */
-const settings = { ...calm, PRODUCER_TASKS: '2', TASK_INTERVAL_MS: '10' } as const;
+const settings = { ...longTimeouts, PRODUCER_TASKS: '2', TASK_INTERVAL_MS: '10' } as const;
 
-export const check = step({
+export const check = stageCheck({
   id: 'sends-again',
   promise: 'After a 5xx, a worker and the producer send the same request again',
   services: ['broker', 'worker1', 'producer'],

@@ -82,7 +82,7 @@ async function expectReportsRefused(
   for (const action of ['complete', 'fail', 'extend']) {
     const body = { leaseId, result: 'late', error: 'late' };
     const what = `POST /task/${task.id}/${action} under the lease ${leaseId}, which ran out`;
-    queue.expectLost(await queue.broker.call('POST', `/task/${task.id}/${action}`, body), what);
+    queue.expectLeaseLost(await queue.broker.call('POST', `/task/${task.id}/${action}`, body), what);
   }
   const { result, error } = await queue.task(task.id);
   context.expect(result !== 'late' && error !== 'late', {

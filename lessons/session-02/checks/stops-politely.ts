@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectPoliteEnd } from '../../shared/polite-end.ts';
 import { Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
 /** Workers that are waiting for a task when the signal comes. */
 const WAITING = 8;
@@ -17,9 +17,9 @@ export const check: Check = {
   chapter: 'promises/every-node.md#stopping',
   live: 'a real process gets a real signal',
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const queue = new Queue(context, calm);
+    const queue = new Queue(context, longTimeouts);
     const kept: string[] = [];
     for (let n = 0; n < 5; n++) kept.push((await queue.add(n)).id);
     await Promise.all(kept.map(() => queue.expectLease('w1', 'tasks are waiting')));

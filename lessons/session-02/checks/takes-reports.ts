@@ -1,15 +1,15 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'takes-reports',
   promise: 'A worker can extend its lease, and complete or fail its task',
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const queue = new Queue(context, calm);
+    const queue = new Queue(context, longTimeouts);
     for (const [action, fields, status, retries] of [
       ['extend', {}, 'processing', 0],
       ['complete', { result: 'hot' }, 'completed', 0],

@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 import { type Files, tornWrites } from '../torn-write.ts';
 
 export const check: Check = {
@@ -12,9 +12,9 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/03-queue-system.md#after-a-crash',
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const queue = new Queue(context, calm);
+    const queue = new Queue(context, longTimeouts);
     const ids: string[] = [];
     const torn = new Set<string>();
     for (const cut of ['middle', 'end'] as const) {
@@ -23,7 +23,7 @@ export const check: Check = {
       await context.faults.restart('broker');
       // A lease changes an old task. With a new one, a snapshot of all tasks could look like a log that grows.
       // A new Queue, because the lease of the last round may never have happened.
-      const { task } = await new Queue(context, calm).expectLease('w1', 'several are waiting');
+      const { task } = await new Queue(context, longTimeouts).expectLease('w1', 'several are waiting');
       const writes = tornWrites(before, await killAndRead(context), task.id, cut);
       if (writes.length === 0) await context.faults.restart('broker');
       // Only one of these files was really written first, so a broker that survives any of them is right.

@@ -1,5 +1,5 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { type Grant, Queue } from '../queue.ts';
 
 const settings = {
@@ -12,7 +12,7 @@ const settings = {
 const SOON_MS = 2_000;
 const WAIT_MS = 30_000;
 
-export const check = step({
+export const check = stageCheck({
   id: 'wakes-waiting-workers',
   promise: 'A waiting worker gets a task as soon as its pause ends, or its lease runs out',
   hints: [

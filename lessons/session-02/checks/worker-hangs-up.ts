@@ -1,13 +1,13 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { postAndHangUp } from '../../shared/hang-up.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
 /** How long the broker gets to notice that a connection is closed, ms. If the first time isn't enough, it gets the second. */
 const NOTICED_MS = [100, 1_000];
 
-export const check = step({
+export const check = stageCheck({
   id: 'worker-hangs-up',
   promise: 'A worker that has hung up gets no task',
   hints: [
@@ -15,9 +15,9 @@ export const check = step({
     'Right before you lease a task to a waiting worker, make sure that its connection is still open.',
   ],
   services: ['broker'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const queue = new Queue(context, calm);
+    const queue = new Queue(context, longTimeouts);
     let lost = '';
     for (const ms of NOTICED_MS) {
       await postAndHangUp(context, 'broker', '/lease', { worker: 'gone', waitMs: 30_000 });

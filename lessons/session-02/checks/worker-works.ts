@@ -1,15 +1,15 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { ODD_ID, Queue } from '../queue.ts';
-import { calm } from '../settings.ts';
+import { longTimeouts } from '../settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'worker-works',
   promise: 'A worker completes one task after another',
   services: ['broker', 'worker1'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const queue = new Queue(context, calm);
+    const queue = new Queue(context, longTimeouts);
     for (const dish of ['soup', ODD_ID]) {
       const { id } = await queue.add(dish, context.unique(dish));
       const done = await queue.expectCompleted(`worker1 completes ${id}`, [id]);

@@ -1,13 +1,13 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
 import { below } from '../../shared/rng.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { padded } from '../../shared/swarm.ts';
 import { startLoad } from '../load.ts';
 import { ODD_ID, Queue } from '../queue.ts';
 import { WORKERS, working } from '../settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'workers-go-on',
   promise: 'Whatever happens to nodes and links, the workers get every task done',
   world: 'rough',

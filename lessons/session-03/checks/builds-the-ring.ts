@@ -1,10 +1,10 @@
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { expectFields } from '../../store/expect-fields.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ringPoints } from '../ring-rule.ts';
 import { ring } from '../settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'builds-the-ring',
   promise: "A node knows every node's points on the ring",
   services: NODES,

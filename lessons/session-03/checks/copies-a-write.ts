@@ -1,9 +1,9 @@
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { NODES } from '../../store/nodes.ts';
 import { refusing } from '../settings.ts';
 import { Store } from '../store.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'copies-a-write',
   promise: 'With REPLICAS=3, a write reaches all three owners',
   services: NODES,

@@ -1,6 +1,6 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { repeatUntil } from '../../shared/repeat-until.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { expectFields } from '../../store/expect-fields.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ringRule } from '../ring-rule.ts';
@@ -10,7 +10,7 @@ import { Store } from '../store.ts';
 const BEFORE = ['node1', 'node2'];
 const KEYS = Array.from({ length: 30 }, (_, n) => `key-${n}`);
 
-export const check = step({
+export const check = stageCheck({
   id: 'copy-fails',
   promise: "If a key can't be copied to its new owner, the ring stays as it was",
   hints: [

@@ -1,12 +1,12 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { withEachNodeDown } from '../../shared/each-node-down.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ringRule } from '../ring-rule.ts';
 import { available } from '../settings.ts';
 import { Store } from '../store.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'finds-a-live-owner',
   promise: "MODE=ap with two owners: a node forwards a request to the owner that's still up",
   services: NODES,

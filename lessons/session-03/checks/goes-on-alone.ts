@@ -1,9 +1,9 @@
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { NODES } from '../../store/nodes.ts';
 import { available } from '../settings.ts';
 import { Store } from '../store.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'goes-on-alone',
   promise: "MODE=ap: an owner that's cut off still serves reads and writes",
   services: NODES,

@@ -1,10 +1,10 @@
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { expectFields } from '../../store/expect-fields.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ring } from '../settings.ts';
 import { Store } from '../store.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'hands-over-keys',
   promise: 'Before the ring changes, the new owners get their keys',
   services: NODES,

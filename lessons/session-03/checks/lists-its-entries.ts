@@ -1,9 +1,9 @@
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ring } from '../settings.ts';
 import { Store } from '../store.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'lists-its-entries',
   promise: 'A node lists the entries that it holds',
   services: NODES,

@@ -1,9 +1,9 @@
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { NODES } from '../../store/nodes.ts';
 import { refusing } from '../settings.ts';
 import { Store } from '../store.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'owners-catch-up',
   promise: 'An owner that was cut off catches up, even if nobody reads or writes',
   services: NODES,

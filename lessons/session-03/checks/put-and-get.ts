@@ -1,9 +1,9 @@
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { expectFields } from '../../store/expect-fields.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ring } from '../settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'put-and-get',
   promise: 'A node stores a value and returns it',
   services: NODES,

@@ -1,11 +1,11 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { tooBusy } from '../../shared/too-busy.ts';
 import { NODES } from '../../store/nodes.ts';
 import { refusing } from '../settings.ts';
 import { Store } from '../store.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'same-version',
   promise: 'MODE=cp: if two writes have the same version, all owners keep the same one',
   services: NODES,

@@ -1,11 +1,11 @@
 import { killAll } from '../../shared/kill-all.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { expectFields } from '../../store/expect-fields.ts';
 import { NODES } from '../../store/nodes.ts';
 import { ring } from '../settings.ts';
 import { Store } from '../store.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'takes-a-new-ring',
   promise: 'All nodes switch to a new ring, and still have it after a crash',
   services: NODES,

@@ -3,7 +3,7 @@ import { readsAndWrites, withEachNodeDown } from '../../shared/each-node-down.ts
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'any-node-can-fail',
@@ -14,7 +14,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/06-replication.md#who-next',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   run: (context: CheckContext) =>
     withEachNodeDown(context, readsAndWrites(context, new KeyValues(context)), new StoreCluster(context)),
 };

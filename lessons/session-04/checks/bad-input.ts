@@ -3,7 +3,7 @@ import { type BadRequest, expectRefused } from '../../shared/bad-requests.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 const BAD_REQUESTS: BadRequest[] = [
   ['PUT', '/bad', '{"value":', 400, 'bad_json'],
@@ -29,7 +29,7 @@ export const check: Check = {
   ],
   chapter: 'promises/store.md#keys',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping: 'The routes are given; the check shows learners who change them what broke.',
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);

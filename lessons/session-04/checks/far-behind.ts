@@ -3,7 +3,7 @@ import { expectInLog } from '../../shared/acknowledged.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { pathOf } from '../../store/key-values.ts';
 import { NODES, without } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 import { startWriters } from '../../store/writers.ts';
 
 const CLIENTS = 40;
@@ -31,7 +31,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/06-replication.md#catching-up',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping: "It's how a follower falls behind in real life; what-fits-is-taken is narrower.",
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);

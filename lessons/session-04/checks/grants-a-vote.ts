@@ -1,12 +1,12 @@
-import { quiet, SUBJECT } from '../../shared/peer.ts';
-import { step } from '../../shared/stages.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { StorePeer } from '../../store/peer.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'grants-a-vote',
   promise: 'A node votes for the first candidate of each term',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context) {
     const peer = await StorePeer.meet(context);
     await peer.expectVote(true, peer.term, 'node2', 'the first candidate');

@@ -3,7 +3,7 @@ import { expectInLog } from '../../shared/acknowledged.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
 import { NODES, without } from '../../store/nodes.ts';
-import { ELECTION_MAX_MS, electing } from '../../store/settings.ts';
+import { ELECTION_MAX_MS, withElections } from '../../store/settings.ts';
 import { startWriters } from '../../store/writers.ts';
 
 const CLIENTS = 5;
@@ -20,7 +20,7 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#who-next',
   live: 'a real leader is killed, and the others go on',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping:
     'This is what the session is about. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(context: CheckContext) {

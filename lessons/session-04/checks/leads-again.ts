@@ -1,6 +1,6 @@
 import type { CheckContext, NodeResponse } from '../../../src/verify/authoring.ts';
-import { SUBJECT } from '../../shared/peer.ts';
-import { step } from '../../shared/stages.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { tooBusy } from '../../shared/too-busy.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { Followers } from '../../store/followers.ts';
@@ -14,7 +14,7 @@ const DRAFTS = 3;
 /** How long node1 gets to act on a request or a response on an idle machine, ms. */
 const MOMENT_MS = 200;
 
-export const check = step({
+export const check = stageCheck({
   id: 'leads-again',
   promise: 'A node that leads again counts nothing that its followers confirmed in an earlier term',
   hints: [
@@ -27,10 +27,10 @@ export const check = step({
   liveCannotShow: 'what a leader remembers about its followers in a cluster of five',
   ...campaigning,
   async run(context: CheckContext) {
-    const others = context.services.filter((node) => node !== SUBJECT);
+    const others = context.services.filter((node) => node !== NODE_UNDER_TEST);
     await Promise.all(context.services.map((node) => context.faults.kill(node)));
     const followers = await Followers.play(context, others);
-    await context.faults.restart(SUBJECT, { wipe: true });
+    await context.faults.restart(NODE_UNDER_TEST, { wipe: true });
     // Along with node1, each of the first two groups is one node short of a majority, and the third one is enough.
     const short = others.length / 2 - 1;
     const [prompt, loyal, late] = [
@@ -49,13 +49,13 @@ export const check = step({
     await context.holds(
       'old responses commit nothing',
       async () => {
-        const { commitIndex } = (await context.node(SUBJECT).call('GET', '/health')).body ?? {};
+        const { commitIndex } = (await context.node(NODE_UNDER_TEST).call('GET', '/health')).body ?? {};
         if (!(commitIndex > other.index)) return undefined;
         return {
-          expected: `${SUBJECT} commits nothing after entry ${other.index}, because no majority has confirmed that in term ${term}`,
+          expected: `${NODE_UNDER_TEST} commits nothing after entry ${other.index}, because no majority has confirmed that in term ${term}`,
           seen: `its commitIndex is ${commitIndex}: in term ${base.term}, followers confirmed other entries at that index`,
           impact: `entry ${commitIndex} counts as committed, although most nodes don't have it`,
-          about: { nodes: [SUBJECT], fields: { type: 'Replicate' } },
+          about: { nodes: [NODE_UNDER_TEST], fields: { type: 'Replicate' } },
           conclusive: true,
         };
       },
@@ -79,7 +79,7 @@ export const check = step({
 async function writeDrafts(context: CheckContext, followers: Followers, prompt: string[], late: string[]) {
   const cluster = new StoreCluster(context);
   const { term } = await followers.leads();
-  const { version } = await new KeyValues(context).write(SUBJECT, 'before', 0);
+  const { version } = await new KeyValues(context).write(NODE_UNDER_TEST, 'before', 0);
   const base = { index: version + 1, term };
   const written = Promise.withResolvers<void>();
   const released = Promise.withResolvers<void>();
@@ -97,18 +97,18 @@ async function writeDrafts(context: CheckContext, followers: Followers, prompt: 
     if (end > base.index && late.includes(to)) await released.promise;
     return reply;
   };
-  const write = (key: string) => context.node(SUBJECT).try('PUT', pathOf(key), { value: 1 });
+  const write = (key: string) => context.node(NODE_UNDER_TEST).try('PUT', pathOf(key), { value: 1 });
   const unlessDeposed = (what: string, isDone: () => boolean) =>
     context.eventually(what, async () => {
-      const health = await cluster.health(SUBJECT);
+      const health = await cluster.health(NODE_UNDER_TEST);
       if (health?.role !== 'leader' || health.term !== term)
-        tooBusy(context, `${SUBJECT} stepped down before it could send its entries.`);
+        tooBusy(context, `${NODE_UNDER_TEST} stepped down before it could send its entries.`);
       return isDone();
     });
 
   void write('committed').catch(() => {});
   await unlessDeposed(
-    `${SUBJECT} sends a new entry to all followers`,
+    `${NODE_UNDER_TEST} sends a new entry to all followers`,
     () => hasBase.size === followers.names.length,
   );
   const responses: NodeResponse[] = [];
@@ -119,7 +119,7 @@ async function writeDrafts(context: CheckContext, followers: Followers, prompt: 
     );
   await context.elapse(context.scaleTimeout(MOMENT_MS));
   written.resolve();
-  await unlessDeposed(`${SUBJECT} sends its other entries`, () =>
+  await unlessDeposed(`${NODE_UNDER_TEST} sends its other entries`, () =>
     [...prompt, ...late].every((node) => hasDrafts.has(node)),
   );
   await context.elapse(context.scaleTimeout(MOMENT_MS));

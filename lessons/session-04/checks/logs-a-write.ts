@@ -1,14 +1,14 @@
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'logs-a-write',
   promise: 'The leader begins its log with an empty entry, and adds each write',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context) {
     const cluster = new StoreCluster(context);
     const store = new KeyValues(context);

@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues, pathOf } from '../../store/key-values.ts';
 import { NODES, without } from '../../store/nodes.ts';
-import { ELECTION_MAX_MS, electing } from '../../store/settings.ts';
+import { ELECTION_MAX_MS, withElections } from '../../store/settings.ts';
 
 const DRAFTS = 3;
 
@@ -15,7 +15,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/06-replication.md#who-may-not',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const store = new KeyValues(context);

@@ -3,7 +3,7 @@ import { type Acknowledged, expectInLog } from '../../shared/acknowledged.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
 import { NODES, without } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 const WRITES = 10;
 /** A healthy majority responds sooner than this, even if a third node is slow, ms. */
@@ -19,7 +19,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const store = new KeyValues(context);

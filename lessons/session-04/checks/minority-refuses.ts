@@ -3,7 +3,7 @@ import { brief } from '../../shared/brief.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 /** A response must not take longer than this on an idle machine, ms. */
 const BOUND_MS = 4_000;
@@ -18,7 +18,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const store = new KeyValues(context);

@@ -4,7 +4,7 @@ import { expectMaybeWhenLost } from '../../shared/lost-response.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { pathOf } from '../../store/key-values.ts';
 import { NODES, without } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'not-in-circles',
@@ -15,7 +15,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/04-data-partitioning.md#any-node-will-do',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping: 'Forwarding is given; the check shows learners who change it what broke.',
   async run(context: CheckContext) {
     const { node: leader } = await new StoreCluster(context).leader();

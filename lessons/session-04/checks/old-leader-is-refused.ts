@@ -1,5 +1,5 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { StorePeer } from '../../store/peer.ts';
 
 export const check: Check = {
@@ -10,8 +10,8 @@ export const check: Check = {
     "takeOver gets the sender's term and this node's term. Which of them is over?",
   ],
   chapter: 'data-store/06-replication.md#who-next',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context: CheckContext) {
     const peer = await StorePeer.meet(context);
     const { end, term: old } = peer;

@@ -1,5 +1,5 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { StorePeer } from '../../store/peer.ts';
 
 export const check: Check = {
@@ -10,8 +10,8 @@ export const check: Check = {
     "shouldGrantVote: a candidate from an earlier term gets no vote, and votedFor says who got this term's. The same candidate may ask twice, because the first response can get lost.",
   ],
   chapter: 'data-store/06-replication.md#who-next',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context: CheckContext) {
     const peer = await StorePeer.meet(context);
     const { term } = peer;
@@ -23,8 +23,8 @@ export const check: Check = {
       'node2',
       'which asks again because the first response may have gotten lost',
     );
-    await context.faults.kill(SUBJECT);
-    await context.faults.restart(SUBJECT);
+    await context.faults.kill(NODE_UNDER_TEST);
+    await context.faults.restart(NODE_UNDER_TEST);
     await peer.expectVote(false, term, 'node3', 'when it voted for node2 and was then killed');
     const responseTerm = await peer.expectVote(
       false,

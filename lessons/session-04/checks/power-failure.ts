@@ -4,7 +4,7 @@ import { failAfterEachMessage, failWithSlowDisks, type Operation } from '../../s
 import { StoreCluster } from '../../store/cluster.ts';
 import { pathOf } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 /** The pause between two reads of a key that's being written, ms. */
 const POLL_MS = 200;
@@ -21,7 +21,7 @@ export const check: Check = {
   world: 'rough',
   worthKeeping: 'It tries every moment, and the other checks only one.',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   liveCannotShow: 'whether a node calls fsync',
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);

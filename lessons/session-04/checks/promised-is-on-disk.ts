@@ -4,7 +4,7 @@ import { killAll } from '../../shared/kill-all.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 const WRITES = 12;
 
@@ -18,7 +18,7 @@ export const check: Check = {
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
   live: 'real processes are killed, and their disks are real',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const store = new KeyValues(context);

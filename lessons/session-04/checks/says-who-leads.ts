@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES } from '../../store/nodes.ts';
-import { ELECTION_MAX_MS, electing } from '../../store/settings.ts';
+import { ELECTION_MAX_MS, withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'says-who-leads',
@@ -12,7 +12,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/06-replication.md#who-next',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const { node, term } = await new StoreCluster(context).leader({ withinMs: 6 * ELECTION_MAX_MS });
     context.fact(`${node} leads in term ${term}, and all three say so`);

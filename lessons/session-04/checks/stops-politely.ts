@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectPoliteEnd } from '../../shared/polite-end.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'stops-politely',
@@ -14,7 +14,7 @@ export const check: Check = {
   chapter: 'promises/every-node.md#stopping',
   live: 'a real process gets a real signal',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping:
     'The code that stops a node is given; the check shows learners whether their own code holds it up.',
   async run(context: CheckContext) {

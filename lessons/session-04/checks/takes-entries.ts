@@ -1,12 +1,12 @@
-import { quiet, SUBJECT } from '../../shared/peer.ts';
-import { step } from '../../shared/stages.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { StorePeer } from '../../store/peer.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'takes-entries',
   promise: "A follower adds the leader's entries to its log",
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context) {
     const peer = await StorePeer.meet(context);
     const entries = peer.entries(peer.end.index, Array<number>(256).fill(peer.term), 'color');

@@ -3,7 +3,7 @@ import { expectInLog } from '../../shared/acknowledged.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 import { startWriters } from '../../store/writers.ts';
 
 const WRITES = 60;
@@ -17,7 +17,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/06-replication.md#one-list',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const store = new KeyValues(context);

@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectVotesForNewerLogs } from '../../shared/newer-logs.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { StorePeer } from '../../store/peer.ts';
 
 export const check: Check = {
@@ -11,8 +11,8 @@ export const check: Check = {
     'In shouldGrantVote, compare lastLogTerm first. If the terms differ, the later one wins. If not, the larger lastLogIndex does, and a tie is good enough.',
   ],
   chapter: 'data-store/06-replication.md#who-may-not',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   worthKeeping: 'It names the cause of what long-wrong-log shows in a cluster.',
   run: async (context: CheckContext) => expectVotesForNewerLogs(context, await StorePeer.meet(context)),
 };

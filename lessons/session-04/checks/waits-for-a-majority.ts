@@ -1,17 +1,17 @@
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 /** Long enough for a write to be in the leader's log, ms. */
 const WRITTEN_MS = 100;
 
-export const check = step({
+export const check = stageCheck({
   id: 'waits-for-a-majority',
   promise: "The leader doesn't acknowledge or show a write that no follower has",
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context) {
     const store = new KeyValues(context);
     const { node } = await new StoreCluster(context).leader();

@@ -1,5 +1,5 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { position } from '../../shared/position.ts';
 import { StorePeer } from '../../store/peer.ts';
 
@@ -11,8 +11,8 @@ export const check: Check = {
     'takeOver: log.termAt(prevIndex) must be prevTerm. Then call log.merge, await log.sync, and return true. merge keeps entries that are the same.',
   ],
   chapter: 'data-store/06-replication.md#catching-up',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   liveCannotShow: 'whether a node calls fsync',
   async run(context: CheckContext) {
     const peer = await StorePeer.meet(context);
@@ -35,8 +35,8 @@ export const check: Check = {
     const replacing = `entries ${two.index}, which it has, and ${other.index}, which differs from its own`;
     await peer.expectAccepted(replacing, position(one), [two, other, last], next);
     // Kills the node before anything else can write the entries to disk.
-    await context.faults.kill(SUBJECT);
-    await context.faults.restart(SUBJECT);
+    await context.faults.kill(NODE_UNDER_TEST);
+    await context.faults.restart(NODE_UNDER_TEST);
     await peer.expectLog([one, two, other, last], 'after it accepted them and was killed');
     const lateCopy = `a late message that ends with entry ${two.index}, the last one of its term`;
     await peer.expectAccepted(lateCopy, position(one), [two], next);

@@ -1,13 +1,13 @@
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'wins-an-election',
   promise: 'A node that hears from no leader runs for election, and wins',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context) {
     const cluster = new StoreCluster(context);
     await context.eventually('some node has the role "leader" in its health', async () => {

@@ -3,7 +3,7 @@ import { expectWrittenAnywhere } from '../../shared/written-anywhere.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'written-anywhere',
@@ -14,7 +14,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/06-replication.md#one-list',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   run: (context) =>
     expectWrittenAnywhere(context, new StoreCluster(context), new KeyValues(context), (leader) =>
       context.terminate(leader),

@@ -4,7 +4,7 @@ import { tooBusy } from '../../shared/too-busy.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES, without } from '../../store/nodes.ts';
 import { SessionClient } from '../../store/session-client.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 const WRITES = 5;
 
@@ -18,7 +18,7 @@ export const check: Check = {
   chapter: 'data-store/07-consistency.md#acknowledged-by-whom',
   live: 'the copies are on real nodes',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const client = new SessionClient(context);

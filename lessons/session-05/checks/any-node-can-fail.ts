@@ -4,7 +4,7 @@ import { StoreCluster } from '../../store/cluster.ts';
 import { expectEventually } from '../../store/expect-eventually.ts';
 import { NODES } from '../../store/nodes.ts';
 import { SessionClient } from '../../store/session-client.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'any-node-can-fail',
@@ -15,7 +15,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/07-consistency.md#ask-a-majority',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   run(context: CheckContext) {
     const requests = async (node: string, when: string) => {
       const client = new SessionClient(context);

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 const CASES: [method: string, query: string, token: string | undefined][] = [
   ['GET', '?consistency=strongest', undefined],
@@ -21,7 +21,7 @@ export const check: Check = {
   ],
   chapter: 'promises/store.md#levels',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     await new StoreCluster(context).leader();
     for (const node of NODES) {

@@ -3,7 +3,7 @@ import { StoreCluster } from '../../store/cluster.ts';
 import { expectEventually } from '../../store/expect-eventually.ts';
 import { NODES, without } from '../../store/nodes.ts';
 import { SessionClient } from '../../store/session-client.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'eventual-reads-alone',
@@ -14,7 +14,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/07-consistency.md#the-ladder',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const client = new SessionClient(context);

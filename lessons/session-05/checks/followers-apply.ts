@@ -1,15 +1,15 @@
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { expectEventually } from '../../store/expect-eventually.ts';
 import { expectFields } from '../../store/expect-fields.ts';
 import { KeyValues } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'followers-apply',
   promise: 'Every node applies committed entries, and serves eventual reads on its own',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context) {
     await new KeyValues(context).write('node1', 'color', 'blue');
     for (const node of NODES) {

@@ -1,15 +1,15 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES, without } from '../../store/nodes.ts';
 import { SessionClient } from '../../store/session-client.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'forwards-the-level',
   promise: "A follower that's behind forwards a session read, and a write keeps its ack when it's forwarded",
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const client = new SessionClient(context);

@@ -1,16 +1,16 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { decided } from '../../shared/repeat-until.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'gives-a-token',
   promise: 'Every read and write returns a session token',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const store = new KeyValues(context);
     await new StoreCluster(context).leader();

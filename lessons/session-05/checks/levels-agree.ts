@@ -5,7 +5,7 @@ import { expectEventually } from '../../store/expect-eventually.ts';
 import { LEVELS, type Level } from '../../store/key-values.ts';
 import { NODES } from '../../store/nodes.ts';
 import { SessionClient } from '../../store/session-client.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 const FRESH: readonly Level[] = ['session', 'quorum', 'strong'];
 
@@ -18,7 +18,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/07-consistency.md#the-ladder',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const { node: leader } = await new StoreCluster(context).leader();
     const client = new SessionClient(context);

@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { startRecordedClients } from '../../shared/histories.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES } from '../../store/nodes.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 import { strongWorkload } from '../../store/workload.ts';
 
 const CLIENTS = 5;
@@ -18,7 +18,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/07-consistency.md#as-if-there-were-one',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping:
     'It catches bugs that no one has thought of. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(context: CheckContext) {

@@ -1,5 +1,5 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { expectEventually } from '../../store/expect-eventually.ts';
 import { StorePeer } from '../../store/peer.ts';
 import { SessionClient } from '../../store/session-client.ts';
@@ -12,8 +12,8 @@ export const check: Check = {
     "Read from this.#keyValues, not from the log. The leader's commitIndex counts only as far as this node's log is known to match the leader's.",
   ],
   chapter: 'data-store/07-consistency.md#the-ladder',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context: CheckContext) {
     const peer = await StorePeer.meet(context);
     const client = new SessionClient(context);
@@ -22,12 +22,16 @@ export const check: Check = {
     const [one, two] = peer.entries(end.index, [term, term], mark);
     const eventual = { level: 'eventual' } as const;
     const misses = async (key: string, when: string) =>
-      context.expectStatus(await client.get(SUBJECT, key, eventual), 404, `GET of ${key} at node1, ${when},`);
+      context.expectStatus(
+        await client.get(NODE_UNDER_TEST, key, eventual),
+        404,
+        `GET of ${key} at node1, ${when},`,
+      );
 
     await peer.append(end, [one, two]);
     await misses(one.key!, 'when it is in the log, but not yet known to be committed');
     await peer.heartbeat(term, { commitIndex: one.index });
-    await expectEventually(context, SUBJECT, one.key!, one.value);
+    await expectEventually(context, NODE_UNDER_TEST, one.key!, one.value);
     await misses(two.key!, 'which comes after the committed entries');
     // Another leader has a different entry at that index, and has committed it. node1 doesn't have it yet.
     await peer.heartbeat(term + 1, { from: 'node3', commitIndex: two.index });

@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES, without } from '../../store/nodes.ts';
 import { SessionClient } from '../../store/session-client.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'quorum-sees-it',
@@ -13,7 +13,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/07-consistency.md#ask-a-majority',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const { node: leader } = await cluster.leader();

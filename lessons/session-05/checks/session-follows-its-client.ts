@@ -1,10 +1,10 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { decided } from '../../shared/repeat-until.ts';
 import { StoreCluster } from '../../store/cluster.ts';
-import { Guarantees } from '../../store/guarantees.ts';
+import { SessionGuarantees } from '../../store/guarantees.ts';
 import { NODES, without } from '../../store/nodes.ts';
 import { SessionClient } from '../../store/session-client.ts';
-import { electing } from '../../store/settings.ts';
+import { withElections } from '../../store/settings.ts';
 
 /** How long a message to the slow follower takes, ms. A client's pause between two requests is shorter. */
 const SLOW_MS = 80;
@@ -20,7 +20,7 @@ export const check: Check = {
   chapter: 'data-store/07-consistency.md#a-slip-of-paper',
   live: 'a real client moves between real nodes',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const { node: leader } = await new StoreCluster(context).leader();
     const [slow, other] = without(leader) as [string, string];
@@ -29,7 +29,7 @@ export const check: Check = {
     const clients = ['Ann', 'Ben'].map((name) => ({
       name,
       client: new SessionClient(context),
-      guarantees: new Guarantees(context, name),
+      guarantees: new SessionGuarantees(context, name),
     }));
     const keys = [context.unique('ann'), context.unique('ben')];
     let reads = 0;

@@ -1,21 +1,21 @@
-import { quiet, SUBJECT } from '../../shared/peer.ts';
-import { step } from '../../shared/stages.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { expectEventually } from '../../store/expect-eventually.ts';
 import { expectFields } from '../../store/expect-fields.ts';
 import { StorePeer } from '../../store/peer.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'tells-its-lag',
   promise: 'A node says how far behind it is',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context) {
     const peer = await StorePeer.meet(context);
     const [first, second] = peer.entries(0, [peer.term, peer.term], 'color');
     await peer.expectAccepted('two entries', peer.end, [first!, second!], { leaderCommit: 1 });
     await peer.heartbeat(peer.term, { commitIndex: 1, lastLogIndex: 2 });
-    await expectEventually(context, SUBJECT, first!.key!, first!.value);
-    await expectFields(context, SUBJECT, 'GET /_lag', {
+    await expectEventually(context, NODE_UNDER_TEST, first!.key!, first!.value);
+    await expectFields(context, NODE_UNDER_TEST, 'GET /_lag', {
       lastLogIndex: 2,
       appliedIndex: 1,
       leaderLastLogIndex: 2,

@@ -1,13 +1,13 @@
-import { quiet, SUBJECT } from '../../shared/peer.ts';
-import { step } from '../../shared/stages.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
+import { stageCheck } from '../../shared/stages.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { StorePeer } from '../../store/peer.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'tells-its-last-index',
   promise: 'A node tells a peer where its log ends',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context) {
     const peer = await StorePeer.meet(context);
     const { term, end } = peer;
@@ -16,7 +16,7 @@ export const check = step({
       type: 'LastLogIndex',
       term,
       from: 'node2',
-      to: SUBJECT,
+      to: NODE_UNDER_TEST,
       data: {},
     });
     context.expectEqual(data.lastLogIndex, end.index + 2, `"lastLogIndex" in node1's response`);

@@ -1,12 +1,12 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
-import { calm } from '../../chat/heartbeats.ts';
-import { step } from '../../shared/stages.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'accepts-a-websocket',
   promise: 'A client can open a WebSocket at /ws',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     const socket = await context.connect('chat1', '/ws?userId=alice', 'alice');
     await context.elapse(100);

@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient, expectClosed } from '../../chat/client.ts';
-import { calm } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
 
 /** 128 bytes. */
@@ -20,7 +20,7 @@ export const check: Check = {
   ],
   chapter: 'promises/chat.md#names',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   worthKeeping: 'The rooms are kept in a given Map; the check shows learners who change it what broke.',
   async run(context: CheckContext) {
     const clients = [];

@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { calm } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
 import { brief } from '../../shared/brief.ts';
 
 type Codes = readonly string[];
@@ -43,7 +43,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/08-websockets.md#frames-and-close-codes',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   worthKeeping: 'Reading frames is given; the check shows learners who change it what broke.',
   async run(context: CheckContext) {
     const room = context.unique('den');

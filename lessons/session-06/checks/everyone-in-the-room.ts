@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { calm } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
 
 const NAMES = ['alice', 'bob', 'carol'];
 const ROUNDS = 4;
@@ -15,7 +15,7 @@ export const check: Check = {
   chapter: 'real-time/09-pub-sub.md#who-is-in-the-room',
   live: 'messages go over real WebSockets',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     const room = context.unique('den');
     const clients = [];

@@ -1,13 +1,13 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { calm } from '../../chat/heartbeats.ts';
-import { step } from '../../shared/stages.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'joins-a-room',
   promise: 'A client that joins a room is told that it has joined',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     const alice = await ChatClient.connect(context, 'chat1', 'alice');
     const { sequenceNumber } = await alice.join('garden');

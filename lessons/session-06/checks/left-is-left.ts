@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { calm } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
 import { brief } from '../../shared/brief.ts';
 
 export const check: Check = {
@@ -13,7 +13,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/09-pub-sub.md#who-is-in-the-room',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     const room = context.unique('den');
     const hall = context.unique('hall');

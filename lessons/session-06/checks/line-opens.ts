@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { calm } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
 
 export const check: Check = {
   id: 'line-opens',
@@ -11,7 +11,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/08-websockets.md#one-line-both-may-speak',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     const alice = await ChatClient.connect(context, 'chat1', 'alice');
     const began = performance.now();

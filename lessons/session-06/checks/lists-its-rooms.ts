@@ -1,14 +1,14 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { calm } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
 import { expectOnline, listedRoom, presenceOf } from '../../chat/presence.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'lists-its-rooms',
   promise: 'The rooms and their users can be read over HTTP',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     for (const user of ['alice', 'bob', 'bob']) await ChatClient.enter(context, 'chat1', user, 'garden');
     context.expectEqual(

@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { calm } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
 import { brief } from '../../shared/brief.ts';
 
@@ -16,7 +16,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/08-websockets.md#when-a-line-dies',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     const room = context.unique('den');
     const hall = context.unique('hall');

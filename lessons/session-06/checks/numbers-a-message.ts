@@ -1,13 +1,13 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { calm } from '../../chat/heartbeats.ts';
-import { step } from '../../shared/stages.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'numbers-a-message',
   promise: "A message gets its room's next number, and its sender gets an ack",
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     const alice = await ChatClient.enter(context, 'chat1', 'alice', 'garden');
     for (const number of [1, 2]) {

@@ -1,5 +1,5 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
-import { calm } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
 import { expectPage } from '../../chat/page.ts';
 
 export const check: Check = {
@@ -12,7 +12,7 @@ export const check: Check = {
   chapter: 'real-time/08-websockets.md#running-the-example',
   live: 'a real browser can load the page',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   worthKeeping: 'The page is given; the check shows learners who change it what broke.',
   async run(context: CheckContext) {
     await expectPage(context, 'chat1');

@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { calm } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
 
 const PAUSE_MS = 50;
@@ -15,7 +15,7 @@ export const check: Check = {
   chapter: 'real-time/09-pub-sub.md#presence-is-an-opinion',
   live: 'real connections open and close',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     const room = context.unique('den');
     const alice = await ChatClient.enter(context, 'chat1', 'alice', room);

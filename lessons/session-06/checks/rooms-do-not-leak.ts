@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { calm } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
 import { listedRoom } from '../../chat/presence.ts';
 import { brief } from '../../shared/brief.ts';
 
@@ -15,7 +15,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/09-pub-sub.md#who-is-in-the-room',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     const room = context.unique('club');
     // A name that starts with the other one is a different name.

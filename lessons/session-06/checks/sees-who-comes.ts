@@ -1,14 +1,14 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { calm } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
 import { expectOnline } from '../../chat/presence.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'sees-who-comes',
   promise: 'A newcomer learns who is in the room, and the others learn about the newcomer',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     const alice = await ChatClient.enter(context, 'chat1', 'alice', 'garden');
     const bob = await ChatClient.connect(context, 'chat1', 'bob');

@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { calm } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
 
 /** Enough that the server sends to some of them after the slow reader, whatever order it uses. */
 const LISTENERS = ['carol', 'dave', 'erin', 'frank', 'grace', 'heidi'];
@@ -19,7 +19,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/09-pub-sub.md#fan-out',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     const room = context.unique('den');
     const alice = await ChatClient.connect(context, 'chat1', 'alice');

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectGoodbye } from '../../chat/goodbye.ts';
-import { calm } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
 
 export const check: Check = {
   id: 'stops-politely',
@@ -13,7 +13,7 @@ export const check: Check = {
   chapter: 'real-time/08-websockets.md#frames-and-close-codes',
   live: 'a real process gets a real signal',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   worthKeeping:
     'The code that stops a node is given; the check shows learners whether their own code holds it up.',
   async run(context: CheckContext) {

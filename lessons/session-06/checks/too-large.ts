@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { calm } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../../chat/heartbeats.ts';
 
 const LIMIT_BYTES = 64 * 1024;
 
@@ -13,7 +13,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/08-websockets.md#frames-and-close-codes',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   worthKeeping: 'The provided code sets the limit; the check shows learners who change it what broke.',
   async run(context: CheckContext) {
     const room = context.unique('den');

@@ -2,17 +2,17 @@ import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { readPage } from '../../chat/history.ts';
 import { expectMessages } from '../../chat/message.ts';
-import { ROOM_OF, SERVERS } from '../../chat/servers.ts';
-import { calm } from '../../chat/settings.ts';
-import { step } from '../../shared/stages.ts';
+import { ROOM_BY_SEQUENCER, SERVERS } from '../../chat/servers.ts';
+import { longTimeouts } from '../../chat/settings.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'asks-the-sequencer',
   promise: "A message to another server's room gets its number there",
   services: SERVERS,
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const room = ROOM_OF.chat2;
+    const room = ROOM_BY_SEQUENCER.chat2;
     const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     const said = await alice.sayMany(room, 2);
     expectMessages(

@@ -2,14 +2,14 @@ import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { listedRoom } from '../../chat/presence.ts';
 import { SERVERS } from '../../chat/servers.ts';
-import { calm } from '../../chat/settings.ts';
-import { step } from '../../shared/stages.ts';
+import { longTimeouts } from '../../chat/settings.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'finds-the-sequencer',
   promise: 'Each server knows which server numbers the messages of a room',
   services: SERVERS,
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     const rooms = {
       chat1: ['cellar', 'library', 'den', 'studio'],

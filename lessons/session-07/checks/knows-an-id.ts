@@ -1,16 +1,16 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { ROOM_OF } from '../../chat/servers.ts';
-import { calm } from '../../chat/settings.ts';
-import { step } from '../../shared/stages.ts';
+import { ROOM_BY_SEQUENCER } from '../../chat/servers.ts';
+import { longTimeouts } from '../../chat/settings.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'knows-an-id',
   promise: 'A message that is sent again with the same id is still one message',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const room = ROOM_OF.chat1;
+    const room = ROOM_BY_SEQUENCER.chat1;
     const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     const bob = await ChatClient.enter(context, 'chat1', 'bob', room);
     const first = await alice.say(room, 'Hello!', 'm-1');

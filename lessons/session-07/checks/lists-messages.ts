@@ -1,17 +1,17 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectMessages } from '../../chat/message.ts';
-import { ROOM_OF } from '../../chat/servers.ts';
-import { calm } from '../../chat/settings.ts';
-import { step } from '../../shared/stages.ts';
+import { ROOM_BY_SEQUENCER } from '../../chat/servers.ts';
+import { longTimeouts } from '../../chat/settings.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'lists-messages',
   promise: "A room's messages can be read over HTTP",
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const room = ROOM_OF.chat1;
+    const room = ROOM_BY_SEQUENCER.chat1;
     const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     const said = await alice.sayMany(room, 55);
     for (const [query, from, to] of [

@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { roomOf } from '../../chat/sequencer.ts';
 import { SERVERS } from '../../chat/servers.ts';
-import { calm } from '../../chat/settings.ts';
+import { longTimeouts } from '../../chat/settings.ts';
 
 const LIMIT_BYTES = 1024 * 1024;
 const MESSAGES = 35;
@@ -23,7 +23,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/10-chat-system.md#what-did-i-miss',
   services: SERVERS,
-  settings: calm,
+  settings: longTimeouts,
   worthKeeping: 'Counting bytes is given; the check shows learners who change it what broke.',
   async run(context: CheckContext) {
     // chat1 numbers this room, so chat2 has to get the history from it.

@@ -4,7 +4,7 @@ import { expectHistory } from '../../chat/history.ts';
 import type { ChatMessage } from '../../chat/message.ts';
 import { roomOf } from '../../chat/sequencer.ts';
 import { SERVERS } from '../../chat/servers.ts';
-import { calm } from '../../chat/settings.ts';
+import { longTimeouts } from '../../chat/settings.ts';
 
 const AT_ONCE = 5;
 /** How many other messages are sent before an id is used again. */
@@ -33,7 +33,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/10-chat-system.md#did-my-message-count',
   services: SERVERS,
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     for (const sequencer of SERVERS) {
       const { room, last } = await roomOf(context, sequencer);

@@ -3,7 +3,7 @@ import { ChatClient } from '../../chat/client.ts';
 import { history } from '../../chat/history.ts';
 import type { ChatMessage } from '../../chat/message.ts';
 import { SERVERS } from '../../chat/servers.ts';
-import { calm } from '../../chat/settings.ts';
+import { longTimeouts } from '../../chat/settings.ts';
 import { failAfterEachMessage, type Operation } from '../../shared/power-failure.ts';
 
 export const check: Check = {
@@ -18,7 +18,7 @@ export const check: Check = {
   world: 'rough',
   worthKeeping: 'It tries every moment, and the other checks only one.',
   services: SERVERS,
-  settings: calm,
+  settings: longTimeouts,
   liveCannotShow: 'whether a node calls fsync',
   async run(context: CheckContext) {
     const room = context.unique('den');

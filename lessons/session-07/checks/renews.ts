@@ -1,16 +1,16 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { ROOM_OF, SERVERS } from '../../chat/servers.ts';
-import { calm } from '../../chat/settings.ts';
-import { step } from '../../shared/stages.ts';
+import { ROOM_BY_SEQUENCER, SERVERS } from '../../chat/servers.ts';
+import { longTimeouts } from '../../chat/settings.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'renews',
   promise: "After a sequencer's restart, the other server's clients get messages again",
   services: SERVERS,
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const room = ROOM_OF.chat2;
+    const room = ROOM_BY_SEQUENCER.chat2;
     const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     await context.faults.restart('chat2');
     const bob = await ChatClient.enter(context, 'chat2', 'bob', room);

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatModel } from '../../chat/chat-model.ts';
-import { ROOM_OF, SERVERS } from '../../chat/servers.ts';
-import { calm } from '../../chat/settings.ts';
+import { ROOM_BY_SEQUENCER, SERVERS } from '../../chat/servers.ts';
+import { longTimeouts } from '../../chat/settings.ts';
 
 const ROUNDS = 20;
 
@@ -16,10 +16,10 @@ export const check: Check = {
   chapter: 'real-time/10-chat-system.md#when-a-server-dies',
   live: 'a real server is killed, and its disk is real',
   services: SERVERS,
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     const chat = new ChatModel(context, true);
-    const room = chat.addRoom(ROOM_OF.chat1);
+    const room = chat.addRoom(ROOM_BY_SEQUENCER.chat1);
     let isKilling = false;
     const talk = async () => {
       for (let round = 0; round < ROUNDS || isKilling; round++) {

@@ -1,18 +1,18 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectMessages } from '../../chat/message.ts';
-import { ROOM_OF } from '../../chat/servers.ts';
-import { calm } from '../../chat/settings.ts';
+import { ROOM_BY_SEQUENCER } from '../../chat/servers.ts';
+import { longTimeouts } from '../../chat/settings.ts';
 import { expectRefused } from '../../shared/bad-requests.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'serves-a-subscriber',
   promise: 'A sequencer gives another server the messages that it asks for',
   services: ['chat1'],
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
-    const room = ROOM_OF.chat1;
+    const room = ROOM_BY_SEQUENCER.chat1;
     const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     const said = await alice.sayMany(room, 18);
     const request = { roomId: room, server: 'chat2', after: 17 };
@@ -20,7 +20,7 @@ export const check = step({
     context.expectStatus(response, 200, 'POST /_subscribe');
     expectMessages(context, response.body?.messages, said.slice(17), 'POST /_subscribe with after 17');
     context.expectEqual(response.body.sequenceNumber, 18, '"sequenceNumber" in the response');
-    const foreign = { ...request, roomId: ROOM_OF.chat2 };
+    const foreign = { ...request, roomId: ROOM_BY_SEQUENCER.chat2 };
     await expectRefused(context, 'chat1', ['POST', '/_subscribe', foreign, 400, 'wrong_node']);
   },
 });

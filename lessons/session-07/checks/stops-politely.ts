@@ -4,7 +4,7 @@ import { expectGoodbye } from '../../chat/goodbye.ts';
 import { history } from '../../chat/history.ts';
 import { roomOf } from '../../chat/sequencer.ts';
 import { SERVERS } from '../../chat/servers.ts';
-import { calm } from '../../chat/settings.ts';
+import { longTimeouts } from '../../chat/settings.ts';
 
 export const check: Check = {
   id: 'stops-politely',
@@ -17,7 +17,7 @@ export const check: Check = {
   chapter: 'promises/every-node.md#stopping',
   live: 'a real process gets a real signal',
   services: SERVERS,
-  settings: calm,
+  settings: longTimeouts,
   worthKeeping:
     'The code that stops a node is given; the check shows learners whether their own code holds it up.',
   async run(context: CheckContext) {

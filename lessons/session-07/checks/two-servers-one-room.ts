@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectHistory } from '../../chat/history.ts';
 import { SERVERS } from '../../chat/servers.ts';
-import { calm } from '../../chat/settings.ts';
+import { longTimeouts } from '../../chat/settings.ts';
 
 const ROOMS = 4;
 const ROUNDS = 3;
@@ -16,7 +16,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/10-chat-system.md#two-servers-and-a-wire',
   services: SERVERS,
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     const alice = await ChatClient.connect(context, 'chat1', 'alice');
     const bob = await ChatClient.connect(context, 'chat2', 'bob');

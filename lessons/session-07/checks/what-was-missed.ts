@@ -3,7 +3,7 @@ import { ChatClient, type Joined } from '../../chat/client.ts';
 import { expectHistory, readPage } from '../../chat/history.ts';
 import { roomOf } from '../../chat/sequencer.ts';
 import { SERVERS } from '../../chat/servers.ts';
-import { calm } from '../../chat/settings.ts';
+import { longTimeouts } from '../../chat/settings.ts';
 
 /** More messages than one server sends the other at once. */
 const ALL = 120;
@@ -32,7 +32,7 @@ export const check: Check = {
   chapter: 'real-time/10-chat-system.md#what-did-i-miss',
   live: 'a real client comes back to real servers',
   services: SERVERS,
-  settings: calm,
+  settings: longTimeouts,
   async run(context: CheckContext) {
     // chat1 numbers this room, so chat2 has to get the history from it.
     const { room, last } = await roomOf(context, 'chat1');

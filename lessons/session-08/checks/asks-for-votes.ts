@@ -3,7 +3,7 @@ import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
 import { brief } from '../../shared/brief.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 
 export const check: Check = {
   id: 'asks-for-votes',
@@ -14,7 +14,7 @@ export const check: Check = {
     "onElectionTimeout: become a candidate in the next term, vote for yourself, set effects.persist, and send each peer a RequestVote with your log's lastIndex and lastTerm.",
   ],
   chapter: 'consensus/13-raft-leader-election.md#an-election',
-  services: [SUBJECT],
+  services: [NODE_UNDER_TEST],
   settings: campaigning,
   async run(context: CheckContext) {
     const voters = await Voters.play(context);
@@ -23,24 +23,24 @@ export const check: Check = {
     const { message: first } = await voters.candidacy(before.currentTerm);
     const { term } = first;
     await context.eventually(
-      `${SUBJECT} asks ${voters.names.join(' and ')} for their votes in term ${term}`,
+      `${NODE_UNDER_TEST} asks ${voters.names.join(' and ')} for their votes in term ${term}`,
       () =>
         voters.names.every((name) =>
           voters.votes.some(({ message }) => message.term === term && message.to === name),
         ),
-      { about: { nodes: [SUBJECT], fields: { term } } },
+      { about: { nodes: [NODE_UNDER_TEST], fields: { term } } },
     );
     // The log hasn't changed since, so a RequestVote that claims a longer one is wrong.
     const { from, data } = first;
     context.expectEqual(
       { from, lastLogIndex: data?.lastLogIndex, lastLogTerm: data?.lastLogTerm },
-      { from: SUBJECT, lastLogIndex: before.lastLogIndex, lastLogTerm: before.lastLogTerm },
-      `what ${SUBJECT} says about itself and its log in its RequestVote`,
-      { nodes: [SUBJECT], fields: { type: 'RequestVote' } },
+      { from: NODE_UNDER_TEST, lastLogIndex: before.lastLogIndex, lastLogTerm: before.lastLogTerm },
+      `what ${NODE_UNDER_TEST} says about itself and its log in its RequestVote`,
+      { nodes: [NODE_UNDER_TEST], fields: { type: 'RequestVote' } },
     );
     const { state, currentTerm, votedFor } = await voters.status();
-    context.expect(state === 'candidate' && currentTerm >= term && votedFor === SUBJECT, {
-      expected: `${SUBJECT} is a candidate in term ${term} or later and has voted for itself`,
+    context.expect(state === 'candidate' && currentTerm >= term && votedFor === NODE_UNDER_TEST, {
+      expected: `${NODE_UNDER_TEST} is a candidate in term ${term} or later and has voted for itself`,
       seen: brief({ state, currentTerm, votedFor }),
     });
     // A candidate's vote for itself must be on disk before it asks for other votes, so kill it the moment it
@@ -48,19 +48,19 @@ export const check: Check = {
     const lastTerm = Math.max(...voters.votes.map(({ message }) => message.term));
     let killing: Promise<void> | undefined;
     voters.onVote = ({ message }) => {
-      if (message.term > lastTerm) killing ??= context.faults.kill(SUBJECT);
+      if (message.term > lastTerm) killing ??= context.faults.kill(NODE_UNDER_TEST);
       return undefined;
     };
     await voters.candidacy(lastTerm);
     await killing;
-    await context.faults.restart(SUBJECT, { settings: quiet });
+    await context.faults.restart(NODE_UNDER_TEST, { settings: noElections });
     const candidateTerm = Math.max(...voters.votes.map(({ message }) => message.term));
     const peer = await RaftPeer.meet(context);
     const second = await peer.askForVote(candidateTerm, { index: 99, term: candidateTerm });
     context.expect(!second.granted && second.term >= candidateTerm, {
-      expected: `${SUBJECT}, which asked for votes in term ${candidateTerm} and was then killed, votes for no other node in that term`,
+      expected: `${NODE_UNDER_TEST}, which asked for votes in term ${candidateTerm} and was then killed, votes for no other node in that term`,
       seen: `voteGranted ${second.granted}, in term ${second.term}`,
-      about: { nodes: [SUBJECT], fields: { type: 'RequestVote', term: candidateTerm } },
+      about: { nodes: [NODE_UNDER_TEST], fields: { type: 'RequestVote', term: candidateTerm } },
       hints: [
         'The node voted for itself and was killed. How does it know that after the restart?',
         'The new term and the vote must be on disk before the node asks for other votes.',

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { type BadRequest, expectRefused } from '../../shared/bad-requests.ts';
 import { brief } from '../../shared/brief.ts';
 
@@ -35,7 +35,7 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/02-message-passing.md#bad-input',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping: 'The routes are provided; the check shows learners who change them what broke.',
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);

@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
-import { SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
 
 export const check: Check = {
   id: 'candidate-gives-way',
@@ -12,7 +12,7 @@ export const check: Check = {
     "An AppendEntries from the node's own term arrives, and the provided followLeader calls becomeFollower with a term that isn't later. Does yours still turn a candidate into a follower?",
   ],
   chapter: 'consensus/13-raft-leader-election.md#when-a-leader-gives-way',
-  services: [SUBJECT],
+  services: [NODE_UNDER_TEST],
   // Leaves enough time for a message between two elections.
   settings: { ...campaigning, ELECTION_MIN_MS: '700', ELECTION_MAX_MS: '800' },
   async run(context: CheckContext) {
@@ -32,16 +32,18 @@ export const check: Check = {
       context.expectEqual(
         success,
         true,
-        `"success" in the response of ${SUBJECT} to a heartbeat from its own term ${message.term},`,
+        `"success" in the response of ${NODE_UNDER_TEST} to a heartbeat from its own term ${message.term},`,
       );
       const status = await peer.status();
       const follows = status.state === 'follower' && status.leader === 'node3';
       context.expect(follows || status.currentTerm > message.term, {
-        expected: `${SUBJECT}, a candidate in term ${message.term}, follows node3, which leads in that term`,
+        expected: `${NODE_UNDER_TEST}, a candidate in term ${message.term}, follows node3, which leads in that term`,
         seen: `it is ${status.state}, and says that ${status.leader ?? 'no node'} leads`,
-        about: { nodes: [SUBJECT], fields: { from: 'node3', term: message.term } },
+        about: { nodes: [NODE_UNDER_TEST], fields: { from: 'node3', term: message.term } },
       });
-      context.fact(`${SUBJECT} was a candidate in term ${message.term} and then followed node3 in that term`);
+      context.fact(
+        `${NODE_UNDER_TEST} was a candidate in term ${message.term} and then followed node3 in that term`,
+      );
       return;
     }
   },

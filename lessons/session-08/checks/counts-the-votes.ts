@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { divided } from '../../consensus/nodes.ts';
 import { CAMPAIGNING_MAX_MS, campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
-import { SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
 
 /** A busy machine can't be the cause this many times in a row. */
 const TRIES = 3;
@@ -15,7 +15,7 @@ export const check: Check = {
     'onRequestVoteResponse: ignore it unless the node is a candidate and the response is from currentTerm. Count only voteGranted, and compare with hasMajority of all nodes.',
   ],
   chapter: 'consensus/13-raft-leader-election.md#counting-votes',
-  services: [SUBJECT],
+  services: [NODE_UNDER_TEST],
   settings: campaigning,
   async run(context: CheckContext) {
     const voters = await Voters.play(context);
@@ -24,9 +24,9 @@ export const check: Check = {
       const { state, currentTerm } = await voters.status();
       const led = voters.appends.filter(({ message }) => message.term > before);
       context.expect(state !== 'leader' && led.length === 0, {
-        expected: `${SUBJECT} doesn't lead: ${why}`,
+        expected: `${NODE_UNDER_TEST} doesn't lead: ${why}`,
         seen: `in term ${currentTerm} it says that it is ${state}, and it has sent ${led.length} AppendEntries`,
-        about: { nodes: [SUBJECT], fields: { type: 'RequestVote', term: currentTerm } },
+        about: { nodes: [NODE_UNDER_TEST], fields: { type: 'RequestVote', term: currentTerm } },
       });
     };
 
@@ -47,14 +47,14 @@ export const check: Check = {
     );
 
     // Just enough nodes for a majority, together with node1's own vote.
-    const { needed } = divided(SUBJECT);
+    const { needed } = divided(NODE_UNDER_TEST);
     voters.onAppend = ({ message }) => ({ data: voters.handle(message) });
     voters.onVote = ({ message }) => ({ data: { voteGranted: needed.includes(message.to) } });
     const { currentTerm: term } = await voters.leads(late);
     await context.eventually(
-      `${SUBJECT} tells all others that it leads`,
+      `${NODE_UNDER_TEST} tells all others that it leads`,
       () => voters.names.every((name) => voters.appends.some(({ message }) => message.to === name)),
-      { about: { nodes: [SUBJECT] } },
+      { about: { nodes: [NODE_UNDER_TEST] } },
     );
     await leadsOn(context, voters, needed, term);
     context.fact(
@@ -81,9 +81,9 @@ async function grantTooLate(context: CheckContext, voters: Voters): Promise<numb
     return { data: { voteGranted: true } };
   };
   await context.eventually(
-    `${SUBJECT} starts another election when it gets no response`,
+    `${NODE_UNDER_TEST} starts another election when it gets no response`,
     () => voters.votes.some(({ message }) => term !== undefined && message.term > term),
-    { about: { nodes: [SUBJECT] } },
+    { about: { nodes: [NODE_UNDER_TEST] } },
   );
   isOver.resolve();
   await context.eventually(
@@ -113,9 +113,9 @@ async function leadsOn(
     ended.push(led);
   }
   context.broken({
-    expected: `${SUBJECT} keeps leading while it gets responses from ${needed.join(' and ')}, because together they are a majority`,
+    expected: `${NODE_UNDER_TEST} keeps leading while it gets responses from ${needed.join(' and ')}, because together they are a majority`,
     seen: `it led in terms ${ended.join(', ')}, and stepped down each time`,
-    about: { nodes: [SUBJECT] },
+    about: { nodes: [NODE_UNDER_TEST] },
     hints: [
       'Just enough nodes respond to the leader. Which node belongs to the majority without responding?',
       'When the election timer of a leader fires, the provided code counts the peers that have responded, and the leader itself.',

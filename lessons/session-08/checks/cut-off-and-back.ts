@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { ELECTION_MAX_MS, electing } from '../../consensus/settings.ts';
+import { ELECTION_MAX_MS, withElections } from '../../consensus/settings.ts';
 
 export const check: Check = {
   id: 'cut-off-and-back',
@@ -13,7 +13,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/12-raft-algorithm.md#terms',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping:
     'It shows terms that drift apart and meet again. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(context: CheckContext) {

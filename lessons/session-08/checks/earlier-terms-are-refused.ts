@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 
 const LATER = 40;
 
@@ -12,8 +12,8 @@ export const check: Check = {
     'Refuse a message from an earlier term, and put currentTerm into the response. currentTerm must be on disk before any response in that term leaves.',
   ],
   chapter: 'consensus/12-raft-algorithm.md#terms',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context: CheckContext) {
     const peer = await RaftPeer.meet(context);
     const present = peer.term + LATER;
@@ -27,8 +27,8 @@ export const check: Check = {
     const { leader } = await peer.status();
     const what = 'the leader according to node1, after a heartbeat from node2 in an earlier term,';
     context.expectEqual(leader, 'node3', what);
-    await context.faults.kill(SUBJECT);
-    await context.faults.restart(SUBJECT);
+    await context.faults.kill(NODE_UNDER_TEST);
+    await context.faults.restart(NODE_UNDER_TEST);
     await expectRefusals(context, peer, present, `when it was in term ${present} and was then killed`);
     context.fact(
       `node1 heard of term ${present} from node3, and then refused everything from term ${present - 1}`,

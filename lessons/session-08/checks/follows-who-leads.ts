@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 
 export const check: Check = {
   id: 'follows-who-leads',
@@ -11,8 +11,8 @@ export const check: Check = {
     'becomeFollower with a later term: set currentTerm, set votedFor to null, and put both on disk. If the term stays the same, so does the vote.',
   ],
   chapter: 'consensus/12-raft-algorithm.md#terms',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context: CheckContext) {
     const peer = await RaftPeer.meet(context);
     const { term, end } = peer;
@@ -33,7 +33,7 @@ export const check: Check = {
       seen: `votedFor is ${JSON.stringify(votedFor)}`,
       about: { nodes: ['node1'], fields: { term: later } },
     });
-    const health = await context.node(SUBJECT).call('GET', '/health');
+    const health = await context.node(NODE_UNDER_TEST).call('GET', '/health');
     context.expectEqual(
       [health.body?.role, health.body?.term, health.body?.leader],
       ['follower', later, 'node2'],

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
-import { ELECTION_MAX_MS, electing } from '../../consensus/settings.ts';
+import { ELECTION_MAX_MS, withElections } from '../../consensus/settings.ts';
 
 export const check: Check = {
   id: 'hears-no-majority',
@@ -12,7 +12,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/13-raft-leader-election.md#check-quorum',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);
     const old = await cluster.leader();

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 
 export const check: Check = {
   id: 'leader-dies',
@@ -14,7 +14,7 @@ export const check: Check = {
   chapter: 'consensus/13-raft-leader-election.md#an-election',
   live: 'a real leader is killed, and the others go on',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping:
     'This is what the session is about. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(context: CheckContext) {

@@ -3,8 +3,8 @@ import type { AppendEntries } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { CAMPAIGNING_MIN_MS, campaigning } from '../../consensus/settings.ts';
 import { type Received, Voters } from '../../consensus/voters.ts';
-import { SUBJECT } from '../../shared/peer.ts';
-import { BEGINNING } from '../../shared/position.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
+import { EMPTY_LOG } from '../../shared/position.ts';
 
 /** How many terms to skip, so that no node gets there through elections of its own. */
 const AHEAD = 10_000;
@@ -21,7 +21,7 @@ export const check: Check = {
     'The provided code calls becomeFollower for every later term, whatever message it came with. Enter the term, clear the vote, and become a follower, whatever the node was before.',
   ],
   chapter: 'consensus/12-raft-algorithm.md#terms',
-  services: [SUBJECT],
+  services: [NODE_UNDER_TEST],
   settings: campaigning,
   async run(context: CheckContext) {
     const voters = await Voters.play(context);
@@ -42,10 +42,10 @@ export const check: Check = {
 
     // This time, it hears of a later term from a candidate.
     const { currentTerm: two } = await voters.leads(one);
-    const vote = await peer.askForVote(two + AHEAD, BEGINNING, 'node3');
+    const vote = await peer.askForVote(two + AHEAD, EMPTY_LOG, 'node3');
     // A leader may ignore a candidate, but not another leader.
     const isIgnored = !vote.granted && vote.term < two + AHEAD;
-    if (isIgnored) await peer.append(BEGINNING, [], { term: two + AHEAD, from: 'node3' });
+    if (isIgnored) await peer.append(EMPTY_LOG, [], { term: two + AHEAD, from: 'node3' });
     await stepsDown(context, voters, two, isIgnored ? 'from its leader' : 'from a candidate');
     context.fact(`it led in terms ${one} and ${two}, each time until it heard of a later one`);
   },
@@ -56,7 +56,7 @@ export const check: Check = {
  * and no short one, the cause is the timer, not a busy machine.
  */
 async function isInTime(context: CheckContext, voters: Voters, name: string): Promise<void> {
-  const expected = `${name} hears from ${SUBJECT} more often than every ${CAMPAIGNING_MIN_MS} ms, or else it would start an election (HEARTBEAT_MS is ${campaigning.HEARTBEAT_MS})`;
+  const expected = `${name} hears from ${NODE_UNDER_TEST} more often than every ${CAMPAIGNING_MIN_MS} ms, or else it would start an election (HEARTBEAT_MS is ${campaigning.HEARTBEAT_MS})`;
   const pauses = await context.eventually(
     expected,
     () => {
@@ -67,8 +67,8 @@ async function isInTime(context: CheckContext, voters: Voters, name: string): Pr
   );
   context.expect(Math.min(...pauses) < CAMPAIGNING_MIN_MS, {
     expected,
-    seen: `the pauses between messages from ${SUBJECT} were ${pauses.join(', ')} ms`,
-    about: { nodes: [SUBJECT] },
+    seen: `the pauses between messages from ${NODE_UNDER_TEST} were ${pauses.join(', ')} ms`,
+    about: { nodes: [NODE_UNDER_TEST] },
     hints: [
       'How long do the followers wait for a leader before they start an election?',
       'The provided code sends a heartbeat to all peers every HEARTBEAT_MS. Does it still do that?',
@@ -95,17 +95,17 @@ function pausesBetween(heard: readonly Received<AppendEntries>[]): number[] {
 async function stepsDown(context: CheckContext, voters: Voters, old: number, how: string): Promise<void> {
   const later = old + AHEAD;
   const { state, currentTerm } = await context.eventually(
-    `${SUBJECT}, which led in term ${old}, enters term ${later}, which it heard of ${how}`,
+    `${NODE_UNDER_TEST}, which led in term ${old}, enters term ${later}, which it heard of ${how}`,
     async () => {
       const status = await voters.status();
       return status.currentTerm >= later && status;
     },
-    { withinMs: HEARD_WITHIN_MS, about: { nodes: [SUBJECT], fields: { term: later } } },
+    { withinMs: HEARD_WITHIN_MS, about: { nodes: [NODE_UNDER_TEST], fields: { term: later } } },
   );
   const led = voters.appends.filter(({ message }) => message.term === later);
   context.expect(led.length === 0 && (state !== 'leader' || currentTerm > later), {
-    expected: `${SUBJECT}, which led in term ${old}, doesn't lead in term ${later}, which it heard of ${how}`,
+    expected: `${NODE_UNDER_TEST}, which led in term ${old}, doesn't lead in term ${later}, which it heard of ${how}`,
     seen: `it is ${state} in term ${currentTerm}, and has sent ${led.length} AppendEntries in term ${later}`,
-    about: { nodes: [SUBJECT], fields: { term: later } },
+    about: { nodes: [NODE_UNDER_TEST], fields: { term: later } },
   });
 }

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 
 export const check: Check = {
   id: 'leader-sleeps',
@@ -12,7 +12,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/13-raft-leader-election.md#when-a-leader-gives-way',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping:
     'It shows two leaders in two terms side by side. What can go wrong is caught earlier, by a check of a single node.',
   async run(context: CheckContext) {

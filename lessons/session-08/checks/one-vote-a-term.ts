@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
-import { BEGINNING, position } from '../../shared/position.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
+import { EMPTY_LOG, position } from '../../shared/position.ts';
 
 export const check: Check = {
   id: 'one-vote-a-term',
@@ -11,8 +11,8 @@ export const check: Check = {
     'The node checks whether it has already voted in this term. Its vote must be on disk before the response leaves.',
   ],
   chapter: 'consensus/13-raft-leader-election.md#one-vote-a-term',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context: CheckContext) {
     const peer = await RaftPeer.meet(context);
     const { term } = peer;
@@ -24,12 +24,12 @@ export const check: Check = {
     await peer.expectVote(false, first, 'node3', 'when it has already voted for node2', equal);
     const again = 'which asks again because the first response may have gotten lost';
     await peer.expectVote(true, first, 'node2', again, equal);
-    await peer.expectVote(false, second, 'node2', 'which has an empty log', BEGINNING);
+    await peer.expectVote(false, second, 'node2', 'which has an empty log', EMPTY_LOG);
     const next = 'the first to ask in a new term with a good enough log';
     await peer.expectVote(true, second, 'node3', next, equal);
     // Kills node1 a moment after its response: whatever isn't on disk by now is gone.
-    await context.faults.kill(SUBJECT);
-    await context.faults.restart(SUBJECT);
+    await context.faults.kill(NODE_UNDER_TEST);
+    await context.faults.restart(NODE_UNDER_TEST);
     await peer.expectVote(false, second, 'node2', 'when it voted for node3 and was then killed', equal);
     const { votedFor } = await peer.status();
     context.expectEqual(

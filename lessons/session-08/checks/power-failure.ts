@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { ELECTION_MAX_MS, electing } from '../../consensus/settings.ts';
+import { ELECTION_MAX_MS, withElections } from '../../consensus/settings.ts';
 import { failAfterEachMessage } from '../../shared/power-failure.ts';
 
 /** More messages than an election takes. A leader that already replicates its log may never run out of them. */
@@ -20,7 +20,7 @@ export const check: Check = {
   worthKeeping: 'It tries every moment, and the other checks only one.',
   services: NODES,
   // Few heartbeats, because it's the messages before them that matter.
-  settings: { ...electing, HEARTBEAT_MS: '200' },
+  settings: { ...withElections, HEARTBEAT_MS: '200' },
   liveCannotShow: 'whether a node calls fsync',
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);

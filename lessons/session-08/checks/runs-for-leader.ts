@@ -1,12 +1,12 @@
 import { campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
-import { SUBJECT } from '../../shared/peer.ts';
-import { step } from '../../shared/stages.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'runs-for-leader',
   promise: 'A node that hears from no leader becomes a candidate, and votes for itself',
-  services: [SUBJECT],
+  services: [NODE_UNDER_TEST],
   settings: campaigning,
   async run(context) {
     const voters = await Voters.play(context);
@@ -15,8 +15,10 @@ export const check = step({
     const runs = async () => {
       const { state, currentTerm, votedFor } = await voters.status();
       seen = `it's a ${state} in term ${currentTerm}, and votedFor is ${votedFor}`;
-      return state === 'candidate' && currentTerm > 0 && votedFor === SUBJECT;
+      return state === 'candidate' && currentTerm > 0 && votedFor === NODE_UNDER_TEST;
     };
-    await context.eventually(`${SUBJECT} becomes a candidate in a new term`, runs, { seen: () => seen });
+    await context.eventually(`${NODE_UNDER_TEST} becomes a candidate in a new term`, runs, {
+      seen: () => seen,
+    });
   },
 });

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { ELECTION_MAX_MS, electing } from '../../consensus/settings.ts';
+import { ELECTION_MAX_MS, withElections } from '../../consensus/settings.ts';
 
 export const check: Check = {
   id: 'says-who-leads',
@@ -13,7 +13,7 @@ export const check: Check = {
   chapter: 'consensus/13-raft-leader-election.md#an-election',
   live: 'real nodes elect a leader',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);

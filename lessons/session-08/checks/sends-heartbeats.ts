@@ -1,12 +1,12 @@
 import { campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
-import { SUBJECT } from '../../shared/peer.ts';
-import { step } from '../../shared/stages.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'sends-heartbeats',
   promise: 'A leader sends heartbeats to all others, again and again',
-  services: [SUBJECT],
+  services: [NODE_UNDER_TEST],
   settings: campaigning,
   run: async (context) => (await Voters.play(context)).expectHeartbeats(),
 });

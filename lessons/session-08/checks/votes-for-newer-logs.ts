@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { expectVotesForNewerLogs } from '../../shared/newer-logs.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 
 export const check: Check = {
   id: 'votes-for-newer-logs',
@@ -11,7 +11,7 @@ export const check: Check = {
     'In onRequestVote, compare lastLogTerm with lastTerm(log) first. If they differ, the later term wins. If not, the larger index does, and a tie is good enough.',
   ],
   chapter: 'consensus/13-raft-leader-election.md#who-may-not-lead',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   run: async (context: CheckContext) => expectVotesForNewerLogs(context, await RaftPeer.meet(context)),
 };

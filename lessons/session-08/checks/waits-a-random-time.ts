@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
-import { SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
 
 const MIN_MS = 80;
 const MAX_MS = 600;
@@ -18,8 +18,8 @@ export const check: Check = {
     'onElectionTimeout sets effects.resetElectionTimer, and the provided code then waits for a new random time. Without it, there is no second try.',
   ],
   chapter: 'consensus/13-raft-leader-election.md#split-votes',
-  services: [SUBJECT],
-  settings: { ...electing, ELECTION_MIN_MS: String(MIN_MS), ELECTION_MAX_MS: String(MAX_MS) },
+  services: [NODE_UNDER_TEST],
+  settings: { ...withElections, ELECTION_MIN_MS: String(MIN_MS), ELECTION_MAX_MS: String(MAX_MS) },
   async run(context: CheckContext) {
     const voters = await Voters.play(context);
     voters.fallSilent();
@@ -33,19 +33,19 @@ export const check: Check = {
     };
     const spread = () => Math.max(...waits()) - Math.min(...waits());
     await context.eventually(
-      `${SUBJECT}, which gets no votes, starts ${ROUNDS} more elections`,
+      `${NODE_UNDER_TEST}, which gets no votes, starts ${ROUNDS} more elections`,
       () => waits().length >= ROUNDS,
       {
         withinMs: 12 * ROUNDS * MAX_MS,
         seen: () => `it started ${waits().length} more`,
-        about: { nodes: [SUBJECT] },
+        about: { nodes: [NODE_UNDER_TEST] },
       },
     );
     const { state } = await voters.status();
     context.expect(state !== 'leader', {
-      expected: `${SUBJECT}, which got no votes, doesn't lead`,
+      expected: `${NODE_UNDER_TEST}, which got no votes, doesn't lead`,
       seen: 'it says that it leads',
-      about: { nodes: [SUBJECT] },
+      about: { nodes: [NODE_UNDER_TEST] },
     });
     if (spread() < SPREAD_MS) {
       await context.eventually('more rounds', () => waits().length >= MAX_ROUNDS, {
@@ -54,9 +54,9 @@ export const check: Check = {
     }
     const all = waits().map((ms) => Math.round(ms));
     context.expect(spread() >= SPREAD_MS, {
-      expected: `${SUBJECT} waits for a random time between ${MIN_MS} and ${MAX_MS} ms before the next election`,
+      expected: `${NODE_UNDER_TEST} waits for a random time between ${MIN_MS} and ${MAX_MS} ms before the next election`,
       seen: `it waited ${all.join(', ')} ms`,
-      about: { nodes: [SUBJECT] },
+      about: { nodes: [NODE_UNDER_TEST] },
       hints: [
         'Two candidates tied, because they started at the same moment. When does each of them try again?',
         'The provided code draws a new random time whenever the election timer restarts. Does it still do that?',
@@ -64,9 +64,9 @@ export const check: Check = {
     });
     const sum = all.reduce((a, b) => a + b, 0);
     context.expect(sum + context.slackMs >= (all.length * MIN_MS) / 2, {
-      expected: `${SUBJECT} waits for at least ${MIN_MS} ms before the next election`,
+      expected: `${NODE_UNDER_TEST} waits for at least ${MIN_MS} ms before the next election`,
       seen: `it waited ${all.join(', ')} ms`,
-      about: { nodes: [SUBJECT] },
+      about: { nodes: [NODE_UNDER_TEST] },
     });
     context.fact(`it waited ${all.join(', ')} ms`);
   },

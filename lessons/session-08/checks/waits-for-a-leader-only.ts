@@ -1,8 +1,8 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
-import { SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
 
 const MIN_MS = 600;
 const MAX_MS = 700;
@@ -25,8 +25,8 @@ export const check: Check = {
     'Set resetElectionTimer when the node hears from the leader of this term, grants a vote, or starts an election itself. Never set it when the node refuses.',
   ],
   chapter: 'consensus/13-raft-leader-election.md#what-resets-the-timer',
-  services: [SUBJECT],
-  settings: { ...electing, ELECTION_MIN_MS: String(MIN_MS), ELECTION_MAX_MS: String(MAX_MS) },
+  services: [NODE_UNDER_TEST],
+  settings: { ...withElections, ELECTION_MIN_MS: String(MIN_MS), ELECTION_MAX_MS: String(MAX_MS) },
   async run(context: CheckContext) {
     const voters = await Voters.play(context);
     voters.fallSilent();
@@ -58,9 +58,9 @@ async function expectWait(
     seen.push(ms);
   }
   context.broken({
-    expected: `after ${what}, ${SUBJECT} waits at least ${MIN_MS} ms before it starts an election`,
+    expected: `after ${what}, ${NODE_UNDER_TEST} waits at least ${MIN_MS} ms before it starts an election`,
     seen: `in ${TRIES} tries, it started one ${seen.join(', ')} ms after that message was sent`,
-    about: { nodes: [SUBJECT] },
+    about: { nodes: [NODE_UNDER_TEST] },
     hints: [
       'There is a leader, or a candidate that may soon be one. What would another election achieve?',
       'A message from the current leader restarts the election timer, and so does a vote for a candidate.',
@@ -128,7 +128,7 @@ async function refusalsDontHoldItUp(context: CheckContext, voters: Voters, peer:
   const { currentTerm: before } = await peer.status();
   let refused = 0;
   await context.eventually(
-    `${SUBJECT} starts an election although node3 keeps asking for its vote, which it refuses, and node2 keeps sending heartbeats from an earlier term`,
+    `${NODE_UNDER_TEST} starts an election although node3 keeps asking for its vote, which it refuses, and node2 keeps sending heartbeats from an earlier term`,
     async () => {
       const vote = await peer.askForVote(before, end, 'node3');
       if (!vote.granted) refused += 1;

@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { command } from '../../consensus/commands.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
-import { ELECTION_MAX_MS, electing } from '../../consensus/settings.ts';
+import { ELECTION_MAX_MS, withElections } from '../../consensus/settings.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
 
 export const check: Check = {
@@ -15,7 +15,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#one-log',
   live: 'a real majority has the entry',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);

@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { position } from '../../shared/position.ts';
 
 export const check: Check = {
@@ -12,8 +12,8 @@ export const check: Check = {
     "commitIndex is the smaller of leaderCommit and the last entry of this message (prevLogIndex plus the entries), but it never goes down. The end of the follower's own log doesn't matter, because it may be wrong there.",
   ],
   chapter: 'consensus/14-log-replication.md#commit-of-a-follower',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context: CheckContext) {
     const peer = await RaftPeer.meet(context);
     const { term, end } = peer;

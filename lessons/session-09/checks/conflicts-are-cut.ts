@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { position } from '../../shared/position.ts';
 
 export const check: Check = {
@@ -12,8 +12,8 @@ export const check: Check = {
     'Go through the entries and keep those with the same index and term. At the first one that differs, call cutFrom and append the rest. Then set effects.persist.',
   ],
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   liveCannotShow: 'whether a node calls fsync',
   async run(context: CheckContext) {
     const peer = await RaftPeer.meet(context);
@@ -29,8 +29,8 @@ export const check: Check = {
     const { matchIndex } = await peer.expectAccepted(entries, position(one), [two, other], next);
     context.expectEqual(matchIndex, other.index, `"matchIndex" in node1's response to ${entries},`);
     // Kills node1 a moment after its response: whatever isn't on disk by now is gone.
-    await context.faults.kill(SUBJECT);
-    await context.faults.restart(SUBJECT);
+    await context.faults.kill(NODE_UNDER_TEST);
+    await context.faults.restart(NODE_UNDER_TEST);
     await peer.expectLog(
       [one, two, other],
       `after it accepted a different entry ${other.index} and was killed`,

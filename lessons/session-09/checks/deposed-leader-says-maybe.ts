@@ -1,6 +1,6 @@
 import type { Check } from '../../../src/verify/authoring.ts';
 import { expectMaybeWhenReplaced, unhurried } from '../../consensus/replaced-entry.ts';
-import { SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
 
 export const check: Check = {
   id: 'deposed-leader-says-maybe',
@@ -11,7 +11,7 @@ export const check: Check = {
     'Only index and term together identify an entry. Entry 7 from term 8 says nothing to a client that waits for entry 7 from term 3.',
   ],
   chapter: 'consensus/14-log-replication.md#what-may-go-wrong',
-  services: [SUBJECT],
+  services: [NODE_UNDER_TEST],
   settings: unhurried,
   run: (context) =>
     expectMaybeWhenReplaced(context, (node, key, timeoutMs) =>

@@ -3,8 +3,8 @@ import { MAJORITY } from '../../consensus/nodes.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
-import { SUBJECT } from '../../shared/peer.ts';
-import { BEGINNING } from '../../shared/position.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
+import { EMPTY_LOG } from '../../shared/position.ts';
 
 const HOLDS_MS = 500;
 
@@ -17,12 +17,12 @@ export const check: Check = {
     "advanceCommitIndex counts only entries whose term is the leader's currentTerm. Everything before such an entry is committed with it.",
   ],
   chapter: 'consensus/14-log-replication.md#entries-of-earlier-terms',
-  services: [SUBJECT],
+  services: [NODE_UNDER_TEST],
   settings: { ...campaigning, MAX_ENTRIES_PER_APPEND: '1' },
   async run(context: CheckContext) {
     const peer = await RaftPeer.meet(context);
     const [old] = peer.entries(0, [2], context.unique('old'));
-    await peer.overrule('its first entry', BEGINNING, () => [old]);
+    await peer.overrule('its first entry', EMPTY_LOG, () => [old]);
     const voters = await Voters.play(context);
     // All followers accept the old entry, but nothing after it yet.
     const holders = new Set<string>();
@@ -42,7 +42,7 @@ export const check: Check = {
       );
     const began = performance.now();
     await context.eventually(
-      `${SUBJECT} sends the old entry, alone or with others`,
+      `${NODE_UNDER_TEST} sends the old entry, alone or with others`,
       () => {
         const sentTogether = voters.appends.some(({ message: { data } }) => data.entries.length > 1);
         return (
@@ -51,11 +51,11 @@ export const check: Check = {
           performance.now() - began > context.scaleTimeout(3_000)
         );
       },
-      { about: { nodes: [SUBJECT], fields: { index: old.index } } },
+      { about: { nodes: [NODE_UNDER_TEST], fields: { index: old.index } } },
     );
     if (!alone()) {
       context.fact(
-        `${SUBJECT} sends an old entry together with its own, so there is no moment when it could be wrong`,
+        `${NODE_UNDER_TEST} sends an old entry together with its own, so there is no moment when it could be wrong`,
       );
       return;
     }
@@ -66,21 +66,21 @@ export const check: Check = {
         const highestCommit = Math.max(0, ...voters.appends.map(({ message }) => message.data.leaderCommit));
         if (commitIndex === 0 && highestCommit === 0) return undefined;
         return {
-          expected: `${SUBJECT}, which leads in term ${currentTerm} or later, doesn't commit entry ${old.index} from term ${old.term}, even though it's also on ${[...holders].join(' and ')}: no other node has an entry from the leader's own term`,
+          expected: `${NODE_UNDER_TEST}, which leads in term ${currentTerm} or later, doesn't commit entry ${old.index} from term ${old.term}, even though it's also on ${[...holders].join(' and ')}: no other node has an entry from the leader's own term`,
           seen: `its commitIndex is ${commitIndex}, and it has sent leaderCommit ${highestCommit}`,
-          about: { nodes: [SUBJECT], fields: { index: old.index } },
+          about: { nodes: [NODE_UNDER_TEST], fields: { index: old.index } },
         };
       },
       { forMs: HOLDS_MS },
     );
     voters.onAppend = ({ message }) => ({ data: voters.handle(message) });
     const { commitIndex } = await context.eventually(
-      `${SUBJECT} commits the old entry together with one from its own term`,
+      `${NODE_UNDER_TEST} commits the old entry together with one from its own term`,
       async () => {
         const status = await voters.status();
         return status.commitIndex > old.index && status;
       },
-      { about: { nodes: [SUBJECT], fields: { index: old.index } } },
+      { about: { nodes: [NODE_UNDER_TEST], fields: { index: old.index } } },
     );
     context.fact(
       `entry ${old.index} from term ${old.term} was on a majority, but was committed only with entry ${commitIndex}`,

@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { startCommandClients } from '../../consensus/commands.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
 
 const CLIENTS = 20;
@@ -17,7 +17,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping: "It's how a follower falls behind in real life; finds-where-logs-part is narrower.",
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);

@@ -1,24 +1,24 @@
 import { FollowerLog } from '../../consensus/follower-log.ts';
 import type { LogEntry } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { below } from '../../shared/rng.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
 const MESSAGES = 120;
 /** The last message is that of a leader whose clients have sent this many values of almost 1 MiB. */
 const LARGE_VALUES = 18;
 
 /** Random leaders send random parts of their logs, and the node must do what a model of a follower does. */
-export const check = step({
+export const check = stageCheck({
   id: 'follows-any-leader',
   promise: 'A follower takes and commits the right entries, whichever part of its log a leader sends',
   hints: [
     'A message can repeat old entries, end before the committed ones, or be huge. Was this one any of those?',
     '',
   ],
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context) {
     const peer = await RaftPeer.meet(context);
     const model = new FollowerLog();

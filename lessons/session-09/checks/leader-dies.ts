@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { startCommandClients } from '../../consensus/commands.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
 
 const CLIENTS = 5;
@@ -18,7 +18,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
   live: 'a real leader is killed, and the others go on',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping:
     'This is what the session is about. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(context: CheckContext) {

@@ -3,33 +3,33 @@ import { divided } from '../../consensus/nodes.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning, TIME_LIMITS } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
-import { SUBJECT } from '../../shared/peer.ts';
-import { BEGINNING } from '../../shared/position.ts';
-import { step } from '../../shared/stages.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
+import { EMPTY_LOG } from '../../shared/position.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
 const HOLDS_MS = 200;
 
 /** Figure 8 of the Raft paper: entries from an earlier term can be replaced, even after a majority has confirmed them. */
-export const check = step({
+export const check = stageCheck({
   id: 'leads-again',
   promise: 'A node that leads again has forgotten what its followers confirmed in an earlier term',
   hints: [
     'A follower confirmed entries that another leader has since replaced. What does node1 know about that follower now?',
     'Whenever a node becomes the leader, set matchIndex to 0 and nextIndex to the end of its log, for every follower.',
   ],
-  services: [SUBJECT],
+  services: [NODE_UNDER_TEST],
   settings: { ...campaigning, MAX_ENTRIES_PER_APPEND: '1' },
   timeLimits: TIME_LIMITS,
   async run(context: CheckContext) {
     const peer = await RaftPeer.meet(context);
     const first = peer.entries(0, [1, 1, 1, 1], context.unique('first'));
-    const before = await peer.overrule('its first four entries', BEGINNING, () => first);
+    const before = await peer.overrule('its first four entries', EMPTY_LOG, () => first);
     const voters = await Voters.play(context);
     await replicateOldEntries(context, voters, first.length, before);
 
     voters.fallSilent();
     const second = peer.entries(0, [2], context.unique('second'));
-    const between = await peer.overrule('another entry 1', BEGINNING, () => second, {
+    const between = await peer.overrule('another entry 1', EMPTY_LOG, () => second, {
       from: voters.names.at(-1)!,
     });
     await replicateOldEntries(context, voters, second.length, between);
@@ -51,7 +51,7 @@ async function replicateOldEntries(
   count: number,
   after: number,
 ): Promise<void> {
-  const { needed } = divided(SUBJECT);
+  const { needed } = divided(NODE_UNDER_TEST);
   const done = new Set<string>();
   voters.onVote = ({ message }) => ({ data: { voteGranted: message.term > after } });
   voters.onAppend = ({ message }) => {
@@ -64,21 +64,21 @@ async function replicateOldEntries(
   };
   await voters.leads(after);
   await context.eventually(
-    `${SUBJECT} goes back to where the log of ${needed.join(' and ')} agrees with its own, and sends the rest`,
+    `${NODE_UNDER_TEST} goes back to where the log of ${needed.join(' and ')} agrees with its own, and sends the rest`,
     async () => {
       await expectNothingCommitted(context, voters);
       return done.size === needed.length;
     },
-    { about: { nodes: [SUBJECT, ...needed] } },
+    { about: { nodes: [NODE_UNDER_TEST, ...needed] } },
   );
 }
 
 async function expectNothingCommitted(context: CheckContext, voters: Voters): Promise<undefined> {
   const { commitIndex, currentTerm } = await voters.status();
   context.expect(commitIndex === 0, {
-    expected: `${SUBJECT} commits nothing, because no follower has confirmed an entry from term ${currentTerm}`,
+    expected: `${NODE_UNDER_TEST} commits nothing, because no follower has confirmed an entry from term ${currentTerm}`,
     seen: `its commitIndex is ${commitIndex}`,
-    about: { nodes: [SUBJECT], fields: { index: commitIndex } },
+    about: { nodes: [NODE_UNDER_TEST], fields: { index: commitIndex } },
     conclusive: true,
   });
 }

@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { command } from '../../consensus/commands.ts';
 import { divided, NODES } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { type Acknowledged, expectInLog } from '../../shared/acknowledged.ts';
 
 const COMMANDS = 10;
@@ -19,7 +19,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
   liveCannotShow: 'whether a node calls fsync',
   async run(context: CheckContext) {

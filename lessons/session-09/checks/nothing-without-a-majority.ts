@@ -2,10 +2,10 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { tryCommand } from '../../consensus/commands.ts';
 import type { LogEntry } from '../../consensus/messages.ts';
 import { divided } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
 import { brief } from '../../shared/brief.ts';
-import { SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
 
 export const check: Check = {
   id: 'nothing-without-a-majority',
@@ -15,8 +15,8 @@ export const check: Check = {
     "Count the leader and the peers whose matchIndex has reached the entry. A refusal isn't a success, and a message that was sent isn't a response.",
   ],
   chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
-  services: [SUBJECT],
-  settings: { ...electing, ELECTION_MIN_MS: '900', ELECTION_MAX_MS: '1000', RPC_TIMEOUT_MS: '200' },
+  services: [NODE_UNDER_TEST],
+  settings: { ...withElections, ELECTION_MIN_MS: '900', ELECTION_MAX_MS: '1000', RPC_TIMEOUT_MS: '200' },
   worthKeeping:
     'In half a second, it finds what majority-is-enough sees only with luck: an entry that is committed too early.',
   async run(context: CheckContext) {
@@ -27,7 +27,7 @@ export const check: Check = {
       const { prevLogIndex, entries } = message.data;
       return prevLogIndex + entries.length <= before ? { data: voters.handle(message) } : undefined;
     };
-    const waiting = tryCommand(context, SUBJECT, context.unique('c'), 'alone');
+    const waiting = tryCommand(context, NODE_UNDER_TEST, context.unique('c'), 'alone');
     let acknowledged = false;
     void waiting.then((response) => {
       acknowledged = response?.status === 200;
@@ -38,25 +38,25 @@ export const check: Check = {
         const { commitIndex } = await voters.status();
         if (commitIndex <= before && !acknowledged) return undefined;
         return {
-          expected: `${SUBJECT}, the only node with entries after ${before}, neither commits nor acknowledges them`,
+          expected: `${NODE_UNDER_TEST}, the only node with entries after ${before}, neither commits nor acknowledges them`,
           seen: acknowledged ? 'it returned 200' : `its commitIndex is ${commitIndex}`,
-          about: { nodes: [SUBJECT], fields: { index: before + 1 } },
+          about: { nodes: [NODE_UNDER_TEST], fields: { index: before + 1 } },
         };
       },
       { forMs: 600 },
     );
     // Together with the leader, just enough nodes for a majority confirm the entries.
-    const { needed } = divided(SUBJECT);
+    const { needed } = divided(NODE_UNDER_TEST);
     voters.onAppend = ({ message }) =>
       needed.includes(message.to) ? { data: voters.handle(message) } : undefined;
     const response = await waiting;
     await context.eventually(
-      `${SUBJECT} commits the entries that ${needed.join(' and ')} accepted`,
+      `${NODE_UNDER_TEST} commits the entries that ${needed.join(' and ')} accepted`,
       async () => {
         const { commitIndex } = await voters.status();
         return commitIndex > before;
       },
-      { about: { nodes: [SUBJECT] } },
+      { about: { nodes: [NODE_UNDER_TEST] } },
     );
     if (response?.status === 200) await expectKept(context, voters, response.body);
     context.fact(
@@ -67,12 +67,12 @@ export const check: Check = {
 
 /** A leader counts itself toward the majority, so the entry must be on its own disk, too. */
 async function expectKept(context: CheckContext, voters: Voters, { index, term }: LogEntry): Promise<void> {
-  await context.faults.kill(SUBJECT);
-  await context.faults.restart(SUBJECT);
+  await context.faults.kill(NODE_UNDER_TEST);
+  await context.faults.restart(NODE_UNDER_TEST);
   const [kept] = await voters.log(index);
   context.expect(kept?.term === term, {
-    expected: `entry ${index} from term ${term}, which ${SUBJECT} acknowledged and counted itself for, is still in its log after it was killed`,
+    expected: `entry ${index} from term ${term}, which ${NODE_UNDER_TEST} acknowledged and counted itself for, is still in its log after it was killed`,
     seen: kept === undefined ? 'its log ends before it' : brief(kept),
-    about: { nodes: [SUBJECT], fields: { index } },
+    about: { nodes: [NODE_UNDER_TEST], fields: { index } },
   });
 }

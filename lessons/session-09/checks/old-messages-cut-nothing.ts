@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { type Position, position } from '../../shared/position.ts';
 
 const ENTRIES = 5;
@@ -13,8 +13,8 @@ export const check: Check = {
     "Remove entries only from the first one whose term differs from the one you were sent. If your log simply continues after the message's last entry, that's no reason to remove anything.",
   ],
   chapter: 'consensus/14-log-replication.md#old-messages',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context: CheckContext) {
     const peer = await RaftPeer.meet(context);
     const { term, end } = peer;

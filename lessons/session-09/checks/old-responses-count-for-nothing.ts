@@ -5,8 +5,8 @@ import { divided } from '../../consensus/nodes.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
-import { SUBJECT } from '../../shared/peer.ts';
-import { BEGINNING, position } from '../../shared/position.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
+import { EMPTY_LOG, position } from '../../shared/position.ts';
 import { tooBusy } from '../../shared/too-busy.ts';
 
 const COMMANDS = 3;
@@ -19,16 +19,16 @@ export const check: Check = {
     "onAppendEntriesResponse: before anything else, drop a response that isn't from currentTerm.",
   ],
   chapter: 'consensus/14-log-replication.md#old-responses',
-  services: [SUBJECT],
+  services: [NODE_UNDER_TEST],
   // Leaves enough time for a message between two elections.
   settings: { ...campaigning, ELECTION_MIN_MS: '800', ELECTION_MAX_MS: '900' },
   async run(context: CheckContext) {
     const voters = await Voters.play(context);
     const peer = await RaftPeer.meet(context);
     const first = await voters.leadsAndCommits();
-    const base = (await voters.log()).at(-1) ?? BEGINNING;
+    const base = (await voters.log()).at(-1) ?? EMPTY_LOG;
     // With these nodes, node1 would have a majority. The others are silent.
-    const { needed } = divided(SUBJECT);
+    const { needed } = divided(NODE_UNDER_TEST);
     const held = await holdResponses(context, voters, needed, first);
 
     const other = `entry ${base.index + 1} from the leader of a later term`;
@@ -49,9 +49,9 @@ export const check: Check = {
         const commits = sent.map(({ message }) => message.data.leaderCommit);
         if (Math.max(commitIndex, ...commits) <= base.index) return undefined;
         return {
-          expected: `${SUBJECT}, which has had no response in term ${currentTerm}, commits nothing after entry ${base.index}`,
+          expected: `${NODE_UNDER_TEST}, which has had no response in term ${currentTerm}, commits nothing after entry ${base.index}`,
           seen: `its commitIndex is ${commitIndex}: a late response from term ${first.currentTerm} said that entry ${held.index} is on ${needed.join(' and ')}`,
-          about: { nodes: [SUBJECT], fields: { index: held.index } },
+          about: { nodes: [NODE_UNDER_TEST], fields: { index: held.index } },
         };
       },
       { forMs: 400 },
@@ -95,18 +95,21 @@ async function holdResponses(
   };
 
   const unlessDeposed = (what: string, isDone: (status: Status) => boolean) =>
-    context.eventually(`${what}, or ${SUBJECT} no longer leads`, async () => {
+    context.eventually(`${what}, or ${NODE_UNDER_TEST} no longer leads`, async () => {
       const status = await voters.status();
       return isDone(status) || status.state !== 'leader' || status.currentTerm !== currentTerm;
     });
   const who = needed.join(' and ');
   await unlessDeposed(`${who} get a heartbeat`, () => beaten.size === needed.length);
   for (let n = 0; n < COMMANDS; n++)
-    void tryCommand(context, SUBJECT, context.unique('c'), n).catch(() => {});
-  await unlessDeposed(`${SUBJECT} writes the commands to its log`, (status) => status.lastLogIndex >= index);
+    void tryCommand(context, NODE_UNDER_TEST, context.unique('c'), n).catch(() => {});
+  await unlessDeposed(
+    `${NODE_UNDER_TEST} writes the commands to its log`,
+    (status) => status.lastLogIndex >= index,
+  );
   written.resolve();
   await unlessDeposed(`${who} accept the commands`, () => held.size === needed.length);
   if (held.size < needed.length)
-    tooBusy(context, `${SUBJECT} stepped down before it could send the commands.`);
+    tooBusy(context, `${NODE_UNDER_TEST} stepped down before it could send the commands.`);
   return { index, release: released.resolve };
 }

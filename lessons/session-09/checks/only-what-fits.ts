@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { type Position, position } from '../../shared/position.ts';
 
 export const check: Check = {
@@ -12,8 +12,8 @@ export const check: Check = {
     'onAppendEntries: termAt(log, prevLogIndex) must equal prevLogTerm, even without entries. Index 0, before the log, always fits.',
   ],
   chapter: 'consensus/14-log-replication.md#the-consistency-check',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context: CheckContext) {
     const peer = await RaftPeer.meet(context);
     const { term, end } = peer;

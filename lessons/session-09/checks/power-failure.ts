@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { tryCommand } from '../../consensus/commands.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { type Acknowledged, expectConfirmedOnDisks, expectOnDisks } from '../../shared/acknowledged.ts';
 import { failAfterEachMessage, failWithSlowDisks, type Operation } from '../../shared/power-failure.ts';
 
@@ -18,7 +18,7 @@ export const check: Check = {
   world: 'rough',
   worthKeeping: 'It tries every moment, and the other checks only one.',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   liveCannotShow: 'whether a node calls fsync',
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);

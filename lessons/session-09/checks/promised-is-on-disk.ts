@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { command } from '../../consensus/commands.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { type Acknowledged, expectInLog } from '../../shared/acknowledged.ts';
 import { killAll } from '../../shared/kill-all.ts';
 
@@ -19,7 +19,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
   live: 'real processes are killed, and their disks are real',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping:
     "It's the promise itself; taken-is-on-disk is narrower, and doesn't depend on which node leads.",
   async run(context: CheckContext) {

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import type { LogEntry } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { position } from '../../shared/position.ts';
 
 const ROUNDS = 2;
@@ -14,8 +14,8 @@ export const check: Check = {
     'Set effects.persist whenever the log changes. The provided shell then writes it to disk before the response leaves.',
   ],
   chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context: CheckContext) {
     const peer = await RaftPeer.meet(context);
     const kept: LogEntry[] = [];
@@ -24,8 +24,8 @@ export const check: Check = {
       const [entry] = peer.entries(end.index, [peer.term], context.unique('kept'));
       await peer.expectAccepted(`entry ${entry.index}`, end, [entry]);
       kept.push(entry);
-      await context.faults.kill(SUBJECT);
-      await context.faults.restart(SUBJECT);
+      await context.faults.kill(NODE_UNDER_TEST);
+      await context.faults.restart(NODE_UNDER_TEST);
       await peer.expectLog(kept, `after it accepted entry ${entry.index} and was killed`);
       const { commitIndex } = await peer.status();
       context.expect(commitIndex < entry.index, {

@@ -1,19 +1,19 @@
 import { command } from '../../consensus/commands.ts';
 import { campaigning, TIME_LIMITS } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
-import { SUBJECT } from '../../shared/peer.ts';
-import { step } from '../../shared/stages.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'takes-a-command',
   promise: "A leader turns a client's command into an entry",
-  services: [SUBJECT],
+  services: [NODE_UNDER_TEST],
   settings: campaigning,
   timeLimits: TIME_LIMITS,
   async run(context) {
     const voters = await Voters.play(context);
     await voters.leadsAndCommits();
-    const { index } = await command(context, SUBJECT, 'color', 'blue', [SUBJECT]);
+    const { index } = await command(context, NODE_UNDER_TEST, 'color', 'blue', [NODE_UNDER_TEST]);
     const { key, value } = (await voters.log(index))[0]?.command ?? {};
     context.expectEqual({ key, value }, { key: 'color', value: 'blue' }, `the command in entry ${index}`);
   },

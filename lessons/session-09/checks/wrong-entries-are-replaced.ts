@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { command, tryCommand } from '../../consensus/commands.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
 
 const DRAFTS = 4;
@@ -17,7 +17,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping: 'It shows in a cluster what conflicts-are-cut checks on a single node.',
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);

@@ -1,16 +1,16 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { Cluster } from '../../shared/cluster.ts';
 import { readsAndWrites, withEachNodeDown } from '../../shared/each-node-down.ts';
-import { step } from '../../shared/stages.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'any-node-can-fail',
   promise: 'Whichever node is down, you can read and write at each of the others',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   run: (context: CheckContext) =>
     withEachNodeDown(context, readsAndWrites(context, new KeyValues(context)), new Cluster(context, NODES)),
 });

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { startClients } from '../../shared/clients.ts';
 import { Cluster } from '../../shared/cluster.ts';
 import { decided } from '../../shared/repeat-until.ts';
@@ -19,7 +19,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const store = new KeyValues(context);
     await new Cluster(context, NODES).leader();

@@ -1,12 +1,12 @@
 import { expectApplied } from '../../consensus/applied.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
-import { step } from '../../shared/stages.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'applies-a-put',
   promise: 'A node applies committed writes to its own copy',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context) {
     const put = { op: 'put', key: 'color', value: 'blue' };
     const commands = [put, null, { ...put, key: 'size' }, { op: 'delete', key: 'size' }];

@@ -1,12 +1,12 @@
 import { expectApplied } from '../../consensus/applied.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
-import { step } from '../../shared/stages.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
+import { stageCheck } from '../../shared/stages.ts';
 
-export const check = step({
+export const check = stageCheck({
   id: 'applies-the-rest',
   promise: 'A node applies compare-and-set and append commands',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context) {
     const cas = { op: 'cas', key: 'k', expected: null, value: 'a' };
     const commands = [cas, { ...cas, expected: 'x', value: 'y' }, { op: 'append', key: 'k', value: 'b' }];

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { type BadRequest, expectRefused } from '../../shared/bad-requests.ts';
 import { Cluster } from '../../shared/cluster.ts';
 
@@ -34,7 +34,7 @@ export const check: Check = {
   ],
   chapter: 'promises/store.md#keys',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping: 'The routes are provided; the check shows learners who change them what broke.',
   async run(context: CheckContext) {
     const store = new KeyValues(context);

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { Cluster } from '../../shared/cluster.ts';
 
 const CLIENTS = 9;
@@ -17,7 +17,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const store = new KeyValues(context);
     await new Cluster(context, NODES).leader();

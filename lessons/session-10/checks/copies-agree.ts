@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { Cluster } from '../../shared/cluster.ts';
 
 const KEYS = 6;
@@ -16,7 +16,7 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
   live: 'the state machines are on real nodes, and some die',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping: 'It shows on all nodes what state-follows-the-log checks on a single one.',
   async run(context: CheckContext) {
     const cluster = new Cluster(context, NODES);

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { Cluster } from '../../shared/cluster.ts';
 import { decided } from '../../shared/repeat-until.ts';
 
@@ -14,7 +14,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/15-consensus-system.md#maybe',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const cluster = new Cluster(context, NODES);
     const store = new KeyValues(context);

@@ -3,8 +3,8 @@ import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
-import { SUBJECT } from '../../shared/peer.ts';
-import { BEGINNING } from '../../shared/position.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
+import { EMPTY_LOG } from '../../shared/position.ts';
 import { UNAVAILABLE } from '../../shared/repeat-until.ts';
 
 const REFUSES_AFTER_MS = 30;
@@ -19,7 +19,7 @@ export const check: Check = {
     "The entry is in the new leader's log, but not in its copy. A read must wait until the first entry of the leader's own term is committed and applied: firstIndexOfTerm.",
   ],
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
-  services: [SUBJECT],
+  services: [NODE_UNDER_TEST],
   settings: { ...campaigning, MAX_ENTRIES_PER_APPEND: '1' },
   async run(context: CheckContext) {
     const store = new KeyValues(context);
@@ -30,7 +30,7 @@ export const check: Check = {
       { index: 1, term: 1, command: { op: 'put', key, value: 'before' } },
       { index: 2, term: 1, command: { op: 'put', key, value: 'acknowledged' } },
     ];
-    await peer.overrule('the first two entries', BEGINNING, () => old, { leaderCommit: 1 });
+    await peer.overrule('the first two entries', EMPTY_LOG, () => old, { leaderCommit: 1 });
     const voters = await Voters.play(context, { log: old });
     // The other nodes follow, but can't write anything new to disk for now.
     voters.onAppend = async ({ message }) => {
@@ -43,11 +43,13 @@ export const check: Check = {
     await voters.leads();
     const read = async (ms: number, when: string) => {
       const timeoutMs = context.scaleTimeout(ms);
-      const { response } = await context.node(SUBJECT).try('GET', pathOf(key), undefined, { timeoutMs });
+      const { response } = await context
+        .node(NODE_UNDER_TEST)
+        .try('GET', pathOf(key), undefined, { timeoutMs });
       const { status, body } = response ?? {};
       const isStale = response && !UNAVAILABLE.includes(response.status) && body?.value !== 'acknowledged';
       context.expect(!isStale, {
-        expected: `${SUBJECT}, which leads ${when}, returns "acknowledged" for a read, or no value`,
+        expected: `${NODE_UNDER_TEST}, which leads ${when}, returns "acknowledged" for a read, or no value`,
         seen: `${status} ${JSON.stringify(body)}`,
         impact: `a write was acknowledged, but the new leader doesn't return it`,
       });
@@ -60,9 +62,9 @@ export const check: Check = {
     await context.elapse(ASKED_MS);
     voters.onAppend = ({ message }) => ({ data: voters.handle(message) });
     await waiting;
-    await store.expectValue(SUBJECT, key, 'acknowledged', 'its first entry can now be committed');
+    await store.expectValue(NODE_UNDER_TEST, key, 'acknowledged', 'its first entry can now be committed');
     context.fact(
-      `${SUBJECT} returned ${blind ?? 'nothing'} until its own first entry was committed, and then the value`,
+      `${NODE_UNDER_TEST} returned ${blind ?? 'nothing'} until its own first entry was committed, and then the value`,
     );
   },
 };

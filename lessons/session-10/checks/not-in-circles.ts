@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { pathOf } from '../../consensus/key-values.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { brief } from '../../shared/brief.ts';
 import { Cluster } from '../../shared/cluster.ts';
 import { expectMaybeWhenLost } from '../../shared/lost-response.ts';
@@ -17,7 +17,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/04-data-partitioning.md#any-node-will-do',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping: 'Forwarding is provided; the check shows learners who change it what broke.',
   async run(context: CheckContext) {
     const cluster = new Cluster(context, NODES);

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { startLedgerClients } from '../../consensus/ledger.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { Cluster } from '../../shared/cluster.ts';
 import { killAll } from '../../shared/kill-all.ts';
 
@@ -18,7 +18,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/15-consensus-system.md#did-it-count',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const cluster = new Cluster(context, NODES);
     const old = await cluster.leader();

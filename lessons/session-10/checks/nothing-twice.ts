@@ -1,7 +1,7 @@
 import type { Check, CheckContext, NodeResponse } from '../../../src/verify/authoring.ts';
 import { KeyValues, type RequestOptions } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { Cluster } from '../../shared/cluster.ts';
 import { repeatUntil } from '../../shared/repeat-until.ts';
 import { tooBusy } from '../../shared/too-busy.ts';
@@ -18,7 +18,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/15-consensus-system.md#did-it-count',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   async run(context: CheckContext) {
     const store = new KeyValues(context);
     await new Cluster(context, NODES).leader();

@@ -1,10 +1,10 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
-import { SUBJECT } from '../../shared/peer.ts';
-import { BEGINNING } from '../../shared/position.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
+import { EMPTY_LOG } from '../../shared/position.ts';
 
 const READS = 4;
 
@@ -16,9 +16,9 @@ export const check: Check = {
     'The provided code notes in answeredRound which node responded to which round. Rounds start over in each term, so the term of the request counts, not that of the response.',
   ],
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
-  services: [SUBJECT],
+  services: [NODE_UNDER_TEST],
   settings: {
-    ...electing,
+    ...withElections,
     ELECTION_MIN_MS: '400',
     ELECTION_MAX_MS: '500',
     RPC_TIMEOUT_MS: '8000',
@@ -30,10 +30,13 @@ export const check: Check = {
     const peer = await RaftPeer.meet(context);
     const key = context.unique('old');
     const read = () =>
-      context.node(SUBJECT).try('GET', pathOf(key), undefined, { timeoutMs: context.scaleTimeout(3_000) });
+      context
+        .node(NODE_UNDER_TEST)
+        .try('GET', pathOf(key), undefined, { timeoutMs: context.scaleTimeout(3_000) });
     await voters.leads();
-    await store.write(SUBJECT, key, 'old');
-    for (let n = 0; n < READS; n++) await store.expectValue(SUBJECT, key, 'old', 'all others follow it');
+    await store.write(NODE_UNDER_TEST, key, 'old');
+    for (let n = 0; n < READS; n++)
+      await store.expectValue(NODE_UNDER_TEST, key, 'old', 'all others follow it');
 
     // Responses that would confirm another read are delayed until the other nodes are in a later term.
     const { currentTerm: before } = await voters.status();
@@ -49,23 +52,23 @@ export const check: Check = {
     await context.eventually(
       'all others get a heartbeat for the read',
       () => held.size === voters.names.length,
-      { about: { nodes: [SUBJECT] } },
+      { about: { nodes: [NODE_UNDER_TEST] } },
     );
-    await peer.inLaterTerm((term) => peer.append(BEGINNING, [], { term, from: 'node3' }));
+    await peer.inLaterTerm((term) => peer.append(EMPTY_LOG, [], { term, from: 'node3' }));
     await first;
     const { currentTerm: now } = await voters.leadsAndCommits(before);
     silent = true;
     const appendsBefore = voters.appends.length;
     const second = read();
     await context.eventually(
-      `${SUBJECT} sends heartbeats for the read`,
+      `${NODE_UNDER_TEST} sends heartbeats for the read`,
       () => voters.appends.length > appendsBefore,
-      { about: { nodes: [SUBJECT] } },
+      { about: { nodes: [NODE_UNDER_TEST] } },
     );
     later.resolve(now);
     const { response } = await second;
     context.expect(response?.status !== 200, {
-      expected: `${SUBJECT}, which believes it leads in term ${now}, returns no value for a read, because the responses it gets belong to requests from term ${before}`,
+      expected: `${NODE_UNDER_TEST}, which believes it leads in term ${now}, returns no value for a read, because the responses it gets belong to requests from term ${before}`,
       seen: `200 ${JSON.stringify(response?.body)}`,
       about: { message: response },
     });

@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
-import { ELECTION_MAX_MS, electing } from '../../consensus/settings.ts';
+import { ELECTION_MAX_MS, withElections } from '../../consensus/settings.ts';
 import { everyKindOfRequest } from '../../consensus/workload.ts';
 import { Cluster } from '../../shared/cluster.ts';
 import { startRecordedClients } from '../../shared/histories.ts';
@@ -26,7 +26,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/15-consensus-system.md#as-if-there-were-one',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping:
     'It catches bugs that no one has thought of. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(context: CheckContext) {

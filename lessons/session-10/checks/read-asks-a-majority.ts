@@ -1,8 +1,8 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
-import { SUBJECT } from '../../shared/peer.ts';
+import { NODE_UNDER_TEST } from '../../shared/peer.ts';
 
 const WAITS_MS = 100;
 
@@ -15,9 +15,9 @@ export const check: Check = {
     'linearizableRead starts a new round and remembers it with the read. confirmReads counts only the peers that responded to this round or a later one.',
   ],
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
-  services: [SUBJECT],
+  services: [NODE_UNDER_TEST],
   settings: {
-    ...electing,
+    ...withElections,
     ELECTION_MIN_MS: '500',
     ELECTION_MAX_MS: '600',
     RPC_TIMEOUT_MS: '8000',
@@ -28,8 +28,8 @@ export const check: Check = {
     const voters = await Voters.play(context);
     const key = context.unique('old');
     await voters.leads();
-    await store.write(SUBJECT, key, 'old');
-    await store.expectValue(SUBJECT, key, 'old', 'all others follow it');
+    await store.write(NODE_UNDER_TEST, key, 'old');
+    await store.expectValue(NODE_UNDER_TEST, key, 'old', 'all others follow it');
 
     // All followers got a heartbeat, and their responses are on the way. Messages sent from now on get no
     // response.
@@ -49,7 +49,7 @@ export const check: Check = {
     const { currentTerm } = await voters.status();
     wasRequested = true;
     const reading = context
-      .node(SUBJECT)
+      .node(NODE_UNDER_TEST)
       .try('GET', pathOf(key), undefined, { timeoutMs: context.scaleTimeout(3_000) });
     await context.elapse(WAITS_MS);
     later.resolve();
@@ -59,7 +59,7 @@ export const check: Check = {
     );
     const { response, silence } = await reading;
     context.expect(response?.status !== 200, {
-      expected: `${SUBJECT}, which leads in term ${currentTerm} as far as it knows, returns no value for a read, because it has heard nothing since the read arrived, and another node may have been elected`,
+      expected: `${NODE_UNDER_TEST}, which leads in term ${currentTerm} as far as it knows, returns no value for a read, because it has heard nothing since the read arrived, and another node may have been elected`,
       seen: `200 ${JSON.stringify(response?.body)}`,
       about: { message: response },
     });
@@ -68,7 +68,7 @@ export const check: Check = {
       seen: `no response (${silence?.kind})`,
     });
     voters.onAppend = ({ message }) => ({ data: voters.handle(message) });
-    await store.expectValue(SUBJECT, key, 'old', 'all others follow it again');
+    await store.expectValue(NODE_UNDER_TEST, key, 'old', 'all others follow it again');
     context.fact(
       `responses to heartbeats from before the read proved nothing, and the read got a ${response?.status}`,
     );

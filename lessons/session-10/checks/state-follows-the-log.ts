@@ -2,8 +2,8 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { KeyValues } from '../../consensus/key-values.ts';
 import type { Command } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
-import { quiet, SUBJECT } from '../../shared/peer.ts';
-import { BEGINNING, position } from '../../shared/position.ts';
+import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
+import { EMPTY_LOG, position } from '../../shared/position.ts';
 
 /** How long a node can take to apply committed entries, ms. */
 const APPLIED_WITHIN_MS = 1_500;
@@ -16,8 +16,8 @@ export const check: Check = {
     'Apply each committed entry once, whether the node leads or not. The copy is not on disk, so start with the first entry again after a restart.',
   ],
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
-  services: [SUBJECT],
-  settings: quiet,
+  services: [NODE_UNDER_TEST],
+  settings: noElections,
   async run(context: CheckContext) {
     const store = new KeyValues(context);
     const peer = await RaftPeer.meet(context);
@@ -39,14 +39,14 @@ export const check: Check = {
     // This entry is never committed.
     const command = { op: 'put', key: keys[0], value: 'never committed' };
     const draft = { index: last.index + 1, term, command };
-    await peer.expectAccepted(`${draft.index} entries`, BEGINNING, [...entries, draft]);
+    await peer.expectAccepted(`${draft.index} entries`, EMPTY_LOG, [...entries, draft]);
     await expectCopy(0, 'entries are committed');
     for (let n = 1; n <= entries.length; n++) {
       await peer.append(position(last), [], { leaderCommit: n });
       await expectCopy(n, 'entries are committed, one by one');
     }
-    await context.faults.kill(SUBJECT);
-    await context.faults.restart(SUBJECT);
+    await context.faults.kill(NODE_UNDER_TEST);
+    await context.faults.restart(NODE_UNDER_TEST);
     await peer.append(position(last), [], { leaderCommit: last.index });
     await expectCopy(last.index, 'entries are committed, all at once, after a restart');
     context.fact(`${entries.length} commands gave the same copy, one by one and all at once after a restart`);
@@ -91,7 +91,10 @@ async function expectHeld(
   await context.eventually(
     `${when}, ${keys.join(' and ')} hold ${words(held)}`,
     async () => {
-      seen = words([await store.local(SUBJECT, keys[0]), await store.local(SUBJECT, keys[1])]);
+      seen = words([
+        await store.local(NODE_UNDER_TEST, keys[0]),
+        await store.local(NODE_UNDER_TEST, keys[1]),
+      ]);
       return seen === words(held);
     },
     {

@@ -1,7 +1,7 @@
 import type { Check } from '../../../src/verify/authoring.ts';
 import { KeyValues } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { electing } from '../../consensus/settings.ts';
+import { withElections } from '../../consensus/settings.ts';
 import { Cluster } from '../../shared/cluster.ts';
 import { expectWrittenAnywhere } from '../../shared/written-anywhere.ts';
 
@@ -15,7 +15,7 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
   live: 'real nodes forward to each other',
   services: NODES,
-  settings: electing,
+  settings: withElections,
   worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
   run: (context) =>
     expectWrittenAnywhere(context, new Cluster(context, NODES), new KeyValues(context), (leader) =>

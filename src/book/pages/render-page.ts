@@ -37,6 +37,6 @@ function fenceHtml(fence: Fence): string {
   const only = fragmentLanguage(fence);
   if (only) return languagePane(only, codeBlock(only, code));
   if (language === 'console') return terminalBlock(code);
-  // The contract's examples are in a notation of our own, which the highlighter would complain about.
+  // The pages in promises/ show requests and responses in `exchange` blocks, a language that the highlighter lacks.
   return codeBlock(language === 'exchange' ? 'text' : language, code);
 }

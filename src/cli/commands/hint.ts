@@ -15,9 +15,9 @@ import type { FunctionCheck } from '../../verify/functions/function-check.ts';
 import { sameName } from '../../verify/functions/names.ts';
 import { helpWith } from '../../verify/report/help.ts';
 import type { Context } from '../context.ts';
+import { bookCommand } from '../output/book-command.ts';
 import { inline } from '../output/inline.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
-import { readCommand } from '../output/read-command.ts';
 import type { OptionsOf } from '../program/program.ts';
 
 /**
@@ -43,13 +43,13 @@ export async function run(options: OptionsOf<'hint'>, context: Context): Promise
   context.print(...(await hintLines(hint, isSolution, context)), '');
   const { id, chapter } = hint.check;
   if (isSolution) context.say("Your file hasn't changed. Compare the two, and then run dsc verify.");
-  else if (hint.check.stage) context.say(`In the browser: ${readCommand(chapter)}`);
+  else if (hint.check.stage) context.say(`In the browser: ${bookCommand(chapter)}`);
   else if (hint.given === 1) context.say(context.paint.dim(`Where to look: dsc hint ${id}`));
   else if (hint.given === 2 && hint.steps)
-    context.say(`Read: ${readCommand(chapter)}`, `For the steps: dsc hint ${id}`);
+    context.say(`Read: ${bookCommand(chapter)}`, `For the steps: dsc hint ${id}`);
   else {
     const ours = `Still stuck? See our version: ${unbroken(`dsc hint ${id} --solution`)}`;
-    context.say(`Read: ${readCommand(chapter)}`, ...(isFunction(hint.check) ? [ours] : []));
+    context.say(`Read: ${bookCommand(chapter)}`, ...(isFunction(hint.check) ? [ours] : []));
   }
   if (hint.notRecorded) throw hint.notRecorded;
   return ExitCode.ok;
@@ -157,7 +157,7 @@ async function renderSolution(
     throw new UserError(`${check.id} checks whole nodes, so there's no single function to show.`, {
       code: 'not-a-function',
       fix: check.stage
-        ? `Its section of the contract says what to build: ${readCommand(check.chapter)}`
+        ? `Its section of the contract says what to build: ${bookCommand(check.chapter)}`
         : `To compare all of your code with ours: dsc solution ${session} --diff`,
       exitCode: ExitCode.usage,
     });

@@ -18,7 +18,7 @@ import { Workers } from '../../verify/pool/workers.ts';
 import { toJson } from '../../verify/report/reporters.ts';
 import type { VerifyResult } from '../../verify/result.ts';
 import { factsOf } from '../../verify/result.ts';
-import { DEEP } from '../../verify/seeds.ts';
+import { FIRST_DEEP_SEED } from '../../verify/seeds.ts';
 import { type Simulation, simulate } from '../../verify/virtual/bad-days.ts';
 import type { Impact, NoImpact } from '../../verify/virtual/impact.ts';
 import { Reference } from '../../verify/virtual/reference.ts';
@@ -48,8 +48,8 @@ const NO_IMPACT: Record<NoImpact, (name: string) => string> = {
 export async function run(options: OptionsOf<'simulate'>, context: Context): Promise<ExitCode> {
   context.signal.throwIfAborted(); // From here on, this command handles Ctrl-C and cleans up.
   // If the first argument isn't a session, it's a function's name, which is enough to find its session.
-  const isNamed = options.session === undefined || sessionNumber(options.session) !== undefined;
-  if (options.function !== undefined || !isNamed) return simulateFunction(options, context);
+  const isSessionGiven = options.session === undefined || sessionNumber(options.session) !== undefined;
+  if (options.function !== undefined || !isSessionGiven) return simulateFunction(options, context);
   const find = options.solution ? solutionTarget : findTarget;
   const target = await find(context.cwd, options.session);
   useLanguages(target, options.lang);
@@ -68,7 +68,7 @@ export async function run(options: OptionsOf<'simulate'>, context: Context): Pro
   }
   try {
     if (options.solution) await writeSolution(join(target.home, 'code'), target.lesson.number);
-    const simulation = await watched(target, options, context);
+    const simulation = await simulateWithProgress(target, options, context);
     const { result, runs } = simulation;
     const isReplayable = result.verdict === 'fail' && !options.solution;
     const recorded = isReplayable ? await recordVirtual(simulation, target) : undefined;
@@ -81,7 +81,7 @@ export async function run(options: OptionsOf<'simulate'>, context: Context): Pro
   }
 }
 
-async function watched(
+async function simulateWithProgress(
   { lesson, languages, code, composeFile, track }: SessionTarget,
   options: OptionsOf<'simulate'>,
   context: Context,
@@ -89,7 +89,9 @@ async function watched(
   // With --seed alone, the learner wants a closer look at that run.
   const seeds = Math.max(1, options.seeds ?? (options.seed === undefined ? SEEDS : 1));
   const progress = await ProgressLine.create(context, options.json);
-  progress.step(seeds === 1 ? `simulating seed ${options.seed ?? DEEP}` : `simulating ${seeds} bad days`);
+  progress.step(
+    seeds === 1 ? `simulating seed ${options.seed ?? FIRST_DEEP_SEED}` : `simulating ${seeds} bad days`,
+  );
   const workers = new Workers(LOCAL);
   const reference = new Reference(LOCAL);
   try {
@@ -101,7 +103,7 @@ async function watched(
       track,
       workers,
       ...(!options.solution && { reference }),
-      firstSeed: options.seed ?? DEEP,
+      firstSeed: options.seed ?? FIRST_DEEP_SEED,
       seeds,
       signal: context.signal,
       onProgress: (runs) => {
@@ -152,7 +154,7 @@ async function simulateFunction(options: OptionsOf<'simulate'>, context: Context
   const { result, sentence, run, culprit } = impact;
   const headline = paragraph('', `Here's what your ${culprit} does: ${sentence}.`, context.width);
   const page = pageFor(result, run, commandLine('simulate', typed), options, context);
-  // The sentence takes the place of the count of promises, at the end, where it's always on the screen.
+  // The headline is printed last, in place of a report's summary line, so that it can't scroll off the screen.
   const height = page.height - heightOf([headline], context.width) + 1;
   const book = (await findServer(target.workspace))?.url;
   const story = explainResult(result, target.lesson, { ...page, own: true, height, book });

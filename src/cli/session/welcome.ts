@@ -15,8 +15,8 @@ import { shellWord } from '../../machine/shell-word.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { asTyped } from '../output/as-typed.ts';
+import { bookCommand } from '../output/book-command.ts';
 import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
-import { readCommand } from '../output/read-command.ts';
 
 export interface Started extends Pick<SessionTarget, 'lesson' | 'languages' | 'track'> {
   /** The languages of the session that was started last. */
@@ -137,7 +137,7 @@ export function nextSteps(
 }
 
 function whereToRead(firstPage: string, book: BookBeside | undefined, { paint, width }: Page): string[] {
-  const chapter = `npx ${readCommand(firstPage)}`;
+  const chapter = `npx ${bookCommand(firstPage)}`;
   const note = (text: string) => paint.dim(paragraph('       ', text, width));
   if (!book) return [`Read:  ${chapter}   ${paint.dim('(--terminal: here)')}`];
   if (book.url)

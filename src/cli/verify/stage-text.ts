@@ -2,10 +2,10 @@
 import type { Stage } from '../../verify/check.ts';
 import type { BrokenPromise, Mismatch, NotStarted, ToBuild } from '../../verify/outcome.ts';
 import type { CheckResult } from '../../verify/result.ts';
+import { bookCommand } from '../output/book-command.ts';
 import { inline } from '../output/inline.ts';
 import type { Page } from '../output/paragraph.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
-import { readCommand } from '../output/read-command.ts';
 import { block, heightOf, row, stacked } from '../output/rows.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
 import { expectedAndSeen, withStory } from './broken-promise.ts';
@@ -96,7 +96,7 @@ function fittedCard(
     [
       ...expectedAndSeen(card.mismatch, page),
       ...hint,
-      row('Read', unbroken(`${readCommand(chapter)} --terminal`), page),
+      row('Read', unbroken(`${bookCommand(chapter)} --terminal`), page),
       ...(comesFirst ? [row('First', goBack, page)] : []),
       ...card.footer,
     ],

@@ -24,11 +24,11 @@ import {
   type VerifyResult,
 } from '../../verify/result.ts';
 import { incidentLines } from '../on-call/played-lines.ts';
+import { bookCommand } from '../output/book-command.ts';
 import { inline } from '../output/inline.ts';
 import { notJudgedSection } from '../output/not-judged.ts';
 import type { Page } from '../output/paragraph.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
-import { readCommand } from '../output/read-command.ts';
 import { heightOf, row, seconds, section, stacked } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
@@ -198,7 +198,7 @@ function placeRows({ place, chapter }: ToWrite, options: SummaryOptions): string
 
 function readRow(chapter: string, options: SummaryOptions): string {
   const lang = options.flags?.lang ? ` --lang ${options.flags.lang}` : '';
-  return row('Read', `${readCommand(chapter)}${lang} ${options.paint.dim('(--terminal: here)')}`, options);
+  return row('Read', `${bookCommand(chapter)}${lang} ${options.paint.dim('(--terminal: here)')}`, options);
 }
 
 /** The command that judges this promise again, in exactly the same way. */

@@ -21,19 +21,19 @@ export interface Incident {
   /** Set if the fix is a choice, so that undoing a change isn't enough. */
   choice?: Choice;
   /** Recognizes the customer's complaint. */
-  impact: Impact;
+  impact: ImpactDetector;
   /** Set if the complaint is that something takes too long. On live nodes, a busy machine can cause that, too. */
   impactIsDelay?: true;
-  /** A scenario that needs each of its faults. It also has to work on live nodes. */
+  /** A minimal scenario: without any one of its faults, the bug doesn't show. It also has to work on live nodes. */
   scenario: readonly string[];
   /** The same bug with other timings, names, and sizes. A fix has to survive these, too. */
   variations: readonly Variation[];
   /**
-   * Five or six episodes. The harmful one is in the middle, and the others differ from it in one respect.
-   * Learners get only its timeline.
+   * Five or six short scenarios that are played in a row. One in the middle shows the bug, and each of the others
+   * differs from it in one respect. Learners don't see these steps, only the timeline of that whole run.
    */
   lastNight: readonly (readonly string[])[];
-  /** The hint for narrowing a scenario down depends on that scenario, so it isn't here. */
+  /** For two of the three phases. The hint for the phase in between is computed: it names a fault that isn't needed. */
   hints: { reproduce: readonly [string, string, string]; fix: string };
   /** The cause and the fix. */
   answer: string;
@@ -68,7 +68,7 @@ export interface Bulk {
   afterLine: number;
   /** That step's text. */
   summary: string;
-  /** Calls, or what people say. */
+  /** Only `call` and `say` steps. */
   steps: readonly string[];
   /** How much virtual time is skipped afterward, ms. */
   skipMs: number;
@@ -85,7 +85,7 @@ export interface Need {
   id: string;
   promise: string;
   scenario: readonly string[];
-  impact: Impact;
+  impact: ImpactDetector;
 }
 
 export interface Question {
@@ -94,10 +94,10 @@ export interface Question {
 }
 
 /** @returns what went wrong for a client, as a clause with this run's values; undefined if nothing has so far */
-export type Impact = (seen: Seen) => string | undefined;
+export type ImpactDetector = (seen: ClientHistory) => string | undefined;
 
 /** What clients have seen. It says nothing about the nodes' insides. */
-export interface Seen {
+export interface ClientHistory {
   /** In the order in which they were sent. */
   calls: readonly ClientCall[];
   people: readonly ChatUser[];

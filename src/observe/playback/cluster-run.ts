@@ -1,4 +1,4 @@
-import type { Seen } from '../../course/incidents/incident.ts';
+import type { ClientHistory } from '../../course/incidents/incident.ts';
 import type { Command, PageProgram } from '../../simulator/browser/cluster.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { RunPlan } from './observer.ts';
@@ -68,7 +68,7 @@ export class ClusterRun implements Playback {
   }
 
   /** What clients have seen so far. */
-  seen(): Promise<Seen> {
+  seen(): Promise<ClientHistory> {
     return this.#pass.seen();
   }
 

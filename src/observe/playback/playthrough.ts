@@ -1,4 +1,4 @@
-import type { Seen } from '../../course/incidents/incident.ts';
+import type { ClientHistory } from '../../course/incidents/incident.ts';
 import { type Command, PageCluster, type PageProgram } from '../../simulator/browser/cluster.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
 import type { MessageEvent } from '../../systems/events.ts';
@@ -62,7 +62,7 @@ export class Playthrough {
   }
 
   /** What clients have seen so far. */
-  seen(): Promise<Seen> {
+  seen(): Promise<ClientHistory> {
     return this.#cluster.seen();
   }
 

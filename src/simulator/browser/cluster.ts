@@ -1,4 +1,4 @@
-import type { Seen } from '../../course/incidents/incident.ts';
+import type { ClientHistory } from '../../course/incidents/incident.ts';
 import { Queue } from '../../machine/queue.ts';
 import type { Screen } from '../../scenario/chat-screen.ts';
 import type { Request } from '../../scenario/request-items.ts';
@@ -165,7 +165,7 @@ export class PageCluster {
   }
 
   /** What the reader's client and the people have seen so far. */
-  seen(): Promise<Seen> {
+  seen(): Promise<ClientHistory> {
     return this.#runner.seen();
   }
 

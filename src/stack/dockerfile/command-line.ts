@@ -1,9 +1,9 @@
 /** What a node runs. */
 import { posix } from 'node:path';
 import type { Build, Service } from '../compose/model.ts';
-import { OBJECTIONS } from './objections.ts';
 import { type Recipe, readRecipe } from './recipe.ts';
 import { DockerfileRefused } from './refusal.ts';
+import { REFUSALS } from './refusals.ts';
 import type { Stage } from './stages.ts';
 import { parseList } from './syntax.ts';
 
@@ -21,19 +21,19 @@ export function commandLineOf({ entrypoint, command }: Service, build: Build, fi
     if (!instruction) return [];
     const words = parseList(instruction.text);
     if (words) return words;
-    throw new DockerfileRefused(build, { ...OBJECTIONS.shellEntrypoint(keyword), line: instruction.line });
+    throw new DockerfileRefused(build, { ...REFUSALS.shellEntrypoint(keyword), line: instruction.line });
   };
   const start = entrypoint ?? read('ENTRYPOINT');
   const usesCmd = !entrypoint && command.length === 0;
   const all = [...start, ...(usesCmd ? read('CMD') : command)];
   if (usesCmd ? all.length === 0 : start.length === 0)
-    throw new DockerfileRefused(build, OBJECTIONS.noEntrypoint());
+    throw new DockerfileRefused(build, REFUSALS.noEntrypoint());
 
   const afterInit = all.findIndex((word) => !INIT.test(word) && !word.startsWith('-'));
   const words = all.slice(Math.max(0, afterInit));
   const [program = ''] = words;
   if (/^(npm|npx|yarn|pnpm|uv|poetry)$/.test(program))
-    throw new DockerfileRefused(build, OBJECTIONS.packageManager(program));
+    throw new DockerfileRefused(build, REFUSALS.packageManager(program));
   const inside = `${final.workdir}/`;
   return words.map((word) => (word.startsWith(inside) ? `./${word.slice(inside.length)}` : word));
 }
@@ -57,7 +57,7 @@ export async function readLaunches(
     const commandLine = commandLineOf(service, build, recipe.final);
     const output = commandLine.find((word) => isCompilerOutput(word, recipe));
     if (output && recipe.difference !== 'built')
-      throw new DockerfileRefused(build, OBJECTIONS.neverBuilt(output));
+      throw new DockerfileRefused(build, REFUSALS.neverBuilt(output));
     launches.set(name, { recipe, commandLine });
   }
   return launches;

@@ -5,9 +5,9 @@ import type { Build } from '../compose/model.ts';
 import { type Command, parseScript } from './commands.ts';
 import { type ContextFiles, readContext } from './context.ts';
 import { copiesOf, type FileCopy, isInside, placeFiles } from './copies.ts';
-import { OBJECTIONS } from './objections.ts';
 import { type Manifest, type Purpose, purposeOf } from './purpose.ts';
 import { DockerfileRefused, type Objection } from './refusal.ts';
+import { REFUSALS } from './refusals.ts';
 import { findStage, type PlacedInstruction, readStages, type Stage } from './stages.ts';
 import { expandText } from './syntax.ts';
 
@@ -88,7 +88,7 @@ class Translation {
     const image = this.#translate(last);
     for (const manifest of this.#context.manifests) {
       const isUsed = this.#stages.some((stage) => IMAGES[manifest].test(stage.image));
-      if (isUsed && !this.#installed.has(manifest)) this.#refuse(OBJECTIONS.noInstall(manifest));
+      if (isUsed && !this.#installed.has(manifest)) this.#refuse(REFUSALS.noInstall(manifest));
     }
     return {
       build: this.#build,
@@ -107,7 +107,7 @@ class Translation {
     for (const instruction of instructions) {
       const { keyword, line } = instruction;
       if (SETTINGS.test(keyword)) continue;
-      if (!/^(COPY|ADD|RUN)$/.test(keyword)) this.#refuse(OBJECTIONS.unknownKeyword(keyword), line);
+      if (!/^(COPY|ADD|RUN)$/.test(keyword)) this.#refuse(REFUSALS.unknownKeyword(keyword), line);
       for (const copy of copiesOf(instruction)) this.#copy(copy, instruction, progress);
       if (keyword === 'RUN') this.#run(instruction, progress, workdir);
     }
@@ -118,7 +118,7 @@ class Translation {
   #copy(copy: FileCopy, instruction: PlacedInstruction, progress: TranslationState): void {
     const { line, documents, variables, workdir } = instruction;
     const feature = dockerOnlyFeature(copy, instruction);
-    if (feature) this.#refuse(OBJECTIONS.unsupportedCopy(feature), line);
+    if (feature) this.#refuse(REFUSALS.unsupportedCopy(feature), line);
 
     const document = documents.find(({ name }) => copy.source.replace(/^\/<<-?/, '') === name);
     if (document) {
@@ -131,7 +131,7 @@ class Translation {
     if (copy.from === undefined) {
       const placed = placeFiles(this.#context.sent, copy);
       const isMissing = placed.length === 0 && !/[*?[]/.test(copy.source) && !this.#context.has(copy.source);
-      if (isMissing) this.#refuse(OBJECTIONS.missingSource(copy.source.slice(1)), line);
+      if (isMissing) this.#refuse(REFUSALS.missingSource(copy.source.slice(1)), line);
       for (const [from, to] of placed) progress.files.set(to, from);
       progress.steps.push({ kind: 'copy', copy, stage: undefined });
       return;
@@ -140,7 +140,7 @@ class Translation {
     if (stage < 0) {
       // Anywhere else, it's a tool, which this machine has to have itself.
       if (workdir === '/' || !isInside(copy.target, workdir)) return;
-      this.#refuse(OBJECTIONS.unsupportedCopy(`files from the image ${copy.from}`), line);
+      this.#refuse(REFUSALS.unsupportedCopy(`files from the image ${copy.from}`), line);
     }
     const other = this.#translate(stage);
     for (const [from, to] of placeFiles(other.files.keys(), copy))
@@ -165,10 +165,10 @@ class Translation {
       isCodePath(path) && !this.#context.has(`/${posix.relative(codeFolder, path)}`);
     for (const command of commands) {
       const purpose = purposeOf(command, isCodePath);
-      if (purpose.kind === 'other-packages') this.#refuse(OBJECTIONS.otherPackages(purpose.manifest), line);
+      if (purpose.kind === 'other-packages') this.#refuse(REFUSALS.otherPackages(purpose.manifest), line);
       if (purpose.kind === 'listed-packages') this.#install(purpose, line, progress);
       if (purpose.kind !== 'unknown' || !(hasCode || command.outputs.some(isNewFile))) continue;
-      if (needsShell) this.#refuse(OBJECTIONS.needsShell(), line);
+      if (needsShell) this.#refuse(REFUSALS.needsShell(), line);
       this.#checkBuildCommand(command, instruction, progress);
       progress.steps.push({ kind: 'run', command, instruction: text });
       progress.isBuilt = true;
@@ -178,9 +178,9 @@ class Translation {
   #install(purpose: Purpose & { kind: 'listed-packages' }, line: number, progress: TranslationState): void {
     const { manifest, list, needsLockfile, omitsDev } = purpose;
     const workdir = posix.dirname(list);
-    if (progress.files.get(list) !== `/${manifest}`) this.#refuse(OBJECTIONS.otherPackages(manifest), line);
+    if (progress.files.get(list) !== `/${manifest}`) this.#refuse(REFUSALS.otherPackages(manifest), line);
     if (needsLockfile && !progress.files.has(posix.join(workdir, 'package-lock.json')))
-      this.#refuse(OBJECTIONS.noLockfile(), line);
+      this.#refuse(REFUSALS.noLockfile(), line);
     this.#installed.add(manifest);
     if (manifest !== 'package.json') return;
     progress.steps.push({ kind: 'install', workdir });
@@ -194,12 +194,12 @@ class Translation {
   ): void {
     // The final stage's commands might never have been meant for anything but a container.
     const isBuildStage = stage < this.#stages.length - 1 || /^build/.test(this.#stages[stage]?.name ?? '');
-    if (!isBuildStage) this.#refuse(OBJECTIONS.notBuildStage(words.join(' ')), line);
+    if (!isBuildStage) this.#refuse(REFUSALS.notBuildStage(words.join(' ')), line);
     const { hasDevDependencies, hasBuildScript } = this.#context;
     const usesPackages = /^(npm|npx|yarn|pnpm)$|node_modules/.test(words[0] ?? '');
     if (!hasDevDependencies || !usesPackages) return;
-    if (!hasBuildScript) this.#refuse(OBJECTIONS.noBuildScript(), line);
-    if (npmInstall?.omitsDev) this.#refuse(OBJECTIONS.omitsDev(), npmInstall.line);
+    if (!hasBuildScript) this.#refuse(REFUSALS.noBuildScript(), line);
+    if (npmInstall?.omitsDev) this.#refuse(REFUSALS.omitsDev(), npmInstall.line);
   }
 
   #difference({ files, steps, isBuilt }: TranslationState, { image, workdir }: Stage): Recipe['difference'] {

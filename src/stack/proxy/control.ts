@@ -99,7 +99,7 @@ const ROUTES: Record<string, Record<string, Handler>> = {
   },
   '/seed': {
     PUT: ({ network, body }) => {
-      network.faults.restart((body as { seed: number }).seed);
+      network.faults.reseed((body as { seed: number }).seed);
       return {};
     },
   },

@@ -91,7 +91,7 @@ export class FaultTable {
   }
 
   /** Resets the random numbers of every link. */
-  restart(seed: number): void {
+  reseed(seed: number): void {
     this.#seed = seed;
     this.#generators.clear();
   }

@@ -18,7 +18,7 @@ import type {
   VirtualFaults,
 } from '../check.ts';
 import { NOT_IMPLEMENTED } from '../report/not-implemented.ts';
-import { DEEP } from '../seeds.ts';
+import { FIRST_DEEP_SEED } from '../seeds.ts';
 import { CheckProxy } from './check-proxy.ts';
 import { CheckRecord } from './check-record.ts';
 import { openClientSocket } from './client-socket.ts';
@@ -80,7 +80,7 @@ export class StackContext implements CheckContext {
     this.record = new CheckRecord(onEvent);
     this.faults = recordedFaults(stack, this.record);
     this.virtual = simulation && recordedVirtualFaults(simulation, this.record);
-    this.isDeep = seed >= DEEP && check.deepSeeds !== undefined;
+    this.isDeep = seed >= FIRST_DEEP_SEED && check.deepSeeds !== undefined;
     this.proxy = new CheckProxy(stack);
     this.#timeoutScale = timeoutScale;
     this.#seed = seed;

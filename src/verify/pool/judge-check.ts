@@ -13,7 +13,7 @@ import { attemptCheck } from '../context/attempt.ts';
 import { VIRTUAL_TIMEOUT_SCALE } from '../context/timeout-scale.ts';
 import { isFailure } from '../outcome.ts';
 import type { Attempt, VerifyEvent } from '../run.ts';
-import { DEEP } from '../seeds.ts';
+import { FIRST_DEEP_SEED } from '../seeds.ts';
 import { type Hang, type Job, type JobResult, leftSimulation, type NodeProgram, type Setup } from './jobs.ts';
 
 /** Runs a check once, in a new simulated world. The same seed gives the same run, down to the last byte. */
@@ -84,7 +84,7 @@ export async function judgeCheck(
 
 /** Resizes the cluster for a check that has `sizes`. @param wanted how many nodes; by default, the seed chooses */
 function sized(check: Check, seed: number, wanted: number | undefined, usual: ComposeModel) {
-  const sizes = (seed >= DEEP && check.deepSizes) || check.sizes || [];
+  const sizes = (seed >= FIRST_DEEP_SEED && check.deepSizes) || check.sizes || [];
   const size = wanted ?? sizes[seed % sizes.length];
   if (size === undefined) return { check, model: usual, smallerSizes: [] };
   const model = withNodes(usual, size);

@@ -1,5 +1,5 @@
 /** Runs a scenario line by line, and records the result of each step. */
-import type { Bulk, ClientCall, Impact, Seen } from '../../course/incidents/incident.ts';
+import type { Bulk, ClientCall, ClientHistory, ImpactDetector } from '../../course/incidents/incident.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { Runner } from '../../scenario/runner.ts';
 import { type Line, withNames } from '../../scenario/scenario.ts';
@@ -24,13 +24,18 @@ export class Play {
   readonly #context: CheckContext;
   readonly #driver: ContextDriver;
   readonly #runner: Runner;
-  readonly #findImpact: Impact;
+  readonly #findImpact: ImpactDetector;
   readonly #played: PlayedStep[];
   readonly #losses: { played: PlayedStep; isLost(): Promise<boolean> }[] = [];
   readonly #openCalls: Promise<void>[] = [];
 
   /** @param played each step is added to it as soon as it begins */
-  constructor(context: CheckContext, driver: ContextDriver, findImpact: Impact, played: PlayedStep[]) {
+  constructor(
+    context: CheckContext,
+    driver: ContextDriver,
+    findImpact: ImpactDetector,
+    played: PlayedStep[],
+  ) {
     this.#context = context;
     this.#driver = driver;
     this.#runner = new Runner(driver);
@@ -90,7 +95,7 @@ export class Play {
   }
 
   /** Looks for the impact in what clients have seen so far. */
-  async #watch(): Promise<Seen> {
+  async #watch(): Promise<ClientHistory> {
     const seen = await this.#runner.seen();
     if (this.impact) return seen;
     this.impact = this.#findImpact(seen);

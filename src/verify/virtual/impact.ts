@@ -16,7 +16,7 @@ import { type Code, prepare, prepareCode } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
 import type { CheckResult, VerifyResult } from '../result.ts';
 import { judgeInOrder } from '../run.ts';
-import { DEEP } from '../seeds.ts';
+import { FIRST_DEEP_SEED } from '../seeds.ts';
 import { copyWithOurVersions } from './patched-copy.ts';
 import { shrink } from './shrink.ts';
 import { unlessAborted, verifySimulated } from './virtual-phase.ts';
@@ -189,7 +189,10 @@ export function jobsFor({ chapter }: FunctionCheck, checks: readonly Check[], se
     others.flatMap((each) => ((each.chapter === chapter) === isNear ? { id: each.id, seed } : []));
   const daysFrom = (first: number, length: number) =>
     Array.from({ length }, (_, day) => ({ id: checks.at(-1)!.id, seed: first + day }));
-  const days = [...daysFrom(seed, BAD_DAYS), ...daysFrom(DEEP + ((seed + BAD_DAYS) % DEEP), DEEP_DAYS)];
+  const days = [
+    ...daysFrom(seed, BAD_DAYS),
+    ...daysFrom(FIRST_DEEP_SEED + ((seed + BAD_DAYS) % FIRST_DEEP_SEED), DEEP_DAYS),
+  ];
   return [...once(true), ...days.slice(0, 2), ...once(false), ...days.slice(2)];
 }
 
@@ -210,7 +213,7 @@ async function bestRun(
     for (const next of jobs.slice(running.length, index + THREADS)) running.push(workers.judge(next));
     // A run that's no longer needed doesn't matter, even if it's an error.
     running.at(-1)!.catch(() => {});
-    if (best && job.seed >= DEEP && best.job.seed < DEEP) break;
+    if (best && job.seed >= FIRST_DEEP_SEED && best.job.seed < FIRST_DEEP_SEED) break;
     onProgress?.(index + 1, jobs.length);
     const result = await running[index]!;
     if (result.unsimulated && index === 0) return 'unclear';

@@ -3,7 +3,7 @@ import type { Language } from '../../course/lessons/languages.ts';
 import { blameOf, impactCulpritOf, verdictOf } from '../../verify/outcome.ts';
 import { searchWords } from '../../verify/report/wording.ts';
 import { type CheckResult, firstToExplain, type VerifyResult } from '../../verify/result.ts';
-import { DEEP } from '../../verify/seeds.ts';
+import { FIRST_DEEP_SEED } from '../../verify/seeds.ts';
 import { JudgeClient } from '../judge/client.ts';
 import type { Progress, ReadersCode } from '../judge/protocol.ts';
 import { headline, referenceFunctionWords } from '../verdict/parts.ts';
@@ -147,7 +147,7 @@ export class Verifier {
       this.#verdict.replaceChildren(worksView(working));
     };
     // A failure's seed is used as long as the code fails, or else a rare bug would come and go.
-    const seed = load('seed', key) ?? Math.floor(Math.random() * DEEP);
+    const seed = load('seed', key) ?? Math.floor(Math.random() * FIRST_DEEP_SEED);
     const verified = await judge.ask(
       'verify',
       { ...code, seed, first: this.#task.name, only: showSample !== undefined },

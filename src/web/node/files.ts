@@ -1,4 +1,4 @@
-/** A file system of texts, which programs can only read. */
+/** An in-memory, read-only file system that replaces `node:fs` for dsc's own code in a browser. */
 import path from 'path-browserify';
 
 /** By absolute path. */

@@ -1,5 +1,5 @@
 /** What an incident adds to a figure: a box for any step, and the verdict. It's in the incident's own script. */
-import type { Impact } from '../../course/incidents/incident.ts';
+import type { ImpactDetector } from '../../course/incidents/incident.ts';
 import { PROVES_NOTHING } from '../../course/incidents/texts.ts';
 import type { RunPlan } from '../../observe/playback/observer.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
@@ -12,7 +12,7 @@ const CONTROL_MS = 200;
 
 export interface PageIncident {
   id: string;
-  impact: Impact;
+  impact: ImpactDetector;
   /** Our fixed code, and the cluster with our settings. */
   fixed: { program: CompiledProgram; plan: RunPlan };
 }

@@ -5,7 +5,7 @@ import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import type { VerifyEvent } from '../../../src/verify/run.ts';
-import { DEEP } from '../../../src/verify/seeds.ts';
+import { FIRST_DEEP_SEED } from '../../../src/verify/seeds.ts';
 import { verifySimulated } from '../../../src/verify/virtual/virtual-phase.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { simulatedSolution, writtenSolution } from '../../support/virtual-time.ts';
@@ -19,9 +19,11 @@ test('deep seeds take turns with a feature, other seeds have none, and shrinking
     const { steps } = await workers.judge({ id: 'bad-day', seed, only: only ?? ['fault 1', 'fault 2'] });
     return steps!.includes('combined fault 1');
   };
-  const pairs = [0, 2, 4].map((n) => Promise.all([n, n + 1].map((n) => has(DEEP + n, ['combined faults']))));
+  const pairs = [0, 2, 4].map((n) =>
+    Promise.all([n, n + 1].map((n) => has(FIRST_DEEP_SEED + n, ['combined faults']))),
+  );
   expect((await Promise.all(pairs)).map((pair) => pair.filter(Boolean).length)).toEqual([1, 1, 1]);
-  expect(await Promise.all([has(DEEP), has(DEEP + 1)])).toEqual([false, false]);
+  expect(await Promise.all([has(FIRST_DEEP_SEED), has(FIRST_DEEP_SEED + 1)])).toEqual([false, false]);
   expect(await Promise.all([has(0, ['combined faults']), has(1, ['combined faults'])])).toEqual([
     false,
     false,

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { findPage } from '../../../src/book/pages/list-pages.ts';
-import { readCommand } from '../../../src/cli/output/read-command.ts';
+import { bookCommand } from '../../../src/cli/output/book-command.ts';
 import { rightLetter } from '../../../src/course/lessons/quiz.ts';
 import { loadChapters } from '../../../src/course/lessons/read-chapters.ts';
 import { availableSessions } from '../../../src/course/lessons/sessions.ts';
@@ -112,7 +112,7 @@ test('the command after a failed check opens the page that the check names', asy
       ...(await loadChecks(session)),
       ...(await loadFunctions(session, 'typescript')),
     ]) {
-      const { path, anchor } = await findPage(readCommand(chapter).replace('dsc book ', ''));
+      const { path, anchor } = await findPage(bookCommand(chapter).replace('dsc book ', ''));
       expect(`${path}#${anchor}`).toBe(chapter);
     }
   }

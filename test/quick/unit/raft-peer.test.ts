@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { RaftPeer } from '../../../lessons/consensus/peer.ts';
 import type { Message } from '../../../lessons/shared/cluster.ts';
-import { BEGINNING } from '../../../lessons/shared/position.ts';
+import { EMPTY_LOG } from '../../../lessons/shared/position.ts';
 import { createState, step } from '../../../solutions/consensus/core.ts';
 import type { CheckContext, NodeResponse } from '../../../src/verify/check.ts';
 
@@ -36,7 +36,7 @@ test("a message that's refused because of its old term is sent again in a later 
   const peer = await RaftPeer.meet(context);
   const entries = peer.entries(0, [1], 'e');
   const { success, term } = await peer.inLaterTerm((later) =>
-    peer.append(BEGINNING, entries, { term: later }),
+    peer.append(EMPTY_LOG, entries, { term: later }),
   );
   expect(success).toBe(true);
   expect(heard).toHaveLength(3);
@@ -55,6 +55,6 @@ test('a refusal for any other reason is final', async () => {
 test("a node that always claims to be in a later term isn't asked forever", async () => {
   const { context } = contextOfStandingNode(Array.from({ length: 100 }, () => 20));
   const peer = await RaftPeer.meet(context);
-  const { granted } = await peer.inLaterTerm((term) => peer.askForVote(term, BEGINNING));
+  const { granted } = await peer.inLaterTerm((term) => peer.askForVote(term, EMPTY_LOG));
   expect(granted).toBe(false);
 });

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { ChatClient } from '../../../../lessons/chat/client.ts';
-import { ROOM_OF, SERVERS } from '../../../../lessons/chat/servers.ts';
-import { brisk, calm } from '../../../../lessons/chat/settings.ts';
+import { ROOM_BY_SEQUENCER, SERVERS } from '../../../../lessons/chat/servers.ts';
+import { brisk, longTimeouts } from '../../../../lessons/chat/settings.ts';
 import { type BadRequest, expectRefused } from '../../../../lessons/shared/bad-requests.ts';
 import type { CheckContext } from '../../../../src/verify/check.ts';
 import type { Case, CaseGroup } from './case.ts';
 
 /** Enough virtual time for the servers to tell each other and their clients about a change, ms. */
-const SETTLED_MS = 2 * Number(calm.HEARTBEAT_MS);
+const SETTLED_MS = 2 * Number(longTimeouts.HEARTBEAT_MS);
 
 const BAD_FRAMES: [frame: string | object, code: string][] = [
   [`{"type":"join","roomId":${'['.repeat(20_000)}${']'.repeat(20_000)}}`, 'bad_frame'],
@@ -29,22 +29,22 @@ const BAD_FRAMES: [frame: string | object, code: string][] = [
   [{ type: 'message', roomId: 'a', content: { a: 1 }, clientMessageId: '1' }, 'bad_frame'],
 ];
 
-const DRAFT = { roomId: ROOM_OF.chat1, userId: 'a', content: 'c', clientMessageId: '1' };
-const SUBSCRIPTION = { roomId: ROOM_OF.chat1, server: 'chat2', after: 0 };
+const DRAFT = { roomId: ROOM_BY_SEQUENCER.chat1, userId: 'a', content: 'c', clientMessageId: '1' };
+const SUBSCRIPTION = { roomId: ROOM_BY_SEQUENCER.chat1, server: 'chat2', after: 0 };
 
 /** For chat1. */
 const BAD_REQUESTS: BadRequest[] = [
-  ['POST', '/_publish', { ...DRAFT, roomId: ROOM_OF.chat2 }, 400, 'wrong_node'],
+  ['POST', '/_publish', { ...DRAFT, roomId: ROOM_BY_SEQUENCER.chat2 }, 400, 'wrong_node'],
   ['POST', '/_publish', { ...DRAFT, content: 1 }, 400, 'bad_request'],
   ['POST', '/_publish', { ...DRAFT, userId: '' }, 400, 'bad_request'],
   ['POST', '/_subscribe', { ...SUBSCRIPTION, server: 'chat3' }, 400, 'bad_request'],
   ['POST', '/_subscribe', { ...SUBSCRIPTION, after: -1 }, 400, 'bad_request'],
-  ['POST', '/_subscribe', { ...SUBSCRIPTION, roomId: ROOM_OF.chat2 }, 400, 'wrong_node'],
+  ['POST', '/_subscribe', { ...SUBSCRIPTION, roomId: ROOM_BY_SEQUENCER.chat2 }, 400, 'wrong_node'],
   ['POST', '/_deliver', { messages: [1] }, 400, 'bad_request'],
   ['POST', '/_deliver', {}, 400, 'bad_request'],
   ['POST', '/_presence', { server: 'chat2', version: 1, presence: [{}] }, 400, 'bad_request'],
   ['POST', '/_presence', [], 400, 'bad_request'],
-  ['GET', `/rooms/${ROOM_OF.chat1}/messages?after=x`, undefined, 400],
+  ['GET', `/rooms/${ROOM_BY_SEQUENCER.chat1}/messages?after=x`, undefined, 400],
   ['GET', `/rooms/${'r'.repeat(129)}/messages`, undefined, 400],
 ];
 
@@ -63,9 +63,9 @@ function errorFor(client: ChatClient, frame: string | object, code: string): Pro
 function announcesOnce(server: string): Case {
   return {
     name: 'announces a user with two connections only once',
-    settings: calm,
+    settings: longTimeouts,
     async run(context) {
-      const room = ROOM_OF.chat1;
+      const room = ROOM_BY_SEQUENCER.chat1;
       const watcher = await ChatClient.enter(context, 'chat1', 'watcher', room);
       const first = await ChatClient.connect(context, server, 'mia');
       assert.partialDeepStrictEqual((await first.join(room)).presence, [{ userId: 'mia', roomId: room }]);
@@ -85,7 +85,7 @@ const oneServer: Case[] = [
   announcesOnce('chat1'),
   {
     name: 'lists its rooms by name, and forgets those that are empty',
-    settings: calm,
+    settings: longTimeouts,
     async run(context) {
       const clients = [
         await ChatClient.enter(context, 'chat1', 'alice', 'general'),
@@ -103,7 +103,7 @@ const oneServer: Case[] = [
   },
   {
     name: "closes the connection of a client that doesn't read with 4002",
-    settings: calm,
+    settings: longTimeouts,
     async run(context) {
       const writer = await ChatClient.enter(context, 'chat1', 'writer', 'busy');
       const slow = await ChatClient.enter(context, 'chat1', 'slow', 'busy');
@@ -118,7 +118,7 @@ const oneServer: Case[] = [
   },
   {
     name: "says in a sentence what's wrong with a frame",
-    settings: calm,
+    settings: longTimeouts,
     async run(context) {
       const eve = await ChatClient.connect(context, 'chat1', 'eve');
       for (const [frame, code] of BAD_FRAMES) {
@@ -131,7 +131,7 @@ const oneServer: Case[] = [
   },
   {
     name: 'responds to plain HTTP, and serves its page with a strict policy',
-    settings: calm,
+    settings: longTimeouts,
     async run(context) {
       await expectRefused(context, 'chat1', ['GET', '/nothing', undefined, 404]);
       await expectRefused(context, 'chat1', ['GET', '/ws', undefined, 426]);
@@ -142,7 +142,7 @@ const oneServer: Case[] = [
   },
   {
     name: 'exits with 0 while a client is connected',
-    settings: calm,
+    settings: longTimeouts,
     async run(context) {
       await ChatClient.enter(context, 'chat1', 'alice', 'general');
       assert.equal((await context.terminate('chat1')).exitCode, 0);
@@ -154,9 +154,9 @@ const twoServers: Case[] = [
   announcesOnce('chat2'),
   {
     name: 'describes a room in the same way at both servers',
-    settings: calm,
+    settings: longTimeouts,
     async run(context) {
-      const roomId = ROOM_OF.chat2;
+      const roomId = ROOM_BY_SEQUENCER.chat2;
       await ChatClient.enter(context, 'chat1', 'alice', roomId);
       const bob = await ChatClient.enter(context, 'chat2', 'bob', roomId);
       await bob.sayMany(roomId, 51);
@@ -175,7 +175,7 @@ const twoServers: Case[] = [
     name: 'says that a room is unavailable while its sequencer is dead',
     settings: brisk,
     async run(context) {
-      const roomId = ROOM_OF.chat1;
+      const roomId = ROOM_BY_SEQUENCER.chat1;
       const far = await ChatClient.enter(context, 'chat2', 'far', roomId);
       await far.sayMany(roomId, 5);
       await context.faults.kill('chat1');
@@ -195,7 +195,7 @@ const twoServers: Case[] = [
     name: 'shows a message once if the response to its delivery is lost',
     settings: brisk,
     async run(context) {
-      const room = ROOM_OF.chat1;
+      const room = ROOM_BY_SEQUENCER.chat1;
       const near = await ChatClient.enter(context, 'chat1', 'near', room);
       const far = await ChatClient.enter(context, 'chat2', 'far', room);
       const delivery = { from: 'chat1', to: 'chat2', path: '/_deliver' };
@@ -208,9 +208,9 @@ const twoServers: Case[] = [
   },
   {
     name: 'ignores a message that was cut off in the middle',
-    settings: calm,
+    settings: longTimeouts,
     async run(context) {
-      const roomId = ROOM_OF.chat1;
+      const roomId = ROOM_BY_SEQUENCER.chat1;
       const bob = await ChatClient.enter(context, 'chat1', 'bob', roomId);
       const alice = await ChatClient.enter(context, 'chat2', 'alice', roomId);
       await bob.sees('alice', roomId, 'online', 'she joined');
@@ -223,7 +223,7 @@ const twoServers: Case[] = [
   },
   {
     name: 'refuses invalid requests',
-    settings: calm,
+    settings: longTimeouts,
     async run(context) {
       for (const request of BAD_REQUESTS) await expectRefused(context, 'chat1', request);
     },
@@ -234,7 +234,7 @@ const JOIN = { type: 'join', roomId: 'general' };
 
 const firstStarter: Case = {
   name: "accepts clients, and says what's missing",
-  settings: calm,
+  settings: longTimeouts,
   async run(context) {
     const health = { id: 'chat1', status: 'ok', connections: 0 };
     const alice = await ChatClient.connect(context, 'chat1', 'alice', { silent: true });
@@ -249,7 +249,7 @@ const firstStarter: Case = {
 
 const secondStarter: Case = {
   name: "accepts clients, and says what's missing",
-  settings: calm,
+  settings: longTimeouts,
   async run(context) {
     const alice = await ChatClient.connect(context, 'chat1', 'alice', { silent: true });
     assert.equal((await errorFor(alice, JOIN, 'internal')).message, 'not implemented: catch-up');

@@ -3,7 +3,7 @@
  * @param place `fundamentals/02-message-passing.md#duplicates`
  * @returns `dsc book 2#duplicates`, or `dsc book store#levels` for a page without a number
  */
-export function readCommand(place: string): string {
+export function bookCommand(place: string): string {
   const [, number, name, anchor = ''] = /(?:(\d+)-)?([^/#]*)\.md(#.*)?$/.exec(place) ?? [];
   return `dsc book ${number ? Number(number) : name}${anchor}`;
 }

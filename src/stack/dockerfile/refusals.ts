@@ -12,7 +12,7 @@ const INSTALL: Record<Manifest, string> = {
   'requirements.txt': 'RUN pip install -r requirements.txt',
 };
 
-export const OBJECTIONS = {
+export const REFUSALS = {
   unknownKeyword: (keyword: string) => ({
     code: 'instruction',
     what: `begins with ${keyword}, which isn't an instruction`,
