@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 import type { Build, Service } from '../compose/model.ts';
 import { type Recipe, readRecipe } from './recipe.ts';
 import { DockerfileRefused } from './refusal.ts';
-import { REFUSALS } from './refusals.ts';
+import { REFUSALS } from './refusal-reasons.ts';
 import type { Stage } from './stages.ts';
 import { parseList } from './syntax.ts';
 

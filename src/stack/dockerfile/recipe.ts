@@ -6,8 +6,8 @@ import { type Command, parseScript } from './commands.ts';
 import { type ContextFiles, readContext } from './context.ts';
 import { copiesOf, type FileCopy, isInside, placeFiles } from './copies.ts';
 import { type Manifest, type Purpose, purposeOf } from './purpose.ts';
-import { DockerfileRefused, type Objection } from './refusal.ts';
-import { REFUSALS } from './refusals.ts';
+import { DockerfileRefused, type RefusalReason } from './refusal.ts';
+import { REFUSALS } from './refusal-reasons.ts';
 import { findStage, type PlacedInstruction, readStages, type Stage } from './stages.ts';
 import { expandText } from './syntax.ts';
 
@@ -215,8 +215,8 @@ class Translation {
     return hasOldOutput || changesModes || this.#context.files.some(isLacking) ? 'some-files' : 'none';
   }
 
-  #refuse(objection: Objection, line?: number): never {
-    throw new DockerfileRefused(this.#build, { ...objection, ...(line && { line }) });
+  #refuse(reason: RefusalReason, line?: number): never {
+    throw new DockerfileRefused(this.#build, { ...reason, ...(line && { line }) });
   }
 }
 

@@ -1,6 +1,6 @@
 /** Why a Dockerfile can be refused, and what to write instead. */
 import type { Manifest } from './purpose.ts';
-import type { Objection } from './refusal.ts';
+import type { RefusalReason } from './refusal.ts';
 
 const ENTRYPOINT_EXAMPLES = 'ENTRYPOINT ["node", "main.ts"] or ENTRYPOINT ["python3", "main.py"]';
 const BUILD_SCRIPT =
@@ -97,4 +97,4 @@ export const REFUSALS = {
     why: `Then ${program} gets the SIGTERM that's meant for your program, and might not pass it on.`,
     fix: `Start it directly, as in ${ENTRYPOINT_EXAMPLES}`,
   }),
-} satisfies Record<string, (detail: never) => Objection>;
+} satisfies Record<string, (detail: never) => RefusalReason>;
