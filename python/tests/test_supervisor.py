@@ -1,7 +1,11 @@
 import itertools
+import sys
 import unittest
+from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
+
+sys.path.insert(0, str(Path(__file__).parent.parent))
 
 from simulation.together.supervisor import MAX_SLOWNESS, Supervisor
 from simulation.watchdog import MAX_CPU_S

@@ -87,14 +87,17 @@ test("it waits for an election that's under way, but not for one without a major
 });
 
 test('dsc chaos runs a step of a scenario, with its roles', async () => {
-  const { run, dead } = await start(4, '--solution');
+  // On a busy machine, the usual timeouts could replace the leader in the meantime.
+  const timeouts = ['--set', 'ELECTION_MIN_MS=3000', '--set', 'ELECTION_MAX_MS=4000'];
+  const { run, dead } = await start(4, '--solution', ...timeouts);
+  const writeAt = async (node: string) => (await run(`call ${node} PUT /roof value=tiles`)).stderr;
+  for (const node of ['node1', 'node2', 'node3']) await expect.poll(() => writeAt(node)).toContain('-> 200');
   const said = async (step: string) => json(await run(`chaos ${step} --json`)).did;
-  const [, leader, follower] = /^The next reply from (\w+) to (\w+) for \/roof will/.exec(
+  const [, leader, follower = ''] = /^The next reply from (\w+) to (\w+) for \/roof will/.exec(
     await said('lose-reply leader follower /roof'),
   )!;
-  const write = async () => (await run(`call ${follower} PUT /roof value=tiles`)).stdout;
-  expect(await write()).toContain('-> 504');
-  expect(await write()).toContain('-> 200');
+  expect(await writeAt(follower)).toContain('-> 504');
+  expect(await writeAt(follower)).toContain('-> 200');
   expect(await said('kill leader')).toMatch(`${leader}, the leader of term`);
   expect(await dead()).toEqual([leader]);
   await said('restart all');
