@@ -11,10 +11,10 @@ export type Shell = (command: string) => Promise<string>;
 /** What differs from run to run in the examples, besides what `mask` covers. */
 const VARIES = /(?<="version":)\d+|(?<="servedBy":")node\d|worker\d/g;
 
-/** A task is taken at once only if a worker is waiting. */
-const TAKEN = /"status":"(pending|processing)"|,"worker":"worker\d"/g;
+/** By the time of the broker's response, a new task can be waiting, running, or done. */
+const PROGRESS = /"status":"(pending|processing|completed)".*/;
 
-const comparable = (output: string) => mask(output).replace(TAKEN, '').replace(VARIES, '<any>');
+const comparable = (output: string) => mask(output).replace(PROGRESS, '').replace(VARIES, '<any>');
 
 /**
  * Runs the commands in an example's README, and compares what they print. Only a command that follows an

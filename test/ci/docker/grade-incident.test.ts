@@ -18,7 +18,7 @@ test("an incident's scenario and its fix earn their points, but not those of the
     { points: 3, reasons: { fixed: expect.stringContaining('alice has been gone') } },
   ]);
   await fix(incident, '6');
-  expect(await grade('--oncall')).toMatchObject([{ points: 6 }]);
+  expect(await grade('--oncall')).toMatchObject([{ notes: [], status: 'graded', points: 6 }]);
   // An incident's folder has the session's solution, which isn't the learner's work.
   expect(await grade()).toMatchObject([{ points: null }]);
 }, 600_000);
