@@ -25,7 +25,7 @@ export async function gradeOnCall(program: Program, incidentId: string, judge: J
   requireVerdicts(scenario);
 
   const fix = withFiles((path) => path !== SCENARIO_FILE || keepsAll(scenario));
-  const checks = await checksOfFix(incident, await planFor(incident, ''));
+  const checks = await checksOfFix(incident, await planFor(incident, ''), 'all');
   let report = await judge.inVirtualTime(
     fix,
     checks.map(({ id }) => id),

@@ -83,7 +83,7 @@ export async function judgePhase(
   if (theirs instanceof UserError) return allAre('broken', ids, theirs.message);
   if (!ids.includes(REPRODUCED.id)) {
     return judgeSuite(
-      { functions: [], checks: await checksOfFix(incident, theirs) },
+      { functions: [], checks: await checksOfFix(incident, theirs, 'all') },
       request,
       target,
       sandbox,

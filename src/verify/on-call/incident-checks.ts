@@ -46,8 +46,16 @@ export async function planFor(
   };
 }
 
-/** What a fix has to pass: the learner's scenario, ours, the stated needs, and the session's checks. */
-export async function checksOfFix(incident: LoadedIncident, theirs: ScenarioPlan): Promise<Check[]> {
+/**
+ * What a fix has to pass: the learner's scenario, ours, the stated needs, and the session's checks.
+ * @param which `needed` leaves out a run that the learner's settings make a mere repeat. With `all`, the list is the same
+ * for every learner, as a grader needs it.
+ */
+export async function checksOfFix(
+  incident: LoadedIncident,
+  theirs: ScenarioPlan,
+  which: 'needed' | 'all' = 'needed',
+): Promise<Check[]> {
   const checkOf = (
     id: string,
     promise: string,
@@ -66,7 +74,8 @@ export async function checksOfFix(incident: LoadedIncident, theirs: ScenarioPlan
   }
   // A setting can keep every scenario from reaching a bug in the code.
   const { settings } = await brokenDeployment(incident, 'typescript');
-  if (!isAboutSettings(incident) && !isDeepStrictEqual(settings, theirs.settings)) {
+  const isRepeat = isDeepStrictEqual(settings, theirs.settings);
+  if (!isAboutSettings(incident) && (which === 'all' || !isRepeat)) {
     const promise = "Our scenario should do no harm with last night's settings";
     checks.push(await checkOf(OLD_SETTINGS, promise, { scenario }, settings));
   }
