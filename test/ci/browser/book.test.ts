@@ -110,6 +110,19 @@ test('the first stop of the Tab key leads past the table of contents', async () 
   expect(await page.locator('main :focus').count()).toBe(1);
 });
 
+test('on a phone, the menu stays at the top after a jump up the page', async () => {
+  const { page } = await read(book, ELECTION, { viewport: { width: 390, height: 844 } });
+  const jumpTo = (top: number) =>
+    page.evaluate(async (top) => {
+      const scrolled = new Promise((done) => window.addEventListener('scroll', done, { once: true }));
+      window.scrollTo({ top, behavior: 'instant' });
+      await scrolled;
+    }, top);
+  await jumpTo(3000);
+  await jumpTo(2500);
+  expect((await page.locator('#mdbook-menu-bar').boundingBox())?.y).toBe(0);
+});
+
 describe('the tabs', () => {
   const shown = (page: Page) =>
     page.evaluate(() => [
