@@ -50,6 +50,7 @@ export const PIECES: readonly Piece[] = [
   tests('platforms/windows', 4, 'src/machine/processes/', 'src/simulator/python/'),
   tests('platforms/other-laptops', 3, 'src/machine/python', 'python/simulation/'),
   tests('platforms/older-engines', 2, 'src/stack/docker/', 'test/rig/'),
+  tests('platforms/rootless', 2, 'src/stack/docker/', 'test/rig/'),
   tests('platforms/podman', 1, 'src/stack/docker/'),
   accuracy('incidents-in-python', 3, 'incidents --lang py', 'src/course/incidents/', 'python/solutions/'),
   accuracy('controls', 3, 'controls', 'accuracy/controls', 'lessons/shared/'),

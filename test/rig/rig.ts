@@ -1,6 +1,7 @@
 /**
  * A learner's machine in namespaces of its own: an empty Docker engine, a user who isn't root and has umask 077, and a
- * network that reaches only `Internet`. It needs root, Debian's docker.io, Go, and micromamba.
+ * network that reaches only `Internet`. It needs root, Debian's docker.io, Go, and micromamba. A rootless engine also
+ * needs rootlesskit, slirp4netns, and uidmap.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -16,13 +17,18 @@ import { lookAlikes } from './images.ts';
 import { GATEWAY, INDEX_VARIABLES, Internet, PROXY_PORT } from './internet.ts';
 import { downloadWheels, installEngine, TOOLS } from './tools.ts';
 
-/** The current engine with either image store, or the engine that Debian 12 has. */
-export type EngineKind = 'containerd store' | 'classic store' | '20.10';
+/** The current engine with either image store, the same one run by the learner, or the engine that Debian 12 has. */
+export type EngineKind = 'containerd store' | 'classic store' | 'rootless' | '20.10';
 
 const LEARNER = 4242;
 
+const AS_LEARNER = ['setpriv', `--reuid=${LEARNER}`, `--regid=${LEARNER}`, '--clear-groups'];
+
 /** Where the rig sees `TOOLS`, because the learner can't enter root's home folder. */
 const TOOLS_INSIDE = '/run/tools';
+
+/** The learner's XDG_RUNTIME_DIR, where a rootless engine has its socket. */
+const RUNTIME_FOLDER = `/run/user/${LEARNER}`;
 
 const SYSTEM_PATH = '/usr/sbin:/usr/bin:/sbin:/bin';
 
@@ -58,7 +64,7 @@ export class Rig {
     try {
       await once(rig.#holder.stdout, 'data');
       await rig.#createLearner();
-      await rig.#createNetwork();
+      await rig.#createNetwork(kind);
       await rig.#startEngine(kind);
       return rig;
     } catch (error) {
@@ -81,9 +87,8 @@ export class Rig {
     );
     // When Docker's own commands build, they ask the registry for a token themselves.
     const SSL_CERT_FILE = join(this.#folder, 'cert.pem');
-    const asLearner = ['setpriv', `--reuid=${LEARNER}`, `--regid=${LEARNER}`, '--clear-groups'];
     const inFolder = ['sh', '-c', 'umask 077 && cd "$0" && exec "$@"', cwd];
-    return execa('nsenter', [...this.#namespaces(), ...asLearner, ...inFolder, ...words], {
+    return execa('nsenter', [...this.#namespaces(), ...AS_LEARNER, ...inFolder, ...words], {
       ...(streams as object),
       env: { PATH, HOME: this.home, LANG: 'C.UTF-8', SSL_CERT_FILE, ...INDEX_VARIABLES, ...env },
       extendEnv: false,
@@ -122,12 +127,15 @@ export class Rig {
   }
 
   /** Our registry takes the default one's name. As a mirror, the engine would skip it whenever it refuses. */
-  async #createNetwork(): Promise<void> {
+  async #createNetwork(kind: EngineKind): Promise<void> {
     const dockerd = join(await installEngine(), 'usr/sbin/dockerd');
     const found = await execa('grep', ['-aom1', 'registry-1[.][a-z]*[.]io', dockerd]);
     const [registry] = found.stdout.split('\n');
     await this.#asRoot('ip', 'link', 'set', 'lo', 'up');
-    await this.#replaceInEtc('hosts', `127.0.0.1 localhost ${hostname()} ${registry}\n`);
+    // A rootless engine has its bridge and its loopback address in a namespace of its own.
+    if (kind === 'rootless') await this.#asRoot('ip', 'address', 'add', GATEWAY, 'dev', 'lo');
+    const address = kind === 'rootless' ? GATEWAY : '127.0.0.1';
+    await this.#replaceInEtc('hosts', `127.0.0.1 localhost ${hostname()}\n${address} ${registry}\n`);
     await this.#replaceInEtc('resolv.conf', `nameserver ${GATEWAY}\n`);
 
     const key = join(this.#folder, 'key.pem');
@@ -161,21 +169,11 @@ export class Rig {
   }
 
   async #startEngine(kind: EngineKind): Promise<void> {
-    const settings = join(this.#folder, 'daemon.json');
     const log = join(this.#folder, 'engine.log');
-    await writeFile(
-      settings,
-      JSON.stringify({
-        features: { 'containerd-snapshotter': kind === 'containerd store' },
-        'data-root': join(this.#folder, 'data'),
-        group: String(LEARNER),
-        bip: `${GATEWAY}/24`,
-        ip6tables: false,
-      }),
-    );
+    const command = kind === 'rootless' ? await this.#rootlessEngine() : await this.#rootEngine(kind);
     const current = `${TOOLS_INSIDE}/engine/usr`;
     const PATH = kind === '20.10' ? SYSTEM_PATH : `${current}/sbin:${current}/bin:${SYSTEM_PATH}`;
-    const engine = execa('nsenter', [...this.#namespaces(), 'dockerd', '--config-file', settings], {
+    const engine = execa('nsenter', [...this.#namespaces(), ...command], {
       env: { PATH, SSL_CERT_FILE: join(this.#folder, 'cert.pem') },
       extendEnv: false,
       stderr: { file: log },
@@ -191,6 +189,39 @@ export class Rig {
     await until(responds, { withinMs: 90_000, everyMs: 200, what: 'the engine' }).catch(async () => {
       throw new Error(`The rig's engine didn't start:\n${await readFile(log, 'utf8')}`);
     });
+  }
+
+  /** @returns the command that starts it */
+  async #rootEngine(kind: EngineKind): Promise<string[]> {
+    const settings = join(this.#folder, 'daemon.json');
+    await writeFile(
+      settings,
+      JSON.stringify({
+        features: { 'containerd-snapshotter': kind === 'containerd store' },
+        'data-root': join(this.#folder, 'data'),
+        group: String(LEARNER),
+        bip: `${GATEWAY}/24`,
+        ip6tables: false,
+      }),
+    );
+    return ['dockerd', '--config-file', settings];
+  }
+
+  /**
+   * Gives the learner what a desktop's installation and login would, and the context that Docker's setup script makes.
+   * @returns the command that starts it
+   */
+  async #rootlessEngine(): Promise<string[]> {
+    for (const name of ['subuid', 'subgid']) await this.#replaceInEtc(name, 'learner:100000:65536\n');
+    await this.#asRoot('mount', '-t', 'tmpfs', 'none', '/dev/net');
+    await this.#asRoot('mknod', '--mode=666', '/dev/net/tun', 'c', '10', '200');
+    await this.#asRoot('install', '--directory', `--owner=${LEARNER}`, RUNTIME_FOLDER);
+    const host = `host=unix://${RUNTIME_FOLDER}/docker.sock`;
+    await this.run(['docker', 'context', 'create', 'rootless', '--docker', host]);
+    await this.run(['docker', 'context', 'use', 'rootless']);
+    const variables = [`HOME=${this.home}`, `XDG_RUNTIME_DIR=${RUNTIME_FOLDER}`];
+    const script = `${TOOLS_INSIDE}/engine/usr/share/docker.io/contrib/dockerd-rootless.sh`;
+    return [...AS_LEARNER, 'env', ...variables, script, '--ip6tables=false'];
   }
 
   async #replaceInEtc(name: string, text: string): Promise<void> {
