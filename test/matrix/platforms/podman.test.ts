@@ -126,8 +126,8 @@ test("on Podman, dsc runs a session, and deletes nothing of anyone else's, whate
     'other-container',
     'other-image',
     'other-network',
-    'other-volume',
     'other-proxy',
+    'other-volume',
     'podman',
   ]);
 });
