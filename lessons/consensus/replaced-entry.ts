@@ -9,7 +9,7 @@ import { Voters } from './voters.ts';
 
 /** Elections are far enough apart for an entry to be written, replaced, and committed in between. */
 export const unhurried = {
-  ...withElections,
+  ...withElections.settings,
   ELECTION_MIN_MS: '600',
   ELECTION_MAX_MS: '700',
   REQUEST_TIMEOUT_MS: '3000',

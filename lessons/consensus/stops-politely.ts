@@ -14,7 +14,7 @@ export const leaderStopsPolitely: Check = {
   ],
   chapter: 'promises/every-node.md#stopping',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   live: 'a real process gets a real signal',
   worthKeeping:
     'The code that stops a node is provided; the check shows learners whether their own code holds it up.',

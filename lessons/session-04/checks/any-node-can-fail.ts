@@ -14,7 +14,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/06-replication.md#who-next',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   run: (context: CheckContext) =>
     withEachNodeDown(context, readsAndWrites(context, new KeyValues(context)), new StoreCluster(context)),
 };

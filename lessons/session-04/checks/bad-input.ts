@@ -29,7 +29,7 @@ export const check: Check = {
   ],
   chapter: 'promises/store.md#keys',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping: 'The routes are given; the check shows learners who change them what broke.',
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);

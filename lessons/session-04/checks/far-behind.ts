@@ -31,7 +31,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/06-replication.md#catching-up',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping: "It's how a follower falls behind in real life; what-fits-is-taken is narrower.",
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);

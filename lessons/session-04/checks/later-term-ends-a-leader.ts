@@ -15,7 +15,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/06-replication.md#who-next',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const { node, term } = await cluster.leader();

@@ -8,7 +8,7 @@ export const check = stageCheck({
   id: 'logs-a-write',
   promise: 'The leader begins its log with an empty entry, and adds each write',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context) {
     const cluster = new StoreCluster(context);
     const store = new KeyValues(context);

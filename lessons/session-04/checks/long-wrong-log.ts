@@ -15,7 +15,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/06-replication.md#who-may-not',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const store = new KeyValues(context);

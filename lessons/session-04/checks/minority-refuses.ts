@@ -18,7 +18,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const store = new KeyValues(context);

@@ -15,7 +15,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/04-data-partitioning.md#any-node-will-do',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping: 'Forwarding is given; the check shows learners who change it what broke.',
   async run(context: CheckContext) {
     const { node: leader } = await new StoreCluster(context).leader();

@@ -21,7 +21,7 @@ export const check: Check = {
   world: 'rough',
   worthKeeping: 'It tries every moment, and the other checks only one.',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   liveCannotShow: 'whether a node calls fsync',
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);

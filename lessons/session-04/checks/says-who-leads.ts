@@ -12,7 +12,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/06-replication.md#who-next',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const { node, term } = await new StoreCluster(context).leader({ withinMs: 6 * ELECTION_MAX_MS });
     context.fact(`${node} leads in term ${term}, and all three say so`);

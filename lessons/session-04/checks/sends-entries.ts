@@ -8,7 +8,7 @@ export const check = stageCheck({
   id: 'sends-entries',
   promise: 'The leader sends its entries to the followers',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context) {
     const cluster = new StoreCluster(context);
     await new KeyValues(context).write((await cluster.leader()).node, 'color', 'blue');

@@ -14,7 +14,7 @@ export const check: Check = {
   chapter: 'promises/every-node.md#stopping',
   live: 'a real process gets a real signal',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping:
     'The code that stops a node is given; the check shows learners whether their own code holds it up.',
   async run(context: CheckContext) {

@@ -11,7 +11,7 @@ export const check = stageCheck({
   id: 'waits-for-a-majority',
   promise: "The leader doesn't acknowledge or show a write that no follower has",
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context) {
     const store = new KeyValues(context);
     const { node } = await new StoreCluster(context).leader();

@@ -7,7 +7,7 @@ export const check = stageCheck({
   id: 'wins-an-election',
   promise: 'A node that hears from no leader runs for election, and wins',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context) {
     const cluster = new StoreCluster(context);
     await context.eventually('some node has the role "leader" in its health', async () => {

@@ -14,7 +14,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/06-replication.md#one-list',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   run: (context) =>
     expectWrittenAnywhere(context, new StoreCluster(context), new KeyValues(context), (leader) =>
       context.terminate(leader),

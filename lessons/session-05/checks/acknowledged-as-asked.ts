@@ -18,7 +18,7 @@ export const check: Check = {
   chapter: 'data-store/07-consistency.md#acknowledged-by-whom',
   live: 'the copies are on real nodes',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const client = new SessionClient(context);

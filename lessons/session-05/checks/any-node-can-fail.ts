@@ -15,7 +15,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/07-consistency.md#ask-a-majority',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   run(context: CheckContext) {
     const requests = async (node: string, when: string) => {
       const client = new SessionClient(context);

@@ -21,7 +21,7 @@ export const check: Check = {
   ],
   chapter: 'promises/store.md#levels',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     await new StoreCluster(context).leader();
     for (const node of NODES) {

@@ -14,7 +14,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/07-consistency.md#the-ladder',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const client = new SessionClient(context);

@@ -9,7 +9,7 @@ export const check = stageCheck({
   id: 'followers-apply',
   promise: 'Every node applies committed entries, and serves eventual reads on its own',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context) {
     await new KeyValues(context).write('node1', 'color', 'blue');
     for (const node of NODES) {

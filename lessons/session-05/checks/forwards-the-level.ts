@@ -9,7 +9,7 @@ export const check = stageCheck({
   id: 'forwards-the-level',
   promise: "A follower that's behind forwards a session read, and a write keeps its ack when it's forwarded",
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const client = new SessionClient(context);

@@ -10,7 +10,7 @@ export const check = stageCheck({
   id: 'gives-a-token',
   promise: 'Every read and write returns a session token',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const store = new KeyValues(context);
     await new StoreCluster(context).leader();

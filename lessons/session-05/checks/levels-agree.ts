@@ -18,7 +18,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/07-consistency.md#the-ladder',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const { node: leader } = await new StoreCluster(context).leader();
     const client = new SessionClient(context);

@@ -13,7 +13,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/07-consistency.md#as-if-there-were-one',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const client = new SessionClient(context);

@@ -18,7 +18,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/07-consistency.md#as-if-there-were-one',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping:
     'It catches bugs that no one has thought of. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(context: CheckContext) {

@@ -13,7 +13,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/07-consistency.md#ask-a-majority',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const { node: leader } = await cluster.leader();

@@ -20,7 +20,7 @@ export const check: Check = {
   chapter: 'data-store/07-consistency.md#a-slip-of-paper',
   live: 'a real client moves between real nodes',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const { node: leader } = await new StoreCluster(context).leader();
     const [slow, other] = without(leader) as [string, string];

@@ -18,7 +18,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/07-consistency.md#a-slip-of-paper',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const { node: leader } = await cluster.leader();

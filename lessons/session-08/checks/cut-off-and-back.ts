@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES } from '../../consensus/nodes.ts';
-import { ELECTION_MAX_MS, withElections } from '../../consensus/settings.ts';
+import { ELECTION_MAX_MS, electionMaxOf, withElections } from '../../consensus/settings.ts';
 
 export const check: Check = {
   id: 'cut-off-and-back',
@@ -13,7 +13,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/12-raft-algorithm.md#terms',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping:
     'It shows terms that drift apart and meet again. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(context: CheckContext) {
@@ -35,7 +35,7 @@ export const check: Check = {
       },
     );
     // The isolated node keeps asking for votes, and no other node hears it.
-    await context.elapse(ELECTION_MAX_MS);
+    await context.elapse(electionMaxOf(context));
     alone = await cluster.health(old.node);
     await context.faults.heal();
     const led = await cluster.leader({ after: old.term, withinMs: 12 * ELECTION_MAX_MS });

@@ -12,7 +12,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/13-raft-leader-election.md#check-quorum',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);
     const old = await cluster.leader();

@@ -14,7 +14,7 @@ export const check: Check = {
   chapter: 'consensus/13-raft-leader-election.md#an-election',
   live: 'a real leader is killed, and the others go on',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping:
     'This is what the session is about. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(context: CheckContext) {

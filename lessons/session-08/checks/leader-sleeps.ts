@@ -12,7 +12,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/13-raft-leader-election.md#when-a-leader-gives-way',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping:
     'It shows two leaders in two terms side by side. What can go wrong is caught earlier, by a check of a single node.',
   async run(context: CheckContext) {

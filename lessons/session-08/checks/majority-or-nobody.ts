@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { divided, MAJORITY, NODES } from '../../consensus/nodes.ts';
-import { ELECTION_MAX_MS, withElections } from '../../consensus/settings.ts';
+import { ELECTION_MAX_MS, electionMaxOf, withElections } from '../../consensus/settings.ts';
 
 export const check: Check = {
   id: 'majority-or-nobody',
@@ -12,7 +12,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/11-what-is-consensus.md#majorities',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping:
     'It shows that without a majority there is no leader. A wrong count is caught earlier, by counts-the-votes or hears-no-majority.',
   async run(context: CheckContext) {
@@ -43,7 +43,7 @@ export const check: Check = {
         }
         return undefined;
       },
-      { forMs: 3 * ELECTION_MAX_MS },
+      { forMs: 3 * electionMaxOf(context) },
     );
     await context.eventually(
       `without a majority, none of ${who} still leads`,

@@ -20,7 +20,7 @@ export const check: Check = {
   worthKeeping: 'It tries every moment, and the other checks only one.',
   services: NODES,
   // Few heartbeats, because it's the messages before them that matter.
-  settings: { ...withElections, HEARTBEAT_MS: '200' },
+  settings: { ...withElections.settings, HEARTBEAT_MS: '200' },
   liveCannotShow: 'whether a node calls fsync',
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);

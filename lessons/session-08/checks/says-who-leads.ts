@@ -13,7 +13,7 @@ export const check: Check = {
   chapter: 'consensus/13-raft-leader-election.md#an-election',
   live: 'real nodes elect a leader',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);

@@ -19,7 +19,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/13-raft-leader-election.md#split-votes',
   services: [NODE_UNDER_TEST],
-  settings: { ...withElections, ELECTION_MIN_MS: String(MIN_MS), ELECTION_MAX_MS: String(MAX_MS) },
+  settings: { ...withElections.settings, ELECTION_MIN_MS: String(MIN_MS), ELECTION_MAX_MS: String(MAX_MS) },
   async run(context: CheckContext) {
     const voters = await Voters.play(context);
     voters.fallSilent();

@@ -26,7 +26,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/13-raft-leader-election.md#what-resets-the-timer',
   services: [NODE_UNDER_TEST],
-  settings: { ...withElections, ELECTION_MIN_MS: String(MIN_MS), ELECTION_MAX_MS: String(MAX_MS) },
+  settings: { ...withElections.settings, ELECTION_MIN_MS: String(MIN_MS), ELECTION_MAX_MS: String(MAX_MS) },
   async run(context: CheckContext) {
     const voters = await Voters.play(context);
     voters.fallSilent();

@@ -30,7 +30,7 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/02-message-passing.md#bad-input',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping: 'The routes are provided; the check shows learners who change them what broke.',
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);

@@ -23,7 +23,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/14-log-replication.md#what-may-go-wrong',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping:
     'It catches bugs that no one has thought of. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(context: CheckContext) {

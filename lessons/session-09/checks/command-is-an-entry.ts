@@ -15,7 +15,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#one-log',
   live: 'a real majority has the entry',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);

@@ -17,7 +17,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping: "It's how a follower falls behind in real life; finds-where-logs-part is narrower.",
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);

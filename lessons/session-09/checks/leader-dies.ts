@@ -18,7 +18,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
   live: 'a real leader is killed, and the others go on',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping:
     'This is what the session is about. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(context: CheckContext) {

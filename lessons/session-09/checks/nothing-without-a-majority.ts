@@ -16,7 +16,12 @@ export const check: Check = {
   ],
   chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
   services: [NODE_UNDER_TEST],
-  settings: { ...withElections, ELECTION_MIN_MS: '900', ELECTION_MAX_MS: '1000', RPC_TIMEOUT_MS: '200' },
+  settings: {
+    ...withElections.settings,
+    ELECTION_MIN_MS: '900',
+    ELECTION_MAX_MS: '1000',
+    RPC_TIMEOUT_MS: '200',
+  },
   worthKeeping:
     'In half a second, it finds what majority-is-enough sees only with luck: an entry that is committed too early.',
   async run(context: CheckContext) {

@@ -17,7 +17,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/14-log-replication.md#one-log',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);

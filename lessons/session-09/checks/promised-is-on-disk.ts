@@ -19,7 +19,7 @@ export const check: Check = {
   chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
   live: 'real processes are killed, and their disks are real',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping:
     "It's the promise itself; taken-is-on-disk is narrower, and doesn't depend on which node leads.",
   async run(context: CheckContext) {

@@ -17,7 +17,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping: 'It shows in a cluster what conflicts-are-cut checks on a single node.',
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);

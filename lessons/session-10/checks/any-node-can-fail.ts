@@ -10,7 +10,7 @@ export const check = stageCheck({
   id: 'any-node-can-fail',
   promise: 'Whichever node is down, you can read and write at each of the others',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   run: (context: CheckContext) =>
     withEachNodeDown(context, readsAndWrites(context, new KeyValues(context)), new Cluster(context, NODES)),
 });

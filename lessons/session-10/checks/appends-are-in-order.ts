@@ -19,7 +19,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const store = new KeyValues(context);
     await new Cluster(context, NODES).leader();

@@ -34,7 +34,7 @@ export const check: Check = {
   ],
   chapter: 'promises/store.md#keys',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping: 'The routes are provided; the check shows learners who change them what broke.',
   async run(context: CheckContext) {
     const store = new KeyValues(context);

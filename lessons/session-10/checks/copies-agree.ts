@@ -16,7 +16,7 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
   live: 'the state machines are on real nodes, and some die',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping: 'It shows on all nodes what state-follows-the-log checks on a single one.',
   async run(context: CheckContext) {
     const cluster = new Cluster(context, NODES);

@@ -14,7 +14,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/15-consensus-system.md#maybe',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const cluster = new Cluster(context, NODES);
     const store = new KeyValues(context);

@@ -17,7 +17,7 @@ export const check: Check = {
   ],
   chapter: 'data-store/04-data-partitioning.md#any-node-will-do',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping: 'Forwarding is provided; the check shows learners who change it what broke.',
   async run(context: CheckContext) {
     const cluster = new Cluster(context, NODES);

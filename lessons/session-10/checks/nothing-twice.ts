@@ -18,7 +18,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/15-consensus-system.md#did-it-count',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   async run(context: CheckContext) {
     const store = new KeyValues(context);
     await new Cluster(context, NODES).leader();

@@ -18,7 +18,7 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
   services: [NODE_UNDER_TEST],
   settings: {
-    ...withElections,
+    ...withElections.settings,
     ELECTION_MIN_MS: '400',
     ELECTION_MAX_MS: '500',
     RPC_TIMEOUT_MS: '8000',

@@ -20,7 +20,7 @@ export const check: Check = {
   ],
   chapter: 'consensus/15-consensus-system.md#as-if-there-were-one',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping:
     'It catches bugs that no one has thought of. Every way to fail it that we know of is caught earlier, by a narrower check.',
   async run(context: CheckContext) {

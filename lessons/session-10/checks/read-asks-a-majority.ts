@@ -17,7 +17,7 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
   services: [NODE_UNDER_TEST],
   settings: {
-    ...withElections,
+    ...withElections.settings,
     ELECTION_MIN_MS: '500',
     ELECTION_MAX_MS: '600',
     RPC_TIMEOUT_MS: '8000',

@@ -15,7 +15,7 @@ export const check: Check = {
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
   live: 'real nodes forward to each other',
   services: NODES,
-  settings: withElections,
+  ...withElections,
   worthKeeping: 'It shows in a cluster what the checks before it try on a single node.',
   run: (context) =>
     expectWrittenAnywhere(context, new Cluster(context, NODES), new KeyValues(context), (leader) =>

@@ -67,7 +67,7 @@ function assertResponse({ status, body }: NodeResponse, expected: number, fields
 /** What the two languages have to agree on. */
 const encodings: Case = {
   name: 'returns the same value and version at every node, even with half a surrogate pair',
-  settings: withElections,
+  ...withElections,
   async run(context) {
     const store = new KeyValues(context);
     await new Cluster(context, NODES).leader();
@@ -87,7 +87,7 @@ const encodings: Case = {
 const details: Case[] = [
   {
     name: 'shows the same leader in /status and /health, and a part of its log',
-    settings: withElections,
+    ...withElections,
     async run(context) {
       const { node: leader, term } = await new Cluster(context, NODES).leader();
       await new KeyValues(context).write(leader, 'k', 1);
@@ -105,7 +105,7 @@ const details: Case[] = [
   },
   {
     name: 'says whether a key exists after a mismatch, and knows that 1.0 is 1',
-    settings: withElections,
+    ...withElections,
     async run(context) {
       const { node: leader } = await new Cluster(context, NODES).leader();
       const follower = context.node(without(leader)[0]!);
@@ -119,7 +119,7 @@ const details: Case[] = [
   },
   {
     name: 'gives a repeated request the same response, even after a change of leader',
-    settings: withElections,
+    ...withElections,
     async run(context) {
       const store = new KeyValues(context);
       const cluster = new Cluster(context, NODES);
@@ -138,7 +138,7 @@ const details: Case[] = [
   },
   {
     name: 'sends clients to the leader, or says that no leader is known',
-    settings: withElections,
+    ...withElections,
     async run(context) {
       const cluster = new Cluster(context, NODES);
       const { node: leader } = await cluster.leader();
@@ -158,7 +158,7 @@ const details: Case[] = [
   },
   {
     name: 'refuses bad input from clients and from other nodes',
-    settings: withElections,
+    ...withElections,
     async run(context) {
       await new Cluster(context, NODES).leader();
       for (const request of BAD_REQUESTS) await expectRefused(context, 'node1', request);
@@ -173,7 +173,7 @@ const details: Case[] = [
 
 const withoutLog: Case = {
   name: 'has an empty log, and takes no commands yet',
-  settings: withElections,
+  ...withElections,
   async run(context) {
     const { node } = await new Cluster(context, NODES).leader();
     assert.deepEqual(await bodyOf(context, node, '/log'), []);
@@ -187,7 +187,7 @@ const withoutLog: Case = {
 
 const withoutStore: Case = {
   name: 'logs a command as it was sent, and has no store yet',
-  settings: withElections,
+  ...withElections,
   async run(context) {
     const { node } = await new Cluster(context, NODES).leader();
     await expectRefused(context, without(node)[0]!, ['POST', '/command', { key: 'k', value: 2 }, 421]);
@@ -200,7 +200,7 @@ const withoutStore: Case = {
 
 const untouchedStarter: Case = {
   name: "says what's missing, and keeps responding",
-  settings: withElections,
+  ...withElections,
   async run(context) {
     await context.elapse(2 * ELECTION_MAX_MS);
     assert.match((await context.output('node1')).join('\n'), /not implemented: election-timeout/);
