@@ -14,7 +14,8 @@ export const leaderStopsPolitely: Check = {
   ],
   chapter: 'promises/every-node.md#stopping',
   services: NODES,
-  ...withElections,
+  // The 2 s don't grow on a busy machine, so the node's own limits mustn't.
+  settings: withElections.settings,
   live: 'a real process gets a real signal',
   worthKeeping:
     'The code that stops a node is provided; the check shows learners whether their own code holds it up.',
