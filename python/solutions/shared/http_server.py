@@ -95,8 +95,9 @@ class HttpServer:
         self._config = config
         self._trace = trace
         self._routes = routes
+        # aiohttp waits for its `shutdown_timeout` twice.
         self._runner = web.ServerRunner(
-            web.Server(self._serve, access_log=None), shutdown_timeout=STOP_GRACE_MS / 1000
+            web.Server(self._serve, access_log=None), shutdown_timeout=STOP_GRACE_MS / 1000 / 2
         )
 
     async def start(self) -> int:

@@ -3,6 +3,7 @@ import { ringPoints, ringRule } from '../../../../lessons/session-03/ring-rule.t
 import { available, refusing, ring } from '../../../../lessons/session-03/settings.ts';
 import { Store } from '../../../../lessons/session-03/store.ts';
 import { type BadRequest, expectRefused } from '../../../../lessons/shared/bad-requests.ts';
+import { expectPoliteEnd } from '../../../../lessons/shared/polite-end.ts';
 import { NODES } from '../../../../lessons/store/nodes.ts';
 import type { CheckContext, NodeResponse } from '../../../../src/verify/check.ts';
 import type { Case, CaseGroup } from './case.ts';
@@ -276,6 +277,18 @@ const starterWithRing: Case = {
   },
 };
 
+const stopsInTime: Case = {
+  name: 'exits in time after a SIGTERM, however long a request would go on',
+  settings: { REQUEST_TIMEOUT_MS: '60000' },
+  async run(context) {
+    await Promise.all(['node2', 'node3'].map((node) => context.faults.kill(node)));
+    const waiting = context.node('node1').try('GET', '/key');
+    await context.elapse(100);
+    await expectPoliteEnd(context, 'node1');
+    await waiting;
+  },
+};
+
 const solution = { session: 3, kind: 'snapshot', services: NODES } as const;
 const starter = { session: 3, kind: 'starter', services: ['node1'] } as const;
 
@@ -289,4 +302,5 @@ export const storeGroups: CaseGroup[] = [
     solved: 'store/partitioned/ring',
     cases: [starterWithRing],
   },
+  { ...solution, session: 4, title: 'the store of session 4', cases: [stopsInTime] },
 ];
