@@ -37,10 +37,10 @@ export async function measureStory(): Promise<string[]> {
     return [seconds(phaseMs), summary(found, phaseMs), summary(notFound, phaseMs)];
   });
   return [
-    'Both languages have the same bugs, evenly spaced among the listed mutants. The search begins with runs that those break, so other bugs can take longer. If it finds no harm, it has tried all of its runs.',
+    'Both languages have the same bugs, evenly spaced among the listed mutants. The search begins with runs that those break, so other bugs can take longer. If it finds no impact, it has tried all of its runs.',
     '',
     ...table(
-      ['the phase in virtual time', 'harm found: median (ratio <= 1), and longest', 'not found'],
+      ['the phase in virtual time', 'impact found: median (ratio <= 1), and longest', 'not found'],
       rows,
     ),
   ];

@@ -37,7 +37,7 @@ export async function measureVerify(hasDocker: boolean): Promise<string[]> {
   const columns = [
     'untouched starter, <= 2 s',
     'first phase, <= 3 s (py: 8 s)',
-    'both acts on processes, <= 10 s',
+    'both phases on processes, <= 10 s',
     'both phases in Docker, <= 18 s',
   ];
   return [

@@ -18,7 +18,7 @@ const cases = (await loadLessons()).flatMap((lesson) =>
 );
 
 test.for(cases)(
-  'stand-ins pass, and move no line: session $session in $language',
+  'reference functions pass, and move no line: session $session in $language',
   async ({ session, lesson, language }, { signal }) => {
     const starter = await deriveTree(language, { session, kind: 'starter' });
     const solution = await solutionOf(language, session);
