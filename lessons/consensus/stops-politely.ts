@@ -14,7 +14,7 @@ export const leaderStopsPolitely: Check = {
   ],
   chapter: 'promises/every-node.md#stopping',
   services: NODES,
-  // The 2 s don't grow on a busy machine, so the node's own limits mustn't.
+  // No `timeLimits`: with longer timeouts, a correct node could miss the 2 s deadline.
   settings: withElections.settings,
   live: 'a real process gets a real signal',
   worthKeeping:

@@ -17,7 +17,7 @@ import { lookAlikes } from './images.ts';
 import { GATEWAY, INDEX_VARIABLES, Internet, PROXY_PORT } from './internet.ts';
 import { downloadWheels, installEngine, TOOLS } from './tools.ts';
 
-/** The current engine with either image store, the same one run by the learner, or the engine that Debian 12 has. */
+/** The current engine (with either image store, or rootless), or the engine that Debian 12 has. */
 export type EngineKind = 'containerd store' | 'classic store' | 'rootless' | '20.10';
 
 const LEARNER = 4242;
@@ -191,7 +191,10 @@ export class Rig {
     });
   }
 
-  /** @returns the command that starts it */
+  /**
+   * Writes the settings for an engine that runs as root.
+   * @returns the command that starts it
+   */
   async #rootEngine(kind: EngineKind): Promise<string[]> {
     const settings = join(this.#folder, 'daemon.json');
     await writeFile(
@@ -208,7 +211,7 @@ export class Rig {
   }
 
   /**
-   * Gives the learner what a desktop's installation and login would, and the context that Docker's setup script makes.
+   * Sets up what a rootless engine needs: subordinate ids, a TUN device, a runtime folder, and a Docker context.
    * @returns the command that starts it
    */
   async #rootlessEngine(): Promise<string[]> {
