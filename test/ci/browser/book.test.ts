@@ -118,6 +118,8 @@ test('on a phone, the menu stays at the top after a jump up the page', async () 
       window.scrollTo({ top, behavior: 'instant' });
       await scrolled;
     }, top);
+  // mdBook keeps the menu at the top while the pointer is there.
+  await page.mouse.move(200, 600);
   await jumpTo(3000);
   await jumpTo(2500);
   expect((await page.locator('#mdbook-menu-bar').boundingBox())?.y).toBe(0);
