@@ -192,7 +192,7 @@ export class Cluster {
   }
 
   /** Starts the killed members again, with their data. */
-  describeStartFailure(): void {
+  restartKilled(): void {
     for (const member of this.#members) if (!this.#running.has(member)) this.#start(member);
   }
 

@@ -107,7 +107,7 @@ async function failover(cluster: Cluster): Promise<number> {
   const what = `${cluster.system.name} to take a write without its leader`;
   const ms = await until(acknowledged, { withinMs: FAILOVER_WITHIN_MS, what, everyMs: ATTEMPT_EVERY_MS });
   await Promise.all(attempts);
-  cluster.describeStartFailure();
+  cluster.restartKilled();
   return ms;
 }
 

@@ -128,7 +128,7 @@ export class SimulatedRuntime implements Runtime {
   }
 
   /** Cuts the power during one of the syncs that a node makes before it listens, if it makes any. */
-  #interrupt(node: SimulatedNode, describeStartFailure: () => Promise<void>): void {
+  #interrupt(node: SimulatedNode, restart: () => Promise<void>): void {
     const { disk, network } = this.#world;
     node.onEnd(() => disk.onSync.delete(node.name));
     disk.onSync.set(node.name, (isBlocking) => {
@@ -140,7 +140,7 @@ export class SimulatedRuntime implements Runtime {
         node.end(null, 'SIGKILL');
         putBack?.();
         disk.crash(dataOf(node.name));
-        void describeStartFailure();
+        void restart();
       });
     });
   }

@@ -142,7 +142,7 @@ export interface ProxyView {
    */
   readonly isIncomplete: boolean;
   /**
-   * Responds in place of `to` when a `fakePeer` interceptor has caught a message, until the check ends. The handler
+   * Responds in place of `to` when a `'fake-peer'` interceptor has caught a message, until the check ends. The handler
    * can return a promise and take its time without delaying other responses. If it returns undefined, the
    * caller gets no response.
    */
@@ -289,7 +289,7 @@ export interface CheckContext {
    * that still breaks the promise.
    */
   leavesOut(step: string): boolean;
-  /** Whether this run is part of a deep search: its seed is at least `DEEP`, and the check has `deepSeeds`. */
+  /** Whether this run is part of a deep search: its seed is at least `FIRST_DEEP_SEED`, and the check has `deepSeeds`. */
   readonly isDeep: boolean;
   /**
    * Whether this run has a feature, such as `large values`. Only deep seeds turn features on: one out of every `oneIn`

@@ -48,7 +48,7 @@ export interface Question {
   ask: string;
   options: Option[];
   /** How to test a prediction on the cluster. */
-  try?: CheckContext;
+  try?: Experiment;
   /** Its line in the data file. */
   line: number;
 }
@@ -60,7 +60,7 @@ export interface Option {
   why: string;
 }
 
-export interface CheckContext {
+export interface Experiment {
   /** The dsc command that tests it. */
   command: string;
   /** The transcript (`book/transcripts/`) that proves the right answer. */

@@ -155,7 +155,7 @@ class RunWatch {
   }
 
   async #poll(): Promise<void> {
-    await this.#describeNext();
+    await this.#emitNewEvents();
     const newest = (await runIds(this.#workspace))[0] ?? null;
     if (newest === this.#newest) return;
     const first = this.#newest === undefined;
@@ -165,10 +165,10 @@ class RunWatch {
     if (!this.#isLive && !this.#lastRun) return;
     this.#run = new GrowingRun(this.#workspace, newest);
     this.#heardAt = performance.now();
-    await this.#describeNext();
+    await this.#emitNewEvents();
   }
 
-  async #describeNext(): Promise<void> {
+  async #emitNewEvents(): Promise<void> {
     const events = (await this.#run?.next()) ?? [];
     if (events.length > 0) this.#heardAt = performance.now();
     else if (this.#run && performance.now() - this.#heardAt > RUN_SILENT_MS) this.#run = undefined;

@@ -134,7 +134,7 @@ export class StackObserver {
 
   /** Reports the messages that the nodes have sent so far. */
   pollMessages(): Promise<void> {
-    return this.#polls.run(() => this.#describeMessages());
+    return this.#polls.run(() => this.#emitMessages());
   }
 
   /**
@@ -158,13 +158,13 @@ export class StackObserver {
       else this.#health.delete(name);
     }
     this.#nodes = status.map((node, index) => nodeView(node, languageOf(languages, index)));
-    this.#describeState('nodes', { nodes: this.#nodes }, at);
+    this.#emitState('nodes', { nodes: this.#nodes }, at);
   }
 
   async #pollFaults(): Promise<void> {
     const { stack } = this.#observed;
     const ledger = await stack.faults.ledger();
-    this.#describeState('faults', { faults: ledger.map((fault) => faultView(fault, stack.services)) });
+    this.#emitState('faults', { faults: ledger.map((fault) => faultView(fault, stack.services)) });
   }
 
   /** @returns how long to leave the nodes alone, ms */
@@ -173,11 +173,11 @@ export class StackObserver {
     if (!nodes) return 0;
     if (!this.#probe.askGivenCodeOnly && (await this.#options.verifying?.())) return 0;
     const view = await this.#probe.poll({ nodes, health: this.#health, asker: this.#asker });
-    this.#describeState('system', { view });
+    this.#emitState('system', { view });
     return Math.min(LONGEST_PAUSE_MS, GENTLE * this.#asker.takeSpentMs());
   }
 
-  async #describeMessages(): Promise<void> {
+  async #emitMessages(): Promise<void> {
     const { stack } = this.#observed;
     if (!stack.placement.control) return;
     const first = this.#lastSeq < 0;
@@ -223,7 +223,7 @@ export class StackObserver {
   }
 
   /** Reports states that have changed. */
-  #describeState(type: 'nodes' | 'faults' | 'system', state: object, at = Date.now()): void {
+  #emitState(type: 'nodes' | 'faults' | 'system', state: object, at = Date.now()): void {
     const text = JSON.stringify(state);
     if (this.#emitted.get(type) === text) return;
     this.#emitted.set(type, text);

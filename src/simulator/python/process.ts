@@ -178,13 +178,13 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
         const socket = this.bytesOf(accepted);
         const number = --this.#accepted;
         this.#emit('accepted', port, number, socket.remotePort, SOCKET_ROOM);
-        this.#connections.set(number, new SocketConnection(socket, this.#describeAbout(number)));
+        this.#connections.set(number, new SocketConnection(socket, this.#emitterFor(number)));
       },
       serve: (arrived: ArrivedRequest) => {
         const number = --this.#accepted;
         this.#emit('accepted', port, number, network.freePort(), WHOLE_ROOM);
         this.#emit('received', number, requestText(arrived.request));
-        this.#connections.set(number, new ServerConnection(arrived, this.#describeAbout(number)));
+        this.#connections.set(number, new ServerConnection(arrived, this.#emitterFor(number)));
       },
     };
     const isFree = network.listen(port, listener as Listener);
@@ -197,7 +197,7 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
 
   #connect(number: number, port: number): void {
     const { network } = this.#world;
-    const connection = new ClientConnection(network, this, port, this.#describeAbout(number));
+    const connection = new ClientConnection(network, this, port, this.#emitterFor(number));
     this.#connections.set(number, connection);
     this.after(network.latency(), () => {
       if (!this.#connections.has(number)) return;
@@ -208,7 +208,7 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
   }
 
   /** Tells the program what happens to a connection, until the connection is gone. */
-  #describeAbout(number: number): Emit {
+  #emitterFor(number: number): Emit {
     return (event, ...details) => {
       if (!this.#connections.has(number)) return;
       if (event === 'closed') this.#connections.delete(number);

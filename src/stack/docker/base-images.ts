@@ -53,7 +53,7 @@ export function ensureBaseImages(
     if (await hasImage(engine, ready)) return ready;
     const failure = await tryToPull(engine, official, report, signal);
     if (!failure) return addPackages(engine, language, official, report, signal);
-    const fallbackImage = await makeReferenceFunction(engine, language, failure, report, signal);
+    const fallbackImage = await makeFallbackImage(engine, language, failure, report, signal);
     images.warnings.push(
       `${failure.message} ${failure.why} ${failure.fix} For now, dsc uses a fallback image made from this machine's programs, and it'll try again later.`,
     );
@@ -87,7 +87,7 @@ async function tryToPull(
 }
 
 /** @param failure why a fallback image is needed */
-async function makeReferenceFunction(
+async function makeFallbackImage(
   engine: Engine,
   language: BaseLanguage,
   failure: PullFailed,

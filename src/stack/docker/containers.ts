@@ -103,7 +103,7 @@ export class DockerContainers {
   }
 
   /** Restarts the container, without a CPU limit. */
-  async describeStartFailure(found: Dockerode.ContainerInfo): Promise<void> {
+  async restart(found: Dockerode.ContainerInfo): Promise<void> {
     await this.kill(found);
     const container = this.get(found.Id);
     const { HostConfig } = await container.inspect();

@@ -109,14 +109,14 @@ export class DockerRuntime implements Runtime {
       const { name } = service;
       const present = await this.#containers.find(name);
       // Doesn't replace containers that were started by hand.
-      if (present && !placement.control) return this.#containers.describeStartFailure(present);
+      if (present && !placement.control) return this.#containers.restart(present);
       await this.#makeNetwork();
       const image = await imageId(this.#engine, this.#project, service);
       if (!image) throw notBuilt(name);
       const define = () => this.#define(model, service, placement, image);
       if (present && this.#isUpToDate(present, define())) {
         try {
-          return await this.#containers.describeStartFailure(present);
+          return await this.#containers.restart(present);
         } catch (error) {
           // Another program took the stopped container's port, so create a new container with another port.
           if (!isPortTaken(error)) throw error;

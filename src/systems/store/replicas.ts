@@ -26,11 +26,11 @@ export interface ReplicasView {
  */
 export class ReplicasProbe implements Probe<ReplicasView> {
   readonly askGivenCodeOnly = true;
-  readonly #describeLag: boolean;
+  readonly #reportsLag: boolean;
 
-  /** @param describeLag whether the nodes support `GET /_lag` */
-  constructor(describeLag: boolean) {
-    this.#describeLag = describeLag;
+  /** @param reportsLag whether the nodes support `GET /_lag` */
+  constructor(reportsLag: boolean) {
+    this.#reportsLag = reportsLag;
   }
 
   async poll({ nodes, health, asker }: PolledCluster): Promise<ReplicasView> {
@@ -39,7 +39,7 @@ export class ReplicasProbe implements Probe<ReplicasView> {
     const rows = nodes.map(async ({ name, role, term, responds }) => {
       const { lastLogIndex, commitIndex } = health.get(name) ?? {};
       const lag =
-        responds && this.#describeLag ? await asker.ask<{ silentMs?: unknown }>(name, '/_lag') : undefined;
+        responds && this.#reportsLag ? await asker.ask<{ silentMs?: unknown }>(name, '/_lag') : undefined;
       return {
         name,
         ...(role !== undefined && { role }),
