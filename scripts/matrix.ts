@@ -11,9 +11,10 @@ import { mkdir } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
+import * as v from 'valibot';
 import { renderTable } from '../src/cli/output/table.ts';
 import { atomicWrite } from '../src/machine/files/atomic-write.ts';
-import { readJson } from '../src/machine/files/files.ts';
+import { readCache } from '../src/machine/files/json-file.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 import { ExitCode } from '../src/machine/user-error.ts';
 import { BUDGET_MINUTES, minutesOf, PIECES, type Piece, touchedBy } from './testing/pieces.ts';
@@ -32,7 +33,7 @@ const { values: args, positionals: names } = parseArgs({
 });
 const git = execa({ cwd: packagePath() });
 const version = await codeVersion();
-const passedWith = (await readJson<Record<string, string>>(PASSED_FILE, Boolean)) ?? {};
+const passedWith = (await readCache(PASSED_FILE, v.record(v.string(), v.string()))) ?? {};
 const hasPassed = ({ name }: Piece) => passedWith[name] === version;
 
 if (args.list) list();

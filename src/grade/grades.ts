@@ -2,39 +2,45 @@
 
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { incidentOf } from '../course/workspace/track.ts';
-import { readJson } from '../machine/files/files.ts';
+import { readRecord } from '../machine/files/json-file.ts';
 import { packagePath } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import type { Assignment } from './assignment.ts';
 import { SEEDS } from './judging/judge.ts';
-import type { Grade } from './points.ts';
-import type { Rubric } from './rubric.ts';
-import type { Sandboxes } from './sandboxes/sandboxes.ts';
-import type { Learner } from './uploads/uploads.ts';
+import { type Grade, GradeSchema } from './points.ts';
+import { ItemSchema, type Rubric } from './rubric.ts';
 
 export const GRADES_FILE = 'grades.json';
 
-export interface Row extends Learner, Grade {
-  /** Where the upload was, relative to the reports. */
-  place: string;
-  /** A hash of the code that was graded. */
-  fingerprint: string;
-}
+export type Row = v.InferOutput<typeof RowSchema>;
 
-export interface Grades {
+const RowSchema = v.object({
+  name: v.string(),
+  lmsId: v.string(),
+  /** Where the upload was, relative to the reports. */
+  place: v.string(),
+  /** A hash of the code that was graded. */
+  fingerprint: v.string(),
+  ...GradeSchema.entries,
+});
+
+export type Grades = v.InferOutput<typeof GradesSchema>;
+
+const GradesSchema = v.object({
   /** dsc's version. */
-  version: string;
-  session: number;
-  fromScratch: boolean;
+  version: v.string(),
+  session: v.number(),
+  fromScratch: v.boolean(),
   /** The id of the incident, if that was the assignment. */
-  incident: string | undefined;
-  seeds: readonly number[];
+  incident: v.optional(v.string()),
+  seeds: v.pipe(v.array(v.number()), v.readonly()),
   /** How submissions were isolated in the last run that judged any code. */
-  isolation?: Sandboxes['isolation'] | undefined;
-  rubric: Rubric;
-  submissions: Row[];
-}
+  isolation: v.optional(v.picklist(['container', 'user', 'none'])),
+  rubric: v.pipe(v.array(ItemSchema), v.readonly()),
+  submissions: v.array(RowSchema),
+});
 
 /** Whether grading the same code again is pointless. */
 export function isFinal({ status }: Grade): boolean {
@@ -43,7 +49,8 @@ export function isFinal({ status }: Grade): boolean {
 
 /**
  * Loads the rows that an earlier run left in this folder, or starts with none.
- * @throws UserError `other-grades` if it has points for another assignment, or from another version of dsc
+ * @throws UserError `other-grades` if it has points for another assignment, or from another version of dsc;
+ *   `grades-damaged`
  */
 export async function openGrades(
   folder: string,
@@ -59,17 +66,19 @@ export async function openGrades(
     fromScratch,
     incident: incidentOf(track),
     seeds: SEEDS,
+    isolation: undefined,
     rubric,
     submissions: [],
   };
-  const isWhole = (found: Grades) =>
-    found.rubric.length > 0 &&
-    found.submissions.every((row) => row.name && row.outcomes && row.reasons && row.notes);
-  const earlier = await readJson<Grades>(join(folder, GRADES_FILE), isWhole);
-  if (!earlier?.submissions.some(isFinal)) return grades;
+  const earlier = await readRecord(join(folder, GRADES_FILE), GradesSchema, {
+    code: 'grades-damaged',
+    fix: "dsc hasn't changed anything. Correct the file, or choose another folder with --output.",
+  });
+  if (!earlier) return grades;
 
   const difference = differenceOf(earlier, grades);
   if (!difference) return { ...grades, isolation: earlier.isolation, submissions: earlier.submissions };
+  if (!earlier.submissions.some(isFinal)) return grades;
   throw new UserError(`${folder} has grades that this run can't add to.`, {
     code: 'other-grades',
     why: difference,

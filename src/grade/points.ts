@@ -1,23 +1,26 @@
 /** A submission's grade, and the points that follow from it. */
 
+import * as v from 'valibot';
 import { type Item, type Rubric, total } from './rubric.ts';
-import type { GradeOutcome } from './sandboxes/protocol.ts';
+import { type GradeOutcome, GradeOutcomeSchema } from './sandboxes/protocol.ts';
 
-export interface Grade {
+export type Grade = v.InferOutput<typeof GradeSchema>;
+
+export const GradeSchema = v.object({
   /**
    * Only `graded` has points.
    * - `busy`: the machine was too slow for a verdict.
    * - `inconclusive`: dsc didn't find or understand the work, or couldn't decide.
    * - `forged`: the submission has tampered with its judge.
    */
-  status: 'graded' | 'busy' | 'inconclusive' | 'forged';
+  status: v.picklist(['graded', 'busy', 'inconclusive', 'forged']),
   /** By the ids of the rubric. Empty unless it's graded. */
-  outcomes: Record<string, GradeOutcome>;
+  outcomes: v.record(v.string(), GradeOutcomeSchema),
   /** Why points were lost, for the learner, by the same ids. */
-  reasons: Record<string, string>;
+  reasons: v.record(v.string(), v.string()),
   /** Sentences for both the instructor and the learner. */
-  notes: string[];
-}
+  notes: v.array(v.string()),
+});
 
 export function withoutPoints(status: Exclude<Grade['status'], 'graded'>, ...notes: string[]): Grade {
   return { status, outcomes: {}, reasons: {}, notes };

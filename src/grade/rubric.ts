@@ -1,5 +1,6 @@
 /** What every submission can get points for. */
 import { readFile } from 'node:fs/promises';
+import * as v from 'valibot';
 import { parse } from 'yaml';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import { REPRODUCED } from '../verify/on-call/incident-checks.ts';
@@ -18,11 +19,9 @@ const FOR_AN_INCIDENT: Rubric = [
   { id: FIXED, promise: "Your fix passes the scenarios and the session's checks", points: 3 },
 ];
 
-export interface Item {
-  id: string;
-  promise: string;
-  points: number;
-}
+export const ItemSchema = v.object({ id: v.string(), promise: v.string(), points: v.number() });
+
+export type Item = v.InferOutput<typeof ItemSchema>;
 
 export type Rubric = readonly Item[];
 

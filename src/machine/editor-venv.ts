@@ -5,21 +5,24 @@
 import { existsSync } from 'node:fs';
 import { lstat, mkdir, readdir, readlink, unlink, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { readJson } from './files/files.ts';
+import * as v from 'valibot';
+import { readCache } from './files/json-file.ts';
 import { interpreter, runPython } from './python.ts';
 import { isWindows } from './system.ts';
 
 /** Only a `.venv` that dsc has created has this file. */
 const RECEIPT = 'dsc-receipt.json';
 
-interface Receipt {
+type Receipt = v.InferOutput<typeof ReceiptSchema>;
+
+const ReceiptSchema = v.object({
   /** Where the `.venv` was created. Its `activate` scripts contain that path. */
-  folder: string;
+  folder: v.string(),
   /** The interpreter whose packages it reads. */
-  python: string;
+  python: v.string(),
   /** The `.pth` file that leads to those packages. */
-  pathFile: string;
-}
+  pathFile: v.string(),
+});
 
 /** Creates an environment that sees this Python's packages, and prints its `.pth` file. Installed packages stay. */
 const CREATE = `
@@ -42,11 +45,12 @@ export async function provideEditorVenv(workspace: string, python: string): Prom
   if (await isLinkIntoCache(folder)) await unlink(folder);
   const present = await lstat(folder).catch(() => undefined);
   if (present && !existsSync(receipt)) return;
-  const isCurrent = (found: Receipt) =>
-    found.folder === folder &&
+  const found = await readCache(receipt, ReceiptSchema);
+  const isCurrent =
+    found?.folder === folder &&
     found.python === python &&
     [found.pathFile, interpreter(folder), join(folder, 'pyvenv.cfg')].every(existsSync);
-  if (await readJson(receipt, isCurrent)) return;
+  if (isCurrent) return;
 
   const programs = dirname(interpreter(folder));
   await mkdir(programs, { recursive: true });

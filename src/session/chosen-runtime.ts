@@ -1,6 +1,7 @@
+import * as v from 'valibot';
 import { stateFolder } from '../course/workspace/workspace.ts';
 import { atomicWrite } from '../machine/files/atomic-write.ts';
-import { readJson } from '../machine/files/files.ts';
+import { readCache } from '../machine/files/json-file.ts';
 import type { RuntimeName } from '../stack/runtime.ts';
 
 /**
@@ -8,7 +9,7 @@ import type { RuntimeName } from '../stack/runtime.ts';
  * @returns undefined unless it's `process`, because Docker is the default anyway
  */
 export function chosenRuntime(workspace: string): Promise<RuntimeName | undefined> {
-  return readJson(fileOf(workspace), (name) => name === 'process');
+  return readCache(fileOf(workspace), v.literal('process'));
 }
 
 export function rememberRuntime(workspace: string, name: RuntimeName): Promise<void> {

@@ -1,34 +1,38 @@
 import { mkdir } from 'node:fs/promises';
+import * as v from 'valibot';
 import { type Progress, readProgress } from '../course/workspace/progress.ts';
 import { stateFolder } from '../course/workspace/workspace.ts';
 import { atomicWrite } from '../machine/files/atomic-write.ts';
-import { readJson } from '../machine/files/files.ts';
-import type { Hints } from '../verify/check.ts';
-import type { CheckStatus, NotJudged } from '../verify/outcome.ts';
-import { isFailure, statusOf } from '../verify/outcome.ts';
+import { readCache } from '../machine/files/json-file.ts';
+import { CHECK_STATUSES, isFailure, NOT_JUDGED_REASONS, statusOf } from '../verify/outcome.ts';
 import { type CheckResult, firstHintOf, firstToExplain, subjectOf } from '../verify/result.ts';
 
 /** The verdicts from the last time `dsc verify` ran each check, in `.dsc/results.json`. */
-export interface Results {
+export type Results = v.InferOutput<typeof ResultsSchema>;
+
+const NotJudgedSchema = v.object({ reason: v.picklist(NOT_JUDGED_REASONS), why: v.string() });
+
+const ResultsSchema = v.object({
   /** The session that was verified last. */
-  session: number;
+  session: v.number(),
   /** By session and check, in the order of the checks: a verdict, or why there's none. */
-  sessions: Record<string, Record<string, CheckStatus | Pick<NotJudged, 'reason' | 'why'>>>;
+  sessions: v.record(
+    v.string(),
+    v.record(v.string(), v.union([v.picklist(CHECK_STATUSES), NotJudgedSchema])),
+  ),
   /** How many times each session was verified as a whole. */
-  runs?: Record<string, number>;
+  runs: v.optional(v.record(v.string(), v.number())),
   /** The hints whose nudges were shown with this session's latest failures, by check. */
-  hints?: Record<string, Hints>;
+  hints: v.optional(v.record(v.string(), v.pipe(v.tuple([v.string(), v.string()]), v.readonly()))),
   /** The check or function that the last run's report was about, if one failed or isn't written yet. */
-  latest?: string | undefined;
+  latest: v.optional(v.string()),
   /** The check or function that failed first in the last run, and that run's seed. */
-  failed?: { id: string; seed: number } | undefined;
-}
+  failed: v.optional(v.object({ id: v.string(), seed: v.number() })),
+});
 
 /** @returns undefined if nothing has been verified here yet */
 export function readResults(workspace: string): Promise<Results | undefined> {
-  const isWhole = ({ session, sessions }: Results) =>
-    typeof session === 'number' && Object.values(sessions).every((verdicts) => verdicts instanceof Object);
-  return readJson(fileOf(workspace), isWhole);
+  return readCache(fileOf(workspace), ResultsSchema);
 }
 
 /**

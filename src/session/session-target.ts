@@ -25,6 +25,7 @@ import type { Observed } from '../observe/live/stack-observer.ts';
 import { reopenRuntime } from '../stack/choose-runtime.ts';
 import type { Runtime } from '../stack/runtime.ts';
 import { Stack } from '../stack/stack.ts';
+import { throwLostRecord } from '../stack/stack-record.ts';
 import type { Target } from '../verify/engine.ts';
 
 /** A session in a learner's workspace, with the paths and names that commands need. */
@@ -118,11 +119,7 @@ export async function requireStack(cwd: string): Promise<{ target: SessionTarget
   const start = `dsc start session-${target.lesson.number}`;
   const runtime = await reopenRuntime('process', target.project, target.home);
   if (Object.keys(await runtime.states()).length > 0) {
-    throw new UserError("dsc can't tell how your nodes were started.", {
-      code: 'stack-damaged',
-      why: `Their record, ${join(target.home, 'stack.json')}, is missing or damaged.`,
-      fix: `${start}   (starts them again)`,
-    });
+    await throwLostRecord(target.home, `${start}   (starts them again)`);
   }
   const isEmpty = target.track.isEmpty(target.workspace, target.lesson);
   const fix = isEmpty

@@ -2,24 +2,28 @@ import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { uptime } from 'node:os';
 import { basename, join } from 'node:path';
+import * as v from 'valibot';
 import { rethrowIfBug } from '../machine/bugs.ts';
 import { atomicWrite } from '../machine/files/atomic-write.ts';
 import { cacheFolder, cacheFolders } from '../machine/files/cache-folder.ts';
-import { folderIdentity, readJson } from '../machine/files/files.ts';
+import { folderIdentity } from '../machine/files/files.ts';
+import { readCache } from '../machine/files/json-file.ts';
 import { until } from '../machine/wait.ts';
-import type { Placement, RuntimeName } from './runtime.ts';
+import { PlacementSchema, RuntimeNameSchema } from './runtime.ts';
 
 /** How long to wait for a damaged entry to be corrected, in ms. */
 const CORRECTED_WITHIN_MS = 1_500;
 
 /** A stack in any workspace on this machine. The registry lets `dsc stop --all` find it from anywhere. */
-export interface RegisteredStack {
-  project: string;
-  home: string;
+export type RegisteredStack = v.InferOutput<typeof RegisteredStackSchema>;
+
+const RegisteredStackSchema = v.object({
+  project: v.string(),
+  home: v.string(),
   /** Identity of the home folder, because another folder might have its path by now. */
-  folder: string;
-  runtime: RuntimeName;
-}
+  folder: v.string(),
+  runtime: RuntimeNameSchema,
+});
 
 /** Registers a stack, or corrects its entry. */
 export async function registerStack(stack: Omit<RegisteredStack, 'folder'>): Promise<void> {
@@ -70,23 +74,18 @@ export function isInPlace({ home, folder }: RegisteredStack): boolean {
 export async function reservedPorts(): Promise<ReadonlySet<number>> {
   const ports = new Set<number>();
   const machineStarted = Date.now() - uptime() * 1000;
-  const isPlaced = (record: { placement: Placement }) =>
-    Object.values(record.placement.nodes).every((url) => URL.canParse(url));
   for (const { home } of await registeredStacks()) {
     const file = join(home, 'stack.json');
     const written = await stat(file).catch(() => undefined);
     // No node outlives a restart of the machine.
     if (!written || written.mtimeMs < machineStarted) continue;
-    const record = await readJson<{ placement: Placement }>(file, isPlaced);
+    const record = await readCache(file, v.object({ placement: PlacementSchema }));
     for (const url of Object.values(record?.placement.nodes ?? {})) ports.add(Number(new URL(url).port));
   }
   return ports;
 }
 
-function readEntry(file: string): Promise<RegisteredStack | undefined> {
-  const isWhole = ({ project, home, folder, runtime }: RegisteredStack) =>
-    basename(file) === `${project}.json` &&
-    [home, folder].every((text) => typeof text === 'string') &&
-    ['docker', 'process'].includes(runtime);
-  return readJson(file, isWhole);
+async function readEntry(file: string): Promise<RegisteredStack | undefined> {
+  const stack = await readCache(file, RegisteredStackSchema);
+  return stack?.project === basename(file, '.json') ? stack : undefined;
 }

@@ -1,7 +1,10 @@
+import * as v from 'valibot';
 import type { ComposeModel, Service } from './compose/model.ts';
 
 /** dsc itself uses `simulated`, for verdicts in virtual time. Users choose between the others. */
-export type RuntimeName = 'docker' | 'process' | 'simulated';
+export type RuntimeName = v.InferOutput<typeof RuntimeNameSchema>;
+
+export const RuntimeNameSchema = v.picklist(['docker', 'process', 'simulated']);
 
 /** Called with each step of a long operation, in a few words ("building the node image"). */
 export type Report = (step: string) => void;
@@ -10,38 +13,44 @@ export type Report = (step: string) => void;
  * A directed link between two services: `from` has a URL of `to` in its environment. In a running stack, that URL
  * points at a listener of the proxy.
  */
-export interface Link {
-  from: string;
-  to: string;
+export type Link = v.InferOutput<typeof LinkSchema>;
+
+const LinkSchema = v.object({
+  from: v.string(),
+  to: v.string(),
   /** Where the proxy forwards to, as the proxy sees it, e.g. `http://node2:8080`. */
-  target: string;
+  target: v.string(),
   /** Where the proxy listens, as the proxy sees it. */
-  listenHost: string;
-  listenPort: number;
+  listenHost: v.string(),
+  listenPort: v.number(),
   /** The URL that `from` gets instead of the direct one, e.g. `http://dsc-proxy:7001`. */
-  url: string;
-}
+  url: v.string(),
+});
 
 /**
  * Where each part of a stack is, decided before anything starts. Plain JSON, because dsc saves it between
  * commands.
  */
-export interface Placement {
+export type Placement = v.InferOutput<typeof PlacementSchema>;
+
+export const PlacementSchema = v.object({
   /** Each service's URL as dsc itself sees it, e.g. `http://127.0.0.1:8081`. */
-  nodes: Record<string, string>;
-  links: Link[];
+  nodes: v.record(v.string(), v.pipe(v.string(), v.url())),
+  links: v.array(LinkSchema),
   /** Absent for a stack that was started by hand: its links are direct. */
-  control?: {
-    /** The proxy's control API as dsc sees it. */
-    url: string;
-    listenHost: string;
-    listenPort: number;
-    /** Sent as `Authorization: Bearer <token>`. */
-    token: string;
-  };
+  control: v.exactOptional(
+    v.object({
+      /** The proxy's control API as dsc sees it. */
+      url: v.pipe(v.string(), v.url()),
+      listenHost: v.string(),
+      listenPort: v.number(),
+      /** Sent as `Authorization: Bearer <token>`. */
+      token: v.string(),
+    }),
+  ),
   /** Published ports that were already taken, and their replacements. */
-  moved: { service: string; wanted: number; got: number }[];
-}
+  moved: v.array(v.object({ service: v.string(), wanted: v.number(), got: v.number() })),
+});
 
 export type NodeState =
   | { status: 'running' | 'paused' }

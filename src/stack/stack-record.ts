@@ -1,46 +1,63 @@
 import { join, relative, resolve } from 'node:path';
+import * as v from 'valibot';
 import { atomicWrite, PRIVATE } from '../machine/files/atomic-write.ts';
-import { folderIdentity, readJson } from '../machine/files/files.ts';
-import type { ComposeModel } from './compose/model.ts';
-import type { Placement, RuntimeName } from './runtime.ts';
+import { folderIdentity } from '../machine/files/files.ts';
+import { readCache, readRecord } from '../machine/files/json-file.ts';
+import { UserError } from '../machine/user-error.ts';
+import { type ComposeModel, ComposeModelSchema } from './compose/model.ts';
+import { PlacementSchema, RuntimeNameSchema } from './runtime.ts';
 
 /** What a later dsc command needs to find a stack again. */
-export interface StackRecord {
-  runtime: RuntimeName;
+export type StackRecord = v.InferOutput<typeof StackRecordSchema>;
+
+const StackRecordSchema = v.object({
+  runtime: RuntimeNameSchema,
   /** The Compose file that the nodes were started with. */
-  model: ComposeModel;
-  placement: Placement;
+  model: ComposeModelSchema,
+  placement: PlacementSchema,
   /** See `Stack.settings`. */
-  settings?: Record<string, string>;
+  settings: v.exactOptional(v.record(v.string(), v.string())),
   /** For each started service, the variables that differ from the Compose file. */
-  started: Record<string, Record<string, string>>;
+  started: v.record(v.string(), v.record(v.string(), v.string())),
   /** For each service, the `codeVersion` of the code that it was started with. */
-  code?: Record<string, string>;
-}
+  code: v.exactOptional(v.record(v.string(), v.string())),
+});
 
 /**
  * The record as plain JSON, in `<home>/stack.json`. Paths are relative to the home folder, so they still work
  * after it's moved. The file is private, because it has the proxy's token.
  */
-interface RecordFile extends StackRecord {
-  format: 2;
+const RecordFileSchema = v.object({
+  ...StackRecordSchema.entries,
+  format: v.literal(2),
   /** Identity of the home folder. It doesn't match in a copy, because the nodes belong to the original. */
-  folder: string;
-}
+  folder: v.string(),
+});
 
 /**
  * @returns undefined if there's no record, if it's damaged, or if the home folder is a copy of the one it was
  *   written for
  */
 export async function readStackRecord(home: string): Promise<StackRecord | undefined> {
-  const folder = folderIdentity(home);
-  const isOwn = (record: RecordFile) => record.format === 2 && record.folder === folder;
-  const record = await readJson<RecordFile>(join(home, 'stack.json'), isOwn);
-  return record && { ...record, model: withPaths(record.model, (path) => resolve(home, path)) };
+  const record = await readCache(join(home, 'stack.json'), RecordFileSchema);
+  if (!record || record.folder !== folderIdentity(home)) return undefined;
+  return { ...record, model: withPaths(record.model, (path) => resolve(home, path)) };
+}
+
+/**
+ * Explains why `readStackRecord` found nothing, although there are nodes.
+ * @throws UserError `stack-damaged`, or the system's error if the file can't be opened
+ */
+export async function throwLostRecord(home: string, fix: string): Promise<never> {
+  const file = join(home, 'stack.json');
+  const advice = { code: 'stack-damaged', fix };
+  const found = await readRecord(file, RecordFileSchema, advice);
+  const why = `Their record, ${file}, is ${found ? 'from another folder' : 'missing'}.`;
+  throw new UserError("dsc can't tell how your nodes were started.", { ...advice, why });
 }
 
 export async function writeStackRecord(home: string, record: StackRecord): Promise<void> {
-  const file: RecordFile = {
+  const file: v.InferOutput<typeof RecordFileSchema> = {
     format: 2,
     folder: folderIdentity(home)!,
     ...record,

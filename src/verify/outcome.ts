@@ -96,17 +96,26 @@ export interface Inconclusive {
   code?: string;
 }
 
+/**
+ * - `not-reached`: the run ended earlier.
+ * - `left-out`: the learner chose a phase that can't judge it.
+ * - `not-simulated`: the code does something that can't be simulated.
+ * - `not-callable`: the function can't be called on its own, usually because it was moved.
+ * - `platform`: this operating system can't do it.
+ * - `not-live`: live nodes can't show it, and the track doesn't require a simulation.
+ */
+export const NOT_JUDGED_REASONS = [
+  'not-reached',
+  'left-out',
+  'not-simulated',
+  'not-callable',
+  'platform',
+  'not-live',
+] as const;
+
 export interface NotJudged {
   kind: 'not-judged';
-  /**
-   * - `not-reached`: the run ended earlier.
-   * - `left-out`: the learner chose a phase that can't judge it.
-   * - `not-simulated`: the code does something that can't be simulated.
-   * - `not-callable`: the function can't be called on its own, usually because it was moved.
-   * - `platform`: this operating system can't do it.
-   * - `not-live`: live nodes can't show it, and the track doesn't require a simulation.
-   */
-  reason: 'not-reached' | 'left-out' | 'not-simulated' | 'not-callable' | 'platform' | 'not-live';
+  reason: (typeof NOT_JUDGED_REASONS)[number];
   /** One or two sentences. */
   why: string;
   /** What to do, if the learner's code is the reason. */
@@ -165,10 +174,14 @@ export interface StoryEvent {
 }
 
 /** The result of a whole run, which decides the exit code. */
-export type Verdict = 'pass' | 'fail' | 'inconclusive' | 'environment';
+export type Verdict = (typeof VERDICTS)[number];
+
+const VERDICTS = ['pass', 'fail', 'inconclusive', 'environment'] as const;
 
 /** An outcome in one word, for lists and counts. */
-export type CheckStatus = Verdict | 'unwritten' | 'not-reached' | 'not-judged';
+export type CheckStatus = (typeof CHECK_STATUSES)[number];
+
+export const CHECK_STATUSES = [...VERDICTS, 'unwritten', 'not-reached', 'not-judged'] as const;
 
 export function statusOf(outcome: Outcome): CheckStatus {
   switch (outcome.kind) {

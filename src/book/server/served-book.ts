@@ -1,19 +1,25 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { atomicWrite, PRIVATE } from '../../machine/files/atomic-write.ts';
-import { folderIdentity, readJson } from '../../machine/files/files.ts';
+import { folderIdentity } from '../../machine/files/files.ts';
+import { readCache } from '../../machine/files/json-file.ts';
 import { forwardedUrl } from './forwarding.ts';
 import { isServed } from './secret.ts';
 
 /**
  * The book server of a workspace, recorded in `.dsc/book.json` so that other commands can link to its pages.
  */
-export interface ServedBook {
+export type ServedBook = Omit<v.InferOutput<typeof ServedBookSchema>, 'folder'>;
+
+const ServedBookSchema = v.object({
   /** With the secret, and without a trailing slash. */
-  url: string;
-  pid: number;
-}
+  url: v.pipe(v.string(), v.url()),
+  pid: v.number(),
+  /** The identity of the workspace. */
+  folder: v.string(),
+});
 
 /** Records the server that's running for this workspace. */
 export async function recordServer(workspace: string, served: ServedBook): Promise<void> {
@@ -30,11 +36,9 @@ export async function forgetServer(workspace: string): Promise<void> {
  * The recorded server, running or not. A copied folder has none, because the record is only valid in the
  * original folder.
  */
-export function recordedServer(workspace: string): Promise<ServedBook | undefined> {
-  const folder = folderIdentity(workspace);
-  const isOwn = (record: ServedBook & { folder: string }) =>
-    record.folder === folder && URL.canParse(record.url) && typeof record.pid === 'number';
-  return readJson(recordOf(workspace), isOwn);
+export async function recordedServer(workspace: string): Promise<ServedBook | undefined> {
+  const served = await readCache(recordOf(workspace), ServedBookSchema);
+  return served?.folder === folderIdentity(workspace) ? served : undefined;
 }
 
 /** The recorded server, if it's still running. */

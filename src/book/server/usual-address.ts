@@ -1,8 +1,10 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import { atomicWrite, PRIVATE } from '../../machine/files/atomic-write.ts';
-import { folderIdentity, readJson } from '../../machine/files/files.ts';
+import { folderIdentity } from '../../machine/files/files.ts';
+import { readCache } from '../../machine/files/json-file.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { until } from '../../machine/wait.ts';
 import { freePorts } from '../../stack/ports.ts';
@@ -11,12 +13,12 @@ import { isServed, newSecret } from './secret.ts';
 import { type BookServer, bookUrl } from './serve.ts';
 
 /** What `book-address.json` contains. */
-interface Address {
-  port: number;
-  secret: string;
+const AddressSchema = v.object({
+  port: v.pipe(v.number(), v.integer()),
+  secret: v.pipe(v.string(), v.regex(/^[\w-]{16}$/)),
   /** The identity of the file's folder. A copy of it, which might be someone else's, gets its own address. */
-  folder: string | undefined;
-}
+  folder: v.string(),
+});
 
 type Serve = (port: number, secret: string) => Promise<BookServer>;
 
@@ -46,11 +48,9 @@ export async function atUsualAddress(
 
 async function atAddress(home: string, wanted: number | undefined, serve: Serve): Promise<BookServer> {
   const file = join(home, 'book-address.json');
-  const isOwn = ({ port, secret, folder }: Address) =>
-    folder === folderIdentity(home) && Number.isInteger(port) && /^[\w-]{16}$/.test(secret);
-  const last = await readJson<Address>(file, isOwn);
+  const last = await readCache(file, AddressSchema);
   let isInUse = false;
-  if (last && (wanted ?? last.port) === last.port) {
+  if (last && last.folder === folderIdentity(home) && (wanted ?? last.port) === last.port) {
     const again = () => serve(last.port, last.secret).catch(rethrowIfBug);
     const options = { withinMs: GIVEN_BACK_WITHIN_MS, everyMs: 100, what: "the book's port" };
     const server = await until(again, options).catch(rethrowIfBug);
@@ -62,7 +62,7 @@ async function atAddress(home: string, wanted: number | undefined, serve: Serve)
   const server = await serve(port, secret);
   const keep = async () => {
     await mkdir(home, { recursive: true });
-    const address: Address = { port, secret, folder: folderIdentity(home) };
+    const address = { port, secret, folder: folderIdentity(home) };
     await atomicWrite(file, `${JSON.stringify(address)}\n`, PRIVATE);
   };
   // A second server leaves the first one's address alone. And the book is served even if the disk is full.

@@ -9,7 +9,7 @@ import { readProgress } from '../../course/workspace/progress.ts';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
-import { readJson } from '../../machine/files/files.ts';
+import { checksummed, readCache, withChecksum } from '../../machine/files/json-file.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
 import { codeVersion } from '../../stack/code-version.ts';
@@ -39,20 +39,19 @@ export interface LastRun {
 
 export async function takeSnapshot(plan: SessionPlan): Promise<Snapshot> {
   const { workspace, lesson, track } = plan.target;
-  const isReadable = ({ result }: LastRun) => result.results.every(({ outcome }) => outcome.kind);
   return {
     plan,
     ownFunctions: await ownFunctions(plan.target),
     files: readSavedFiles(plan.functions, plan.target),
     isEmpty: track.isEmpty(workspace, lesson),
     version: await versionOf(plan.target).catch(rethrowIfBug),
-    lastRun: await readJson(lastRunFile(workspace), isReadable),
+    lastRun: await readCache(lastRunFile(workspace), checksummed<LastRun>()),
   };
 }
 
 /** If this fails, the only cost is one more run the next time the loop is opened. */
 export async function saveLastRun(workspace: string, run: LastRun): Promise<void> {
-  await atomicWrite(lastRunFile(workspace), JSON.stringify(run)).catch(() => {});
+  await atomicWrite(lastRunFile(workspace), withChecksum(run)).catch(() => {});
 }
 
 function lastRunFile(workspace: string): string {

@@ -1,46 +1,46 @@
 /** A reader's code from the course's site, as the browser stores it, and as `dsc start` gets it. */
 import { structuredPatch } from 'diff';
+import * as v from 'valibot';
+import { type Parsed, parseJson } from '../../machine/json.ts';
 import { LANGUAGES, type Language } from '../lessons/languages.ts';
 import { wordsOf } from '../source/words.ts';
 
-export interface EditedFile {
-  text: string;
+/** Merging takes quadratic time at worst. */
+const MAX_LINES = 5_000;
+
+export const EditedFileSchema = v.object({
+  text: v.string(),
   /** The text that the reader began with. The course might have changed since. */
-  starter: string;
-}
+  starter: v.string(),
+});
+
+export type EditedFile = v.InferOutput<typeof EditedFileSchema>;
 
 /** The name of the file that "Continue on your computer" downloads. */
 export const WORK_FILE = 'dsc-work.json';
 
 /** What's in that file. It has no verdicts, because a page can't pass a session. */
-export interface PageWork {
-  format: 'dsc-work-1';
+export type PageWork = v.InferOutput<typeof PageWorkSchema>;
+
+const PageWorkSchema = v.object({
+  format: v.literal('dsc-work-1'),
   /** Where the reader was. */
-  session: number;
-  language: Language;
+  session: v.pipe(v.number(), v.integer()),
+  language: v.picklist(LANGUAGES),
   /** By their paths in a course folder: `python/messaging/retry.py`. */
-  files: Record<string, EditedFile>;
-}
+  files: v.record(v.string(), v.pipe(EditedFileSchema, v.check(isShortEnough, 'has too many lines'))),
+});
 
 /** Several times the whole course in both languages. */
 export const MAX_WORK_BYTES = 2_000_000;
 
-/** Merging takes quadratic time at worst. */
-const MAX_LINES = 5_000;
+/** Reads the text of such a file. Never throws. */
+export function parsePageWork(json: string): Parsed<PageWork> {
+  return parseJson(json, PageWorkSchema);
+}
 
-/** @returns undefined if it's damaged, or isn't from the book */
-export function parsePageWork(json: string): PageWork | undefined {
-  const isCode = (text: unknown) => typeof text === 'string' && text.split('\n').length <= MAX_LINES;
-  try {
-    const work: PageWork = JSON.parse(json);
-    const isKnown =
-      work.format === 'dsc-work-1' && Number.isInteger(work.session) && LANGUAGES.includes(work.language);
-    return isKnown && Object.values(work.files).every(({ text, starter }) => isCode(text) && isCode(starter))
-      ? work
-      : undefined;
-  } catch {
-    return undefined;
-  }
+function isShortEnough({ text, starter }: EditedFile): boolean {
+  return [text, starter].every((code) => code.split('\n').length <= MAX_LINES);
 }
 
 /**

@@ -3,9 +3,10 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
 import { promisify } from 'node:util';
-import { readJson } from '../../machine/files/files.ts';
+import * as v from 'valibot';
+import { readCache } from '../../machine/files/json-file.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { type DscOrigin, FORMAT, MANIFEST_FILE, type Progress, updateProgress } from './progress.ts';
+import { type DscOrigin, FORMAT, MANIFEST_FILE, ManifestSchema, updateProgress } from './progress.ts';
 
 export interface Versions {
   /** The version of dsc that set up the workspace. */
@@ -18,12 +19,9 @@ export interface Versions {
 /** @returns undefined if the workspace is from this release of dsc, or doesn't say */
 export async function otherVersion(workspace: string): Promise<Versions | undefined> {
   // Unlike readProgress, this doesn't fail on a damaged file.
-  const progress = await readJson<Pick<Progress, 'dsc'>>(
-    join(workspace, MANIFEST_FILE),
-    ({ dsc }) => typeof dsc.version === 'string',
-  );
-  if (!progress?.dsc) return undefined;
-  const folder = progress.dsc.version;
+  const manifest = await readCache(join(workspace, MANIFEST_FILE), v.pick(ManifestSchema, ['dsc']));
+  if (!manifest?.dsc) return undefined;
+  const folder = manifest.dsc.version;
   const { version: running } = await manifestOf(packagePath());
   const release = (version: string) => version.split('-')[0]!;
   const order = release(folder).localeCompare(release(running), 'en', { numeric: true });
@@ -50,7 +48,10 @@ export async function recordOrigin(workspace: string, root = packagePath()): Pro
 }
 
 type Origin = Omit<DscOrigin, 'version'>;
-type Installed = { packages: Record<string, { resolved?: string; integrity?: string }> };
+
+const InstalledSchema = v.object({
+  packages: v.record(v.string(), v.partial(v.object({ resolved: v.string(), integrity: v.string() }))),
+});
 
 async function manifestOf(root: string): Promise<{ name: string; version: string }> {
   return JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
@@ -72,10 +73,7 @@ async function cloneOrigin(root: string, workspace: string): Promise<Origin> {
 /** npm keeps a list of what it put into a node_modules folder, except for the global one. */
 async function packageOrigin(root: string, nameAndVersion: string): Promise<Origin> {
   const project = root.slice(0, root.lastIndexOf(`${sep}node_modules${sep}`) + 1);
-  const list = await readJson<Installed>(
-    join(project, 'node_modules', '.package-lock.json'),
-    ({ packages }) => packages,
-  );
+  const list = await readCache(join(project, 'node_modules', '.package-lock.json'), InstalledSchema);
   const { resolved, integrity: hash } = list?.packages[root.slice(project.length).replaceAll(sep, '/')] ?? {};
   if (!hash || resolved?.startsWith('git')) return { from: 'unknown' };
   if (resolved?.startsWith('file:')) {

@@ -42,8 +42,9 @@ export async function readPageWork(file: string): Promise<BroughtWork> {
   const found = await stat(file).catch(() => undefined);
   if (!found?.isFile())
     throw refusal("There's no such file.", 'Move it here from your downloads, or give its whole path.');
-  const work = found.size > MAX_WORK_BYTES ? undefined : parsePageWork(await readFile(file, 'utf8'));
-  if (!work) throw refusal("It's damaged, or it isn't from the book.");
+  if (found.size > MAX_WORK_BYTES) throw refusal("It's too large to be from the book.");
+  const { value: work, problem } = parsePageWork(await readFile(file, 'utf8'));
+  if (!work) throw refusal(`It's damaged, or it isn't from the book. ${problem}`);
   const files: BroughtWork['files'] = new Map();
   for (const lesson of await loadLessons()) {
     for (const language of LANGUAGES) {

@@ -3,45 +3,57 @@
  * order in the file doesn't matter, so the progress of two machines merges without a conflict.
  */
 import { isDeepStrictEqual } from 'node:util';
-import { LANGUAGES, type Language } from '../lessons/languages.ts';
+import * as v from 'valibot';
+import { LANGUAGES } from '../lessons/languages.ts';
 import type { Score } from '../lessons/quiz.ts';
 
 export const LOG_FILE = 'dsc-progress.jsonl';
 
-export interface SessionProgress {
-  /** ISO 8601, like all times here. */
-  startedAt: string;
+/** ISO 8601. */
+const TimeSchema = v.pipe(
+  v.string(),
+  v.check((time) => Number.isFinite(Date.parse(time))),
+);
+
+const CountSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+const SessionProgressSchema = v.object({
+  startedAt: TimeSchema,
   /** When all its checks first passed. */
-  passedAt?: string;
+  passedAt: v.exactOptional(TimeSchema),
   /** The languages of the nodes that passed, as learners type them: `ts`, `ts,py`. Missing in older files. */
-  passedIn?: string[];
+  passedIn: v.exactOptional(v.array(v.string())),
   /** How many of the steps after the pass are done or skipped. */
-  stepsDone?: number;
+  stepsDone: v.exactOptional(CountSchema),
   /** The runs that an older dsc counted. Later ones are counted in `.dsc/`, which git ignores. */
-  runs: number;
+  runs: CountSchema,
   /** How many hints were shown for each check, or for an incident. */
-  hints: Record<string, number>;
-}
+  hints: v.record(v.string(), CountSchema),
+});
+
+export type SessionProgress = v.InferOutput<typeof SessionProgressSchema>;
 
 /** What the log adds up to. Entries can be added and changed, but not removed. */
-export interface LoggedProgress {
+export type LoggedProgress = v.InferOutput<typeof LoggedProgressSchema>;
+
+const LoggedProgressSchema = v.object({
   /** The language of each service, in order. From scratch, the language in which dsc shows its own code. */
-  languages: Language[];
+  languages: v.pipe(v.array(v.picklist(LANGUAGES)), v.nonEmpty('is empty')),
   /** The most recently started session, or 0 if there's none yet. */
-  session: number;
-  sessions: Record<string, SessionProgress>;
+  session: CountSchema,
+  sessions: v.record(v.string(), SessionProgressSchema),
   /** The best result in each chapter's quiz, by the chapter's name. */
-  quizzes: Record<string, Score>;
+  quizzes: v.record(v.string(), v.object({ right: CountSchema, of: CountSchema })),
   /** The session that each system's provided code is from, by its folder: `python/store`. */
-  setUpFor: Record<string, number>;
+  setUpFor: v.record(v.string(), CountSchema),
   /** SHA-256 of each file as dsc wrote it, by its path in the workspace. Shows which files the learner changed. */
-  shipped: Record<string, string>;
-}
+  shipped: v.record(v.string(), v.string()),
+});
+
+export const ChangeSchema = v.object({ at: TimeSchema, ...v.partial(LoggedProgressSchema).entries });
 
 /** One line of the log. */
-export interface Change extends Partial<LoggedProgress> {
-  at: string;
-}
+export type Change = v.InferOutput<typeof ChangeSchema>;
 
 const TABLES = ['sessions', 'quizzes', 'setUpFor', 'shipped'] as const;
 
@@ -84,28 +96,6 @@ export function nextChange(log: readonly Change[], progress: LoggedProgress): Ch
   // It comes after every known change, even if another machine's clock is ahead.
   const time = Math.max(Date.now(), ...log.map(({ at }) => Date.parse(at) + 1));
   return { at: new Date(time).toISOString(), ...change };
-}
-
-/** Whether parsed JSON has the shape of a line of the log. */
-export function isChange(value: unknown): value is Change {
-  if (!isRecord(value)) return false;
-  const { at, languages = LANGUAGES, session = 0, sessions } = value;
-  return (
-    Number.isFinite(Date.parse(String(at))) &&
-    Array.isArray(languages) &&
-    languages.length > 0 &&
-    languages.every((language) => LANGUAGES.includes(language)) &&
-    typeof session === 'number' &&
-    TABLES.every((table) => value[table] === undefined || isRecord(value[table])) &&
-    Object.values(sessions ?? {}).every(
-      (entry) => isRecord(entry) && typeof entry.runs === 'number' && isRecord(entry.hints),
-    )
-  );
-}
-
-/** Whether parsed JSON is an object. */
-export function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function combine<T>(

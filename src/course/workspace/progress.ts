@@ -1,16 +1,17 @@
 import { existsSync, globSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import * as v from 'valibot';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
 import { readText } from '../../machine/files/files.ts';
 import { withLock } from '../../machine/files/lock.ts';
+import { parseJson } from '../../machine/json.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { LANGUAGES } from '../lessons/languages.ts';
 import { refuseConflictMarkers } from './conflict-markers.ts';
 import {
   type Change,
-  isChange,
-  isRecord,
+  ChangeSchema,
   LOG_FILE,
   type LoggedProgress,
   nextChange,
@@ -19,29 +20,33 @@ import {
 } from './progress-log.ts';
 
 /** Which dsc set up a workspace. `bin/run-dsc.js` uses this to get the same one again. */
-export interface DscOrigin {
-  version: string;
+export type DscOrigin = v.InferOutput<typeof DscOriginSchema>;
+
+const DscOriginSchema = v.object({
+  version: v.string(),
   /** `unknown` after a global install, or one that wasn't made by npm. */
-  from: 'registry' | 'tarball' | 'clone' | 'unknown';
+  from: v.picklist(['registry', 'tarball', 'clone', 'unknown']),
   /** `name@version`, the tarball's path or URL, or the repository's address. */
-  source?: string;
+  source: v.exactOptional(v.string()),
   /** The tarball's `sha512-...`, or the clone's commit. */
-  hash?: string;
+  hash: v.exactOptional(v.string()),
   /** The clone's path, relative to the workspace. */
-  folder?: string;
-}
+  folder: v.exactOptional(v.string()),
+});
 
 /** The contents of `dsc.json`. Only an upgrade changes them. */
-interface Manifest {
+type Manifest = v.InferOutput<typeof ManifestSchema>;
+
+export const ManifestSchema = v.object({
   /** In format 1, the progress is in this file, too. It stays there until an upgrade, so that the folder's own dsc can read it. */
-  format: 1 | 2;
+  format: v.picklist([1, 2]),
   /** Missing until a session's files have been written. */
-  dsc?: DscOrigin;
+  dsc: v.exactOptional(DscOriginSchema),
   /** In such a folder, the learner writes whole programs (`empty-programs.ts`). */
-  fromScratch?: true;
+  fromScratch: v.exactOptional(v.literal(true)),
   /** Set if the folder is for this incident. */
-  incident?: string;
-}
+  incident: v.exactOptional(v.string()),
+});
 
 /** What learners keep with their code, and can take to another machine. */
 export type Progress = Manifest & LoggedProgress;
@@ -67,11 +72,7 @@ const RENAME_IT = 'rename it, and run dsc start';
 export async function readProgress(workspace: string): Promise<Progress> {
   const stored = (await readManifest(workspace)) ?? inferManifest(workspace);
   const log = await readLog(workspace);
-  if (stored.format === 1) {
-    const everything = { ...stored, at: new Date().toISOString() };
-    if (!isChange(everything)) throw damaged(MANIFEST_FILE, RENAME_IT);
-    log.push(everything);
-  }
+  if (stored.format === 1) log.push({ ...stored, at: new Date().toISOString() });
   const progress = { ...stored, ...replay(log) };
   if (progress.languages.length === 0) progress.languages = languagesIn(workspace);
   if (progress.languages.length === 0) progress.languages = ['typescript'];
@@ -125,8 +126,9 @@ async function appendToLog(workspace: string, progress: Progress): Promise<void>
   const log = await readLog(workspace);
   const change = nextChange(log, progress);
   if (!change) return;
-  const lines = [...log, change].map((each) => `${JSON.stringify(each)}\n`);
-  await write(join(workspace, LOG_FILE), lines.join(''));
+  const file = join(workspace, LOG_FILE);
+  const earlier = (await readText(file)) ?? '';
+  await write(file, `${earlier.trimEnd()}\n${JSON.stringify(change)}\n`.trimStart());
 }
 
 async function readManifest(workspace: string): Promise<Manifest | undefined> {
@@ -134,10 +136,10 @@ async function readManifest(workspace: string): Promise<Manifest | undefined> {
   const text = await readText(file);
   if (text === undefined) return undefined;
   refuseConflictMarkers(MANIFEST_FILE, text, 'Keep the newer side');
-  const value = parseJson(text);
-  if (!isRecord(value) || typeof value.format !== 'number') throw damaged(MANIFEST_FILE, RENAME_IT);
-  if (value.format !== 1 && value.format !== FORMAT) throw newer(file, value.format);
-  return { ...value, format: value.format };
+  const { format } = parse(text, v.object({ format: v.number() }), MANIFEST_FILE, RENAME_IT);
+  if (format > FORMAT) throw newer(file, format);
+  const logged = format === 1 && parse(text, v.omit(ChangeSchema, ['at']), MANIFEST_FILE, RENAME_IT);
+  return { ...parse(text, ManifestSchema, MANIFEST_FILE, RENAME_IT), ...logged };
 }
 
 async function readLog(workspace: string): Promise<Change[]> {
@@ -145,18 +147,8 @@ async function readLog(workspace: string): Promise<Change[]> {
   refuseConflictMarkers(LOG_FILE, text, 'Keep both sides');
   return text.split('\n').flatMap((line, index) => {
     if (line.trim() === '') return [];
-    const value = parseJson(line);
-    if (!isChange(value)) throw damaged(LOG_FILE, `delete line ${index + 1}`);
-    return [value];
+    return parse(line, ChangeSchema, LOG_FILE, `delete line ${index + 1}`);
   });
-}
-
-function parseJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }
 
 function languagesIn(workspace: string): Progress['languages'] {
@@ -178,11 +170,16 @@ export function inferIncident(workspace: string): string | undefined {
   return existsSync(join(workspace, 'last-night.txt')) ? basename(workspace) : undefined;
 }
 
-/** @param repair what to do without git, as the end of a sentence */
-function damaged(name: string, repair: string): UserError {
-  return new UserError(`${name} couldn't be read.`, {
+/**
+ * @param repair what to do without git, as the end of a sentence
+ * @throws UserError `progress-damaged`
+ */
+function parse<T>(text: string, schema: v.GenericSchema<unknown, T>, name: string, repair: string): T {
+  const parsed = parseJson(text, schema);
+  if (parsed.problem === undefined) return parsed.value;
+  throw new UserError(`${name} couldn't be read.`, {
     code: 'progress-damaged',
-    why: "The file is damaged. dsc hasn't changed it, or your code.",
+    why: `${parsed.problem} dsc hasn't changed the file, or your code.`,
     fix: `If it's in git, run git restore ${name} in the course folder. Otherwise, ${repair}.`,
   });
 }

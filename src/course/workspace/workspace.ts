@@ -3,13 +3,14 @@ import { existsSync } from 'node:fs';
 import { mkdir, realpath } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { folderIdentity, readJson } from '../../machine/files/files.ts';
+import { folderIdentity } from '../../machine/files/files.ts';
+import { readCache } from '../../machine/files/json-file.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Language } from '../lessons/languages.ts';
 import { writeAssistantFiles } from './assistant-files.ts';
 import { makeOwnRepository } from './own-repository.ts';
-import { inferIncident, MANIFEST_FILE, type Progress, readProgress, updateProgress } from './progress.ts';
+import { inferIncident, MANIFEST_FILE, ManifestSchema, readProgress, updateProgress } from './progress.ts';
 import { LOG_FILE } from './progress-log.ts';
 
 /** The folder that `dsc start` creates in the current folder. */
@@ -55,7 +56,7 @@ export async function findFromScratch(from: string): Promise<string | undefined>
 export async function findIncident(from: string): Promise<string | undefined> {
   const workspace = await findWorkspace(from);
   if (!workspace) return undefined;
-  const manifest = await readJson<Progress>(join(workspace, MANIFEST_FILE), Boolean);
+  const manifest = await readCache(join(workspace, MANIFEST_FILE), ManifestSchema);
   return manifest ? manifest.incident : inferIncident(workspace);
 }
 

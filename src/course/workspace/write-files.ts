@@ -1,8 +1,10 @@
 import { createHash } from 'node:crypto';
 import { mkdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import * as v from 'valibot';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
-import { readJson, readText } from '../../machine/files/files.ts';
+import { readText } from '../../machine/files/files.ts';
+import { readCache } from '../../machine/files/json-file.ts';
 import { languageOfFile } from '../lessons/languages.ts';
 import type { Backup } from './backup.ts';
 import { isOnlyReformatted } from './formatting.ts';
@@ -49,8 +51,7 @@ export async function writeFiles(
   const { shipped } = await readProgress(workspace);
   // The texts behind those hashes, by path. A later version of dsc needs them to merge.
   const originalsFile = stateFolder(workspace, 'originals.json');
-  const areTexts = (value: object) => Object.values(value).every((text) => typeof text === 'string');
-  const originals = { ...(await readJson<Record<string, string>>(originalsFile, areTexts)) };
+  const originals = (await readCache(originalsFile, v.record(v.string(), v.string()))) ?? {};
   const written: WrittenFiles = {
     created: [],
     updated: [],

@@ -1,7 +1,10 @@
 /** The request that a sandbox reads, and the report that it prints. Each is one line of JSON. */
+
+import * as v from 'valibot';
 import type { Language } from '../../course/lessons/languages.ts';
 import type { Track } from '../../course/workspace/track.ts';
 import { FROM_SCRATCH, GUIDED, onCall } from '../../course/workspace/track.ts';
+import { parseJson } from '../../machine/json.ts';
 import { printable } from '../../machine/printable.ts';
 import type { Outcome } from '../../verify/outcome.ts';
 
@@ -32,13 +35,13 @@ export function trackOfProgram({ language, incident }: Program): Track {
   return language ? GUIDED : FROM_SCRATCH;
 }
 
-const CREDITS = ['kept', 'broken', 'inconclusive', 'not-judged'] as const;
+export const GradeOutcomeSchema = v.picklist(['kept', 'broken', 'inconclusive', 'not-judged']);
 
 /**
  * What an outcome means for a grade. `inconclusive` is worth another try, and then needs a person. `not-judged` can't be
  * judged this way at all, so it's neither kept nor broken.
  */
-export type GradeOutcome = (typeof CREDITS)[number];
+export type GradeOutcome = v.InferOutput<typeof GradeOutcomeSchema>;
 
 export function creditFor(outcome: Outcome): GradeOutcome {
   switch (outcome.kind) {
@@ -57,24 +60,26 @@ export function creditFor(outcome: Outcome): GradeOutcome {
   }
 }
 
-export interface PhaseReport {
+export type PhaseReport = v.InferOutput<typeof PhaseReportSchema>;
+
+const PhaseReportSchema = v.object({
   /** By the ids in the request. */
-  outcomes: Record<string, GradeOutcome>;
+  outcomes: v.record(v.string(), GradeOutcomeSchema),
   /** What `dsc verify` says about the first promise that wasn't kept. */
-  feedback: string;
+  feedback: v.string(),
   /** The runtime's error, if the code imports a package, a file, or a name that doesn't exist. */
-  missingImport?: string | undefined;
+  missingImport: v.optional(v.string()),
   /** Set if a function of `ours` isn't in its file, so that nothing was judged: `lease in workqueue/broker.ts`. */
-  notSwapped?: string;
+  notSwapped: v.optional(v.string()),
   /** Whether the code didn't load, or used a name that doesn't exist. */
-  hasCrashed?: boolean;
+  hasCrashed: v.optional(v.boolean()),
   /** Whether the sandbox's machine was overloaded. With Docker Desktop, that's a VM rather than the host. */
-  wasBusy?: boolean;
+  wasBusy: v.optional(v.boolean()),
   /** Whether something went wrong with the machine, which can make outcomes inconclusive. */
-  hadMachineProblem?: boolean;
+  hadMachineProblem: v.optional(v.boolean()),
   /** The id of a stage that failed in virtual time, but might pass on live nodes. */
-  unconfirmed?: string | undefined;
-}
+  unconfirmed: v.optional(v.string()),
+});
 
 /** In characters. */
 const MAX_FEEDBACK = 20_000;
@@ -85,31 +90,16 @@ const MAX_ERROR = 200;
  * @returns undefined unless there's an outcome for each id; any others are left out
  */
 export function parseReport(output: string, ids: readonly string[]): PhaseReport | undefined {
-  try {
-    const {
-      outcomes,
-      feedback,
-      missingImport,
-      notSwapped,
-      hasCrashed,
-      wasBusy,
-      hadMachineProblem,
-      unconfirmed,
-    } = JSON.parse(output.trimEnd().split('\n').at(-1)!);
-    if (typeof feedback !== 'string' || !ids.every((id) => CREDITS.includes(outcomes[id]))) return undefined;
-    return {
-      outcomes: Object.fromEntries(ids.map((id) => [id, outcomes[id]])),
-      feedback: printable(feedback.slice(-MAX_FEEDBACK), false),
-      ...(hasCrashed === true && { hasCrashed }),
-      ...(wasBusy === true && { wasBusy }),
-      ...(hadMachineProblem === true && { hadMachineProblem }),
-      ...(ids.includes(unconfirmed) && { unconfirmed }),
-      ...(typeof missingImport === 'string' && { missingImport: missingImport.slice(0, MAX_ERROR) }),
-      ...(typeof notSwapped === 'string' && { notSwapped: notSwapped.slice(0, MAX_ERROR) }),
-    };
-  } catch {
-    return undefined;
-  }
+  const report = parseJson(output.trimEnd().split('\n').at(-1)!, PhaseReportSchema).value;
+  if (!report || !ids.every((id) => id in report.outcomes)) return undefined;
+  return {
+    ...report,
+    outcomes: Object.fromEntries(ids.map((id) => [id, report.outcomes[id]!])),
+    feedback: printable(report.feedback.slice(-MAX_FEEDBACK), false),
+    unconfirmed: ids.find((id) => id === report.unconfirmed),
+    missingImport: report.missingImport?.slice(0, MAX_ERROR),
+    notSwapped: report.notSwapped?.slice(0, MAX_ERROR),
+  };
 }
 
 /** A machine is busy if things take more than this many times as long as usual. */

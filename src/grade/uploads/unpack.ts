@@ -76,7 +76,7 @@ function whySkipped({ path, bytes, isRegular }: Entry): string | undefined {
 
 /** Browsers and LMSs rename the editor's download, so only its content counts. @returns undefined for any other file */
 function filesFromPage(content: Buffer) {
-  const work = parsePageWork(content.toString());
+  const work = parsePageWork(content.toString()).value;
   return work && Object.entries(work.files).filter(([path]) => PAGE_PATH.test(path));
 }
 

@@ -72,20 +72,6 @@ export function folderIdentity(folder: string): string | undefined {
   return found && `${found.dev}-${found.ino}`;
 }
 
-/**
- * Reads JSON that dsc or Docker wrote. A damaged file counts as missing, so that it can't stop a command.
- * @param isWhole checks that the value has everything its readers need; throwing counts as false
- * @returns undefined if the file is missing or damaged
- */
-export async function readJson<T>(file: string, isWhole: (value: any) => boolean): Promise<T | undefined> {
-  try {
-    const value = JSON.parse(await readFile(file, 'utf8'));
-    return isWhole(value) ? (value as T) : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
 /** Writes files into a folder that nothing else uses. @param tree content by path */
 export async function writeTree(folder: string, tree: ReadonlyMap<string, string | Buffer>): Promise<void> {
   for (const [path, content] of tree) {

@@ -1,27 +1,31 @@
 import { rmSync } from 'node:fs';
-import { link, mkdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { link, mkdir, rm, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import * as v from 'valibot';
+import { parseJson } from '../json.ts';
 import { identify, processState } from '../processes/processes.ts';
 import { shellWord } from '../shell-word.ts';
 import { isWindows } from '../system.ts';
 import { UserError } from '../user-error.ts';
 import { temporaryName } from './atomic-write.ts';
-import { folderIdentity, nameFile } from './files.ts';
+import { folderIdentity, nameFile, readText } from './files.ts';
 
 /** The process that holds a lock. */
-interface Holder {
-  pid: number;
-  host: string;
+type Holder = v.InferOutput<typeof HolderSchema>;
+
+const HolderSchema = v.object({
+  pid: v.number(),
+  host: v.string(),
   /** Empty if unknown. Distinguishes the process from a later one with the same id. */
-  processStart: string;
+  processStart: v.string(),
   /** Identity of the locked folder. If the folder is copied, the copy isn't locked. */
-  folder?: string | undefined;
-  command: string;
+  folder: v.optional(v.string()),
+  command: v.string(),
   /** ISO 8601. */
-  since: string;
-}
+  since: v.string(),
+});
 
 /** Removing a stale lock takes at most this many ms, even on a busy machine. */
 const REMOVAL_WITHIN_MS = 5_000;
@@ -128,14 +132,9 @@ async function createWithoutLinks(file: string, content: string): Promise<boolea
 }
 
 async function readHolder(file: string): Promise<Holder | 'gone' | 'damaged'> {
-  try {
-    const holder = JSON.parse(await readFile(file, 'utf8')) as Holder | null;
-    return typeof holder?.pid === 'number' && typeof holder.host === 'string' ? holder : 'damaged';
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return 'gone';
-    if (error instanceof SyntaxError) return 'damaged';
-    throw error;
-  }
+  const text = await readText(file);
+  if (text === undefined) return 'gone';
+  return parseJson(text, HolderSchema).value ?? 'damaged';
 }
 
 /**

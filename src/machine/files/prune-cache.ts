@@ -3,9 +3,11 @@ import { hash } from 'node:crypto';
 import { existsSync, lstatSync, readdirSync, rmSync } from 'node:fs';
 import { mkdir, readdir, realpath, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
+import * as v from 'valibot';
 import { temporaryName } from './atomic-write.ts';
 import { cacheFolders } from './cache-folder.ts';
-import { move, readJson, removeFolder } from './files.ts';
+import { move, removeFolder } from './files.ts';
+import { readCache } from './json-file.ts';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
@@ -28,12 +30,14 @@ const FOR_A_LIST = /^python-[\da-f]+-[\da-f]+$/;
 /** A folder with a `Need` for each such list. */
 const NEEDS = 'needs';
 
-interface Need {
+type Need = v.InferOutput<typeof NeedSchema>;
+
+const NeedSchema = v.object({
   /** The path of a `requirements.txt`. */
-  list: string;
+  list: v.string(),
   /** The name of its environment. */
-  download: string;
-}
+  download: v.string(),
+});
 
 /** A file that's written each time the cache is pruned. */
 const PRUNED = 'pruned';
@@ -135,8 +139,8 @@ async function findNeeded(cache: string): Promise<string[]> {
   const needed: string[] = [];
   for (const name of await readdir(join(cache, NEEDS)).catch(() => [])) {
     const file = join(cache, NEEDS, name);
-    const need = await readJson<Need>(file, ({ list }) => existsSync(list));
-    if (need) needed.push(need.download);
+    const need = await readCache(file, NeedSchema);
+    if (need && existsSync(need.list)) needed.push(need.download);
     else await rm(file, { force: true });
   }
   return needed;

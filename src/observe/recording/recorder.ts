@@ -1,6 +1,7 @@
 import { type FileHandle, mkdir, open, rm } from 'node:fs/promises';
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import { dateStamp } from '../../machine/files/date-stamp.ts';
+import { withChecksum } from '../../machine/files/json-file.ts';
 import { isProblem } from '../../verify/outcome.ts';
 import type { VerifyResult } from '../../verify/result.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
@@ -116,7 +117,7 @@ export class RunRecorder {
   }
 
   async #append(events: readonly ClusterEvent[]): Promise<void> {
-    const text = events.map((event) => `${JSON.stringify(event)}\n`).join('');
+    const text = events.map((event) => `${withChecksum(event)}\n`).join('');
     this.#bytes += text.length;
     // A full disk must not stop the verification, because the verdict doesn't need the recording.
     await this.#file.appendFile(text).catch(() => {});
@@ -150,7 +151,7 @@ export async function keepRun(
     { type: 'finished', result },
   ];
   const runEvents = verify.map((event) => ({ type: 'verify', at, run: id, event }));
-  const lines = [...cluster, ...runEvents].map((event) => `${JSON.stringify(event)}\n`);
+  const lines = [...cluster, ...runEvents].map((event) => `${withChecksum(event)}\n`);
   try {
     await file.appendFile(lines.join(''));
   } finally {

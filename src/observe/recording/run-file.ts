@@ -1,6 +1,8 @@
 import { open, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stateFolder } from '../../course/workspace/workspace.ts';
+import { checksummed } from '../../machine/files/json-file.ts';
+import { parseJson } from '../../machine/json.ts';
 import type { ClusterEvent } from '../model/events.ts';
 
 /** Where the runs of `dsc verify` are recorded, one file each: a line of JSON for each event. */
@@ -21,20 +23,11 @@ export async function runIds(workspace: string): Promise<string[]> {
 
 /**
  * The events of a run, except for a last line that's still being written.
- * @returns undefined if there's no such file, or if an older dsc wrote it, whose results this one can't read
+ * @returns undefined if there's no such file
  */
 export async function readRunFile(workspace: string, id: string): Promise<ClusterEvent[] | undefined> {
   const text = await readFile(runFile(workspace, id), 'utf8').catch(() => undefined);
-  const events = text === undefined ? undefined : eventsOf(text);
-  return events?.some(hasOldResult) ? undefined : events;
-}
-
-/** Up to version 1.0.0, results had no `outcome`. */
-function hasOldResult(recorded: ClusterEvent): boolean {
-  if (recorded.type !== 'verify') return false;
-  const { event } = recorded;
-  if (event.type === 'check-finished') return !event.result.outcome;
-  return event.type === 'finished' && event.result.results.some(({ outcome }) => !outcome);
+  return text === undefined ? undefined : eventsOf(text);
 }
 
 /** Reads a growing file. Each call returns the events added since the previous one. */
@@ -58,28 +51,15 @@ export class GrowingRun {
       const text = Buffer.concat([this.#rest, added.subarray(0, bytesRead)]);
       const end = text.lastIndexOf(10) + 1;
       this.#rest = text.subarray(end);
-      return eventsOf(text.toString('utf8', 0, end)).filter((event) => !hasOldResult(event));
+      return eventsOf(text.toString('utf8', 0, end));
     } finally {
       await file.close();
     }
   }
 }
 
+/** Skips damaged and unfinished lines. */
 function eventsOf(text: string): ClusterEvent[] {
-  const lines = text.split('\n');
-  return lines.slice(0, text.endsWith('\n') ? undefined : -1).flatMap((line) => {
-    if (line === '') return [];
-    try {
-      const event = JSON.parse(line) as ClusterEvent;
-      return isWhole(event) ? [event] : [];
-    } catch {
-      // dsc was killed while it was writing, or the file is damaged.
-      return [];
-    }
-  });
-}
-
-function isWhole(event: ClusterEvent): boolean {
-  const isKnown = typeof event.type === 'string' && typeof event.at === 'number';
-  return isKnown && (event.type !== 'verify' || typeof event.event.type === 'string');
+  const schema = checksummed<ClusterEvent>();
+  return text.split('\n').flatMap((line) => parseJson(line, schema).value ?? []);
 }

@@ -1,48 +1,56 @@
+import * as v from 'valibot';
+
 /** `context` is an absolute path, and `dockerfile` is relative to it. */
-export interface Build {
-  context: string;
-  dockerfile: string;
-  args: Record<string, string>;
-}
+export type Build = v.InferOutput<typeof BuildSchema>;
+
+const BuildSchema = v.object({
+  context: v.string(),
+  dockerfile: v.string(),
+  args: v.record(v.string(), v.string()),
+});
 
 /** A service in a Compose file, with variables and defaults filled in. */
-export interface Service {
-  name: string;
-  /** Missing if the service has an `image`. */
-  build?: Build;
-  image?: string;
-  /** Replaces the image's ENTRYPOINT. */
-  entrypoint?: string[];
-  /** Arguments for the image's ENTRYPOINT. */
-  command: string[];
-  environment: Record<string, string>;
-  /** At most one. Host port 0 means any free port. */
-  ports: { hostIp: string; host: number; container: number }[];
-  volumes: { volume: string; target: string }[];
-  tmpfs: string[];
-  init: boolean;
-  readOnly: boolean;
-  user?: string;
-  capDrop: string[];
-  securityOpt: string[];
-  memoryBytes?: number;
-  pidsLimit?: number;
-  stopGraceMs: number;
-  profiles: string[];
-  labels: Record<string, string>;
-}
+export type Service = v.InferOutput<typeof ServiceSchema>;
 
-export interface ComposeModel {
+const ServiceSchema = v.object({
+  name: v.string(),
+  /** Missing if the service has an `image`. */
+  build: v.exactOptional(BuildSchema),
+  image: v.exactOptional(v.string()),
+  /** Replaces the image's ENTRYPOINT. */
+  entrypoint: v.exactOptional(v.array(v.string())),
+  /** Arguments for the image's ENTRYPOINT. */
+  command: v.array(v.string()),
+  environment: v.record(v.string(), v.string()),
+  /** At most one. Host port 0 means any free port. */
+  ports: v.array(v.object({ hostIp: v.string(), host: v.number(), container: v.number() })),
+  volumes: v.array(v.object({ volume: v.string(), target: v.string() })),
+  tmpfs: v.array(v.string()),
+  init: v.boolean(),
+  readOnly: v.boolean(),
+  user: v.exactOptional(v.string()),
+  capDrop: v.array(v.string()),
+  securityOpt: v.array(v.string()),
+  memoryBytes: v.exactOptional(v.number()),
+  pidsLimit: v.exactOptional(v.number()),
+  stopGraceMs: v.number(),
+  profiles: v.array(v.string()),
+  labels: v.record(v.string(), v.string()),
+});
+
+export type ComposeModel = v.InferOutput<typeof ComposeModelSchema>;
+
+export const ComposeModelSchema = v.object({
   /** The Compose project's name: lowercase letters, digits, `-`, and `_`. */
-  project: string;
+  project: v.string(),
   /** Absolute path of the Compose file. */
-  file: string;
+  file: v.string(),
   /** A hash of the file and the `.env` next to it, which shows whether they've changed. */
-  hash: string;
-  services: Service[];
+  hash: v.string(),
+  services: v.array(ServiceSchema),
   /** Named volumes declared at the top level. */
-  volumes: string[];
-}
+  volumes: v.array(v.string()),
+});
 
 /** The same cluster with `count` nodes, named like the first: `node1`, `node2`, and so on. Each has all the others as its peers. */
 export function withNodes(model: ComposeModel, count: number): ComposeModel {

@@ -1,8 +1,9 @@
 import { createHash } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { usualEngineSockets } from '../../machine/engine-sockets.ts';
-import { readJson } from '../../machine/files/files.ts';
+import { readCache } from '../../machine/files/json-file.ts';
 import { homeFolder } from '../../machine/this-user.ts';
 import { configFolder, type Environment, readClientConfig } from './client-config.ts';
 
@@ -72,21 +73,24 @@ async function fromContext(
   const contexts = join(directory, 'contexts');
   const id = createHash('sha256').update(name).digest('hex');
   const meta = await readMeta(contexts, id);
-  const url = meta?.Endpoints?.docker?.Host;
+  const url = meta?.Endpoints.docker.Host;
   if (!url) return { missing: name, present: await contextNames(contexts), source };
   const tls = await readTls(join(contexts, 'tls', id, 'docker'));
   const secured = Object.keys(tls).length > 0;
   return [{ url, source: `the Docker context "${name}"`, ...(secured && { tls }) }];
 }
 
-interface ContextMeta {
-  Name?: string;
-  Endpoints?: { docker?: { Host?: string } };
-}
+const ContextMetaSchema = v.object({
+  Name: v.optional(v.string()),
+  Endpoints: v.object({ docker: v.object({ Host: v.string() }) }),
+});
 
 /** Ignores a damaged file, like the docker command. */
-function readMeta(contexts: string, id: string): Promise<ContextMeta | undefined> {
-  return readJson(join(contexts, 'meta', id, 'meta.json'), Boolean);
+function readMeta(
+  contexts: string,
+  id: string,
+): Promise<v.InferOutput<typeof ContextMetaSchema> | undefined> {
+  return readCache(join(contexts, 'meta', id, 'meta.json'), ContextMetaSchema);
 }
 
 async function contextNames(contexts: string): Promise<string[]> {

@@ -27,11 +27,12 @@ export async function findLogin(
   signal?: AbortSignal,
 ): Promise<Login | undefined> {
   const serveraddress = registryOf(image) ?? DEFAULT_SERVER;
-  const { credHelpers, credsStore, auths = {} } = await readClientConfig(environment);
+  const { credHelpers, credsStore, auths } = await readClientConfig(environment);
   const helper = credHelpers?.[serveraddress] ?? credsStore;
   if (helper) return askHelper(helper, serveraddress, environment, signal);
 
-  const [, entry] = Object.entries(auths).find(([server]) => hostOf(server) === hostOf(serveraddress)) ?? [];
+  const [, entry] =
+    Object.entries(auths ?? {}).find(([server]) => hostOf(server) === hostOf(serveraddress)) ?? [];
   if (entry?.identitytoken) return { serveraddress, identitytoken: entry.identitytoken };
   if (!entry?.auth) return undefined;
   const [username = '', ...password] = Buffer.from(entry.auth, 'base64').toString().split(':');

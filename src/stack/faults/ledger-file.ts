@@ -1,9 +1,9 @@
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
-import { readJson } from '../../machine/files/files.ts';
+import { readCache } from '../../machine/files/json-file.ts';
 import { withLock } from '../../machine/files/lock.ts';
-import { isFaultKind } from './fault.ts';
-import type { InjectedFault, Ledger } from './ledger.ts';
+import { type InjectedFault, InjectedFaultSchema, type Ledger } from './ledger.ts';
 
 const LOCK = '.faults.lock';
 
@@ -19,7 +19,7 @@ export class LedgerFile implements Ledger {
   }
 
   async read(): Promise<InjectedFault[]> {
-    return (await readJson<InjectedFault[]>(this.#file, isLedger)) ?? [];
+    return (await readCache(this.#file, v.array(InjectedFaultSchema))) ?? [];
   }
 
   change(change: () => Promise<InjectedFault[]>): Promise<void> {
@@ -30,9 +30,4 @@ export class LedgerFile implements Ledger {
   get #file(): string {
     return join(this.#home, 'faults.json');
   }
-}
-
-/** Ledgers from older versions can contain kinds of faults that no longer exist. */
-function isLedger(value: InjectedFault[]): boolean {
-  return value.every(({ id, at, what, kind }) => id && Number.isFinite(at) && what && isFaultKind(kind));
 }

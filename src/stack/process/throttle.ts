@@ -5,24 +5,27 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import * as v from 'valibot';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
-import { readJson } from '../../machine/files/files.ts';
+import { readCache } from '../../machine/files/json-file.ts';
 import type { ProcessIdentity } from '../../machine/processes/process-control.ts';
 import { pause, resume, stillRuns } from '../../machine/processes/processes.ts';
 
 /** The same as for a container's CPU limit, ms. */
 const PERIOD_MS = 100;
 
-export interface Throttle {
+export type Throttle = v.InferOutput<typeof ThrottleSchema>;
+
+const ThrottleSchema = v.object({
   /** How much of the time the process can run, from 0 to 1. At 1, the reaper removes the throttle. */
-  share: number;
+  share: v.pipe(v.number(), v.minValue(0), v.maxValue(1)),
   /** Whether the process has also been paused as a fault. */
-  isPaused: boolean;
-}
+  isPaused: v.boolean(),
+});
 
 /** @param home the stack's folder @returns undefined if the process isn't slowed down */
 export function readThrottle(home: string, node: ProcessIdentity): Promise<Throttle | undefined> {
-  return readJson(fileOf(home, node), ({ share }: Throttle) => share >= 0);
+  return readCache(fileOf(home, node), ThrottleSchema);
 }
 
 export function writeThrottle(home: string, node: ProcessIdentity, throttle: Throttle): Promise<void> {

@@ -1,13 +1,12 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { dirname, extname, join } from 'node:path';
-import { readJson, removeFolder } from '../../machine/files/files.ts';
+import * as v from 'valibot';
+import { removeFolder } from '../../machine/files/files.ts';
+import { readCache } from '../../machine/files/json-file.ts';
 
 /** What a copy was last made from. */
-interface Receipt {
-  recipe: string;
-  paths: string[];
-}
+const ReceiptSchema = v.object({ recipe: v.string(), paths: v.array(v.string()) });
 
 const RECEIPT = '.dsc-sources.json';
 
@@ -41,7 +40,7 @@ export async function updateCopy(
     const { mode } = await stat(join(source, path));
     if (!isCompiledByHand(path, content)) files.set(SOURCES + path, { content, mode });
   }
-  const before = await readJson<Receipt>(join(copy, RECEIPT), ({ paths }) => Array.isArray(paths));
+  const before = await readCache(join(copy, RECEIPT), ReceiptSchema);
   const isReusable = before?.recipe === recipe && before.paths.every((path) => files.has(path));
   if (!isReusable) await removeFolder(copy);
   await mkdir(copy, { recursive: true });
@@ -57,10 +56,7 @@ export async function updateCopy(
     await rm(target, { force: true });
     await writeFile(target, content, { encoding: 'latin1', mode });
   }
-  await writeFile(
-    join(copy, RECEIPT),
-    JSON.stringify({ recipe, paths: [...files.keys()] } satisfies Receipt),
-  );
+  await writeFile(join(copy, RECEIPT), JSON.stringify({ recipe, paths: [...files.keys()] }));
 }
 
 /** @param below a folder in the copy, with a slash at its end */

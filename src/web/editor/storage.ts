@@ -1,6 +1,9 @@
 /** The reader's work, in the browser's storage. Everything has its own key, so that tabs don't undo each other's. */
-import type { EditedFile } from '../../course/derive/edited-file.ts';
+
+import * as v from 'valibot';
+import { EditedFileSchema } from '../../course/derive/edited-file.ts';
 import type { Language } from '../../course/lessons/languages.ts';
+import { parseJson } from '../../machine/json.ts';
 
 const PREFIX = 'dsc-work ';
 
@@ -8,16 +11,18 @@ const PREFIX = 'dsc-work ';
 const CHANGED = 'dsc-work';
 
 /** Each kind of value, with an example of its key. */
-interface Stored {
+const StoredSchema = v.object({
   /** `python/messaging/retry.py` */
-  file: EditedFile;
+  file: EditedFileSchema,
   /** The same, a space, and the time in ISO 8601. */
-  copy: EditedFile;
+  copy: EditedFileSchema,
   /** `python 1 backoffMs` for a function that works, and `python 1` for a session that has kept its promises. */
-  done: true;
+  done: v.literal(true),
   /** `python 1`: the seed of the last failure. */
-  seed: number;
-}
+  seed: v.number(),
+});
+
+type Stored = v.InferOutput<typeof StoredSchema>;
 
 /** What the browser refused to store. It lasts as long as the page. */
 const unsaved = new Map<string, string | undefined>();
@@ -26,8 +31,10 @@ const unsaved = new Map<string, string | undefined>();
 export function load<Kind extends keyof Stored>(kind: Kind, key: string): Stored[Kind] | undefined {
   const name = `${PREFIX}${kind} ${key}`;
   try {
-    return JSON.parse((unsaved.has(name) ? unsaved.get(name) : localStorage.getItem(name)) ?? '');
+    const json = unsaved.has(name) ? unsaved.get(name) : localStorage.getItem(name);
+    return parseJson<unknown>(json ?? '', StoredSchema.entries[kind]).value as Stored[Kind] | undefined;
   } catch {
+    // The storage is forbidden.
     return undefined;
   }
 }

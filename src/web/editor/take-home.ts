@@ -51,7 +51,8 @@ export function bringBack(): HTMLElement {
   input.onchange = async () => {
     const [file] = input.files ?? [];
     if (!file) return;
-    const work = file.size > MAX_WORK_BYTES ? undefined : parsePageWork(await file.text().catch(() => ''));
+    const work =
+      file.size > MAX_WORK_BYTES ? undefined : parsePageWork(await file.text().catch(() => '')).value;
     status.textContent = work
       ? importWork(work)
       : `${file.name} is damaged, or it isn't from this book. Nothing has changed.`;

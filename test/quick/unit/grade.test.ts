@@ -214,9 +214,10 @@ test('a half-built program gets points for the stages that it passes', async () 
 });
 
 test("a sandbox's report isn't trusted", () => {
-  const report = JSON.stringify({ outcomes: { a: 'kept', b: 9 }, feedback: '\x1b[2J', points: 9 });
+  const report = JSON.stringify({ outcomes: { a: 'kept', b: 'kept' }, feedback: '\x1b[2J', points: 9 });
   expect(parseReport(report, ['a'])).toEqual({ outcomes: { a: 'kept' }, feedback: '\\u001b[2J' });
-  for (const output of [report, 'null', '']) expect(parseReport(output, ['b'])).toBeUndefined();
+  for (const output of [report.replace('"b":"kept"', '"b":9'), report.replace('"b"', '"c"'), 'null', ''])
+    expect(parseReport(output, ['b'])).toBeUndefined();
 });
 
 test('weights change points, and remove items', async () => {
@@ -252,12 +253,9 @@ test('reports escape what learners wrote, keep whole names, and leave points emp
   });
 });
 
-test("without an engine, dsc refuses, and a prepared report doesn't survive", async () => {
+test('without an engine, dsc refuses, and its reports have no points', async () => {
   const cwd = await temporaryFolder();
-  await writeTree(
-    cwd,
-    new Map(['ann/work/retry.ts', 'bob/work/retry.ts', 'out/grades.json'].map((path) => [path, '{}'])),
-  );
+  await writeTree(cwd, new Map(['ann/work/retry.ts', 'bob/work/retry.ts'].map((path) => [path, '{}'])));
   const run = await dsc(['grade', '1', '*/work', '--output', 'out'], cwd, {
     DOCKER_HOST: 'tcp://127.0.0.1:1',
   });

@@ -1,10 +1,11 @@
 import { cp, mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { recordedServer, recordServer } from '../../../src/book/server/served-book.ts';
 import { stateFolder } from '../../../src/course/workspace/workspace.ts';
 import { cacheFolder } from '../../../src/machine/files/cache-folder.ts';
-import { readJson } from '../../../src/machine/files/files.ts';
+import { readCache, readRecord, withChecksum } from '../../../src/machine/files/json-file.ts';
 import { withLock } from '../../../src/machine/files/lock.ts';
 import { readRunFile, runFile, runsFolder } from '../../../src/observe/recording/run-file.ts';
 import { listRuns } from '../../../src/observe/recording/runs.ts';
@@ -30,12 +31,23 @@ const DAMAGED = [
   '\0\0\0',
 ];
 
-test('valid JSON is read', async () => {
+test.each([
+  ['{"rows":[{"points":"7"}]}', `The field "rows.0.points" has to be a number, but it's "7".`],
+  ['{}', 'The field "rows" is missing.'],
+  ['{"rows":[],\n}', 'line 2'],
+])('%j is a missing cache, but a damaged record', async (text, why) => {
   const file = join(await temporaryFolder(), 'a.json');
-  expect(await readJson(file, () => true)).toBeUndefined();
-  await writeFile(file, '{"a":1}');
-  expect(await readJson(file, ({ a }) => a === 1)).toEqual({ a: 1 });
-  expect(await readJson(file, ({ b }) => b.c === 1)).toBeUndefined();
+  const schema = v.object({ rows: v.array(v.object({ points: v.number() })) });
+  const read = () => readRecord(file, schema, { code: 'damaged' });
+  expect(await read()).toBeUndefined();
+  await writeFile(file, '\ufeff{"rows":[]}', 'utf16le');
+  expect(await read()).toEqual({ rows: [] });
+  await writeFile(file, text);
+  expect(await readCache(file, schema)).toBeUndefined();
+  await expect(read()).rejects.toMatchObject({
+    message: expect.stringContaining(file),
+    why: expect.stringContaining(why),
+  });
 });
 
 test.each(DAMAGED)('a file with %j counts as missing', async (text) => {
@@ -58,7 +70,8 @@ test('damaged lines of a recording are skipped', async () => {
   const workspace = await temporaryFolder();
   await mkdir(runsFolder(workspace), { recursive: true });
   const note = { type: 'note', at: 1, text: 'a' };
-  const lines = ['null', '[]', '{"type":"verify","at":1}', '{"type":"no', JSON.stringify(note), ''];
+  const edited = withChecksum(note).replace('"a"', '7');
+  const lines = [edited, 'null', '[]', '{"type":"verify","at":1}', '{"type":"no', withChecksum(note), ''];
   await writeFile(runFile(workspace, 'a'), lines.join('\n'));
   expect(await readRunFile(workspace, 'a')).toEqual([note]);
   expect(await listRuns(workspace)).toEqual([]);

@@ -1,0 +1,47 @@
+/** Reads stored JSON. A cache can be made again, or done without. A record is someone's work, and can't. */
+import { readFile } from 'node:fs/promises';
+import { crc32 } from 'node:zlib';
+import * as v from 'valibot';
+import { parseJson } from '../json.ts';
+import { UserError, type UserErrorOptions } from '../user-error.ts';
+import { readText } from './files.ts';
+
+/** @returns undefined if the file is missing, unreadable, or damaged, so that it can't stop a command */
+export async function readCache<T>(
+  file: string,
+  schema: v.GenericSchema<unknown, T>,
+): Promise<T | undefined> {
+  const text = await readFile(file, 'utf8').catch(() => '');
+  return parseJson(text, schema).value;
+}
+
+/**
+ * @param ifDamaged the error's code and advice
+ * @returns undefined only if there's no such file
+ * @throws UserError that names the file and the field; the system's error if the file can't be opened
+ */
+export async function readRecord<T>(
+  file: string,
+  schema: v.GenericSchema<unknown, T>,
+  ifDamaged: Omit<UserErrorOptions, 'why'>,
+): Promise<T | undefined> {
+  const text = await readText(file);
+  if (text === undefined) return undefined;
+  const { value, problem } = parseJson(text, schema);
+  if (problem) throw new UserError(`${file} couldn't be read.`, { ...ifDamaged, why: problem });
+  return value;
+}
+
+/** The JSON of an object with one more field, `checksum`, for `checksummed`. */
+export function withChecksum(value: object): string {
+  return JSON.stringify({ ...value, checksum: crc32(JSON.stringify(value)) });
+}
+
+/** A schema for caches with hundreds of fields, such as recordings. It accepts only what `withChecksum` wrote. */
+export function checksummed<T>(): v.GenericSchema<unknown, T> {
+  return v.pipe(
+    v.looseObject({ checksum: v.number() }),
+    v.check(({ checksum, ...value }) => checksum === crc32(JSON.stringify(value))),
+    v.transform(({ checksum: _, ...value }) => value as T),
+  );
+}
