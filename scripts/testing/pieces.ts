@@ -40,7 +40,6 @@ export const PIECES: readonly Piece[] = [
   tests('browser/three-engines', 2, 'src/web/editor/', 'src/web/judge/'),
   tests('browser/live-views', 1, 'src/systems/', 'src/web/panel/'),
   tests('docker/edit-and-verify', 3, 'src/stack/docker/'),
-  tests('docker/dockerfiles', 1.5, 'src/stack/dockerfile/', 'test/support/dockerfiles'),
   tests('docker/live-view', 1, 'src/observe/live/'),
   tests('docker/walkthroughs', 7, 'src/stack/docker/', 'compose/'),
   tests('docker/mixed-clusters', 4, 'compose/'),

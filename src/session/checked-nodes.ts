@@ -3,15 +3,18 @@ import type { IgnoredLine } from '../course/workspace/compose-folder.ts';
 import { completeWorkspace } from '../course/workspace/scaffold.ts';
 import { stateFolder } from '../course/workspace/workspace.ts';
 import { removeFolder } from '../machine/files/files.ts';
+import { describeUnusedChange, imageMightDiffer } from '../stack/changed-image.ts';
 import { isCurrent } from '../stack/compose/read-compose.ts';
-import { DockerProblem } from '../stack/docker/errors.ts';
+import { DockerProblem, unlessDockerFails } from '../stack/docker/errors.ts';
 import type { Report, RuntimeName } from '../stack/runtime.ts';
 import { createSessionStack, type SessionStackOptions } from '../stack/session-stack.ts';
 import type { Stack } from '../stack/stack.ts';
+import { ImageProblem } from '../stack/startup/image-problem.ts';
 import { NodeDidNotStart } from '../stack/startup/node-did-not-start.ts';
+import { readServices } from '../verify/local/launch.ts';
 import { chosenRuntime } from './chosen-runtime.ts';
 import { useCourseSettings } from './learners-compose.ts';
-import { findStack, type SessionTarget } from './session-target.ts';
+import { findStack, openStack, type SessionTarget } from './session-target.ts';
 
 /** Hears about long work. */
 export interface Reporter {
@@ -54,6 +57,20 @@ export async function prepareNodes(
   }
 }
 
+/** Whether `prepareNodes` will use Docker, with an image that might differ from what's simulated. */
+export async function usesOwnImage(
+  target: SessionTarget,
+  requested: RuntimeName | undefined,
+): Promise<boolean> {
+  if (!(await imageMightDiffer((await readServices(target)).theirs))) return false;
+  const running = await unlessDockerFails(openStack(target.home));
+  const reused = running && fits(running, target, requested) ? running.runtimeName : undefined;
+  const runtime = requested ?? reused ?? (await chosenRuntime(target.workspace));
+  if (runtime) return runtime === 'docker';
+  const { findEngine } = await import('../stack/docker/engine.ts');
+  return (await findEngine(process.env)).found;
+}
+
 /** Nodes for the course's own solution, which run alongside any others. */
 export async function solutionNodes(
   target: SessionTarget,
@@ -87,6 +104,8 @@ async function findNodes(
     if (running && !running.isByHand && !(await running.proxyResponds())) running = undefined;
     if (running && (running.isByHand || !fits(running, target, runtime))) return startAside();
     if (running && (await isCurrent(running.model))) {
+      for (const text of await describeUnusedChange(running.model.services, running.runtimeName))
+        progress.warn(text);
       progress.step('preparing your code');
       await running.prepare(progress.step, signal);
       return { stack: running, afterward: 'restart' };
@@ -134,7 +153,7 @@ export async function putBack(
     await stack.run(stack.services, {}, { fresh: true, wait });
   } catch (error) {
     // If the code doesn't start, a check has already reported it. The nodes are left as they are.
-    if (!(error instanceof NodeDidNotStart)) throw error;
+    if (!(error instanceof NodeDidNotStart || error instanceof ImageProblem)) throw error;
   }
 }
 

@@ -29,9 +29,17 @@ const WITHOUT_EFFECT: Record<RuntimeName, Record<string, string>> = {
   },
   process: {
     ...Object.fromEntries(
-      ['cap_drop', 'init', 'mem_limit', 'pids_limit', 'read_only', 'security_opt', 'tmpfs', 'user'].map(
-        (key) => [key, 'it works only in containers (--runtime docker)'],
-      ),
+      [
+        'cap_drop',
+        'entrypoint',
+        'init',
+        'mem_limit',
+        'pids_limit',
+        'read_only',
+        'security_opt',
+        'tmpfs',
+        'user',
+      ].map((key) => [key, 'it works only in containers (--runtime docker)']),
     ),
     healthcheck: 'dsc itself asks each node for /health',
     depends_on: 'dsc starts all nodes at once',

@@ -14,7 +14,9 @@ export async function installPackages(
   report: Report,
   signal?: AbortSignal,
 ): Promise<void> {
-  if (languages.includes('typescript')) await installDependencies(code.typescript, report, signal);
+  // A program that dsc doesn't recognize might still run on Node.
+  if (languages.includes('typescript') || languages.includes('other'))
+    await installDependencies(code.typescript, report, signal);
   if (languages.includes('python'))
     await provideEditorVenv(workspace, await pythonEnvironment(report, code.python, signal));
 }

@@ -5,6 +5,7 @@ import { writeSolution } from '../course/derive/write-solution.ts';
 import { courseLanguages, formatLanguages, isCourseLanguage } from '../course/lessons/languages.ts';
 import type { IgnoredLine } from '../course/workspace/compose-folder.ts';
 import { composeFile, serviceNames } from '../course/workspace/compose-folder.ts';
+import { FIRST_FILES } from '../course/workspace/empty-programs.ts';
 import { deliverChanges } from '../course/workspace/incident-files.ts';
 import { sessionProgress, updateProgress } from '../course/workspace/progress.ts';
 import { completeWorkspace } from '../course/workspace/scaffold.ts';
@@ -22,7 +23,7 @@ import { causeOf } from '../verify/outcome.ts';
 import type { VerifyResult } from '../verify/result.ts';
 import type { VerifyEvent } from '../verify/run.ts';
 import type { CheckedNodes, Reporter } from './checked-nodes.ts';
-import { prepareNodes, putBack, solutionNodes } from './checked-nodes.ts';
+import { prepareNodes, putBack, solutionNodes, usesOwnImage } from './checked-nodes.ts';
 import { installPackages } from './packages.ts';
 import type { SessionPlan } from './plan.ts';
 import { keepResults } from './saved-results.ts';
@@ -74,7 +75,8 @@ export async function verifySession(
   try {
     if (solution) await writeSolution(join(target.home, 'code'), target.lesson.number);
     else await prepareFolder(target, client);
-    return await new SessionRun(withoutNeedlessNodes(plan), client).run(engine);
+    const hasOwnImage = plan.phases === 'both' && (await usesOwnImage(target, plan.runtime));
+    return await new SessionRun({ ...withoutNeedlessNodes(plan), hasOwnImage }, client).run(engine);
   } finally {
     if (solution) await removeFolder(target.home);
   }
@@ -102,7 +104,7 @@ async function prepareFolder(target: SessionTarget, { signal, onEvent }: Session
   if (languages.includes('other') && track.isEmpty(workspace, lesson)) {
     throw new UserError("dsc doesn't know how to start your program yet.", {
       code: 'no-code',
-      fix: `Add your code, and change the three numbered lines in ${join(lesson.system, 'Dockerfile')}`,
+      fix: `Add your code, and name its commands, as ${join(lesson.system, FIRST_FILES.other)} explains.`,
       exitCode: ExitCode.usage,
     });
   }

@@ -10,6 +10,7 @@ import { type Output, outputFromNow } from './runtime.ts';
 import { type CodeError, findCodeError } from './startup/code-error.ts';
 import type { StartingNode } from './startup/explain-failure.ts';
 import { floodOf } from './startup/flood.ts';
+import type { ImageProblem } from './startup/image-problem.ts';
 import { PORT_IN_USE } from './startup/known-causes.ts';
 import { NodeDidNotStart } from './startup/node-did-not-start.ts';
 import { OwnCode } from './startup/own-code.ts';
@@ -203,6 +204,11 @@ export class BareStack {
   async codeError(name: string, lines: readonly string[]): Promise<CodeError | undefined> {
     const { build } = this.#service(name);
     return build && findCodeError(lines, await OwnCode.of(build));
+  }
+
+  /** What a node's image lacks, if it has one. @param printed the node's output */
+  async imageProblems(name: string, printed: readonly string[]): Promise<ImageProblem[]> {
+    return (await this.runtime.imageProblems?.(this.#service(name), printed)) ?? [];
   }
 
   readData(name: string): Promise<Map<string, Buffer>> {

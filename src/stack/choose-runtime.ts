@@ -1,9 +1,8 @@
 import type { Build } from './compose/model.ts';
+import { readStages, type Stage } from './docker/dockerfile.ts';
 import type { Engine } from './docker/engine.ts';
 import { DockerProblem } from './docker/errors.ts';
 import type { BaseLanguage } from './docker/names.ts';
-import { readRecipe } from './dockerfile/recipe.ts';
-import { readStages, type Stage } from './dockerfile/stages.ts';
 import type { Guest } from './process/runtime.ts';
 import type { Report, Runtime, RuntimeName } from './runtime.ts';
 
@@ -33,7 +32,7 @@ export interface RuntimeOptions {
 
 /**
  * Chooses a runtime, and calls `create` with it. If that fails because of Docker, calls it again with local processes.
- * @throws UserError if Docker doesn't work, but it was requested, or it's running and the code has a build stage
+ * @throws UserError if Docker doesn't work, but it was requested
  */
 export async function withRuntime<T>(
   options: RuntimeOptions,
@@ -57,17 +56,11 @@ export async function withRuntime<T>(
   } catch (error) {
     signal?.throwIfAborted();
     if (!(error instanceof DockerProblem)) throw error;
-    // With Docker running, nobody expects a Dockerfile's lines to run on their own machine.
-    if (requested === 'docker' || (await haveBuildSteps(builds))) throw offeringProcesses(error);
+    if (requested === 'docker') throw offeringProcesses(error);
     const warning = [error.message, error.why, error.fix, 'For now, your nodes run as local processes.'];
     const choice = await processes(options, 'Docker has a problem');
     return create({ ...choice, warnings: [warning.filter(Boolean).join('\n')] });
   }
-}
-
-async function haveBuildSteps(builds: readonly Build[]): Promise<boolean> {
-  const recipes = await Promise.all(builds.map(readRecipe));
-  return recipes.some(({ difference }) => difference === 'built');
 }
 
 function offeringProcesses(cause: DockerProblem): DockerProblem {

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { ComposeModel, Service } from './compose/model.ts';
+import type { ImageProblem } from './startup/image-problem.ts';
 
 /** dsc itself uses `simulated`, for verdicts in virtual time. Users choose between the others. */
 export type RuntimeName = v.InferOutput<typeof RuntimeNameSchema>;
@@ -129,6 +130,9 @@ export interface Runtime {
 
   /** Gives a node that's down another port, in `placement`. Only processes share their ports with other programs. */
   move?(service: string, placement: Placement): Promise<void>;
+
+  /** What the image of a node that has failed lacks. Only containers have one. @param printed the node's output */
+  imageProblems?(service: Service, printed: readonly string[]): Promise<ImageProblem[]>;
 
   /** Sends SIGKILL. A paused node dies, too. */
   kill(service: string): Promise<void>;

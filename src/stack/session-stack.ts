@@ -3,6 +3,7 @@ import { folderOfNode } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import { codeVariable, composeFile, portVariable, serviceNames } from '../course/workspace/compose-folder.ts';
 import { packagePath } from '../machine/package-root.ts';
+import { describeUnusedChange } from './changed-image.ts';
 import { type RuntimeChoice, withRuntime } from './choose-runtime.ts';
 import { readCompose } from './compose/read-compose.ts';
 import type { Guest } from './process/runtime.ts';
@@ -46,6 +47,7 @@ export async function createSessionStack(options: SessionStackOptions): Promise<
   const builds = model.services.flatMap(({ build }) => build ?? []);
   const { runtime: requested, guest } = options;
   return withRuntime({ requested, home, builds, report, signal, guest }, async (choice) => {
+    choice.warnings.push(...(await describeUnusedChange(model.services, choice.name)));
     await options.onRuntime?.(choice);
     return Stack.create({
       home,

@@ -66,7 +66,6 @@ export class Stack extends BareStack {
     const model = await readCompose(composeFile, {
       environment: { ...process.env, ...settings, ...variables },
     });
-    await checkDockerfiles(model);
     const runtime = await options.runtime(model.project);
     const code = await versionsOf(model.services);
     const hasEarlier = (await readStackRecord(home)) !== undefined;
@@ -159,7 +158,6 @@ export class Stack extends BareStack {
   /** Rebuilds the code after a change. Running nodes keep the old code until they're restarted. */
   async prepare(report: Report, signal?: AbortSignal): Promise<void> {
     const code = await versionsOf(this.model.services);
-    await checkDockerfiles(this.model);
     await this.runtime.prepare(this.model, report, signal);
     Object.assign(this.#code, code);
   }
@@ -224,12 +222,6 @@ export class Stack extends BareStack {
       code: this.#code,
     });
   }
-}
-
-/** @throws DockerfileRefused, whichever runtime is used */
-async function checkDockerfiles({ services }: ComposeModel): Promise<void> {
-  const { readLaunches } = await import('./dockerfile/command-line.ts');
-  await readLaunches(services);
 }
 
 /** The `codeVersion` of each service that's built from a folder, by name. */

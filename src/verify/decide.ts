@@ -18,6 +18,8 @@ export interface VerifyRequest {
   phases: 'both' | 'virtual' | 'live';
   /** Whether to continue after a promise that isn't kept. */
   all: boolean;
+  /** Whether live nodes run an image that might differ from what's simulated. */
+  hasOwnImage?: boolean;
 }
 
 /** What's left for live nodes to do. */
@@ -49,9 +51,10 @@ export function decideLivePhase(
   const possible = wanted.checks.filter(canBeLive);
   if (!virtual) return { checks: possible, canWait: false };
   if (wanted.phases === 'virtual' || hasProblem(virtual)) return undefined;
-  // If the nodes can't be simulated, live nodes get all they can judge. Otherwise, only the checks that need them.
+  // If what the live nodes run was simulated, they get only the checks that need them. Otherwise, all they can judge.
   const isSimulated = wanted.checks.every((check) => isKept(virtual, check));
-  const needed = isSimulated ? possible.filter(({ live }) => live !== undefined) : possible;
+  const needed =
+    isSimulated && !wanted.hasOwnImage ? possible.filter(({ live }) => live !== undefined) : possible;
   if (needed.length === 0) return undefined;
   // What live nodes can't show doesn't matter if virtual time has shown it.
   const withoutCaveat = ({ liveCannotShow: _, ...check }: Check) => check;

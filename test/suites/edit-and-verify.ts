@@ -49,11 +49,7 @@ export function editAndVerify(language: keyof typeof PROGRAMS): void {
       await run('solution --out solved');
       solution = join(course, 'solved', folder);
     }
-    // The Dockerfile stays the one that learners get.
-    await cp(solution, join(course, folder), {
-      recursive: true,
-      filter: (path) => !path.endsWith('Dockerfile'),
-    });
+    await cp(solution, join(course, folder), { recursive: true });
     const { project } = json(await run('start --runtime docker --json'));
     const lowerLayers = async () =>
       (await engine.docker.getImage(`${project}-node1`).inspect()).RootFS.Layers?.slice(0, -1);

@@ -14,11 +14,12 @@ export const COMPILED_PROGRAM = {
       process.exitCode = 1;
     }`,
   'source.txt': 'one',
+  'program.json': '{ "build": ["node", "compile.cjs"], "start": ["node", "server.cjs"] }',
   Dockerfile: `ARG NODE_IMAGE
 FROM \${NODE_IMAGE} AS build
 WORKDIR /app
 COPY . .
-RUN ["node", "compile.cjs"]
+RUN node compile.cjs
 COPY source.txt /data/
 
 FROM \${NODE_IMAGE}

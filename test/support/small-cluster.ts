@@ -71,7 +71,6 @@ export async function writeSmallCluster(
   await writeTree(folder, {
     'code/main.ts': PROGRAM,
     'code/package.json': '{"type": "module"}\n',
-    'code/Dockerfile': 'FROM scratch\nCOPY . .\nENTRYPOINT ["node", "main.ts"]\n',
     'compose/docker-compose.yml': `services:${services}\nvolumes:\n  node1-data:\n  node2-data:\n`,
   });
   await mkdir(join(folder, 'home'));

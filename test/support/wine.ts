@@ -73,10 +73,23 @@ export interface WindowsCourse {
 }
 
 /** Starts a session in a new folder, whose name has a space. @throws Error if it doesn't start */
-export async function startCourse(wine: Wine, session: number, language: string): Promise<WindowsCourse> {
+export async function startCourse(
+  wine: Wine,
+  session: number,
+  language: string,
+  ...flags: string[]
+): Promise<WindowsCourse> {
   const course = await mkdtemp(join(wine.drive, 'My course '));
   const dsc = (...words: string[]) => wine.dsc(words, course);
-  const { exitCode, stderr } = await dsc('start', String(session), '--lang', language, '--yes', '--no-book');
+  const { exitCode, stderr } = await dsc(
+    'start',
+    String(session),
+    '--lang',
+    language,
+    '--yes',
+    '--no-book',
+    ...flags,
+  );
   if (exitCode !== 0) throw new Error(stderr);
   return { course, dsc };
 }

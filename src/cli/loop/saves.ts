@@ -2,7 +2,7 @@ import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 
 /** File names that are certainly code, so a node didn't write them. Other files can be code, too. */
 const CODE =
-  /(\.([cm]?[jt]s|py|go|rs|java|kt|scala|cs|[ch](pp)?|cc|rb|php|exs?|erl|hs|ml|swift|zig|sh|toml|ya?ml)|Dockerfile|Makefile)$/;
+  /(\.([cm]?[jt]s|py|go|rs|java|kt|scala|cs|[ch](pp)?|cc|rb|php|exs?|erl|hs|ml|swift|zig|sh|toml|ya?ml)|Dockerfile|Makefile|program\.json)$/;
 
 /** The name under which a tool writes a source file before it renames it: `retry.ts.new`, `retry.py___jb_tmp___`. */
 const TEMPORARY = /\.([cm]?[jt]s|py|go|rs|java)[._][^\\/]+$/;

@@ -4,9 +4,11 @@ import { chmod } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { removeLeftovers, temporaryName } from '../../machine/files/atomic-write.ts';
 import { move, writeTree } from '../../machine/files/files.ts';
+import { packagePath } from '../../machine/package-root.ts';
 import type { AnyLanguage } from '../lessons/languages.ts';
 import type { SystemName } from '../lessons/lesson.ts';
 import { LAUNCHER, withDscCommand } from './dsc-command.ts';
+import { COMMANDS_FILE, languageOfFolder } from './program-commands.ts';
 import { emptyProgram, MANIFESTS } from './program-templates.ts';
 
 /** Where the learner begins. */
@@ -16,27 +18,13 @@ export const FIRST_FILES: Readonly<Record<AnyLanguage, string>> = {
   rust: 'src/main.rs',
   python: 'main.py',
   typescript: 'main.ts',
-  other: 'Dockerfile',
+  other: 'README.txt',
 };
 
-/**
- * The language of what the ENTRYPOINT starts, or if that doesn't show, of the first of `FIRST_FILES` that's there.
- * @returns undefined if there's no program for this system yet
- */
+/** @returns undefined if there's no program for this system yet */
 export function programLanguage(workspace: string, system: SystemName): AnyLanguage | undefined {
-  const has = (file: string) => existsSync(join(workspace, system, file));
-  if (!has('.')) return undefined;
-  const dockerfile = has('Dockerfile') ? readFileSync(join(workspace, system, 'Dockerfile'), 'utf8') : '';
-  const starts =
-    dockerfile
-      .replace(/\\\r?\n/g, '')
-      .match(/^\s*ENTRYPOINT\s.*/gim)
-      ?.at(-1) ?? '';
-  if (/"node".*\.ts"/.test(starts)) return 'typescript';
-  if (/"python[\d.]*"/.test(starts)) return 'python';
-  const languages = Object.keys(FIRST_FILES) as AnyLanguage[];
-  const compiled = (['go', 'java', 'rust'] as const).find((language) => has(MANIFESTS[language]));
-  return compiled ?? languages.find((language) => has(FIRST_FILES[language])) ?? 'other';
+  const folder = join(workspace, system);
+  return existsSync(folder) ? languageOfFolder(folder) : undefined;
 }
 
 /** Whether the learner hasn't begun to write this system's program. */
@@ -47,7 +35,11 @@ export function isEmptyProgram(workspace: string, system: SystemName): boolean {
     !entry.startsWith('.') && entry !== LAUNCHER && !files.some(([name]) => name.split('/')[0] === entry);
   const isAsWritten = ([name, text]: [string, string]) => {
     // These might be from another version of dsc, and without code, they make no difference.
-    if (language !== 'other' && ['Dockerfile', MANIFESTS[language]].includes(name)) return true;
+    if (
+      language !== 'other' &&
+      ['Dockerfile', '.dockerignore', COMMANDS_FILE, MANIFESTS[language]].includes(name)
+    )
+      return true;
     const file = join(workspace, system, name);
     return existsSync(file) && readFileSync(file, 'utf8') === text;
   };
@@ -80,8 +72,24 @@ export async function writeEmptyProgram(
   return files.map(({ path }) => path);
 }
 
-/** Every version of a file that an empty program begins with. Between systems, those differ only in comments and names. */
+/**
+ * Every version of a file that code begins with, on any track, as `withoutLayout` returns it. If some code begins without
+ * that file, one version is empty.
+ */
 export function providedVersions(name: string): string[] {
   const languages = Object.keys(FIRST_FILES) as AnyLanguage[];
-  return languages.flatMap((language) => emptyProgram('messaging', language)[name] ?? []);
+  const fromScratch = languages.map((language) => emptyProgram('messaging', language)[name] ?? '');
+  const guidedFiles = [packagePath('solutions', name), packagePath('python/solutions', name)];
+  const guided = guidedFiles.map((file) => (existsSync(file) ? readFileSync(file, 'utf8') : ''));
+  return [...fromScratch, ...guided].map(withoutLayout);
+}
+
+/** Comments, formatters, and line endings don't count as changes. */
+export function withoutLayout(text: string): string {
+  return text.replace(/^[ \t]*#(?![ \t]*syntax=).*/gm, '').replace(/\s/g, '');
+}
+
+/** Whether this text differs from every version of the file that dsc provides. */
+export function isChanged(name: string, text: string): boolean {
+  return !providedVersions(name).includes(withoutLayout(text));
 }

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { packagePath } from '../../machine/package-root.ts';
 import type { AnyLanguage } from '../lessons/languages.ts';
 import type { SystemName } from '../lessons/lesson.ts';
-import { NPM_INSTALL } from './node-packages.ts';
+import { COMMANDS_FILE, type Commands, DEFAULT_COMMANDS } from './program-commands.ts';
 
 /** The file that lists a program's packages. */
 export const MANIFESTS = {
@@ -17,20 +17,11 @@ export const MANIFESTS = {
 export const MAVEN_IMAGE = 'maven:3.9-eclipse-temurin-21';
 export const RUST_IMAGE = 'rust:1-slim-bookworm';
 
-export const MAVEN_BUILD = [
-  'mvn',
-  '--quiet',
-  '--batch-mode',
-  'compile',
-  'dependency:copy-dependencies',
-  'jar:jar',
-];
+/** For a language without a template of its own. */
+const COMMANDS_FOR_C = { build: ['gcc', '-o', 'server', 'main.c'], start: ['./server'] };
 
-const LOCAL_STEPS =
-  '# Without Docker, dsc runs the RUN lines from here on your machine, in a copy of this folder.';
-
-const DATA_DIR = `# Creates DATA_DIR, for the user that nodes run as.
-COPY --chown=10001:10001 .keep /data/`;
+const CREATE_DATA_DIR = `# The data volume gets its owner from this folder.
+RUN mkdir /data && chown 10001:10001 /data`;
 
 /** @returns each file's text, by its path in the program's folder */
 export function emptyProgram(system: SystemName, language: AnyLanguage): Record<string, string> {
@@ -43,36 +34,38 @@ export function emptyProgram(system: SystemName, language: AnyLanguage): Record<
       ...(system === 'chat' ? ["You don't have to write the chat's web page: it's in page/."] : []),
       ...more,
     ]
-      .map((line) => `${comment} ${line}\n`)
+      .map((line) => `${comment} ${line}\n`.trimStart())
       .join('');
   const ours = (...path: string[]) => readFileSync(packagePath(...path), 'utf8');
   const base = (...folder: string[]) => /^ARG[\s\S]*?^WORKDIR.*/m.exec(ours(...folder, 'Dockerfile'))![0];
+  const commands: Commands = language === 'other' ? COMMANDS_FOR_C : DEFAULT_COMMANDS[language];
+  const build = commands.build?.join(' ');
+  const entrypoint = `ENTRYPOINT ${asList(commands.start)}`;
   const programs: Record<AnyLanguage, () => Record<string, string>> = {
     typescript: () => ({
       'main.ts': begin('//', `You can use node:http, fetch, and node:fs, and the ws package for WebSockets.`),
       'package.json': ours('solutions', 'package.json'),
-      Dockerfile: `${base('solutions').replace(/^FROM.*/m, '$& AS build')}
+      '.dockerignore': 'node_modules\ndist\n',
+      Dockerfile: `${base('solutions')}
+${CREATE_DATA_DIR}
 COPY package*.json ./
-# Installs your packages, unless the image already has them all.
-RUN ["node", "-e", "const { dependencies, devDependencies, scripts } = require('./package.json'); Object.keys({ ...(scripts?.build && devDependencies), ...dependencies }).every((name) => fs.existsSync('/node_modules/' + name)) || child_process.execSync('${NPM_INSTALL.join(' ')}', { stdio: 'inherit' })"]
-${DATA_DIR}
+RUN npm install --no-audit --no-fund
 COPY --chown=10001:10001 . .
-# If your program has to be compiled, add this here: RUN npm run build
 USER 10001:10001
-ENTRYPOINT ["node", "main.ts"]
+${entrypoint}
 `,
     }),
     python: () => ({
       'main.py': begin('#', 'dsc can simulate asyncio with aiohttp and websockets, which are installed.'),
       'requirements.txt': ours('python', 'solutions', 'requirements.txt'),
       Dockerfile: `${base('python', 'solutions')}
+${CREATE_DATA_DIR}
 COPY requirements.txt ./
-RUN ["python3", "-m", "pip", "install", "--no-cache-dir", "--disable-pip-version-check", "-r", "requirements.txt"]
+RUN python3 -m pip install --no-cache-dir --disable-pip-version-check -r requirements.txt
 ENV PYTHONDONTWRITEBYTECODE=1
-${DATA_DIR}
 COPY --chown=10001:10001 . .
 USER 10001:10001
-ENTRYPOINT ["python3", "-u", "-m", "main"]
+${entrypoint}
 `,
     }),
     go: () => ({
@@ -82,17 +75,18 @@ ENTRYPOINT ["python3", "-u", "-m", "main"]
 FROM \${GO_IMAGE} AS build
 WORKDIR /app
 ENV CGO_ENABLED=0 GOCACHE=/cache/build GOMODCACHE=/cache/modules
+RUN mkdir /data
 COPY . .
-${LOCAL_STEPS}
 # The cache keeps your packages, so that a change to the code doesn't download or compile them again.
-RUN --mount=type=cache,id=go,target=/cache ["go", "build", "-o", "server", "."]
+RUN --mount=type=cache,id=go,target=/cache ${build}
 
 FROM scratch
 WORKDIR /app
-${DATA_DIR}
+# The data volume gets its owner from this folder.
+COPY --from=build --chown=10001:10001 /data /data
 COPY --from=build /app/server .
 USER 10001:10001
-ENTRYPOINT ["./server"]
+${entrypoint}
 `,
     }),
     java: () => ({
@@ -102,18 +96,18 @@ ENTRYPOINT ["./server"]
 }
 `,
       'pom.xml': pomWith('<!-- Your packages go here. -->'),
-      Dockerfile: `FROM ${MAVEN_IMAGE} AS build
+      '.dockerignore': 'target\n',
+      Dockerfile: `FROM ${MAVEN_IMAGE}
 WORKDIR /app
-${DATA_DIR}
+${CREATE_DATA_DIR}
 # Built once without the code, so that a change to the code doesn't download the packages again.
 COPY pom.xml ./
-${run(MAVEN_BUILD)}
+RUN ${build}
 COPY . .
-${LOCAL_STEPS}
-${run(MAVEN_BUILD)}
+RUN ${build}
 USER 10001:10001
 # These flags make a JVM start faster, and let it use half of its container's memory.
-ENTRYPOINT ["java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx128m", "-jar", "target/server.jar"]
+${entrypoint}
 `,
     }),
     rust: () => ({
@@ -129,50 +123,54 @@ edition = "2021"
 [profile.dev]
 debug = false
 `,
+      '.dockerignore': 'target\n',
       Dockerfile: `FROM ${RUST_IMAGE} AS build
 WORKDIR /app
 # Built once without the code, so that a change to the code doesn't compile the packages again.
 COPY Cargo.* ./
 RUN mkdir src && echo 'fn main() {}' > src/main.rs && cargo build && cargo clean --package server
 COPY . .
-${LOCAL_STEPS}
-RUN ["cargo", "build", "--quiet"]
+RUN ${build}
 
 FROM ${RUST_IMAGE}
 WORKDIR /app
-${DATA_DIR}
+${CREATE_DATA_DIR}
 COPY --from=build /app/target/debug/server .
 USER 10001:10001
 ENTRYPOINT ["./server"]
 `,
     }),
     other: () => ({
-      Dockerfile: `${begin('#')}#
-# Put your code in this folder, and change the three numbered lines. The example is for C.
-# Without Docker, dsc runs 2 and 3 on your machine, in a copy of this folder. So use plain
-# commands there, without pipes or wildcards.
+      'README.txt': `${begin('')}
+Put your code in this folder. Then replace the examples, which are for C, in these two files:
 
-# 1. An image with your language's tools. Keep "AS build".
-FROM gcc:14 AS build
+- ${COMMANDS_FILE} has the commands that build and start your program without Docker, and in grading.
+  If there's nothing to build, it can be as short as { "start": ["ruby", "main.rb"] }.
+- The Dockerfile has the same commands, and an image with your language's tools. Only Docker uses it.
+`,
+      Dockerfile: `FROM gcc:14
 WORKDIR /app
-${DATA_DIR}
+${CREATE_DATA_DIR}
 COPY --chown=10001:10001 . .
-# 2. How to build, such as ["make"]. Delete it if there's nothing to build.
-RUN ["gcc", "-o", "server", "main.c"]
+RUN ${build}
 USER 10001:10001
-# 3. How to start a node, such as ["ruby", "main.rb"].
-ENTRYPOINT ["./server"]
+${entrypoint}
 `,
     }),
   };
   const page = system === 'chat' ? readdirSync(packagePath('solutions', 'chat', 'page')) : [];
   const given = page.map((name) => [`page/${name}`, ours('solutions', 'chat', 'page', name)]);
-  return { ...programs[language](), ...Object.fromEntries(given), '.keep': '' };
+  const fields = Object.entries(commands).map(([name, words = []]) => `  "${name}": ${asList(words)}`);
+  return {
+    ...programs[language](),
+    ...Object.fromEntries(given),
+    [COMMANDS_FILE]: `{\n${fields.join(',\n')}\n}\n`,
+  };
 }
 
-/** A Dockerfile's RUN line in JSON form. */
-function run(words: readonly string[]): string {
-  return `RUN [${words.map((word) => JSON.stringify(word)).join(', ')}]`;
+/** A JSON list on one line. */
+export function asList(words: readonly string[]): string {
+  return `[${words.map((word) => JSON.stringify(word)).join(', ')}]`;
 }
 
 /** A `pom.xml` that builds `target/server.jar`. @param dependencies XML */

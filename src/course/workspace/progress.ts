@@ -160,7 +160,7 @@ function inferManifest(workspace: string): Manifest {
   const fromScratch =
     languagesIn(workspace).length === 0 &&
     ['.dsc', LOG_FILE].some((name) => existsSync(join(workspace, name))) &&
-    globSync('*/Dockerfile', { cwd: workspace }).length > 0;
+    globSync('*/{Dockerfile,program.json}', { cwd: workspace }).length > 0;
   const incident = inferIncident(workspace);
   return { format: FORMAT, ...(fromScratch && { fromScratch }), ...(incident && { incident }) };
 }

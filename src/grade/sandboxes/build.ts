@@ -2,20 +2,18 @@
 import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { becomeUser } from '../../machine/processes/other-user.ts';
-import { readRecipe } from '../../stack/dockerfile/recipe.ts';
 import { buildCode, loadExeca } from '../../stack/process/build.ts';
 
-const [context = '', home = '', user] = process.argv.slice(2);
+const [code = '', home = '', user] = process.argv.slice(2);
 // Load what's needed before switching to that user, who can't read dsc's files.
 await loadExeca();
-const recipe = await readRecipe({ context, dockerfile: 'Dockerfile', args: {} });
 becomeUser(Number(user));
 // The image has a cache with Go's compiled standard library, but Go needs a copy that it can write to.
 const cache = join(home, 'go-cache');
 if (process.env.GOCACHE) await cp(process.env.GOCACHE, cache, { recursive: true }).catch(() => {});
 Object.assign(process.env, { HOME: home, XDG_CACHE_HOME: home, GOCACHE: cache });
-const built = await buildCode(recipe, home, () => {}).then(
-  (root) => ({ isBuilt: true, root }),
+const built = await buildCode(code, home, () => {}).then(
+  (folder) => ({ folder }),
   ({ message, failures }) => ({ message, failures }),
 );
 process.send!(built);

@@ -4,7 +4,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { addedDependencies, NPM_INSTALL } from '../../course/workspace/node-packages.ts';
-import { MANIFESTS, MAVEN_BUILD, pomWith } from '../../course/workspace/program-templates.ts';
+import { COMMANDS_FILE, CommandsSchema, DEFAULT_COMMANDS } from '../../course/workspace/program-commands.ts';
+import { MANIFESTS, pomWith } from '../../course/workspace/program-templates.ts';
+import { parseJson } from '../../machine/json.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { addedRequirements, PIP_INSTALL } from '../../machine/python.ts';
 import type { Program } from './protocol.ts';
@@ -44,7 +46,8 @@ export function installationOf(
   const copied = (...paths: string[]) =>
     Object.fromEntries(paths.filter((path) => contents.has(path)).map((path) => [path, String(read(path))]));
 
-  const dependencies = addedDependencies(String(read(MANIFESTS.typescript))).filter(([, version]) =>
+  const purpose = parseJson(String(read(COMMANDS_FILE)), CommandsSchema).value?.build ? 'build' : 'start';
+  const dependencies = addedDependencies(String(read(MANIFESTS.typescript)), purpose).filter(([, version]) =>
     NPM_VERSION.test(version),
   );
   if (dependencies.length > 0) {
@@ -92,7 +95,7 @@ export function installationOf(
     return {
       manifest: MANIFESTS.java,
       files: { 'pom.xml': pomWith(mavenDependencies(String(read(MANIFESTS.java)))) },
-      commands: [MAVEN_BUILD],
+      commands: [DEFAULT_COMMANDS.java.build],
       variables: { MAVEN_OPTS: `-Dmaven.repo.local=${folder}/maven` },
     };
   }

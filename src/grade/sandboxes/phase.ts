@@ -11,18 +11,17 @@ import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLesson } from '../../course/lessons/sessions.ts';
 import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { installDependencies, installNodePackages } from '../../course/workspace/node-packages.ts';
+import { readCommands } from '../../course/workspace/program-commands.ts';
 import { programFile } from '../../machine/bundle/programs.ts';
 import { writeTree } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { type SessionTarget, sessionTarget } from '../../session/session-target.ts';
-import { DockerfileRefused } from '../../stack/dockerfile/refusal.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Property } from '../../verify/check.ts';
 import { Engine } from '../../verify/engine.ts';
 import { formatName } from '../../verify/functions/names.ts';
-import { readLaunch } from '../../verify/local/launch.ts';
 import { LOCAL } from '../../verify/local/platform.ts';
 import { checksOfFix, REPRODUCED } from '../../verify/on-call/incident-checks.ts';
 import { readScenario } from '../../verify/on-call/read-work.ts';
@@ -70,8 +69,9 @@ export async function judgePhase(
   if (target.track.isEmpty(sandbox.workspace, target.lesson)) {
     return allAre('broken', ids, 'Your program is still empty.');
   }
-  const refusal = await readLaunch(target).catch((error: unknown) => error);
-  if (refusal instanceof DockerfileRefused) return allAre('broken', ids, describeRefusal(refusal, sandbox));
+  const mistake = await readCommands(folderOfNode(target, 0)).catch((error: unknown) => error);
+  if (mistake instanceof UserError) return allAre('broken', ids, describeMistake(mistake, sandbox));
+  if (process.env.DSC_READY_NODE_MODULES) await installDependencies(folderOfNode(target, 0), () => {});
   if (!request.incident)
     return judgeSuite(await loadSuite(target.track, session, language), request, target, sandbox, explain);
 
@@ -104,7 +104,7 @@ export async function judgePhase(
   return allAre(credits[found.kind], ids, describeReproduction(found, incident));
 }
 
-function describeRefusal({ message, why, fix }: DockerfileRefused, { workspace }: Sandbox): string {
+function describeMistake({ message, why, fix }: UserError, { workspace }: Sandbox): string {
   return [message.replace(workspace + sep, ''), why, fix].join(' ');
 }
 
@@ -216,12 +216,9 @@ async function unpack(request: PhaseRequest, { workspace }: Sandbox): Promise<Se
   if (!track.hasProvidedCode) {
     // Any of them could be a script, and uploads lose their permissions.
     await Promise.all(files.map(([path]) => chmod(join(folder, path), 0o755)));
-    // Uploads often lose hidden files, and the provided Dockerfiles copy this one.
-    await writeFile(join(folder, '.keep'), '');
   }
   await writeFile(join(workspace, 'package.json'), '{ "type": "module" }');
   await installNodePackages(workspace);
-  if (process.env.DSC_READY_NODE_MODULES) await installDependencies(folder, () => {});
   const languages = track.languages(workspace, lesson, [chosen]);
   const target = sessionTarget(workspace, lesson, languages, track);
   return { ...target, composeFile: composeFile(packagePath(), lesson) };
@@ -234,7 +231,7 @@ async function onLiveNodes(
 ): Promise<VerifyResult> {
   const { createSessionStack } = await import('../../stack/session-stack.ts');
   await mkdir(target.home);
-  const guest = user === undefined ? undefined : { user, root: await buildAs(user, target) };
+  const guest = user === undefined ? undefined : { user, built: await buildAs(user, target) };
   const stack = await createSessionStack({
     ...target,
     runtime: 'process',
@@ -247,19 +244,19 @@ async function onLiveNodes(
 
 /**
  * Builds the submission in a child process that runs as `user`.
- * @returns the folder that stands in for the image's `/`; undefined if there's nothing to build
+ * @returns the folder to start the program in
  * @throws NodeDidNotStart with the compiler's output
  */
-async function buildAs(user: number, target: SessionTarget): Promise<string | undefined> {
+async function buildAs(user: number, target: SessionTarget): Promise<string> {
   const source = folderOfNode(target, 0);
-  if (target.track.hasExercises) return undefined;
+  if (target.track.hasProvidedCode) return source;
   const home = join(target.workspace, 'built');
   await mkdir(home);
   await chown(home, user, user);
   const program = programFile('build-submission');
   const builder = fork(program, [source, home, String(user)], { stdio: 'ignore' });
   const [built] = await Promise.race([once(builder, 'message'), once(builder, 'close')]);
-  if (built?.isBuilt) return built.root;
+  if (built?.folder) return built.folder;
   throw built?.failures
     ? new NodeDidNotStart(built.failures)
     : new Error(built?.message ?? 'The build crashed.');

@@ -10,7 +10,7 @@ import type { Outcome } from '../../verify/outcome.ts';
 
 /** The code to judge. */
 export interface Program {
-  /** Undefined for a program built from scratch, whose Dockerfile determines its language. */
+  /** Undefined for a program built from scratch, whose files determine its language. */
   language: Language | undefined;
   /** Each file's path, with `/`, and its content in base64. */
   files: [string, string][];

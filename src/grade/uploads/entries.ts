@@ -6,6 +6,9 @@ import { isSource } from '../../stack/code-version.ts';
 /** The most files that an upload may have. It's high because learners often include `node_modules` and `.venv`. */
 export const MAX_ENTRIES = 100_000;
 
+/** `foldersAbove` stops at this depth, so that an absurd path can't make it slow. */
+const MAX_DEPTH = 32;
+
 /** What macOS adds to zip files, and dsc's own files, which grading never uses. */
 const IGNORED =
   /^(__MACOSX|\._.*|dsc\.json|dsc-progress\.jsonl|run-dsc\.js|dsc-\d+\.\d+\.\d+.{0,9}\.tgz|(docker-)?compose\.ya?ml)$/;
@@ -58,6 +61,13 @@ async function entryOnDisk(folder: string, path: string): Promise<Entry> {
 /** Normalizes a path from an archive: Windows PowerShell writes backslashes, and tar begins paths with `./`. */
 export function withPlainSlashes(path: string): string {
   return path.replace(/[\\/]+/g, '/').replace(/^(\.\/)+(?=.)/, '');
+}
+
+/** `a/b/c.ts` is in the top folder, which is empty, in `a/`, and in `a/b/`. */
+export function foldersAbove(path: string): string[] {
+  const folders = [''];
+  for (const name of path.split('/', MAX_DEPTH).slice(0, -1)) folders.push(`${folders.at(-1)}${name}/`);
+  return folders;
 }
 
 /** @throws Error if a path in this archive is absolute, or goes through `..` */

@@ -4,7 +4,8 @@ import type { AnyLanguage } from '../../course/lessons/languages.ts';
 import { LANGUAGES } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
-import { FIRST_FILES } from '../../course/workspace/empty-programs.ts';
+import { FIRST_FILES, isChanged } from '../../course/workspace/empty-programs.ts';
+import { COMMANDS_FILE, LANGUAGE_BY_FILE } from '../../course/workspace/program-commands.ts';
 import { emptyProgram } from '../../course/workspace/program-templates.ts';
 import type { Assignment } from '../assignment.ts';
 import {
@@ -17,26 +18,27 @@ import {
   tooManyCopies,
   toProgram,
 } from './copy.ts';
+import { foldersAbove } from './entries.ts';
 import type { NoteVersions } from './several-people.ts';
 import type { Files, Unpacked } from './unpack.ts';
 
-/** A program is a folder with a Dockerfile. If any of them is named after the session's system, only those count. */
+const DOCKERFILE_UNUSED = "Grading doesn't use the changed Dockerfile.";
+
+/** Finds an upload's programs. If any of them is named after the session's system, only those count. */
 export async function findPrograms(
   { files, skipped }: Unpacked,
   { lesson }: Assignment,
   noteVersions: NoteVersions,
 ): Promise<Copy[]> {
-  const folders = [...files.keys()]
-    .filter((path) => posix.basename(path) === 'Dockerfile' && !path.split('/').includes('backups'))
-    .map(folderOf);
-  const named = folders.filter((folder) => posix.basename(folder) === lesson.system);
   // These folders have another system, or the guided track's code.
   const taken: string[] = [...(await loadLessons()).map(({ system }) => system), ...LANGUAGES];
-  const unnamed = folders.filter((folder) => !taken.includes(posix.basename(folder)));
-  noteVersions(
-    [...named, ...unnamed.filter((folder) => !named.some((each) => folder.startsWith(each)))],
-    lesson.system,
-  );
+  const isNamed = (folder: string) => posix.basename(folder) === lesson.system;
+  const isCandidate = (folder: string) =>
+    !folder.split('/').includes('backups') && (isNamed(folder) || !taken.includes(posix.basename(folder)));
+  const folders = programFolders([...files.keys()]).filter(isCandidate);
+  const named = folders.filter(isNamed);
+  const unnamed = folders.filter((folder) => !isNamed(folder));
+  noteVersions([...named, ...unnamed.filter((folder) => !foldersAbove(folder).some(isNamed))], lesson.system);
   const found = named.length > 0 ? named : unnamed;
   if (found.length > MAX_COPIES) throw tooManyCopies();
   return found.map((folder) => {
@@ -45,8 +47,25 @@ export async function findPrograms(
     // A large file without an extension is the compiled program.
     const isNeeded = (path: string) => path.startsWith(folder) && posix.extname(path) !== '';
     const doubts = describeSkipped(skipped.filter(({ path }) => !isEdited || isNeeded(path)));
-    return { folder, program: toProgram(undefined, own), isEdited, doubts, notes: [] };
+    const hasOwnDockerfile = own.has('Dockerfile') && isChanged('Dockerfile', String(own.get('Dockerfile')));
+    if (hasOwnDockerfile && !own.has(COMMANDS_FILE))
+      doubts.push(
+        `${DOCKERFILE_UNUSED} There's no ${COMMANDS_FILE}, so dsc tried the language's usual commands.`,
+      );
+    const notes = hasOwnDockerfile ? [DOCKERFILE_UNUSED] : [];
+    return { folder, program: toProgram(undefined, own), isEdited, doubts, notes };
   });
+}
+
+/** The folders with a `program.json` or a Dockerfile, and outside of those, the outermost ones with a file like `main.py`. */
+function programFolders(paths: readonly string[]): string[] {
+  const foldersWith = (...names: string[]) =>
+    paths.filter((path) => names.includes(posix.basename(path))).map(folderOf);
+  const described = foldersWith(COMMANDS_FILE, 'Dockerfile');
+  const all = new Set([...described, ...foldersWith(...LANGUAGE_BY_FILE.keys())]);
+  const isOutermost = (folder: string) =>
+    foldersAbove(folder).every((above) => above === folder || !all.has(above));
+  return [...new Set([...described, ...[...all].filter(isOutermost)])];
 }
 
 /** Whether these files are the empty program of some language. */

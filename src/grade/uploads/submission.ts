@@ -26,7 +26,7 @@ export async function readSubmission(
   const unpacked = await unpack(await upload.list(), noteVersions);
   const { find, wanted } = {
     guided: { find: findExercises, wanted: `exercises of session ${lesson.number}` },
-    'from-scratch': { find: findPrograms, wanted: `folder with a Dockerfile for ${lesson.system}` },
+    'from-scratch': { find: findPrograms, wanted: `program for ${lesson.system}` },
     'on-call': { find: findIncidents, wanted: `${SCENARIO_FILE} for this incident` },
   }[track.kind];
   const all = await find(unpacked, assignment, noteVersions);

@@ -1,9 +1,9 @@
 import { stripVTControlCharacters } from 'node:util';
 import type Dockerode from 'dockerode';
 import { rethrowIfBug } from '../../machine/bugs.ts';
-import { neededImages } from '../dockerfile/stages.ts';
 import type { Report } from '../runtime.ts';
 import { buildNetwork } from './build-network.ts';
+import { neededImages } from './dockerfile.ts';
 import type { Engine } from './engine.ts';
 import { DockerProblem, messageOf, statusOf } from './errors.ts';
 import { type FailedStep, findFailedStep } from './failed-step.ts';

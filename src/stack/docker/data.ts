@@ -1,7 +1,7 @@
 import { posix } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type Dockerode from 'dockerode';
-import { extract } from 'tar-stream';
+import { type Extract, extract } from 'tar-stream';
 import { tarOf } from './image-files.ts';
 
 /** A container's data folder: its DATA_DIR, or its first volume. */
@@ -11,17 +11,38 @@ export function dataDirectory(container: Dockerode.ContainerInspectInfo): string
   return set?.slice('DATA_DIR='.length) || volume?.Destination || '/data';
 }
 
+/** Whether the container's user can create files in its data folder. True if that user has a name instead of an id. */
+export async function isWritable(
+  container: Dockerode.Container,
+  info: Dockerode.ContainerInspectInfo,
+): Promise<boolean> {
+  const [user, group = 0] = info.Config.User.split(':').map(Number);
+  if (!user) return true;
+  let allowed: number | undefined;
+  for await (const entry of await openFolder(container, dataDirectory(info))) {
+    const { uid, gid, mode = 0 } = entry.header;
+    const asNonOwner = gid === group ? 0o020 : 0o002;
+    // The first entry is the folder itself.
+    allowed ??= mode & (uid === user ? 0o200 : asNonOwner);
+    entry.resume();
+  }
+  return allowed !== 0;
+}
+
+async function openFolder(container: Dockerode.Container, folder: string): Promise<Extract> {
+  const archive = extract();
+  const stream = await container.getArchive({ path: folder });
+  stream.on('error', (error) => archive.destroy(error));
+  return stream.pipe(archive);
+}
+
 /** All files in a container's folder, by path. The container doesn't have to be running. */
 export async function readFolder(
   container: Dockerode.Container,
   folder: string,
 ): Promise<Map<string, Buffer>> {
   const files = new Map<string, Buffer>();
-  const archive = extract();
-  const stream = await container.getArchive({ path: `${folder}/.` });
-  stream.on('error', (error) => archive.destroy(error));
-  stream.pipe(archive);
-  for await (const entry of archive) {
+  for await (const entry of await openFolder(container, `${folder}/.`)) {
     const chunks: Buffer[] = [];
     for await (const chunk of entry) chunks.push(chunk as Buffer);
     if (entry.header.type === 'file') files.set(posix.normalize(entry.header.name), Buffer.concat(chunks));

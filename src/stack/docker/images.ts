@@ -1,11 +1,11 @@
 /** The images of a project's services. */
 
 import type { Build, ComposeModel, Service } from '../compose/model.ts';
-import { readDockerfile, readStages } from '../dockerfile/stages.ts';
 import type { Report } from '../runtime.ts';
 import { blameBuild } from './blame.ts';
 import { BuildFailed, type BuildOptions, buildImage } from './build.ts';
 import { buildContext } from './build-context.ts';
+import { readDockerfile, readStages } from './dockerfile.ts';
 import type { Engine } from './engine.ts';
 import { unless } from './errors.ts';
 import type { ImageFile } from './image-files.ts';

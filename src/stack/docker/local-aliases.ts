@@ -3,7 +3,7 @@
  * and uses the engine's copy only once that has failed, which can take a long time. The engine's API can't turn that off.
  * So during a build, each image has a second name, in a registry that refuses every connection at once.
  */
-import { replaceImages } from '../dockerfile/stages.ts';
+import { replaceImages } from './dockerfile.ts';
 import type { Engine } from './engine.ts';
 import { removeImages } from './remove.ts';
 

@@ -12,7 +12,7 @@ import { hasImage } from './listing.ts';
 import type { BaseLanguage } from './names.ts';
 
 /** Change this whenever the recipes below change, so that older images are no longer used. */
-const RECIPE_VERSION = '2';
+const RECIPE_VERSION = '3';
 
 /** The files that list the packages that nodes import. Programs in Go need none. */
 const PACKAGE_LISTS = { node: 'solutions/package.json', python: 'python/solutions/requirements.txt' };
@@ -58,10 +58,14 @@ export async function addPackages(
   return name;
 }
 
-/** dsc has these packages itself. They go in the root folder, because Node searches all parent folders. */
+/**
+ * dsc has these packages itself. Node finds them in the root folder from anywhere. The copy in our Dockerfiles' WORKDIR
+ * lets `npm install` succeed without a network.
+ */
 async function nodeRecipe(): Promise<Recipe> {
   const trees = [...nodePackages()].map(([name, from]) => filesBelow(from, `packages/${name}/`, () => false));
-  return { steps: ['COPY packages /node_modules'], files: (await Promise.all(trees)).flat() };
+  const steps = ['COPY packages /node_modules', 'COPY packages /app/node_modules'];
+  return { steps, files: (await Promise.all(trees)).flat() };
 }
 
 /**

@@ -17,11 +17,13 @@ import type {
   Report,
   Runtime,
 } from '../runtime.ts';
+import type { ImageProblem } from '../startup/image-problem.ts';
 import { DockerContainers, isAlive } from './containers.ts';
 import { dataDirectory, readFolder, writeIntoFolder } from './data.ts';
 import { containerDefinition, containerPort } from './definition.ts';
 import type { Engine } from './engine.ts';
 import { isPortTaken, onEngine, unless, unlessPresent } from './errors.ts';
+import { findImageProblems } from './image-problems.ts';
 import { imageId, prepareImages } from './images.ts';
 import { listVolumes } from './listing.ts';
 import { DockerLogArchive } from './log-archive.ts';
@@ -144,6 +146,14 @@ export class DockerRuntime implements Runtime {
     const sockets = await listeningSockets(pid);
     // Leaves out Docker's name server, which also listens in the container.
     return sockets?.map(({ address }) => address).filter((address) => !address.startsWith('127.0.0.11:'));
+  }
+
+  imageProblems(service: Service, printed: readonly string[]): Promise<ImageProblem[]> {
+    return onEngine(`inspecting ${service.name}`, async () => {
+      const found = await this.#containers.find(service.name);
+      if (!found) return [];
+      return (await unless([404], findImageProblems(this.#containers.get(found.Id), service, printed))) ?? [];
+    });
   }
 
   kill(service: string): Promise<void> {

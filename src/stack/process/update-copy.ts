@@ -4,23 +4,16 @@ import { dirname, extname, join } from 'node:path';
 import * as v from 'valibot';
 import { removeFolder } from '../../machine/files/files.ts';
 import { readCache } from '../../machine/files/json-file.ts';
+import { withSlashes } from '../../machine/system.ts';
+import { listSourceFiles } from '../code-version.ts';
 
 /** What a copy was last made from. */
-const ReceiptSchema = v.object({ recipe: v.string(), paths: v.array(v.string()) });
+const ReceiptSchema = v.object({ command: v.string(), paths: v.array(v.string()) });
 
 const RECEIPT = '.dsc-sources.json';
 
-/** The subfolder that has the code. */
-export const SOURCES = 'sources';
-
-interface CopyOptions {
-  /** The files to copy, as absolute paths for which the code's folder is `/`. */
-  paths: readonly string[];
-  /** Describes the build. If it has changed, or a file is gone, nothing stays, because it could be stale. */
-  recipe: string;
-  /** The output of earlier builds that stays, relative to the copy. */
-  kept: readonly string[];
-}
+/** Cargo and Maven know when these are stale. With other output, such as a Makefile's, old code might be judged. */
+const KEPT = ['target', 'Cargo.lock'];
 
 /** How a compiled program begins on Linux (ELF) and macOS (Mach-O). Its name doesn't show what it is. */
 const PROGRAM_HEADERS = ['\x7fELF', '\xcf\xfa\xed\xfe'];
@@ -28,23 +21,20 @@ const PROGRAM_HEADERS = ['\x7fELF', '\xcf\xfa\xed\xfe'];
 /**
  * Brings a copy of the code up to date for the next build. Only changed files are written, so their times tell a
  * compiler what to do, even after an undo.
+ * @param command the build's. If it has changed, or a file is gone, no earlier output stays, because it could be stale.
  */
-export async function updateCopy(
-  source: string,
-  copy: string,
-  { paths, recipe, kept }: CopyOptions,
-): Promise<void> {
+export async function updateCopy(source: string, copy: string, command: string): Promise<void> {
   const files = new Map<string, { content: string; mode: number }>();
-  for (const path of paths) {
+  for (const path of await listSourceFiles(source)) {
     const content = await readFile(join(source, path), 'latin1');
     const { mode } = await stat(join(source, path));
-    if (!isCompiledByHand(path, content)) files.set(SOURCES + path, { content, mode });
+    if (!isCompiledByHand(path, content)) files.set(withSlashes(path), { content, mode });
   }
   const before = await readCache(join(copy, RECEIPT), ReceiptSchema);
-  const isReusable = before?.recipe === recipe && before.paths.every((path) => files.has(path));
+  const isReusable = before?.command === command && before.paths.every((path) => files.has(path));
   if (!isReusable) await removeFolder(copy);
   await mkdir(copy, { recursive: true });
-  await removeOutput(copy, [...files.keys(), ...kept]);
+  await removeOutput(copy, [...files.keys(), ...KEPT]);
   for (const [path, { content, mode }] of files) {
     const target = join(copy, path);
     const isSame =
@@ -56,7 +46,7 @@ export async function updateCopy(
     await rm(target, { force: true });
     await writeFile(target, content, { encoding: 'latin1', mode });
   }
-  await writeFile(join(copy, RECEIPT), JSON.stringify({ recipe, paths: [...files.keys()] }));
+  await writeFile(join(copy, RECEIPT), JSON.stringify({ command, paths: [...files.keys()] }));
 }
 
 /** @param below a folder in the copy, with a slash at its end */

@@ -37,6 +37,9 @@ export const READ_ONLY = {
 export const PORT_IN_USE =
   /(?:address already in use|only one usage of each socket address)\D*(?:[\d.]*:)?(\d+)?/i;
 
+/** What the usual parsers of command lines say about an argument that they don't know. */
+export const EXTRA_ARGUMENT = /(unexpected( extra)?|unrecognized) argument|too many arguments/i;
+
 /** Error messages from Node.js, Python, and the course's code that reads settings. */
 const CAUSES: readonly [RegExp, Explain][] = [
   [/^Cannot find module '(.+)' imported from (.+)$/, missingFile],
@@ -52,6 +55,10 @@ const CAUSES: readonly [RegExp, Explain][] = [
   [/^Expected .*, got .*$/, notInPairs],
   [PORT_IN_USE, portInUse],
   [READ_ONLY.pattern, () => ({ fix: READ_ONLY.fix })],
+  [
+    EXTRA_ARGUMENT,
+    () => ({ fix: "Nodes get their system's name as an argument, so start a file that accepts it." }),
+  ],
   [/^No module named '(.+)'$/, missingModule],
   [/^cannot import name '(.+?)' from '(.+?)'/, missingName],
   [/^'?([A-Z][A-Z0-9_]{2,})'?(?: is missing| is not .*| has an entry .*| names .*)?$/, wrongSetting],
@@ -206,7 +213,7 @@ async function howToRestore(path: string, code: OwnCode): Promise<string | undef
   return missing && `${missing} is missing. If you have no copy, dsc start brings back the course's version.`;
 }
 
-/** A Dockerfile of the learner's own, or one from dsc 1.0.0, might never read the list of packages. */
+/** A Dockerfile of the learner's own might never read the list of packages. */
 async function dockerfileNote(code: OwnCode, manifest: string): Promise<string> {
   const dockerfile = await readFile(join(code.folder, 'Dockerfile'), 'utf8').catch(() => manifest);
   const isRead = dockerfile.replaceAll('*', '').includes(manifest);

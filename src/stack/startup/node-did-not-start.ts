@@ -7,9 +7,9 @@ import { describeCodeError, foldFailures, type StartFailure } from './start-fail
 /** How many lines of a compiler's output are shown. Its first errors matter most. */
 const COMPILER_LINES = 60;
 
-/** What Go, npm, pip, Cargo, and Maven print if they can't reach their packages. */
+/** What Go, npm, pip, uv, apt, Cargo, and Maven print if they can't reach their packages. */
 const NO_NETWORK =
-  /Could not transfer artifact|failed to download|spurious network error|: (dial|proxyconnect) tcp\b|getaddrinfo E[A-Z_]+|failure in name resolution|Could not resolve host|x509: certificate/;
+  /Could not transfer artifact|failed to download|spurious network error|: (dial|proxyconnect) tcp\b|getaddrinfo E[A-Z_]+|failure in name resolution|Temporary failure resolving|Failed to fetch|Could not resolve host|x509: certificate/;
 
 /** Nodes couldn't be built, exited after they started, or never responded correctly to /health. The cause is in their code. */
 export class NodeDidNotStart extends UserError {

@@ -5,7 +5,7 @@ import { languageOfFile } from '../../course/lessons/languages.ts';
 import type { Span } from '../../course/source/declaration.ts';
 import { withoutComments } from '../../course/source/statements.ts';
 import { withSlashes } from '../../machine/system.ts';
-import { readFinalStage } from '../dockerfile/stages.ts';
+import { readStages } from '../docker/dockerfile.ts';
 
 /** A place in a node's code, as its author would refer to it. */
 export interface CodePlace {
@@ -26,13 +26,14 @@ export interface CodePlace {
 /** Installed packages are someone else's code. */
 const INSTALLED = /(^|[\\/])(node_modules|site-packages|\.venv)[\\/]/;
 
-/** A path or URL in the folder that `buildCode` has made, which stands in for an image's root. */
-const IN_LOCAL_IMAGE =
-  /(file:\/\/)?(?:\w:)?[\\/][^'"\n]*?[\\/]build[\\/]\w+[\\/][0-9a-f]{12}([\\/][^\s'"]*)/g;
+/** A path or URL in the copy of the code that `buildCode` has made. */
+const IN_BUILD = /(file:\/\/)?(?:\w:)?[\\/][^'"\n]*?[\\/]build[\\/]\w+[\\/][0-9a-f]{12}([\\/][^\s'"]*)/g;
 
-/** Writes such paths as a node in a container would have printed them. */
-function asInContainer(text: string): string {
-  return text.replace(IN_LOCAL_IMAGE, (_, scheme = '', path) => scheme + withSlashes(path));
+/** Stands for the folder of that copy, whichever version it is. */
+const BUILD = '/<build>';
+
+function withoutBuildFolder(text: string): string {
+  return text.replace(IN_BUILD, (_, scheme = '', path) => scheme + BUILD + withSlashes(path));
 }
 
 /** For `OwnCode.search`: finds a pattern anywhere but in comments. */
@@ -47,7 +48,7 @@ export function firstMatchOf(pattern: RegExp): (text: string, file: string) => S
 /** The folder with a node's code, and the paths under which the node sees it. */
 export class OwnCode {
   readonly folder: string;
-  /** How paths and URLs in the folder begin: on this machine, without symbolic links, and in a container. */
+  /** How paths and URLs in the folder begin: on this machine, without symbolic links, in a container, and in a build. */
   readonly #prefixes: readonly string[];
 
   private constructor(folder: string, prefixes: readonly string[]) {
@@ -57,11 +58,12 @@ export class OwnCode {
 
   /** The code in a build context. In a container, it's in the Dockerfile's WORKDIR. */
   static async of({ context, dockerfile }: { context: string; dockerfile: string }): Promise<OwnCode> {
-    const final = await readFinalStage({ context, dockerfile, args: {} }).catch(() => undefined);
-    const inContainer = final?.workdir ?? '/';
+    // Local processes need no Dockerfile.
+    const stages = await readStages({ context, dockerfile, args: {} }).catch(() => []);
+    const copies = [stages.at(-1)?.workdir ?? '/', BUILD];
     const here = [context, await realpath(context).catch(() => context)];
-    const urls = [...here.map((path) => pathToFileURL(path).href), `file://${inContainer}`];
-    const paths = [...here.map((path) => path + sep), `${inContainer}/`];
+    const urls = [...here.map((path) => pathToFileURL(path).href), ...copies.map((path) => `file://${path}`)];
+    const paths = [...here.map((path) => path + sep), ...copies.map((path) => `${path}/`)];
     return new OwnCode(context, [...urls.map((url) => `${url}/`), ...paths]);
   }
 
@@ -70,7 +72,7 @@ export class OwnCode {
    * @returns the file's path on this machine, or undefined if it isn't part of this code
    */
   find(printed: string): string | undefined {
-    const path = asInContainer(printed);
+    const path = withoutBuildFolder(printed);
     const prefix = this.#prefixes.find((each) => path.startsWith(each));
     if (prefix === undefined) return undefined;
     const rest = path.slice(prefix.length);
@@ -80,7 +82,7 @@ export class OwnCode {
 
   /** Shortens the paths in a message to what the author would write. */
   shorten(message: string): string {
-    return this.#prefixes.reduce((text, prefix) => text.replaceAll(prefix, ''), asInContainer(message));
+    return this.#prefixes.reduce((text, prefix) => text.replaceAll(prefix, ''), withoutBuildFolder(message));
   }
 
   readonly isOwn = (path: string): boolean => this.find(path) !== undefined;

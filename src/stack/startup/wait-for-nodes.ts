@@ -18,7 +18,7 @@ export interface Starts {
 /**
  * Waits until all these nodes respond correctly to GET /health.
  * @param signal stops waiting, and makes this throw the signal's reason
- * @throws NodeDidNotStart with every node that doesn't respond, or UserError if the machine is at fault
+ * @throws NodeDidNotStart with every node that doesn't respond, or UserError if the machine or the image is at fault
  */
 export async function waitForNodes(
   names: readonly string[],
@@ -40,11 +40,14 @@ export async function waitForNodes(
   });
   await Promise.allSettled(waiting);
   await Promise.all(waiting);
-  for (const { node } of failures) {
-    const { output } = await starts.node(node);
-    const refusal = refusedByMachine(node, await output());
-    if (refusal) throw refusal;
-  }
   failures.sort((a, b) => names.indexOf(a.node) - names.indexOf(b.node));
+  for (const { node } of failures) {
+    const { runtime, service, output } = await starts.node(node);
+    const printed = await output();
+    const refusal = refusedByMachine(node, printed);
+    if (refusal) throw refusal;
+    const problem = (await runtime.imageProblems?.(service, printed))?.find(({ isCause }) => isCause);
+    if (problem) throw problem;
+  }
   if (failures.length > 0) throw new NodeDidNotStart(failures);
 }

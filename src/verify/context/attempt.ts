@@ -2,13 +2,14 @@ import { asUserError } from '../../machine/system-error.ts';
 import type { UserError } from '../../machine/user-error.ts';
 import { NOT_ON_THIS_SYSTEM } from '../../machine/user-error.ts';
 import { describeExit } from '../../stack/startup/explain-failure.ts';
+import { ImageProblem } from '../../stack/startup/image-problem.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../check.ts';
 import { explain, findTrouble } from '../report/explain.ts';
 import type { Attempt, Run } from '../run.ts';
 import { StackContext } from './context.ts';
 import { CheckInconclusive, PromiseBroken } from './endings.ts';
-import { expectOwnNodes, expectTimeEnough, findReadOnlyFile } from './other-causes.ts';
+import { checkImages, expectOwnNodes, expectTimeEnough, findReadOnlyFile } from './other-causes.ts';
 import { explainPause, PauseMonitor } from './pause-monitor.ts';
 
 /** If a check takes longer than this many ms on an idle machine, it has hung. A bad day gets three times that. */
@@ -75,6 +76,8 @@ async function judge(error: unknown, context: StackContext, run: Run): Promise<A
   // For the first stage, any response is enough.
   const listens = error instanceof NodeDidNotStart && error.failures.every((it) => it.healthCheck?.responded);
   if (listens && context.check.stage?.number === 1) return { outcome: { kind: 'kept', facts: [] } };
+  const warning = await checkImages(context);
+  if (warning) run.onEvent({ type: 'warning', text: warning });
   const problem = await findReadOnlyFile(context);
   if (problem) return inconclusive(problem.why, problem.next);
   await expectTimeEnough(error, context, run.timeoutScale);
@@ -121,5 +124,6 @@ function environment(error: UserError): Attempt {
   const why = error.why ? `${error.message} ${error.why}` : error.message;
   if (error.code === NOT_ON_THIS_SYSTEM) return { outcome: { kind: 'not-judged', reason: 'platform', why } };
   const next = error.fix ?? 'dsc doctor shows the state of this machine.';
+  if (error instanceof ImageProblem) return inconclusive(why, next);
   return { outcome: { kind: 'inconclusive', cause: 'machine', code: error.code, why, next } };
 }

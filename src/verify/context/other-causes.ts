@@ -41,6 +41,22 @@ export async function expectOwnNodes(context: StackContext): Promise<void> {
 }
 
 /**
+ * Looks for something that the nodes' images lack.
+ * @returns a warning, if they lack something but nothing shows that it mattered
+ * @throws ImageProblem if a node ran into it
+ */
+export async function checkImages(context: StackContext): Promise<string | undefined> {
+  let warning: string | undefined;
+  for (const node of context.services) {
+    for (const problem of await context.stack.imageProblems(node, await context.output(node))) {
+      if (problem.isCause) throw problem;
+      warning ??= `${problem.message} ${problem.fix}`;
+    }
+  }
+  return warning;
+}
+
+/**
  * Detects a node that tried to write to a read-only folder. Such code works everywhere except in a container.
  * @returns undefined if no node did
  */

@@ -3,11 +3,11 @@ import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
 import { folderOfNode, isCourseLanguage, type Language, languageOf } from '../../course/lessons/languages.ts';
 import { codeVariable, composeFile, serviceNames } from '../../course/workspace/compose-folder.ts';
+import { readCommands } from '../../course/workspace/program-commands.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import type { ComposeModel, Service } from '../../stack/compose/model.ts';
 import { readCompose } from '../../stack/compose/read-compose.ts';
-import { readLaunches } from '../../stack/dockerfile/command-line.ts';
-import type { Stage } from '../../stack/dockerfile/stages.ts';
 import { LIVE_ONLY, type NodeProgram } from '../pool/jobs.ts';
 import type { AnyCode } from '../pool/platform.ts';
 
@@ -15,69 +15,59 @@ import type { AnyCode } from '../pool/platform.ts';
 const SIMULATED: Record<Language, RegExp> = {
   typescript:
     /^node(?: --(?:no-warnings|enable-source-maps|experimental-strip-types))* (?:\.\/)?([\w./-]+\.ts)(?= |$)/,
-  python: /^python[\d.]*(?: -[uB]+)* (?:-m ([\w.]+)|(?:\.\/)?(\w+)\.py)(?= |$)/,
+  python: /^(?:python[\d.]*|py)(?: -[uB]+)* (?:-m ([\w.]+)|(?:\.\/)?(\w+)\.py)(?= |$)/,
 };
 
 /**
- * Reads the Dockerfiles and the Compose file.
- * @returns the course's cluster, in which each node's `command` has only the arguments for the learner's program
- * @throws UserError `live-only` if a node starts something that can't be simulated; DockerfileRefused;
- *   others if a file can't be read
+ * @returns the course's cluster, and each of its services as the learner's Compose file has it
+ * @throws UserError if that file can't be read
  */
-export async function readLaunch(source: AnyCode): Promise<Omit<NodeProgram, 'program'>> {
-  const { lesson, languages } = source;
-  const ours = composeFile(packagePath(), lesson);
+export async function readServices(source: AnyCode): Promise<{ model: ComposeModel; theirs: Service[] }> {
+  const ours = composeFile(packagePath(), source.lesson);
   const services = await serviceNames(ours);
   const folders = services.map((name, index) => [codeVariable(name), folderOfNode(source, index)]);
   const environment = { ...process.env, COMPOSE_PROJECT_NAME: 'simulated', ...Object.fromEntries(folders) };
   const model = await readCompose(ours, { environment });
   // A Compose file that's missing is restored before any node starts.
   const isOurs = source.composeFile === ours || !existsSync(source.composeFile);
-  const theirs = isOurs ? model : await readCompose(source.composeFile, { environment });
-  const ownServices = model.services.map(
-    (service) => theirs.services.find(({ name }) => name === service.name) ?? service,
+  const own = isOurs ? model : await readCompose(source.composeFile, { environment });
+  const theirs = model.services.map(
+    (service) => own.services.find(({ name }) => name === service.name) ?? service,
   );
-  const launches = await readLaunches(ownServices);
+  return { model, theirs };
+}
+
+/**
+ * Reads the program's commands and the Compose file.
+ * @returns the course's cluster, in which each node's `command` has only the arguments for the learner's program
+ * @throws UserError `live-only` if a node starts something that can't be simulated; others if a file can't be read
+ */
+export async function readLaunch(source: AnyCode): Promise<Omit<NodeProgram, 'program'>> {
+  const { model, theirs } = await readServices(source);
   const mains: NodeProgram['mains'] = {};
-  for (const service of model.services) {
-    const index = services.indexOf(service.name);
-    const language = languageOf(languages, index);
-    const own = ownServices.find(({ name }) => name === service.name) ?? service;
-    const { build, name } = own;
-    const launch = launches.get(name);
-    if (!build || !launch || relative(build.context, folderOfNode(source, index)) !== '')
-      throw liveOnly(`${name} comes from ${build?.context ?? own.image}`);
-    const { recipe, commandLine: line } = launch;
-    if (recipe.difference === 'built') throw liveOnly('Your program is compiled');
-    if (recipe.difference === 'moved-files') throw liveOnly('Your Dockerfile puts files in other places');
+  for (const [index, service] of model.services.entries()) {
+    const language = languageOf(source.languages, index);
+    const { name, build, image, command } = theirs[index] ?? service;
+    if (!build || relative(build.context, folderOfNode(source, index)) !== '')
+      throw liveOnly(`${name} comes from ${build?.context ?? image}`);
+    const commands = await readCommands(build.context);
+    if (!commands) throw liveOnly('Your program has no program.json');
+    if (commands.build) throw liveOnly('Your program is compiled');
+    const line = [...commands.start, ...command];
     const otherCommand = `${name} runs "${line.join(' ')}"`;
     if (!isCourseLanguage(language)) throw liveOnly(otherCommand);
     const [start, ...names] = SIMULATED[language].exec(line.join(' ')) ?? [];
-    const main = names.find(Boolean);
-    mains[language] ??= main;
     if (!start) throw liveOnly(otherCommand);
-    if (main !== mains[language])
-      throw liveOnly(`The nodes start different files (${mains[language]}, ${main})`);
+    mains[language] = names.find(Boolean);
     service.command = line.slice(start.split(' ').length);
-    service.environment = { ...simulatedVariables(recipe.final), ...service.environment };
   }
   return { model, mains };
-}
-
-/** @throws UserError `live-only` if one of the image's variables changes what's loaded, or names one of its files */
-function simulatedVariables({ env: { PATH, ...env }, workdir }: Stage): Record<string, string> {
-  for (const [name, value] of Object.entries(env)) {
-    const isDefault = name === 'PYTHONPATH' && [workdir, '.'].includes(value);
-    const changesLoading = ['NODE_OPTIONS', 'NODE_PATH', 'PYTHONPATH'].includes(name) && !isDefault;
-    if (changesLoading || value.startsWith(`${workdir}/`)) throw liveOnly(`Your Dockerfile sets ${name}`);
-  }
-  return env;
 }
 
 function liveOnly(fact: string): UserError {
   return new UserError(`${fact}, so dsc can't simulate it.`, {
     code: LIVE_ONLY,
-    fix: 'dsc verify judges it on live nodes. To be simulated, it has to be TypeScript or Python that the ENTRYPOINT starts directly.',
+    fix: 'dsc verify judges it on live nodes. To be simulated, it has to be TypeScript or Python that program.json starts directly, without a build.',
     exitCode: ExitCode.inconclusive,
   });
 }

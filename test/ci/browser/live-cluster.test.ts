@@ -104,18 +104,17 @@ describe('a real cluster beside the chapter', () => {
     await figure(page).locator('.cluster-live:not([inert])').waitFor();
     expect(await outcome()).toContain('counter 2');
 
-    const dockerfile = join(workspace, 'typescript', 'Dockerfile');
-    const original = await readFile(dockerfile, 'utf8');
+    const main = join(workspace, 'typescript', 'main.ts');
+    const original = await readFile(main, 'utf8');
     await writeFile(join(workspace, 'typescript', 'größe.json'), '{ "code": 3 }');
     await writeFile(
-      join(workspace, 'typescript', 'other.ts'),
+      main,
       "#!/usr/bin/env node\nimport it from './größe.json' with { type: 'json' };\nif (import.meta.main) process.exit(it.code);",
     );
-    await writeFile(dockerfile, original.replace('"main.ts"', '"other.ts"'));
     await figure(page).getByText('exited with code 3').first().waitFor();
     await button('Run our solution').click();
-    await writeFile(dockerfile, original);
-    for (const name of ['other.ts', 'größe.json']) await rm(join(workspace, 'typescript', name));
+    await writeFile(main, original);
+    await rm(join(workspace, 'typescript', 'größe.json'));
     await figure(page).getByText('These nodes run our solution').waitFor();
     expect(await outcome()).toContain('counter 1');
   });

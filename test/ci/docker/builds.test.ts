@@ -57,15 +57,15 @@ COPY --from=build /code /`;
 
 test("BuildKit's syntax works, and .dockerignore counts", async () => {
   const { build, inImage } = await projectWith({
-    Dockerfile: `${FROM_NODE}\nRUN --mount=type=cache,target=/cache true\nCOPY --chmod=755 . /app`,
+    Dockerfile: `${FROM_NODE}\nRUN --mount=type=cache,target=/cache true\nCOPY --chmod=755 . /code`,
     '.dockerignore': '# Private\r\n**/*.key\r\nnotes\r\n!notes/kept\r\n',
-    'bin/run': 'cd /app; echo */*',
+    'bin/run': 'cd /code; echo */*',
     'bin/secret.key': '',
     'notes/kept': '',
     'notes/other': '',
   });
   await build();
-  expect(await inImage('/app/bin/run')).toBe('bin/run notes/kept');
+  expect(await inImage('/code/bin/run')).toBe('bin/run notes/kept');
 });
 
 test("neither a compiler's error nor a broken Dockerfile removes the running nodes", async () => {

@@ -1,4 +1,93 @@
-import { dockerfiles } from '../../suites/dockerfiles.ts';
+import { appendFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { programs } from '../../suites/programs.ts';
+import { writeTree } from '../../support/course-fixture.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { runtimesOf, verify } from '../../support/frameworks.ts';
+import { NODE_DOCKERFILE, NODE_SERVER, PYTHON_SERVER, programWith } from '../../support/programs.ts';
 
-// The matrix runs the others.
-dockerfiles('docker', 1);
+programs('docker');
+
+const COPIED = 'ARG NODE_IMAGE\nFROM $NODE_IMAGE\nWORKDIR /app\nCOPY --chmod=755 . .\n';
+
+test('a Dockerfile with uv sync, a pipe, and a wildcard works', async () => {
+  const files = {
+    'main.py': `import h11\n${PYTHON_SERVER}`,
+    'pyproject.toml': '[project]\nname = "mine"\nversion = "1"\ndependencies = ["aiohttp", "h11"]\n',
+    Dockerfile: `ARG PYTHON_IMAGE
+FROM $PYTHON_IMAGE
+RUN pip install uv && mkdir /data && chown 10001 /data
+WORKDIR /app
+COPY --chmod=644 *.toml *.py ./
+RUN uv sync --default-index "\${PIP_INDEX_URL:-https://pypi.org/simple}" && ls *.lock | grep uv
+ENTRYPOINT [".venv/bin/python", "main.py"]`,
+  };
+  const { run } = await programWith(files, 'docker', 'py');
+  const { exitCode, stdout, stderr } = await run('verify', 'listens');
+  expect(exitCode, stdout + stderr).toBe(0);
+  expect(stdout).toContain('docker');
+});
+
+test('once the image might differ from what was simulated, every check runs live', async () => {
+  const { run, course, code } = await programWith({ 'main.ts': NODE_SERVER }, 'docker');
+  const judgedOn = async (...flags: string[]) => runtimesOf(await verify(course, 'listens', ...flags));
+  expect(await judgedOn()).toEqual(['simulated']);
+  await appendFile(join(code, 'Dockerfile'), 'ENV A=1\n');
+  expect(await judgedOn()).toEqual(['simulated', 'docker']);
+  expect(await judgedOn('--runtime=process')).toEqual(['simulated']);
+
+  const moved = { 'program.json': '{ "start": ["node", "new.ts"] }', 'new.ts': NODE_SERVER, 'main.ts': '' };
+  await writeTree(code, { ...moved, Dockerfile: NODE_DOCKERFILE });
+  expect(await run('verify', 'listens')).toMatchObject({
+    exitCode: 1,
+    stderr: expect.stringContaining("Docker doesn't use program.json"),
+  });
+});
+
+test.for([
+  ['only a CMD', 'CMD ["node", "main.ts"]'],
+  ['an ENTRYPOINT in shell form', 'ENTRYPOINT node main.ts'],
+  ['an ENTRYPOINT that refuses arguments', 'ENTRYPOINT ["node", "-e", "util.parseArgs()"]'],
+])("with %s and no /data, the code isn't blamed, and the printed lines work", async ([, end]) => {
+  const { run, code } = await programWith({ 'main.ts': NODE_SERVER, Dockerfile: COPIED + end }, 'docker');
+  const add = (line: RegExp, advice: string) =>
+    appendFile(join(code, 'Dockerfile'), `\n${line.exec(advice)}`);
+  const started = await run('start');
+  expect(started.exitCode, started.stderr).toBe(2);
+  await add(/ENTRYPOINT \[.*/, started.stderr);
+  const verified = await run('verify', 'listens');
+  expect(verified.exitCode, verified.stdout + verified.stderr).toBe(5);
+  await add(/RUN .*/, verified.stdout);
+  expect(await run('start')).toMatchObject({ exitCode: 0 });
+});
+
+test('in the middle of a check, a missing /data excuses only the failure that it caused', async () => {
+  const { run, code } = await programWith(
+    { Dockerfile: `${COPIED}ENTRYPOINT ["node", "main.ts"]` },
+    'docker',
+  );
+  const onEcho = (statement: string) => {
+    const handler = `(request, response) => request.url === '/message' ? ${statement} :`;
+    const main = NODE_SERVER.replace(/^writeFileSync.*/m, '').replace('(_, response) =>', handler);
+    return writeTree(code, { 'main.ts': main });
+  };
+  const advice = expect.stringContaining('chown 10001:10001 /data');
+  await onEcho("writeFileSync(DATA_DIR + '/a', '')");
+  expect(await run('verify', 'echoes', '--live')).toMatchObject({ exitCode: 5, stdout: advice });
+  await onEcho("response.end('wrong')");
+  expect(await run('verify', 'echoes', '--live')).toMatchObject({ exitCode: 1, stderr: advice });
+});
+
+test.for([
+  ['ts', { 'main.ts': `import 'ws';\n${NODE_SERVER}` }],
+  ['py', { 'main.py': PYTHON_SERVER }],
+] as const)(
+  "the template for %s builds without a network, once the course's images are there",
+  async ([lang, files]) => {
+    const { run, course } = await programWith(files, 'docker', lang);
+    await run('start', '--solution');
+    const started = await dsc(['start', '--runtime=docker', '--json'], course, { DSC_OFFLINE: '1' });
+    expect(json(started)).toMatchObject({ runtime: 'docker' });
+  },
+);

@@ -45,8 +45,8 @@ test('code is built once for each change, in a copy, and old builds are removed'
   expect(await stack.health('node2', 20_000)).toMatchObject({ source: 'three' });
   expect([await builds(), existsSync(join(code, 'server.cjs'))]).toEqual([3, false]);
   const kept = await readdir(join(home, 'build'), { recursive: true });
-  // Two builds, and the two stages in which they were made.
-  expect(kept.filter((path) => path.endsWith('server.cjs'))).toHaveLength(4);
+  // Two builds, and the folder in which they were made.
+  expect(kept.filter((path) => path.endsWith('server.cjs'))).toHaveLength(3);
 });
 
 test('as in Docker, a build can count on not finding its earlier output', async () => {
@@ -63,24 +63,27 @@ test("a compiler's error is the learner's, and is shown as it is", async () => {
 });
 
 test("a missing compiler is the machine's fault", async () => {
-  const Dockerfile = COMPILED_PROGRAM.Dockerfile.replace('"node", "compile.cjs"', '"no-such-compiler"');
+  const files = { 'program.json': '{ "build": ["no-such-compiler"], "start": ["./server"] }' };
   const error = {
     code: 'program-missing',
     exitCode: 3,
     message: expect.stringContaining('no-such-compiler'),
   };
-  await expect((await compiled({ Dockerfile })).create()).rejects.toMatchObject(error);
+  await expect((await compiled(files)).create()).rejects.toMatchObject(error);
 });
 
-test('a build stage can have any name, and the final stage can move what it made', async () => {
-  const Dockerfile = COMPILED_PROGRAM.Dockerfile.replace(/\bbuild\b/g, 'builder')
-    .replace('server.cjs .', 'server.* bin/\nCOPY --from=builder /app/server.cjs .')
-    .replace('"server.cjs"', '"bin/server.cjs"');
-  const { create, home } = await compiled({ Dockerfile, 'bin/server.cjs': 'stale', 'server.exe': 'stale' });
-  const stack = await create();
-  await stack.run(['node1']);
-  expect(await stack.health('node1', 20_000)).toMatchObject({ source: 'one' });
-  expect((await readdir(join(home, 'build'), { recursive: true })).join()).not.toContain('.exe');
+test("a program that was compiled by hand doesn't stand in for one that the build fails to make", async () => {
+  const commands = '{ "build": ["node", "compile.cjs"], "start": ["./server"] }';
+  const { create } = await compiled({ 'program.json': commands, server: '\x7fELF', 'server.exe': '' });
+  await expect(create()).rejects.toThrow("node1 runs ./server, but there's no such file.");
+});
+
+test("an error in a built program points to the learner's own file", async () => {
+  const commands = '{ "build": ["node", "compile.cjs"], "start": ["node", "main.ts"] }';
+  const { create } = await compiled({ 'program.json': commands, 'main.ts': "import './other.ts';" });
+  await expect((await create()).run(['node1'])).rejects.toMatchObject({
+    failures: [{ error: { place: { name: 'code/main.ts', line: 1 } } }],
+  });
 });
 
 test('hidden files, numbered ones, and those in linked folders are part of a build', async () => {

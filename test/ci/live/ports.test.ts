@@ -84,8 +84,8 @@ class Health(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         self.wfile.write(b'HTTP/1.0 200 OK\\r\\n\\r\\n{"id": "node1"}')
 socketserver.TCPServer((os.environ["HOST"], int(os.environ["PORT"])), Health).serve_forever()`;
-  const Dockerfile = 'ENTRYPOINT ["sh", "-c", "python3 main.py; exit 1"]';
-  await writeTree(join(home, '..', 'code'), { 'main.py': program, Dockerfile });
+  const commands = '{ "start": ["sh", "-c", "python3 main.py; exit 1"] }';
+  await writeTree(join(home, '..', 'code'), { 'main.py': program, 'program.json': commands });
   const used = portOf(stack, 'node1');
   const server = createServer((socket) => socket.end()).listen(used, '127.0.0.1');
   await once(server, 'listening');
@@ -98,8 +98,10 @@ socketserver.TCPServer((os.environ["HOST"], int(os.environ["PORT"])), Health).se
 
 test('a node is ready even if its child process does the listening', async () => {
   const { home, stack } = await createStack('one');
-  const dockerfile = join(home, '..', 'code', 'Dockerfile');
-  await writeFile(dockerfile, 'ENTRYPOINT ["sh", "-c", "node main.ts; exit 1"]\n');
+  await writeFile(
+    join(home, '..', 'code', 'program.json'),
+    '{ "start": ["sh", "-c", "node main.ts; exit 1"] }',
+  );
   await stack.run(['node1']);
   expect(await stack.health('node1')).toMatchObject({ id: 'node1' });
 });

@@ -90,7 +90,7 @@ async function occupy(port: number): Promise<Server> {
 }
 
 describe('a node', () => {
-  test('runs the ENTRYPOINT and command of its image, with its environment', async () => {
+  test("runs its program with the Compose file's command and environment", async () => {
     const { runtime, startAndWait } = await cluster();
     expect(await runtime.state('node1')).toEqual({ status: 'absent' });
     const health = await startAndWait('node1', 'calm');
@@ -99,11 +99,11 @@ describe('a node', () => {
     expect(await runtime.states()).toEqual({ node1: { status: 'running' } });
   });
 
-  test("can have an ENTRYPOINT that's neither Node nor Python", async () => {
+  test("can have a start command that's neither Node nor Python", async () => {
     const { folder, startAndWait } = await cluster();
-    const entrypoint = ['env', 'MOOD=of the image', process.execPath, 'main.ts'];
-    await writeFile(join(folder, 'code', 'Dockerfile'), `ENTRYPOINT ${JSON.stringify(entrypoint)}\n`);
-    expect(await startAndWait('node1')).toMatchObject({ mood: 'of the image', args: ['small', 'program'] });
+    const start = ['env', 'MOOD=of the command', process.execPath, 'main.ts'];
+    await writeFile(join(folder, 'code', 'program.json'), JSON.stringify({ start }));
+    expect(await startAndWait('node1')).toMatchObject({ mood: 'of the command', args: ['small', 'program'] });
   });
 
   test("reports SIGKILL after it's killed, and can be killed again without an error", async () => {
@@ -192,8 +192,8 @@ describe('a node', () => {
 
   test("reports why it can't be started", async () => {
     const { folder, runtime, start } = await cluster();
-    await rm(join(folder, 'code', 'Dockerfile'));
-    await expect(start('node1')).rejects.toMatchObject({ code: 'dockerfile-missing' });
+    await rm(join(folder, 'code', 'main.ts'));
+    await expect(start('node1')).rejects.toMatchObject({ code: 'program-json-missing' });
     expect(await runtime.state('node1')).toEqual({ status: 'absent' });
   });
 });
@@ -508,10 +508,10 @@ describe('a stack', () => {
 
   test("leaves nothing behind if it can't be created", async () => {
     const { folder, home, composeFile, variables } = await prepare();
-    await rm(join(folder, 'code', 'Dockerfile'));
+    await rm(join(folder, 'code', 'main.ts'));
     const runtime = () => new ProcessRuntime(home);
     const failed = Stack.create({ home, composeFile, variables, runtime, report: () => {} });
-    await expect(failed).rejects.toMatchObject({ code: 'dockerfile-missing' });
+    await expect(failed).rejects.toMatchObject({ code: 'program-json-missing' });
     expect(await readdir(home)).toEqual([]);
     expect(await registeredStacks()).toEqual([]);
   });

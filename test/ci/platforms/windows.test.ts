@@ -5,6 +5,8 @@ import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import type { VerifyResult } from '../../../src/verify/result.ts';
 import { firstToExplain } from '../../../src/verify/result.ts';
 import { replaceIn } from '../../support/checkout.ts';
+import { COMPILED_PROGRAM } from '../../support/compiled-program.ts';
+import { writeTree } from '../../support/course-fixture.ts';
 import { json } from '../../support/dsc.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { promisesKept, promisesKeptHere, SESSION, VERIFY } from '../../support/promises-kept.ts';
@@ -85,4 +87,14 @@ test('on Windows, a course in Python is shown the line of an endless loop, and l
   expect(outcomeAs('wrong-function', endless).seen).toMatch(/workqueue\/broker\.py:\d+/);
   await dsc('stop');
   await expect.poll(wine.programs).not.toContain('pythonw.exe');
+});
+
+test('on Windows, a program from scratch is built and started, and built again while its nodes run', async () => {
+  const { course, dsc } = await startCourse(wine, 1, 'other', '--from-scratch');
+  for (const source of ['one', 'two']) {
+    await writeTree(join(course, 'messaging'), { ...COMPILED_PROGRAM, 'source.txt': source });
+    expect(await dsc('start', '--no-book')).toMatchObject({ exitCode: 0 });
+    await expect.poll(async () => json(await dsc('status', '--json')).nodes[0].health?.source).toBe(source);
+  }
+  await dsc('stop');
 });

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { readFile, writeFile } from 'node:fs/promises';
+import { appendFile, writeFile } from 'node:fs/promises';
 import { createServer, request } from 'node:http';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -111,8 +111,7 @@ test("on Podman, dsc runs a session, and deletes nothing of anyone else's, whate
 
   // A failed build is explained, and leaves no layers behind.
   const dockerfile = join(workspace, 'typescript/Dockerfile');
-  const asBuildStage = (await readFile(dockerfile, 'utf8')).replace(/^FROM.*/m, '$& AS build');
-  await writeFile(dockerfile, `${asBuildStage}RUN ["node", "-e", "throw 6 * 7"]\n`);
+  await appendFile(dockerfile, 'RUN ["node", "-e", "throw 6 * 7"]\n');
   expect((await dsc(['start'], workspace, env)).stderr).toMatch(/doesn't build.*\b42\b/s);
 
   await run('stop --all');

@@ -31,7 +31,6 @@ const READS: Readonly<Record<string, string>> = {
   'src/grade/sandboxes/phase.ts': 'errors of Node, Python, and Go',
   'src/observe/playback/observer.ts': 'traces and stack traces',
   'src/stack/compose/env-file.ts': 'the syntax of .env',
-  'src/stack/dockerfile/': "a Dockerfile's commands",
   'src/machine/python.ts': 'what pip prints',
   'src/stack/docker/': 'what container engines and ldd print',
   'src/stack/startup/refused-by-machine.ts': 'errors of the system',

@@ -2,11 +2,11 @@ import { writeFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { neededImages, replaceImages } from '../../../src/stack/docker/dockerfile.ts';
 import { forgetFailures, recentFailure, rememberFailure } from '../../../src/stack/docker/failed-pulls.ts';
 import { findLogin } from '../../../src/stack/docker/login.ts';
 import { readMessages } from '../../../src/stack/docker/messages.ts';
 import { PullFailed } from '../../../src/stack/docker/pull.ts';
-import { neededImages, replaceImages } from '../../../src/stack/dockerfile/stages.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test.each(['{"errorDetail":{"message":"no luck"}}', '{"error":"no luck"}\r\n'])(
@@ -39,6 +39,20 @@ COPY --chmod=755 --from=example.com/uv /uv /uv`;
     expect([...neededImages(replaced, {}).values()]).toEqual(['other']);
     expect([...images.values()]).toEqual(['docker/dockerfile:1', 'rust:1.90', 'tools:2', 'example.com/uv']);
   }
+});
+
+test.for([
+  [
+    'a here-document',
+    'FROM a\nCOPY <<"END-X" <<b.txt /\nfrom os import path\nEND-X\nb.txt\nRUN echo $((1<<2))\nFROM b',
+  ],
+  ['another escape character', '# escape=`\nFROM `\n  a\nWORKDIR C:\\\nFROM b'],
+  [
+    'variables that only the engine understands',
+    `ARG A=x.y\nFROM \${B:-\${A}}\nFROM \${A%.y}\nFROM c-$TARGETOS\nFROM a\nFROM b`,
+  ],
+])('with %s, no wrong image is pulled', ([, dockerfile = '']) => {
+  expect([...neededImages(dockerfile, {}).values()]).toEqual(['a', 'b']);
 });
 
 test("a login comes from the registry's own helper or entry, and goes to no other registry", async () => {

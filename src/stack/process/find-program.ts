@@ -1,0 +1,54 @@
+import { existsSync } from 'node:fs';
+import { isAbsolute, join } from 'node:path';
+import { COMMANDS_FILE, isPython } from '../../course/workspace/program-commands.ts';
+import { backgroundPython, environmentOf, inEnvironment, pythonEnvironment } from '../../machine/python.ts';
+import { nameAsProgram, withSlashes } from '../../machine/system.ts';
+import { UserError } from '../../machine/user-error.ts';
+import type { Report } from '../runtime.ts';
+
+const TOOLCHAINS: Record<string, string> = {
+  go: 'Go (https://go.dev/dl)',
+  cargo: 'Rust (https://rustup.rs)',
+  mvn: 'Maven and a JDK (17 or newer)',
+};
+
+/**
+ * What to start for the first word of a command. `node` is dsc's own, and Python is the one with the program's packages.
+ * @param folders `code` has the program's `requirements.txt`, and the command runs in `cwd`
+ * @returns a path or a name, and the Python that it needs, if any
+ * @throws what `ownNode` and `pythonEnvironment` throw
+ */
+export async function findProgram(
+  word: string,
+  { code, cwd }: { code: string; cwd: string },
+  report: Report,
+): Promise<{ executable: string; python?: string }> {
+  if (word === 'node') return { executable: ownNode() };
+  const executable = nameAsProgram(withSlashes(word), cwd);
+  const mightBeScript = !isAbsolute(executable) && existsSync(join(code, 'requirements.txt'));
+  if (!isPython(word) && !mightBeScript) return { executable };
+  const python = await pythonEnvironment(report, code);
+  if (isPython(word)) return { executable: backgroundPython(python), python };
+  // Packages bring programs of their own, such as uvicorn.
+  const script = inEnvironment(environmentOf(python), word);
+  return { executable: existsSync(script) ? script : word, python };
+}
+
+/** @throws UserError `node-gone` if it was uninstalled while dsc was running */
+function ownNode(): string {
+  if (existsSync(process.execPath)) return process.execPath;
+  throw new UserError('The Node.js that started dsc is gone.', {
+    code: 'node-gone',
+    why: `${process.execPath} no longer exists.`,
+    fix: 'Quit dsc, and start it again in a new terminal.',
+  });
+}
+
+/** The error for a missing compiler or interpreter. */
+export function notInstalled(program: string): UserError {
+  return new UserError(`${program} isn't installed on this machine, or isn't on the PATH.`, {
+    code: 'program-missing',
+    why: `Without Docker, the commands in ${COMMANDS_FILE} run on this machine.`,
+    fix: `Install ${TOOLCHAINS[program] ?? 'it'} and open a new terminal, or use --runtime docker.`,
+  });
+}

@@ -1,3 +1,0 @@
-import { dockerfiles } from '../../suites/dockerfiles.ts';
-
-dockerfiles('docker');
