@@ -4,6 +4,7 @@ import { relative } from 'node:path';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import type { Assignment } from './assignment.ts';
 import type { Row } from './grades.ts';
+import { isArchive } from './uploads/archives.ts';
 import { truncatedList } from './uploads/copy.ts';
 import { type NoteVersions, ownersAmong } from './uploads/several-people.ts';
 import { readSubmission, type Submission } from './uploads/submission.ts';
@@ -38,7 +39,7 @@ export interface Course {
 /** Reads an upload. Nothing in it is run. @param earlier the rows of earlier runs */
 export async function enroll(upload: Upload, earlier: readonly Row[], course: Course): Promise<Enrolled> {
   const place = relative(course.output, upload.place);
-  let people: string[] = [];
+  let people = upload.isDoubtful ? separateUploads(upload.handedIn) : [];
   const noteVersions: NoteVersions = (paths, usual) => {
     const found = peopleIn(upload, paths, usual);
     if (found.length > people.length) people = found;
@@ -63,11 +64,24 @@ export async function enroll(upload: Upload, earlier: readonly Row[], course: Co
  * One path for each person whose work the upload seems to hold. An LMS records who handed in each file, so its uploads
  * are suspect only if a single file holds the work of three or more people.
  */
-function peopleIn({ lmsId, handedIn }: Upload, paths: readonly string[], usual: string): string[] {
+function peopleIn(
+  { lmsId, isDoubtful, handedIn }: Upload,
+  paths: readonly string[],
+  usual: string,
+): string[] {
+  const isFromLms = lmsId !== '' && !isDoubtful;
   const fileOf = (path: string) => handedIn.find((name) => `${path}/`.startsWith(`${name}/`));
-  const groups = lmsId ? [...Map.groupBy(paths, fileOf).values()] : [paths];
-  const least = lmsId ? 3 : 2;
+  const groups = isFromLms ? [...Map.groupBy(paths, fileOf).values()] : [paths];
+  const least = isFromLms ? 3 : 2;
   return groups.map((group) => ownersAmong(group, usual)).find(({ length }) => length >= least) ?? [];
+}
+
+/** The files that could each be a whole upload, if there are several: archives, and files with the same name. */
+function separateUploads(handedIn: readonly string[]): string[] {
+  const found = handedIn.filter(
+    (name) => isArchive(name) || handedIn.indexOf(name) !== handedIn.lastIndexOf(name),
+  );
+  return found.length > 1 ? found : [];
 }
 
 /** Without an LMS's id, a name isn't enough to find an earlier row: many learners have a folder called `dsc-course`. */
@@ -96,7 +110,7 @@ export function requireOnePersonEach(roster: readonly Enrolled[], confirmed: rea
   throw new UserError(`There seems to be work by several people in ${names}, so dsc hasn't graded anyone.`, {
     code: 'several-people',
     why: suspects.map(({ name, people }) => `${name} has ${truncatedList(people)}.`).join(' '),
-    fix: `If it's a class, give each learner a folder or a file of their own, and name them all: "submissions/*". If it's one learner's work, add ${flags.join(' ')}, and the best copy counts.`,
+    fix: `If it's a class, give each learner a folder with their name, and name them all: "submissions/*". If it's one learner's work, add ${flags.join(' ')}, and the best copy counts.`,
     exitCode: ExitCode.usage,
   });
 }

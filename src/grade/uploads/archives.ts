@@ -1,5 +1,5 @@
 /** Zip and tar files, which are read in memory. */
-import type { Entry, Limits } from './entries.ts';
+import { canBeWork, type Entry, type Limits } from './entries.ts';
 import { isTar, listTar } from './tar.ts';
 import { listZip } from './zip.ts';
 
@@ -14,13 +14,13 @@ export function isArchive(path: string): boolean {
 }
 
 /** @param entries how many files each archive may have */
-export function newLimits(entries: number): Limits {
+export function newLimits(entries: number, isWanted = canBeWork): Limits {
   let used = 0;
   const spend = (bytes: number) => {
     used += bytes;
     if (used > MAX_MB * 1_000_000) throw tooLarge(MAX_MB);
   };
-  return { entries, spend };
+  return { entries, isWanted, spend };
 }
 
 export function tooLarge(megabytes: number): Error {

@@ -28,6 +28,8 @@ export interface Entry {
 export interface Limits {
   /** How many files. */
   entries: number;
+  /** Which files to list. */
+  isWanted(path: string): boolean;
   /** Counts bytes that are being read. @throws Error if the total exceeds the limit */
   spend(bytes: number): void;
 }

@@ -23,6 +23,8 @@ export interface LmsName {
   attempt?: string;
   /** Whether it's Blackboard's note about an attempt, rather than work. */
   isReceipt?: boolean;
+  /** Whether the name might only look like one of Canvas's, as `lab_1_20261001_ann.zip` does. */
+  isDoubtful?: boolean;
 }
 
 /** Whether one of these LMSs might have given this name to a learner's file. */
@@ -60,9 +62,14 @@ function fromCanvasOrMoodle(names: readonly string[]): (LmsName | undefined)[] {
   // `cs_101_2026_ann.zip` and `cs_101_2026_bob.zip` aren't one learner's files, because Canvas never uses an attachment's id twice.
   const isShared = (attachment: string) =>
     parsed.filter((each) => each?.attachment === attachment).length > 1;
+  // In a download from Canvas, each learner's files begin with another name, and have another id.
+  const isCommon = (field: 'name' | 'id', value: string) =>
+    parsed.filter((each) => each?.[field] === value).length >= parsed.filter(Boolean).length / 2;
   return parsed.map((groups) => {
     const { name, id = '', attachment, file = '' } = groups ?? {};
-    return !name || (attachment && isShared(attachment)) ? undefined : { name, id, file };
+    if (!name || (attachment && isShared(attachment))) return undefined;
+    const isDoubtful = attachment !== undefined && (isCommon('name', name) || isCommon('id', id));
+    return { name, id, file, isDoubtful };
   });
 }
 

@@ -4,14 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import { extract } from 'tar-stream';
-import {
-  canBeWork,
-  type Entry,
-  type Limits,
-  requireInside,
-  tooManyFiles,
-  withPlainSlashes,
-} from './entries.ts';
+import { type Entry, type Limits, requireInside, tooManyFiles, withPlainSlashes } from './entries.ts';
 
 /** The first bytes of a gzip file (RFC 1952). */
 const GZIP = Buffer.from([0x1f, 0x8b]);
@@ -63,7 +56,7 @@ export async function listTar(content: Buffer, name: string, limits: Limits): Pr
         requireInside(path, name);
         if (++count > limits.entries) throw tooManyFiles();
       });
-      if (type === 'directory' || !canBeWork(path)) {
+      if (type === 'directory' || !limits.isWanted(path)) {
         file.resume();
         continue;
       }

@@ -3,7 +3,7 @@
 import { parsePageWork } from '../../course/derive/edited-file.ts';
 import { asUtf8 } from '../../machine/files/files.ts';
 import { isArchive, listArchive, newLimits, tooLarge } from './archives.ts';
-import { type Entry, MAX_ENTRIES } from './entries.ts';
+import { type Entry, foldersAbove, MAX_ENTRIES } from './entries.ts';
 import type { NoteVersions } from './several-people.ts';
 
 /** In MB: for one file, and for all files together. */
@@ -90,18 +90,20 @@ function withoutInstalled(entries: readonly Entry[]): Entry[] {
  */
 function withoutDsc(entries: readonly Entry[]): Entry[] {
   const roots = foldersWith('bin/dsc.js', entries);
-  const isInside = (path: string, root: string) =>
-    path.startsWith(root) && !path.startsWith(`${root}dsc-course/`);
-  return entries.filter(({ path }) => !roots.some((root) => isInside(path, root)));
+  const isInDsc = (path: string) =>
+    foldersAbove(path).some((folder) => roots.has(folder) && !path.startsWith(`${folder}dsc-course/`));
+  return entries.filter(({ path }) => !isInDsc(path));
 }
 
 /** Leaves out Python's virtual environments. They can have any name, but each has a `pyvenv.cfg`. */
 function withoutEnvironments(entries: readonly Entry[]): Entry[] {
-  const roots = foldersWith('pyvenv.cfg', entries).filter((root) => root !== '');
-  return entries.filter(({ path }) => !roots.some((root) => path.startsWith(root)));
+  const roots = foldersWith('pyvenv.cfg', entries);
+  roots.delete('');
+  return entries.filter(({ path }) => !foldersAbove(path).some((folder) => roots.has(folder)));
 }
 
 /** The folders that have this file. Each ends with `/`, except for the top one, which is empty. */
-function foldersWith(file: string, entries: readonly Entry[]): string[] {
-  return entries.flatMap(({ path }) => (`/${path}`.endsWith(`/${file}`) ? path.slice(0, -file.length) : []));
+function foldersWith(file: string, entries: readonly Entry[]): Set<string> {
+  const found = entries.filter(({ path }) => `/${path}`.endsWith(`/${file}`));
+  return new Set(found.map(({ path }) => path.slice(0, -file.length)));
 }

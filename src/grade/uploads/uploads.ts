@@ -26,6 +26,8 @@ export interface Upload extends Learner {
   handedIn: string[];
   /** Only Blackboard's download can have more than one. */
   attempts: number;
+  /** See `LmsName`. */
+  isDoubtful: boolean;
   /** @throws Error if the files can't be listed */
   list(): Promise<Entry[]>;
 }
@@ -64,7 +66,7 @@ export async function findUploads(
 
 /** A file from a later attempt replaces one of the same name. The others stay, because learners often send only what they've fixed. */
 function uploadOf(own: readonly (Part & LmsName)[]): Upload {
-  const { name, id, place } = own[0]!;
+  const { name, id, place, isDoubtful = false } = own[0]!;
   const isReplaced = ({ file, attempt = '' }: LmsName) =>
     own.some((later) => later.file === file && (later.attempt ?? '') > attempt);
   const work = own.filter((part) => !part.isReceipt && !isReplaced(part));
@@ -76,6 +78,7 @@ function uploadOf(own: readonly (Part & LmsName)[]): Upload {
     name,
     lmsId: id,
     place,
+    isDoubtful,
     handedIn: work.map((part) => part.file || basename(part.place)),
     attempts: new Set(own.map(({ attempt }) => attempt)).size,
     list: async () => (await Promise.all(work.map(entriesOf))).flat(),
@@ -125,14 +128,22 @@ async function openDownload(place: string, total: number): Promise<Part[] | unde
 async function partsOfFolder(place: string): Promise<Part[]> {
   const children = await readdir(place, { withFileTypes: true }).catch(() => []);
   const isWork = (child: Dirent) =>
-    child.isDirectory() ? canBeWork(`${child.name}/`) : child.isFile() && canBeWork(child.name);
+    child.isDirectory() ? isHandedIn(`${child.name}/`) : child.isFile() && isHandedIn(child.name);
   return children.filter(isWork).map(({ name }) => onDisk(join(place, name)));
+}
+
+/** Even a file that can't be work shows that its learner has handed something in. */
+function isHandedIn(path: string): boolean {
+  // The whole download can be inside one folder.
+  const top = path.split('/', 2);
+  const isFromMac = top.some((name) => name === '__MACOSX' || name.startsWith('._'));
+  return canBeWork(path) || (top.some(isLmsName) && !isFromMac);
 }
 
 /** Like `partsOfFolder`, for an archive. If everything is inside one folder, returns that folder's contents. */
 async function partsOfArchive(place: string): Promise<Part[]> {
   const entries = await readFile(place)
-    .then((content) => listArchive(content, basename(place), newLimits(MAX_DOWNLOADED)))
+    .then((content) => listArchive(content, basename(place), newLimits(MAX_DOWNLOADED, isHandedIn)))
     .catch(() => []);
   return partsAmong(entries, place);
 }

@@ -4,14 +4,7 @@ import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { crc32 } from 'node:zlib';
 import yauzl from 'yauzl';
-import {
-  canBeWork,
-  type Entry,
-  type Limits,
-  requireInside,
-  tooManyFiles,
-  withPlainSlashes,
-} from './entries.ts';
+import { type Entry, type Limits, requireInside, tooManyFiles, withPlainSlashes } from './entries.ts';
 
 /** The upper half of a zip entry's attributes is its Unix mode (see inode(7)). */
 const FILE_TYPE = 0o170000;
@@ -42,7 +35,7 @@ export async function listZip(content: Buffer, name: string, limits: Limits): Pr
   for (const entry of listed) {
     const path = pathOf(entry);
     requireInside(path, name);
-    if (path.endsWith('/') || !canBeWork(path)) continue;
+    if (path.endsWith('/') || !limits.isWanted(path)) continue;
     entries.push({
       path,
       bytes: Math.max(entry.compressedSize, entry.uncompressedSize),

@@ -167,6 +167,29 @@ test.for<[string, Tree, ...string[]]>([
   expect(stderr).toContain('--no-container');
 });
 
+test.for<[string, Tree]>([
+  ['zip files', many(3, (n) => [`lab_1_2026100${n}_${'abc'[n]}.zip`, CODE])],
+  ['two groups', many(4, (n) => [`lab_${n % 2}_2026100${n}_work.zip`, CODE])],
+  ['loose files', many(2, (n) => [`lab_1_2026100${n}_retry.ts`, RETRY])],
+  ['loose files with names', many(2, (n) => [`lab_1_2026100${n}_${'ab'[n]}_retry.ts`, RETRY])],
+])("names that only look like Canvas's don't make a class one person: %s", async ([, tree]) => {
+  const { exitCode, stderr } = await grade(await folderWith(tree), '*');
+  expect([exitCode, stderr]).toEqual([2, expect.stringContaining('several people')]);
+});
+
+test.for<[string, (n: number) => string]>([
+  ['Canvas', (n) => `person${n}_${n}_90${n}_`],
+  ['Moodle', (n) => `Person ${n}_${n}_assignsubmission_file/`],
+])("everyone in %s's download gets a row, even without a file that can be work", async ([, prefix]) => {
+  const files = ['dsc-progress.jsonl', 'dsc.json', 'node1.log', 'retry.pyc', 'a.txt'];
+  const tree = { ...many(5, (n) => [prefix(n) + files[n], '{}']), [`__MACOSX/._${prefix(0)}a.txt`]: '' };
+  const cwd = await folderWith({ 'a.zip': await zip(tree), 'a.tgz': await tgz(tree), ...below('a', tree) });
+  for (const download of ['a.zip', 'a.tgz', 'a']) {
+    const { stdout } = await grade(cwd, download, '--json', `--output=for-${download}`);
+    expect(JSON.parse(stdout).submissions).toMatchObject(Array(5).fill({ status: 'inconclusive' }));
+  }
+});
+
 test('one odd upload stops the class only until the instructor adds what the error says', async () => {
   const odd = await zip({ ...below('mine', BOTH), ...below('lab', BOTH), ...below('laptop', BOTH) });
   const resent = many(3, (n) => [`HW_1_2_coz_attempt_2026-09-1${n}-22-10-05_try${n}.zip`, CODE]);
