@@ -14,7 +14,6 @@ import { type Grades, isFinal, openGrades, type Row } from './grades.ts';
 import { gradeSubmission } from './judging/grade-submission.ts';
 import { keepsAll, type RunPhase, SEEDS } from './judging/judge.ts';
 import { withoutPoints } from './points.ts';
-import { writeReports } from './reports.ts';
 import { type Course, type Enrolled, enroll, type RosterLine, requireOnePersonEach } from './roster.ts';
 import type { Rubric } from './rubric.ts';
 import { BUSY_SLOWNESS } from './sandboxes/protocol.ts';
@@ -22,6 +21,7 @@ import { containers, processes, runPhase, type Sandboxes } from './sandboxes/san
 import { toProgram } from './uploads/copy.ts';
 import type { Submission } from './uploads/submission.ts';
 import { labelOf, type Upload } from './uploads/uploads.ts';
+import { writeReports } from './write-reports.ts';
 
 /** Time limits in seconds: a submission's default, its maximum, and the limit for testing our own solution. */
 const TIMEOUT = { usual: 1200, most: 86_400, selfTest: 300 };
@@ -45,6 +45,8 @@ export interface Grading extends Course {
   report: Report;
   /** Called once, before grading starts. */
   showRoster(roster: readonly RosterLine[]): void;
+  /** Called with the absolute path of the copy, before a report that the instructor has edited is replaced. */
+  onCopy(copy: string): void;
   warn(text: string): void;
   signal: AbortSignal;
 }
@@ -90,14 +92,19 @@ export async function gradeClass(
 
   const jobs: Job[] = [];
   for (const { name, lmsId, place, fingerprint, submission } of open) {
-    const row = { name, lmsId, place, fingerprint, ...withoutPoints('inconclusive', UNFINISHED) };
+    const before = rows.get(labelOf({ name, lmsId }));
+    // If another try at the same code ends the same way, no report has to be written again.
+    const row =
+      before?.fingerprint === fingerprint
+        ? { ...before, place }
+        : { name, lmsId, place, fingerprint, ...withoutPoints('inconclusive', UNFINISHED) };
     rows.set(labelOf(row), row);
     if (submission instanceof Error) row.notes = [submission.message];
     else jobs.push({ submission, row });
   }
   grades.submissions = [...rows.values()].sort((one, other) => one.name.localeCompare(other.name, 'en'));
   // However this command ends, no report may have points for code that has changed since.
-  await writeReports(output, grades);
+  await writeReports(output, grades, grading.onCopy);
 
   if (jobs.length > 0) {
     const sandboxes = await openSandboxes(jobs, grading);
@@ -136,7 +143,7 @@ async function gradeAll(
         row,
         await gradeSubmission(submission, { assignment, rubric, run: within(seconds), isBusy }),
       );
-      await writes.run(() => writeReports(output, grades, [row]));
+      await writes.run(() => writeReports(output, grades, grading.onCopy));
     }
   };
   const workers = Array.from({ length: Math.min(grading.jobs ?? sandboxes.atOnce, jobs.length) }, work);

@@ -1,10 +1,7 @@
 /** A class's grades, in every format. Names, notes, and feedback come from learners, so each format escapes them. */
 
 import { hash } from 'node:crypto';
-import { mkdir, rm } from 'node:fs/promises';
-import { join } from 'node:path';
 import { wrapAnsi } from 'fast-wrap-ansi';
-import { atomicWrite } from '../machine/files/atomic-write.ts';
 import { printable } from '../machine/printable.ts';
 import { escapeXml } from '../verify/report/reporters.ts';
 import { GRADES_FILE, type Grades, type Row } from './grades.ts';
@@ -17,26 +14,17 @@ const BYTE_ORDER_MARK = '\ufeff';
 
 const WIDTH = 80;
 
-/**
- * Replaces the reports in a folder. Gradescope's `results.json` is written only if there's exactly one submission.
- * @param changed the rows whose feedback files have to be written
- */
-export async function writeReports(
-  folder: string,
-  grades: Grades,
-  changed = grades.submissions,
-): Promise<void> {
+/** Each report's text, by its path. Gradescope's `results.json` has none unless there's exactly one submission. */
+export function reportsOf(grades: Grades): [path: string, text: string | undefined][] {
   const { rubric, submissions } = grades;
-  await mkdir(join(folder, 'feedback'), { recursive: true });
-  const results = join(folder, 'results.json');
-  if (submissions.length === 1)
-    await atomicWrite(results, JSON.stringify(gradescope(submissions[0]!, rubric)));
-  else await rm(results, { force: true });
-  await atomicWrite(join(folder, GRADES_FILE), printable(JSON.stringify(withTotals(grades), null, 2), false));
-  await atomicWrite(join(folder, 'grades.csv'), csv(grades));
-  await atomicWrite(join(folder, 'junit.xml'), junit(grades));
-  for (const grade of changed)
-    await atomicWrite(join(folder, 'feedback', feedbackFile(grade)), feedbackOf(grade, rubric));
+  const only = submissions.length === 1 ? submissions[0] : undefined;
+  return [
+    ['results.json', only && JSON.stringify(gradescope(only, rubric))],
+    [GRADES_FILE, printable(JSON.stringify(withTotals(grades), null, 2), false)],
+    ['grades.csv', csv(grades)],
+    ['junit.xml', junit(grades)],
+    ...submissions.map((row): [string, string] => [`feedback/${feedbackFile(row)}`, feedbackOf(row, rubric)]),
+  ];
 }
 
 /** The content of `grades.json`: each submission also has its points, and the most that it could have earned. */

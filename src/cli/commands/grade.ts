@@ -1,6 +1,6 @@
 import { existsSync, globSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import { join, resolve, sep } from 'node:path';
+import { basename, join, resolve, sep } from 'node:path';
 import { FINALE, loadIncident } from '../../course/incidents/incidents.ts';
 import { loadLesson, parseSession } from '../../course/lessons/sessions.ts';
 import { trackOf } from '../../course/workspace/track.ts';
@@ -15,6 +15,7 @@ import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
 import { rosterLines, tables } from '../grade/tables.ts';
+import { unbroken } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { shownPath } from '../output/shown-path.ts';
 import type { OptionsOf } from '../program/program.ts';
@@ -24,6 +25,8 @@ const GRADES = 'grades';
 
 const NOT_SEPARATED =
   'Without a container or root, submissions run as you. They can reach your files, their judge, and these reports.';
+
+const EDITS_MOVED = "The new reports don't have your edits. Those are in the reports' backups folder.";
 
 const WAS_BUSY =
   'This machine was too busy for some verdicts. Run the command again when it has less to do. That will keep the points so far.';
@@ -63,13 +66,22 @@ export async function run(options: OptionsOf<'grade'>, context: Context): Promis
     if (options.json) context.stderr.write(`${rosterLines(roster, stderr).join('\n')}\n`);
     else context.print(...rosterLines(roster, context), '');
   };
-  const grade = () => gradeClass({ ...grading, showRoster, report: progress.step, warn: progress.warn });
+  const copies: string[] = [];
+  const onCopy = (copy: string) => {
+    copies.push(copy);
+    progress.warn(
+      `dsc is replacing ${basename(copy)}, which isn't as dsc wrote it. Your version is in ${unbroken(shownPath(cwd, copy))}`,
+    );
+  };
+  const grade = () =>
+    gradeClass({ ...grading, showRoster, onCopy, report: progress.step, warn: progress.warn });
   const { grades, unchanged, roster } = await withLock(output, 'grade', grade).finally(() => progress.stop());
   const statuses = grades.submissions.map(({ status }) => status);
-  if (options.json) context.print(JSON.stringify({ ...withTotals(grades), roster }));
+  if (options.json) context.print(JSON.stringify({ ...withTotals(grades), roster, copies }));
   else {
     context.print(...tables(grades, context), '');
     if (unchanged > 0) context.say(`Kept from an earlier run: ${unchanged} of ${statuses.length}.`);
+    if (copies.length > 0) context.say(context.paint.yellow(EDITS_MOVED));
     if (statuses.includes('busy')) context.say(WAS_BUSY);
     if (grades.isolation === 'none') context.say(NOT_SEPARATED);
     context.say(`The reports and the learners' feedback are in ${shownPath(cwd, output)}`);

@@ -14,9 +14,11 @@ export class Backup {
     this.#workspace = workspace;
   }
 
-  /** Keeps a copy of a file that's about to be overwritten. */
-  async copy(path: string): Promise<void> {
-    await copyFile(join(this.#workspace, path), await this.#placeFor(path));
+  /** Keeps a copy of a file that's about to be overwritten. @returns the copy's absolute path */
+  async copy(path: string): Promise<string> {
+    const copy = await this.#placeFor(path);
+    await copyFile(join(this.#workspace, path), copy);
+    return copy;
   }
 
   /** Moves a file or folder here, if it exists. */

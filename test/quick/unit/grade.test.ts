@@ -12,12 +12,12 @@ import { gradeSubmission } from '../../../src/grade/judging/grade-submission.ts'
 import type { RunPhase } from '../../../src/grade/judging/judge.ts';
 import { idsWith } from '../../../src/grade/judging/judge.ts';
 import { outOf, pointsOf, withoutPoints } from '../../../src/grade/points.ts';
-import { writeReports } from '../../../src/grade/reports.ts';
 import { rubricOf, weigh } from '../../../src/grade/rubric.ts';
 import { installationOf } from '../../../src/grade/sandboxes/packages.ts';
 import type { GradeOutcome, PhaseReport, Program } from '../../../src/grade/sandboxes/protocol.ts';
 import { parseReport } from '../../../src/grade/sandboxes/protocol.ts';
 import { toProgram } from '../../../src/grade/uploads/copy.ts';
+import { writeReports } from '../../../src/grade/write-reports.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
 import { canBeLive } from '../../../src/verify/decide.ts';
 import { dsc } from '../../support/dsc.ts';
@@ -238,10 +238,14 @@ test('reports escape what learners wrote, keep whole names, and leave points emp
     place: '',
     reasons: { receive: '</x>\uffff' },
   };
-  await writeReports(folder, {
-    ...(await openGrades(folder, GUIDED_1, rubricOf(GUIDED_1))),
-    submissions: [row],
-  });
+  await writeReports(
+    folder,
+    {
+      ...(await openGrades(folder, GUIDED_1, rubricOf(GUIDED_1))),
+      submissions: [row],
+    },
+    () => {},
+  );
   const read = (file: string) => readFile(join(folder, file), 'utf8');
   expect(await read('grades.csv')).toMatch(/^\ufeff"name","LMS id",/);
   expect(await read('grades.csv')).toContain(`"'${name}","7",,12,"inconclusive","'@a,""b"" \\u0000",,,,\r\n`);
