@@ -7,6 +7,7 @@ import type { IgnoredLine } from '../course/workspace/compose-folder.ts';
 import { composeFile, serviceNames } from '../course/workspace/compose-folder.ts';
 import { FIRST_FILES } from '../course/workspace/empty-programs.ts';
 import { deliverChanges } from '../course/workspace/incident-files.ts';
+import { protectFromGitClean } from '../course/workspace/own-repository.ts';
 import { sessionProgress, updateProgress } from '../course/workspace/progress.ts';
 import { completeWorkspace } from '../course/workspace/scaffold.ts';
 import { rethrowIfBug } from '../machine/bugs.ts';
@@ -109,6 +110,8 @@ async function prepareFolder(target: SessionTarget, { signal, onEvent }: Session
     });
   }
   await completeWorkspace(workspace, lesson);
+  const aboutGit = await protectFromGitClean(workspace);
+  if (aboutGit) onEvent({ type: 'warning', text: aboutGit });
   await installPackages(target, (text) => onEvent({ type: 'preparing', text }), signal);
 }
 

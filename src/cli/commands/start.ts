@@ -13,6 +13,7 @@ import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLesson, parseSession } from '../../course/lessons/sessions.ts';
 import { writeComposeEnvironment } from '../../course/workspace/compose-folder.ts';
 import { programLanguage } from '../../course/workspace/empty-programs.ts';
+import { protectFromGitClean } from '../../course/workspace/own-repository.ts';
 import type { BroughtWork } from '../../course/workspace/page-work.ts';
 import {
   type Progress,
@@ -143,6 +144,8 @@ async function startInWorkspace(
   progress.step("setting up the session's files");
   const written = await scaffold(workspace, lesson, languages, { fresh: options.fresh === true });
   const changes = describeChangedFiles(written, shownPath(context.cwd, workspace));
+  const aboutGit = await protectFromGitClean(workspace);
+  if (aboutGit) changes.push(aboutGit);
   if (changes.length > 0 && !options.json) {
     // If the nodes don't start, this might be the reason.
     progress.stop();
@@ -151,7 +154,7 @@ async function startInWorkspace(
   const settings = await parseSettings(options.set ?? [], target.composeFile);
   await installPackages(target, progress.step, context.signal);
   let notes: string[] = [];
-  const warnings: string[] = [];
+  const warnings = aboutGit ? [aboutGit] : [];
   const solution = options.solution && (await solutionCode(target));
   const chosen = options.runtime === undefined ? await chosenRuntime(workspace) : undefined;
   let stack: Stack | undefined;

@@ -154,6 +154,7 @@ const GITIGNORE = `node_modules/
 __pycache__/
 target/
 .dsc/
+backups/
 *.dsc-tmp
 .dsc.lock
 .dsc.json.lock

@@ -1,27 +1,53 @@
 /** Keeps a course folder safe from `git clean` in a repository around it. Git leaves a nested repository alone. */
 import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
+import { loadLessons } from '../lessons/sessions.ts';
+import { MANIFEST_FILE, readProgress } from './progress.ts';
+import { LOG_FILE } from './progress-log.ts';
+import { courseFolderOf } from './workspace.ts';
 
 /** Git sets these for hooks and aliases, and they would make it work on another repository. */
 const OTHER_REPOSITORY = { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined };
+
+/** With these, the first commit needs no identity and no key, and runs none of the learner's hooks. They aren't saved. */
+const OWN_SETTINGS = [
+  'user.name=dsc',
+  'user.email=dsc@localhost',
+  'commit.gpgsign=false',
+  'core.hooksPath=.git/no-hooks',
+  'core.safecrlf=false',
+].flatMap((setting) => ['-c', setting]);
 
 /** The folders that this process has looked at. The loop gets here after every save. */
 const seen = new Set<string>();
 
 /**
- * Makes a folder a git repository, without any commits. Does nothing if git is missing or fails, or if the folder is
- * part of a repository of the learner's, where a nested one would keep them from committing their work.
- * @param age an `existing` folder becomes one only if it's inside another repository, and so in danger
+ * Makes the course folder a git repository, and commits the workspace's files, if a repository around it would treat
+ * it as disposable. Anywhere else, a nested repository would keep learners from committing their work.
+ * @returns what to tell the learner; undefined if nothing was done, which includes when git is missing
  */
-export async function makeOwnRepository(folder: string, age: 'new' | 'existing'): Promise<void> {
-  if (age === 'existing' && seen.has(folder)) return;
+export async function protectFromGitClean(workspace: string): Promise<string | undefined> {
+  const folder = courseFolderOf(workspace);
+  if (seen.has(folder)) return undefined;
   seen.add(folder);
   const around = findRepository(folder);
-  if (around === folder) return;
-  const isNeeded = around === undefined ? age === 'new' : await isDisposable(folder, around);
-  if (isNeeded) await git(folder, 'init');
+  if (around === undefined || around === folder || !(await isDisposable(folder, around))) return undefined;
+  if ((await git(folder, 'init')) === undefined) return undefined;
+  await git(workspace, ...OWN_SETTINGS, 'add', '--', ...(await courseEntries(workspace)));
+  const committed = await git(workspace, ...OWN_SETTINGS, 'commit', '--message=Start the course');
+  const what = committed === undefined ? 'a git repository' : 'a git repository with one commit';
+  return `${basename(folder)} is now ${what}, so git clean in the repository around it can't delete your work.`;
+}
+
+/** The files and folders that dsc has put at the top of a workspace. Whatever else is there might be private. */
+async function courseEntries(workspace: string): Promise<string[]> {
+  const { shipped, fromScratch } = await readProgress(workspace);
+  const provided = Object.keys(shipped).map((path) => path.replace(/\/.*/, ''));
+  const programs = fromScratch ? (await loadLessons()).map(({ system }) => system) : [];
+  const names = new Set([MANIFEST_FILE, LOG_FILE, 'AGENTS.md', '.vscode', ...provided, ...programs]);
+  return [...names].filter((name) => existsSync(join(workspace, name)));
 }
 
 /** The root of the nearest repository that contains this folder. In a worktree or a submodule, `.git` is a file. */

@@ -22,11 +22,10 @@ import { editorFiles, fillNodeModules } from './editor-files.ts';
 import { programLanguage, writeEmptyProgram } from './empty-programs.ts';
 import { isOnlyReformatted } from './formatting.ts';
 import { incidentFiles } from './incident-files.ts';
-import { makeOwnRepository } from './own-repository.ts';
 import { FORMAT, type Progress, readProgress, updateProgress } from './progress.ts';
 import { readme } from './readme.ts';
 import { exercisePaths, type Track, trackOf } from './track.ts';
-import { codeFolder, courseFolderOf, stateFolder } from './workspace.ts';
+import { codeFolder, stateFolder } from './workspace.ts';
 import { type GivenFile, type WrittenFiles, writeFiles } from './write-files.ts';
 
 export interface ScaffoldOptions {
@@ -107,7 +106,6 @@ export async function completeWorkspace(workspace: string, lesson: Lesson): Prom
   if (!existsSync(composeFile(workspace, lesson))) {
     await cp(composeFile(packagePath(), lesson), composeFile(workspace, lesson));
   }
-  await makeOwnRepository(courseFolderOf(workspace), 'existing');
   const progress = await readProgress(workspace);
   const used = await languagesIn(workspace, trackOf(progress));
   if (used.includes('typescript')) await fillNodeModules(workspace);

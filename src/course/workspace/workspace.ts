@@ -9,7 +9,6 @@ import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Language } from '../lessons/languages.ts';
 import { writeAssistantFiles } from './assistant-files.ts';
-import { makeOwnRepository } from './own-repository.ts';
 import { inferIncident, MANIFEST_FILE, ManifestSchema, readProgress, updateProgress } from './progress.ts';
 import { LOG_FILE } from './progress-log.ts';
 
@@ -80,8 +79,7 @@ export async function requireWorkspace(from: string): Promise<string> {
 }
 
 /**
- * Creates a workspace that has no files of any session yet, unless there already is one. Usually, that's also
- * a git repository (see `makeOwnRepository`).
+ * Creates a workspace that has no files of any session yet, unless there already is one.
  * @returns its absolute path without symbolic links
  * @throws UserError `folder-in-use` if the folder contains another project
  */
@@ -97,7 +95,6 @@ export async function createWorkspace(
   }
   await mkdir(directory, { recursive: true });
   const workspace = await realpath(directory);
-  await makeOwnRepository(courseFolderOf(workspace), isNew ? 'new' : 'existing');
   if (isNew) await writeAssistantFiles(workspace, workspaceAround(dirname(workspace)));
   await updateProgress(workspace, (progress) => {
     if (isNew) progress.languages = [...languages];

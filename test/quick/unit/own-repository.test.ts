@@ -1,16 +1,23 @@
 import { existsSync } from 'node:fs';
-import { cp, readFile, rm } from 'node:fs/promises';
+import { cp, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { loadLesson } from '../../../src/course/lessons/sessions.ts';
-import { completeWorkspace, scaffold } from '../../../src/course/workspace/scaffold.ts';
+import { protectFromGitClean } from '../../../src/course/workspace/own-repository.ts';
+import { reset, scaffold } from '../../../src/course/workspace/scaffold.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { writeTree } from '../../support/course-fixture.ts';
+import { dsc } from '../../support/dsc.ts';
 import { commit, git } from '../../support/learner.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-const create = (...path: string[]) => createWorkspace(join(...path), ['typescript']);
+async function create(...path: string[]): Promise<string> {
+  const workspace = await createWorkspace(join(...path), ['typescript']);
+  await protectFromGitClean(workspace);
+  return workspace;
+}
+
 const isRepository = (folder: string) => existsSync(join(folder, '.git'));
 
 async function repositoryWith(files: Record<string, string>): Promise<string> {
@@ -45,22 +52,37 @@ test("git clean leaves a folder alone that the learner's repository ignores", as
   expect(await survivesCleaning(notes, await create(notes, 'scratch/course'))).toBe(true);
 });
 
-test('an older folder in the clone becomes a repository when its code is checked, and one elsewhere stays as it is', async () => {
+test("dsc start says what it did, and commits only its own files, once, whatever the learner's settings are", async () => {
+  const clone = await cloneOfDsc();
+  const settings = '[user]\nuseConfigOnly = true\n[commit]\ngpgsign = true\n';
+  await writeTree(clone, { gitconfig: settings, 'mine/diary.txt': '' });
+  const start = (session: string) =>
+    dsc(['start', session, '--from-scratch', '--dir=mine'], clone, {
+      GIT_CONFIG_GLOBAL: join(clone, 'gitconfig'),
+    });
+  expect((await start('1')).stdout).toContain('mine is now a git repository with one commit');
+  expect((await start('2')).stdout).not.toContain('git repository');
+  const course = join(clone, 'mine');
+  expect(await git(course, 'log', '--format=%s')).toBe('Start the course');
+  expect(await git(course, 'ls-files', 'diary.txt', '*/main.ts')).toBe('messaging/main.ts');
+  expect(await git(course, 'config', '--local', '--list')).not.toContain('user.');
+  expect(await readFile(join(clone, 'gitconfig'), 'utf8')).toBe(settings);
+});
+
+test('a folder becomes a repository only once it is in a clone, and git clean in it spares code and backups', async () => {
   const lesson = await loadLesson(1);
-  const older = await create(await temporaryFolder());
-  await scaffold(older, lesson, ['typescript']);
-  await rm(join(older, '.git'), { recursive: true });
-  const [clone, elsewhere] = [await cloneOfDsc(), await temporaryFolder()];
-  for (const copy of [join(clone, 'dsc-course'), elsewhere]) {
-    await cp(older, copy, { recursive: true });
-    await completeWorkspace(copy, lesson);
-  }
-  expect(await survivesCleaning(clone, join(clone, 'dsc-course'))).toBe(true);
+  const elsewhere = await create(await temporaryFolder());
+  await scaffold(elsewhere, lesson, ['typescript']);
   expect(isRepository(elsewhere)).toBe(false);
+  const course = join(await cloneOfDsc(), 'dsc-course');
+  await cp(elsewhere, course, { recursive: true });
+  expect((await dsc(['verify', 'backoffMs'], course)).stderr).toContain('is now a git repository');
+  expect((await reset(course, lesson)).backup).toBeDefined();
+  expect(await git(course, 'clean', '-fd')).toBe('');
 });
 
 test('incidents and programs from scratch are committed with the course, whichever came first', async () => {
-  const course = join(await temporaryFolder(), 'dsc-course');
+  const course = join(await cloneOfDsc(), 'dsc-course');
   for (const path of ['from-scratch', '.', 'on-call/session-4']) await create(course, path);
   expect(isRepository(course)).toBe(true);
   await commit(course);
@@ -80,7 +102,8 @@ test("so does one that's committed in a fork of dsc", async () => {
 });
 
 test('without git, a course folder is an ordinary one', async () => {
+  const clone = await cloneOfDsc();
   vi.stubEnv('PATH', await temporaryFolder());
   onTestFinished(() => void vi.unstubAllEnvs());
-  expect(isRepository(await create(await temporaryFolder()))).toBe(false);
+  expect(isRepository(await create(clone, 'dsc-course'))).toBe(false);
 });
