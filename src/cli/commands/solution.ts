@@ -1,13 +1,14 @@
 import { readdir, readFile } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { join, relative, resolve } from 'node:path';
 import type { ChalkInstance } from 'chalk';
 import { deriveTree } from '../../course/derive/derive-tree.ts';
 import { type Language, parseLanguages } from '../../course/lessons/languages.ts';
 import { chooseSession, loadLesson, sessionFolder } from '../../course/lessons/sessions.ts';
+import { Backup } from '../../course/workspace/backup.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { trackOf } from '../../course/workspace/track.ts';
 import { codeFolder, requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
-import { removeFolder, writeTree } from '../../machine/files/files.ts';
+import { readText, writeTree } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
 import { printInPages } from '../output/pager.ts';
@@ -15,10 +16,7 @@ import { unbroken } from '../output/paragraph.ts';
 import { shownPath } from '../output/shown-path.ts';
 import type { OptionsOf } from '../program/program.ts';
 
-/**
- * `dsc solution`: writes a session's complete solution to a separate folder. Never touches the learner's
- * files.
- */
+/** `dsc solution`: writes a session's complete solution to a separate folder, or only compares with it. */
 export async function run(options: OptionsOf<'solution'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
   const progress = await readProgress(workspace);
@@ -34,17 +32,37 @@ export async function run(options: OptionsOf<'solution'>, context: Context): Pro
   const folder = options.out
     ? await emptyFolder(resolve(context.cwd, options.out))
     : stateFolder(workspace, 'solution', sessionFolder(lesson.number));
-  if (!options.out) await removeFolder(folder);
+  const onlyCompares = options.diff && !options.out;
+  const backup = new Backup(workspace);
   const compared: string[] = [];
   for (const language of languages) {
     const tree = await deriveTree(language, { session: lesson.number, kind: 'snapshot' });
-    await writeTree(join(folder, language), tree);
+    if (!onlyCompares) {
+      for (const file of await editedFiles(join(folder, language), tree))
+        await backup.copy(relative(workspace, file));
+      await writeTree(join(folder, language), tree);
+    }
     if (options.diff)
       compared.push(...(await differences(workspace, language, lesson.system, tree, context)));
   }
   if (options.diff) await printInPages(compared.join('\n'), context);
+  if (onlyCompares) return ExitCode.ok;
+  if (backup.folder)
+    context.say(
+      `Some of the solution's files had been changed. Those versions are in ${unbroken(shownPath(context.cwd, join(workspace, backup.folder)))}`,
+    );
   context.say(`The solution for session ${lesson.number} is in ${unbroken(shownPath(context.cwd, folder))}`);
   return ExitCode.ok;
+}
+
+/** The absolute paths of the files that writing this tree would change. */
+async function editedFiles(folder: string, tree: ReadonlyMap<string, string>): Promise<string[]> {
+  const edited: string[] = [];
+  for (const [path, content] of tree) {
+    const present = await readText(join(folder, path));
+    if (present !== undefined && present !== content) edited.push(join(folder, path));
+  }
+  return edited;
 }
 
 /** Diffs between the learner's files and the solution's, for the session's system. */
