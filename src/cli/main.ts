@@ -57,7 +57,7 @@ export async function main(argv: readonly string[], given: Context = processCont
       exitCode = await (await import('./commands/loop.ts')).run(context);
     }
     await context.written().catch(ignoreBrokenPipe);
-    await pruneCache(async () => (await import('../stack/process/environments.ts')).environmentsInUse());
+    await pruneCache(downloadsInUse);
     return exitCode;
   } catch (thrown) {
     return await fail(thrown, words, context);
@@ -65,6 +65,14 @@ export async function main(argv: readonly string[], given: Context = processCont
     const notice = cacheNotice();
     if (notice !== undefined) context.stderr.write(`${notice}\n`);
   }
+}
+
+/** What this version of dsc needs from its cache, and what running nodes do. */
+async function downloadsInUse(): Promise<string[]> {
+  const { MDBOOK_DOWNLOAD } = await import('../book/mdbook/mdbook.ts');
+  const { environmentName } = await import('../machine/python.ts');
+  const { environmentsInUse } = await import('../stack/process/environments.ts');
+  return [MDBOOK_DOWNLOAD, environmentName(), ...(await environmentsInUse())];
 }
 
 async function beforeCommand(context: Context, { saysVersion }: { saysVersion: boolean }): Promise<void> {

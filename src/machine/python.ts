@@ -1,5 +1,5 @@
 import { execFile } from 'node:child_process';
-import { createHash, hash } from 'node:crypto';
+import { hash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { readdir, readFile, symlink } from 'node:fs/promises';
 import { delimiter, dirname, join } from 'node:path';
@@ -22,6 +22,8 @@ const INSTALL_WITHIN_MS = 300_000;
 const CANDIDATES = isWindows
   ? ['py', 'python', 'python3']
   : ['python3', 'python3.14', 'python3.13', 'python3.12', 'python3.11', 'python'];
+
+const REQUIREMENTS = 'python/solutions/requirements.txt';
 
 /** The course's code needs Python 3.11. */
 const LEAST_MINOR = 11;
@@ -71,12 +73,18 @@ const PRINT_PATH_AND_VERSION = [
   'print("%d.%d.%d" % sys.version_info[:3])',
 ].join('; ');
 
-/** The machine's Python. Finding it takes a tenth of a second if a version manager is in between. */
-let found: Awaited<ReturnType<typeof findPython>> | undefined;
+interface Python {
+  path: string;
+  /** `3.13.1` */
+  version: string;
+}
+
+/** The Python of each environment that has worked in this process, by the environment's folder. */
+const working = new Map<string, Python>();
 
 /**
  * Finds or creates a virtual environment with the course's Python packages, in the user's cache. If any of its files
- * is missing or has changed, creates it again.
+ * is missing or has changed, creates it again. Only then does it matter which Python the shell has.
  * @param code a folder whose `requirements.txt` can list more packages. As in Docker, they're installed second.
  * @returns absolute path of the environment's Python
  * @throws UserError if there's no Python >= 3.11, or the packages can't be installed; the signal's reason
@@ -90,30 +98,56 @@ export async function pythonEnvironment(
   if (process.env.DSC_READY_PYTHON) return process.env.DSC_READY_PYTHON;
   const list = code && join(code, 'requirements.txt');
   const added = list ? addedRequirements(await readFile(list).catch(() => Buffer.alloc(0))) : [];
-  const wanted = await wantedEnvironment(added);
   const ownList = added.length > 0 ? list : undefined;
-  // Another dsc command might already be creating it. If so, this one waits and uses the result.
-  const prepare = async () => (await findIntact(wanted.name)) ?? install(wanted, ownList, report, signal);
-  const waiting = { waitMs: INSTALL_WITHIN_MS, ...(signal && { signal }) };
-  const directory =
-    (await findIntact(wanted.name)) ?? (await withLock(cacheFolder(), 'preparing Python', prepare, waiting));
-  await markUsed(directory);
+  const directory = await provide(
+    { name: environmentName(added), list: ownList, folder: code },
+    report,
+    signal,
+  );
   if (list) await markNeededBy(list, ownList && directory);
   return interpreter(directory);
 }
 
-/**
- * Creates an environment, in place of what's left of it.
- * @param list a `requirements.txt` with more packages than the course's
- * @returns its folder
- */
-async function install(
-  { name, base, requirements }: Awaited<ReturnType<typeof wantedEnvironment>>,
-  list: string | undefined,
+/** Like `pythonEnvironment`, with only the course's packages. @returns the environment's folder */
+export function courseEnvironment(folder: string, report: (step: string) => void): Promise<string> {
+  return provide({ name: environmentName(), list: undefined, folder }, report, undefined);
+}
+
+interface WantedEnvironment {
+  name: string;
+  /** A `requirements.txt` with more packages than the course's. */
+  list: string | undefined;
+  /** See `findPython`. */
+  folder: string | undefined;
+}
+
+/** @returns the environment's folder */
+async function provide(
+  wanted: WantedEnvironment,
   report: (step: string) => void,
   signal: AbortSignal | undefined,
 ): Promise<string> {
+  // Another dsc command might already be creating it. If so, this one waits and uses the result.
+  const prepare = async () => (await findIntact(wanted.name)) ?? install(wanted, report, signal);
+  const waiting = { waitMs: INSTALL_WITHIN_MS, ...(signal && { signal }) };
+  const directory =
+    (await findIntact(wanted.name)) ?? (await withLock(cacheFolder(), 'preparing Python', prepare, waiting));
+  await markUsed(directory);
+  return directory;
+}
+
+/**
+ * Creates an environment, in place of what's left of it.
+ * @returns its folder
+ */
+async function install(
+  { name, list, folder }: WantedEnvironment,
+  report: (step: string) => void,
+  signal: AbortSignal | undefined,
+): Promise<string> {
+  const base = await nodesPython(folder);
   const directory = cacheFolder(name);
+  working.delete(directory);
   const wasPinned = isPinned(directory);
   if (list) report('installing the packages in requirements.txt');
   else if (existsSync(directory)) report("repairing the Python environment with the course's packages");
@@ -125,7 +159,7 @@ async function install(
     return directory;
   }
   try {
-    await createEnvironment(base.path, directory, ['-r', requirements], signal);
+    await createEnvironment(base.path, directory, ['-r', packagePath(REQUIREMENTS)], signal);
     await requireImports(directory);
     if (list) {
       const pip = [interpreter(directory), ...ISOLATED, ...PIP_INSTALL, NO_TARGET, '-r', list];
@@ -146,12 +180,18 @@ async function requireImports(directory: string): Promise<void> {
   if (failed) throw notInstalled(all, CHECK_PIP);
 }
 
-/**
- * Whether the environment with the course's packages exists, and is intact. Downloads nothing.
- * @throws UserError if there's no Python >= 3.11
- */
+/** Whether the environment with the course's packages exists, and is intact. Downloads nothing. */
 export async function hasPackages(): Promise<boolean> {
-  return (await findIntact((await wantedEnvironment()).name)) !== undefined;
+  return (await findIntact(environmentName())) !== undefined;
+}
+
+/**
+ * The Python that the course's environment was made from, or else the one that it will be made from.
+ * @throws what `findPython` throws
+ */
+export async function nodesPython(folder?: string): Promise<Python> {
+  const environment = await findIntact(environmentName());
+  return working.get(environment ?? '') ?? findPython(LEAST_MINOR, folder);
 }
 
 /** Variables that keep the learner's shell from affecting Python and pip. `undefined` removes one. */
@@ -180,7 +220,7 @@ export async function runPython(python: string, args: readonly string[], signal?
 
 /** The course's own packages, as in a `requirements.txt`: `aiohttp==3.14.5`. */
 export function courseRequirements(): string[] {
-  return requirementsIn(readFileSync(packagePath('python/solutions/requirements.txt'), 'utf8'));
+  return requirementsIn(readFileSync(packagePath(REQUIREMENTS), 'utf8'));
 }
 
 function requirementsIn(text: string): string[] {
@@ -198,7 +238,7 @@ export function addedRequirements(content: Buffer): string[] {
 
 /** Finds an environment that already has all these packages, so that removing or pinning one needs no network. */
 async function findSufficient(list: string): Promise<string | undefined> {
-  const { name } = await wantedEnvironment();
+  const name = environmentName();
   for (const entry of await readdir(cacheFolder(), { withFileTypes: true })) {
     const directory = entry.isDirectory() && entry.name.startsWith(name) && (await findIntact(entry.name));
     if (!directory) continue;
@@ -209,18 +249,12 @@ async function findSufficient(list: string): Promise<string | undefined> {
   return undefined;
 }
 
-/** Each Python, and each list of packages, has its own environment. */
-async function wantedEnvironment(added: readonly string[] = []) {
-  const requirements = packagePath('python/solutions/requirements.txt');
-  found ??= await findPython();
-  const base = found;
-  const key = createHash('sha256')
-    .update(await readFile(requirements))
-    .update(base.version + base.path)
-    .digest('hex')
-    .slice(0, 12);
+/** An environment's name in the cache. Each list of packages has its own, and so does each value of DSC_PYTHON. */
+export function environmentName(added: readonly string[] = []): string {
+  // Different machines can share a home folder.
+  const key = [courseRequirements(), process.env.DSC_PYTHON, process.platform, process.arch].join();
   const suffix = added.length > 0 ? `-${hash('sha256', added.join()).slice(0, 8)}` : '';
-  return { name: `python-${key}${suffix}`, base, requirements };
+  return `python-${hash('sha256', key).slice(0, 12)}${suffix}`;
 }
 
 /**
@@ -277,17 +311,16 @@ export async function downloadWheels(
   const folder = createTemporaryFolder('wheels');
   const wheels = new Map<string, Buffer>();
   try {
-    const { name, base, requirements } = await wantedEnvironment();
     // On Debian and Ubuntu, often only a virtual environment has pip.
-    const environment = await findIntact(name);
-    const python = environment ? interpreter(environment) : base.path;
+    const environment = await findIntact(environmentName());
+    const python = environment ? interpreter(environment) : (await findPython()).path;
     const options = [
       '--only-binary=:all:',
       '--retries=1',
       `--python-version=${target.version}`,
       ...platforms,
     ];
-    const download = ['-m', 'pip', 'download', ...options, '--dest', folder, '-r', requirements];
+    const download = ['-m', 'pip', 'download', ...options, '--dest', folder, '-r', packagePath(REQUIREMENTS)];
     if ((await runPython(python, download, signal)).failed) return wheels;
     for (const file of await readdir(folder)) wheels.set(file, await readFile(join(folder, file)));
   } catch (error) {
@@ -321,7 +354,15 @@ export function backgroundPython(python: string): string {
 /** Finds an environment that still has all its files, and whose Python is still installed. */
 async function findIntact(name: string): Promise<string | undefined> {
   for (const directory of cacheFolders(name)) {
-    if (existsSync(interpreter(directory)) && (await matchesInventory(directory))) return directory;
+    if (!existsSync(interpreter(directory)) || !(await matchesInventory(directory))) continue;
+    // After an upgrade in place, as conda makes, the packages are for another version.
+    const python = working.get(directory) ?? (await askPython(interpreter(directory)));
+    const madeWith = /^version = (\d+\.\d+\.)/m.exec(
+      await readFile(join(directory, 'pyvenv.cfg'), 'utf8'),
+    )?.[1];
+    if (!python?.version.startsWith(madeWith ?? '')) continue;
+    working.set(directory, python);
+    return directory;
   }
   return undefined;
 }
@@ -334,24 +375,34 @@ function pathsToSearch(): string[] {
   return [...new Set([others.join(delimiter), PATH])];
 }
 
+/** @returns undefined unless this program is a Python that runs */
+async function askPython(
+  program: string,
+  cwd?: string,
+  PATH = process.env.PATH,
+): Promise<Python | undefined> {
+  const options = { cwd, env: { ...process.env, ...isolatingVariables(), PATH }, windowsHide: true };
+  // Every `dsc verify` gets here, and loading execa would take longer than asking.
+  const asking = promisify(execFile)(program, [...ISOLATED, '-c', PRINT_PATH_AND_VERSION], options);
+  const [path, version] = (await asking.catch(() => undefined))?.stdout.split(/\r?\n/) ?? [];
+  return path && version ? { path, version } : undefined;
+}
+
 /**
- * Finds the machine's Python. It's the same one in every folder, and whichever virtual environment is activated.
+ * Finds the machine's Python, whichever virtual environment is activated.
  * @param leastMinor 9 accepts Python 3.9 and newer
+ * @param folder where to ask as a last resort, because version managers choose by the current folder's `.python-version`
  * @throws UserError if there's none that's new enough
  */
-export async function findPython(leastMinor = LEAST_MINOR): Promise<{ path: string; version: string }> {
+export async function findPython(leastMinor = LEAST_MINOR, folder?: string): Promise<Python> {
   const wanted = process.env.DSC_PYTHON;
-  // Version managers look for `.python-version` in the current folder, and uv writes that file, too.
-  const cwd = wanted ? undefined : packagePath();
-  for (const PATH of wanted ? [process.env.PATH] : pathsToSearch()) {
-    const options = { cwd, env: { ...process.env, ...isolatingVariables(), PATH }, windowsHide: true };
+  const folders = folder ? [packagePath(), folder] : [packagePath()];
+  const places = folders.flatMap((cwd) => pathsToSearch().map((PATH) => ({ cwd, PATH })));
+  for (const { cwd, PATH } of wanted ? [{ cwd: undefined, PATH: undefined }] : places) {
     for (const candidate of wanted ? [wanted] : CANDIDATES) {
-      // Every `dsc verify` gets here, and loading execa would take longer than asking.
-      const asking = promisify(execFile)(candidate, [...ISOLATED, '-c', PRINT_PATH_AND_VERSION], options);
-      const result = await asking.catch(() => undefined);
-      const [path, version] = result?.stdout.split(/\r?\n/) ?? [];
-      const [major = 0, minor = 0] = version?.split('.').map(Number) ?? [];
-      if (path && version && (major > 3 || (major === 3 && minor >= leastMinor))) return { path, version };
+      const python = await askPython(candidate, cwd, PATH);
+      const [major = 0, minor = 0] = python?.version.split('.').map(Number) ?? [];
+      if (python && (major > 3 || (major === 3 && minor >= leastMinor))) return python;
     }
   }
   throw new UserError(`dsc found no Python 3.${leastMinor} or newer.`, {

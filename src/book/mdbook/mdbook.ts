@@ -18,6 +18,9 @@ import { repositoryLinks } from './repository.ts';
 /** Exactly this version, because even minor versions of mdBook change the syntax of pages. */
 const MDBOOK_VERSION = '0.5.4';
 
+/** Its name in dsc's cache. */
+export const MDBOOK_DOWNLOAD = `mdbook-${MDBOOK_VERSION}`;
+
 /** How long to wait for another dsc to install mdBook, ms. Compiling it with cargo takes minutes. */
 const INSTALL_WITHIN_MS = 900_000;
 
@@ -42,7 +45,7 @@ export function renderedBook(): string {
  */
 export async function findMdbook(report: Report, signal?: AbortSignal): Promise<string> {
   if ((await versionOf('mdbook')) === MDBOOK_VERSION) return 'mdbook';
-  const folder = cacheFolder(`mdbook-${MDBOOK_VERSION}`);
+  const folder = cacheFolder(MDBOOK_DOWNLOAD);
   // Where pip puts it, and where cargo does.
   const places = [inEnvironment(folder, 'mdbook'), join(folder, 'bin', 'mdbook')];
   await markUsed(folder);

@@ -5,7 +5,7 @@ import { findWorkspace, stateFolder } from '../../course/workspace/workspace.ts'
 import { withLock } from '../../machine/files/lock.ts';
 import { howToReinstall, missingPackages } from '../../machine/installation.ts';
 import { isBundled, packagePath } from '../../machine/package-root.ts';
-import { findPython, hasPackages } from '../../machine/python.ts';
+import { hasPackages, nodesPython } from '../../machine/python.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
@@ -44,7 +44,7 @@ export async function run(options: OptionsOf<'doctor'>, context: Context): Promi
     ...installation(),
     ...(isBundled ? [] : [UNBUNDLED]),
     ...(await docker(options, context)),
-    await python(),
+    await python(context.cwd),
     memory(),
     await disk(context.cwd),
     ...(await workspace(context.cwd)),
@@ -64,7 +64,7 @@ export async function run(options: OptionsOf<'doctor'>, context: Context): Promi
 async function prepare({ json }: OptionsOf<'doctor'>, context: Context): Promise<Finding[]> {
   const { prepareMachine } = await import('../session/prepare.ts');
   const progress = await ProgressLine.create(context, json);
-  return prepareMachine(progress.step, context.signal).finally(() => progress.stop());
+  return prepareMachine(context.cwd, progress.step, context.signal).finally(() => progress.stop());
 }
 
 function installation(): Finding[] {
@@ -85,9 +85,9 @@ async function docker({ json }: OptionsOf<'doctor'>, context: Context): Promise<
   return [{ subject: 'Docker', state: 'note', text, fix: engine.fix }];
 }
 
-async function python(): Promise<Finding> {
+async function python(cwd: string): Promise<Finding> {
   try {
-    const { version, path } = await findPython();
+    const { version, path } = await nodesPython(cwd);
     if (await hasPackages()) return good('Python', `${version} at ${path}, with the course's packages`);
     const text = `${version} at ${path}, but the course's packages are missing. TypeScript works without them.`;
     return { subject: 'Python', state: 'note', text, fix: 'dsc doctor --prepare downloads them.' };

@@ -6,7 +6,7 @@ import { LANGUAGE_NAMES, type Language } from '../../course/lessons/languages.ts
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import { pin } from '../../machine/files/prune-cache.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { environmentOf, findPython, pythonEnvironment } from '../../machine/python.ts';
+import { courseEnvironment, nodesPython } from '../../machine/python.ts';
 import { hasSignals } from '../../machine/system.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { UserError } from '../../machine/user-error.ts';
@@ -27,7 +27,7 @@ const NO_DOWNLOADS = { DSC_OFFLINE: '1', PIP_NO_INDEX: '1', npm_config_offline: 
  * Fetches all that the guided sessions need, and then checks our nodes with downloads turned off.
  * @returns a finding for each part, and then one that sums them up. If a part fails, the others are still prepared.
  */
-export async function prepareMachine(report: Report, signal: AbortSignal): Promise<Finding[]> {
+export async function prepareMachine(cwd: string, report: Report, signal: AbortSignal): Promise<Finding[]> {
   const findings: Finding[] = [];
   const attempt = async (what: string, work: () => Promise<void>) => {
     report(`preparing ${what}`);
@@ -46,11 +46,12 @@ export async function prepareMachine(report: Report, signal: AbortSignal): Promi
     if (!existsSync(join(renderedBook(), 'index.html'))) await buildMissingBook(signal, report);
   });
   const engine = await findEngine(process.env);
-  const python = await findPython().catch(rethrowIfBug);
+  const python = await nodesPython(cwd).catch(rethrowIfBug);
   const languages: Language[] = python ? ['typescript', 'python'] : ['typescript'];
   for (const lang of languages) {
     await attempt(`${LANGUAGE_NAMES[lang]}, in virtual time and as processes`, async () => {
-      if (lang === 'python') await preparePython(report);
+      // The class might be months away, and another version of dsc could prune the cache.
+      if (lang === 'python') await pin(await courseEnvironment(cwd, report));
       await runSmokeTest({ lang, simulated: true }, signal);
       await runSmokeTest({ lang, live: true, runtime: 'process' }, signal);
     });
@@ -66,11 +67,6 @@ export async function prepareMachine(report: Report, signal: AbortSignal): Promi
     ? { subject: 'Ready', state: 'good', text: `for a class without a network, in ${names}` }
     : { subject: 'Not ready', state: 'bad', text: 'fix what failed above, and run this command again' };
   return [...findings, summary];
-}
-
-/** Creates the Python environment, and exempts it from cache pruning, because the class might be months away. */
-async function preparePython(report: Report): Promise<void> {
-  await pin(environmentOf(await pythonEnvironment(report)));
 }
 
 /**

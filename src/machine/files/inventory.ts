@@ -17,8 +17,8 @@ export async function writeInventory(folder: string): Promise<void> {
   await atomicWrite(join(folder, INVENTORY), JSON.stringify(inventory));
 }
 
-/** Node's own `recursive` would follow links, and list everything in `lib` again under `lib64`. */
-function filesIn(folder: string): string[] {
+/** The absolute paths of all files below a folder. Unlike Node's own `recursive`, this follows no links. */
+export function filesIn(folder: string): string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
     if (entry.isDirectory()) return filesIn(path);

@@ -1,12 +1,13 @@
 /** Keeps dsc's cache from growing forever. Whatever is removed here is made again when it's needed. */
 import { hash } from 'node:crypto';
-import { existsSync, lstatSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, lstatSync, rmSync } from 'node:fs';
 import { mkdir, readdir, realpath, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import * as v from 'valibot';
 import { temporaryName } from './atomic-write.ts';
 import { cacheFolders } from './cache-folder.ts';
 import { move, removeFolder } from './files.ts';
+import { filesIn } from './inventory.ts';
 import { readCache } from './json-file.ts';
 
 const HOUR_MS = 3_600_000;
@@ -81,7 +82,7 @@ export async function pin(folder: string): Promise<void> {
 
 /**
  * Removes what hasn't been used for a long time. Does nothing if it has run within the last hour.
- * @param findInUse returns the names of the downloads that running nodes depend on; called only if one would be removed
+ * @param findInUse returns the names of the downloads that this dsc or running nodes need; called only if one would be removed
  */
 export async function pruneCache(findInUse: () => Promise<readonly string[]>): Promise<void> {
   for (const cache of cacheFolders()) {
@@ -107,9 +108,9 @@ async function takeTurn(cache: string): Promise<boolean> {
 
 /** Keeps the files that were used last, up to the limits. With thousands of files, synchronous calls are much faster. */
 function pruneCompiled(folder: string): void {
-  const names = existsSync(folder) ? readdirSync(folder, { recursive: true, encoding: 'utf8' }) : [];
+  if (!lstatSync(folder, { throwIfNoEntry: false })?.isDirectory()) return;
   const files: { path: string; size: number; usedAt: number }[] = [];
-  for (const path of names.map((name) => join(folder, name))) {
+  for (const path of filesIn(folder)) {
     const found = lstatSync(path, { throwIfNoEntry: false });
     if (found?.isFile())
       files.push({ path, size: found.size, usedAt: Math.max(found.atimeMs, found.mtimeMs) });
@@ -154,9 +155,9 @@ async function isUnused(
 ): Promise<boolean> {
   if (!existsSync(folder)) return true;
   const name = basename(await realpath(folder));
-  const keptMs = FOR_A_LIST.test(name) && !needed.includes(name) ? UNNEEDED_KEPT_MS : DOWNLOAD_KEPT_MS;
+  const keptMs = FOR_A_LIST.test(name) ? UNNEEDED_KEPT_MS : DOWNLOAD_KEPT_MS;
   const isOld = async () => Date.now() - (await stat(folder)).mtimeMs > keptMs;
-  if (isPinned(folder) || !(await isOld())) return false;
+  if (isPinned(folder) || needed.includes(name) || !(await isOld())) return false;
   const inUse = await findInUse();
   // Another command might have begun to use it in the meantime.
   return !inUse.includes(name) && isOld();

@@ -1,8 +1,10 @@
 import { mkdir, readdir, rm, symlink, truncate, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { MDBOOK_DOWNLOAD } from '../../../src/book/mdbook/mdbook.ts';
 import { cacheFolder } from '../../../src/machine/files/cache-folder.ts';
 import { markNeededBy, markUsed, pin, pruneCache } from '../../../src/machine/files/prune-cache.ts';
+import { environmentName } from '../../../src/machine/python.ts';
 import { environmentsInUse, recordEnvironment } from '../../../src/stack/process/environments.ts';
 import { registerStack, unregisterStack } from '../../../src/stack/registry.ts';
 import { dsc } from '../../support/dsc.ts';
@@ -53,7 +55,7 @@ test('the environment for a requirements.txt goes a day after no such file needs
   };
   await need('changed', 'python-0a-01');
   await need('changed', 'python-0a-02', 0);
-  await need('changed', 'python-0a-03', 60);
+  await need('changed', 'python-0a-03', 200);
   await need('shared', 'python-0a-04');
   await need('emptied', 'python-0a-04');
   await need('emptied', 'python-0a-05');
@@ -98,5 +100,25 @@ test.each([
     await compiled('newer', 1, megabytes);
     await pruneCache(environmentsInUse);
     expect(await readdir(cacheFolder('compiled', 'v24'))).toEqual(['newer']);
+  },
+);
+
+test('what this version needs stays, however long it goes unused', async () => {
+  const needed = [MDBOOK_DOWNLOAD, environmentName()];
+  for (const name of needed) await download(name, 900);
+  await dsc(['list'], await temporaryFolder());
+  expect(await downloads()).toEqual(needed);
+});
+
+test.each(['compiled', 'compiled/v24'])(
+  "if %s is a link, the files behind it aren't touched",
+  async (path) => {
+    const elsewhere = await temporaryFolder();
+    await writeFile(join(elsewhere, 'old'), '');
+    await lastUsed(join(elsewhere, 'old'), 40);
+    await mkdir(cacheFolder(path, '..'), { recursive: true });
+    await symlink(elsewhere, cacheFolder(path), 'junction');
+    await pruneCache(environmentsInUse);
+    expect(await readdir(elsewhere)).toEqual(['old']);
   },
 );
