@@ -1,4 +1,5 @@
 import { copyFileSync, existsSync, realpathSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { basename, delimiter, extname, resolve } from 'node:path';
 
 /* Which operating system this is. Other folders ask what it can do instead. */
@@ -35,7 +36,7 @@ const INHERITED =
 /** The least that Node and Python need from the environment. In dsc's own base images, that includes their libraries. */
 export function searchPaths(): NodeJS.ProcessEnv {
   const { PATH, LD_LIBRARY_PATH } = process.env;
-  return { PATH, ...(LD_LIBRARY_PATH && { LD_LIBRARY_PATH }) };
+  return { PATH, TMPDIR: tmpdir(), ...(LD_LIBRARY_PATH && { LD_LIBRARY_PATH }) };
 }
 
 /** What a program needs from the user's environment. On Windows, Node adds the variables that the system needs. */

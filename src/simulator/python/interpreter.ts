@@ -1,7 +1,6 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { closeSync, existsSync, openSync, readSync, realpathSync, rmSync, writeSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createTemporaryFolder } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
@@ -16,7 +15,7 @@ const NEWLINE = '\n'.charCodeAt(0);
 const buffer = Buffer.alloc(1024 * 1024);
 
 /** The hash seed keeps sets in the same order in every run. */
-export const ENVIRONMENT = { ...searchPaths(), ...PYTHON_SETTINGS, PYTHONHASHSEED: '0', TMPDIR: tmpdir() };
+export const ENVIRONMENT = { ...searchPaths(), ...PYTHON_SETTINGS, PYTHONHASHSEED: '0' };
 
 const THREAD_ID = threadId();
 
