@@ -1,11 +1,12 @@
 import { CommanderError } from 'commander';
+import { findIncident, refuseRoot } from '../course/workspace/workspace.ts';
 import { cacheNotice } from '../machine/files/cache-folder.ts';
 import { pruneCache } from '../machine/files/prune-cache.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import { type Context, changed, processContext } from './context.ts';
 import { BrokenPipe } from './program/interruption.ts';
 import { buildProgram, type CommandName, type Dispatch, type OptionsOf } from './program/program.ts';
-import { mentionOtherVersion } from './session/upgrade.ts';
+import { currentWorkspace, mentionOtherVersion } from './session/upgrade.ts';
 
 /**
  * Errors that mean a command ended early: Ctrl-C in a prompt or during its work, or a reader that closed the
@@ -15,6 +16,9 @@ const INTERRUPTED = new Set(['ExitPromptError', 'AbortError', BrokenPipe.name]);
 
 /** These commands ask about an upgrade themselves, or don't use the course folder. */
 const SAYS_NO_VERSION = new Set<CommandName>(['start', 'next', 'reset', 'completion', 'grade']);
+
+/** These commands leave nothing in a course folder that its owner couldn't change. */
+const ALLOWED_AS_ROOT = new Set<CommandName>(['completion', 'grade', 'list', 'logs', 'stop']);
 
 /** These commands work on the learner's own code, so they behave differently in an incident's folder. */
 const ABOUT_OWN_CODE: readonly CommandName[] = [
@@ -47,6 +51,7 @@ export async function main(argv: readonly string[], given: Context = processCont
   const dispatch: Dispatch = async (command, options) => {
     const isJson = 'json' in options && options.json;
     await beforeCommand(context, { saysVersion: !SAYS_NO_VERSION.has(command) && !isJson });
+    if (!ALLOWED_AS_ROOT.has(command)) await requireOwnFolder(context);
     const { run } = await loadCommand(command);
     exitCode = (await runOnCall(command, options, context)) ?? (await run(options, context));
   };
@@ -54,6 +59,7 @@ export async function main(argv: readonly string[], given: Context = processCont
     if (words.length > 0) await buildProgram(dispatch, context).parseAsync(words, { from: 'user' });
     else {
       await beforeCommand(context, { saysVersion: true });
+      await requireOwnFolder(context);
       exitCode = await (await import('./commands/loop.ts')).run(context);
     }
     await context.written().catch(ignoreBrokenPipe);
@@ -80,6 +86,11 @@ async function beforeCommand(context: Context, { saysVersion }: { saysVersion: b
   if (saysVersion) await mentionOtherVersion(context);
 }
 
+async function requireOwnFolder(context: Context): Promise<void> {
+  const workspace = await currentWorkspace(context);
+  if (workspace) refuseRoot(workspace);
+}
+
 /** In an incident's folder, runs that folder's variant of a command. @returns undefined if it should run as usual */
 async function runOnCall(
   command: CommandName,
@@ -87,7 +98,6 @@ async function runOnCall(
   context: Context,
 ): Promise<ExitCode | undefined> {
   if (!ABOUT_OWN_CODE.includes(command)) return undefined;
-  const { findIncident } = await import('../course/workspace/workspace.ts');
   if (!(await findIncident(context.cwd))) return undefined;
   return (await import('./on-call/in-incident.ts')).runInIncident(command, options, context);
 }

@@ -21,8 +21,7 @@ export async function until<T>(
     if (isLast) {
       throw new UserError(`dsc waited ${options.withinMs} ms for ${options.what}, but it never happened.`, {
         code: 'waited-in-vain',
-        why: 'This machine is very busy, or something on it is stuck.',
-        fix: 'Close some programs, and then run the command again.',
+        fix: 'Run the command again. If this machine is busy, close some programs first.',
       });
     }
     await new Promise((resolve) => setTimeout(resolve, options.everyMs ?? 20));

@@ -115,10 +115,10 @@ export async function findObserved(workspace: string): Promise<Observed | undefi
 export async function requireStack(cwd: string): Promise<{ target: SessionTarget; stack: Stack }> {
   const target = await findTarget(cwd);
   const stack = await findStack(target);
-  if (stack) return { target, stack };
+  if (stack && !(await stack.isGone())) return { target, stack };
   const start = `dsc start session-${target.lesson.number}`;
   const runtime = await reopenRuntime('process', target.project, target.home);
-  if (Object.keys(await runtime.states()).length > 0) {
+  if (Object.values(await runtime.states()).some(({ status }) => status !== 'exited')) {
     await throwLostRecord(target.home, `${start}   (starts them again)`);
   }
   const isEmpty = target.track.isEmpty(target.workspace, target.lesson);

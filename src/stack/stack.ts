@@ -155,6 +155,14 @@ export class Stack extends BareStack {
     return this.model.project;
   }
 
+  /** Whether only its record is left, as after a reboot. If its proxy still runs, killed nodes can be restarted. */
+  async isGone(): Promise<boolean> {
+    const states = Object.values(await this.runtime.states());
+    if (this.isByHand || states.some(({ status }) => status === 'running' || status === 'paused'))
+      return false;
+    return !(await this.proxyResponds());
+  }
+
   /** Rebuilds the code after a change. Running nodes keep the old code until they're restarted. */
   async prepare(report: Report, signal?: AbortSignal): Promise<void> {
     const code = await versionsOf(this.model.services);

@@ -2,14 +2,15 @@ import { once } from 'node:events';
 import type { Writable } from 'node:stream';
 import type { ChalkInstance } from 'chalk';
 import { ExitCode } from '../../machine/user-error.ts';
-import { requireStack } from '../../session/session-target.ts';
+import { findStack, findTarget, requireStack } from '../../session/session-target.ts';
 import { parseTrace, traceWords } from '../../systems/trace-line.ts';
 import type { Context } from '../context.ts';
 import type { OptionsOf } from '../program/program.ts';
 
 /** `dsc logs`: shows the nodes' output, with each node's name in front. Trace lines become sentences. */
 export async function run(options: OptionsOf<'logs'>, context: Context): Promise<ExitCode> {
-  const { stack } = await requireStack(context.cwd);
+  // After a reboot, nothing is running, but the output is still there.
+  const stack = (await findStack(await findTarget(context.cwd))) ?? (await requireStack(context.cwd)).stack;
   const nodes = options.node === undefined ? stack.services : [options.node];
   for (const node of nodes) stack.url(node);
   const width = Math.max(...nodes.map((node) => node.length));

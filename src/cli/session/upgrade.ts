@@ -20,7 +20,8 @@ export async function mentionOtherVersion(context: Context): Promise<void> {
   context.stderr.write(`${paragraph('', `${compared(versions)} ${next}`, context.widthOfErrors)}\n`);
 }
 
-async function currentWorkspace(context: Context): Promise<string | undefined> {
+/** The course folder that a command was typed in, if any. */
+export async function currentWorkspace(context: Context): Promise<string | undefined> {
   try {
     return await findWorkspace(context.cwd);
   } catch {

@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { mkdir, realpath } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
@@ -78,10 +78,23 @@ export async function requireWorkspace(from: string): Promise<string> {
   });
 }
 
+/** @throws UserError `other-user` if this is root, and another user has created the workspace */
+export function refuseRoot(workspace: string): void {
+  if (process.getuid?.() !== 0) return;
+  const owner = statSync(join(workspace, MANIFEST_FILE), { throwIfNoEntry: false })?.uid ?? 0;
+  if (owner === 0) return;
+  throw new UserError("dsc is running as root, but this course folder is another user's.", {
+    code: 'other-user',
+    why: "That user couldn't edit the files that root creates, or stop its nodes.",
+    fix: `Run the command without sudo, as the owner of ${MANIFEST_FILE}. If Docker needs root, use --runtime process.`,
+    exitCode: ExitCode.usage,
+  });
+}
+
 /**
  * Creates a workspace that has no files of any session yet, unless there already is one.
  * @returns its absolute path without symbolic links
- * @throws UserError `folder-in-use` if the folder contains another project
+ * @throws UserError `folder-in-use` if the folder contains another project; what `refuseRoot` throws
  */
 export async function createWorkspace(
   directory: string,
@@ -94,6 +107,7 @@ export async function createWorkspace(
     if (taken.length > 0) throw folderInUse(directory, taken);
   }
   await mkdir(directory, { recursive: true });
+  refuseRoot(directory);
   const workspace = await realpath(directory);
   if (isNew) await writeAssistantFiles(workspace, workspaceAround(dirname(workspace)));
   await updateProgress(workspace, (progress) => {

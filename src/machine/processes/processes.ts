@@ -110,3 +110,12 @@ export function suspendSelf(continued: () => void): void {
   process.once('SIGCONT', continued);
   process.kill(0, 'SIGTSTP');
 }
+
+/** Whether the system forbids this user to signal a process. */
+export function belongsToOtherUser({ pid }: ProcessIdentity): boolean {
+  try {
+    return !process.kill(pid, 0);
+  } catch (error) {
+    return (error as NodeJS.ErrnoException).code === 'EPERM';
+  }
+}

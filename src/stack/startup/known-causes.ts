@@ -44,6 +44,10 @@ export const EXTRA_ARGUMENT = /(unexpected( extra)?|unrecognized) argument|too m
 const CAUSES: readonly [RegExp, Explain][] = [
   [/^Cannot find module '(.+)' imported from (.+)$/, missingFile],
   [/^Directory import '(.+)' is not supported .*imported from (.+)$/, importedFolder],
+  [
+    /^Cannot find package '.+[\\/]node_modules[\\/]((?:@.+?[\\/])?.+?)[\\/].*' imported from (.+)$/,
+    packageWithoutCode,
+  ],
   [/^Cannot find package '(.+)' imported from (.+)$/, missingPackage],
   [
     /^Package subpath .+[\\/]node_modules[\\/](.+)[\\/]package\.json imported from (.+)$/,
@@ -60,6 +64,7 @@ const CAUSES: readonly [RegExp, Explain][] = [
     () => ({ fix: "Nodes get their system's name as an argument, so start a file that accepts it." }),
   ],
   [/^No module named '(.+)'$/, missingModule],
+  [/^source code (string )?cannot contain null bytes$/, notUtf8],
   [/^cannot import name '(.+?)' from '(.+?)'/, missingName],
   [/^'?([A-Z][A-Z0-9_]{2,})'?(?: is missing| is not .*| has an entry .*| names .*)?$/, wrongSetting],
 ];
@@ -130,6 +135,16 @@ async function missingPackage({ groups: [name = '', importer], code }: Found): P
   return { message, place, fix: fix + (await dockerfileNote(code, 'package.json')) };
 }
 
+/** Editors suggest imports from packages that have only types, such as `undici-types`. */
+async function packageWithoutCode({ groups: [folder = '', importer], code }: Found): Promise<Cause> {
+  const name = withSlashes(folder);
+  return {
+    message: `The package '${name}' has no code to import`,
+    place: await importOf(name, code, importer),
+    fix: 'Remove this import. If you need a type from it, write: import type { ... }',
+  };
+}
+
 async function missingPartOfPackage({ groups: [name = '', importer], code }: Found): Promise<Cause> {
   return { place: await importOf(name, code, importer) };
 }
@@ -142,6 +157,8 @@ async function importedJson({ groups: [target = ''], code }: Found): Promise<Cau
 
 async function missingExport({ groups: [module = '', name = ''], code, place }: Found): Promise<Cause> {
   if (!place || !module.startsWith('.')) return {};
+  const empty = await emptyFile(join(dirname(place.file), module), code);
+  if (empty) return empty;
   const declared = await code.search([join(dirname(place.file), module)], (source) =>
     typeScriptOutline(source).declarations.find(
       (each) => each.name === name && each.kind === 'type' && !each.signature.startsWith('class'),
@@ -188,6 +205,8 @@ async function missingModule({ groups: [name = ''], code }: Found): Promise<Caus
   if (rest.length > 0 && existsSync(join(code.folder, first))) {
     return { fix: await whatIsThere(join(code.folder, first, ...rest.slice(0, -1)), '.py', code) };
   }
+  if (first === basename(code.folder))
+    return { fix: `Imports start inside the folder ${first}, so remove "${first}." from this one.` };
   const requirements = `${basename(code.folder)}/requirements.txt`;
   const fix = `If the name is right, add its package to ${requirements}, and dsc will install it.`;
   return { fix: fix + (await dockerfileNote(code, 'requirements.txt')) };
@@ -195,7 +214,31 @@ async function missingModule({ groups: [name = ''], code }: Found): Promise<Caus
 
 /** In `from messaging import retry`, the name can be a module. */
 async function missingName({ groups: [name = '', from = ''], code }: Found): Promise<Cause> {
-  return { fix: await howToRestore(join(code.folder, ...from.split('.'), name), code) };
+  const module = join(code.folder, ...from.split('.'));
+  return (await emptyFile(`${module}.py`, code)) ?? { fix: await howToRestore(join(module, name), code) };
+}
+
+/** If an imported file is empty, the mistake isn't where it's imported. @returns undefined for any other file */
+async function emptyFile(file: string, code: OwnCode): Promise<Cause | undefined> {
+  if (!existsSync(file) || (await code.lines(file)).join('').trim() !== '') return undefined;
+  return {
+    place: startOf(file, code),
+    fix: `${code.within(file)} is empty. Undo your last edit, or save the file again.`,
+  };
+}
+
+/** Python names the file that has the import, rather than the one that it couldn't read. */
+async function notUtf8({ code }: Found): Promise<Cause> {
+  for (const file of await code.files('.py')) {
+    if (!(await readFile(file)).includes(0)) continue;
+    const fix = `Save ${code.within(file)} as UTF-8. It has null bytes, as a file in UTF-16 does.`;
+    return { place: startOf(file, code), fix };
+  }
+  return {};
+}
+
+function startOf(file: string, code: OwnCode): CodePlace {
+  return code.place(file, 1, { column: 1, width: 1, source: '' });
 }
 
 /**

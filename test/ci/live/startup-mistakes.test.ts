@@ -26,6 +26,12 @@ const MISTAKES: Record<'ts' | 'py', Record<string, Mistake>> = {
       message: "Error: Cannot find module './retry'",
       underlined: './retry',
     },
+    'a package with only types': {
+      first: "import { Agent } from 'undici-types';",
+      message: "The package 'undici-types' has no code",
+      underlined: 'undici-types',
+      fix: 'Remove this import',
+    },
     'type stripping': {
       last: 'enum Color { Red }',
       message: 'SyntaxError: TypeScript enum is not supported in strip-only mode',
@@ -71,6 +77,12 @@ const MISTAKES: Record<'ts' | 'py', Record<string, Mistake>> = {
       first: 'from messaging.retri import x',
       message: "ModuleNotFoundError: No module named 'messaging.retri'",
       underlined: 'from',
+    },
+    'an import from the course folder': {
+      first: 'from python.shared import trace',
+      message: "No module named 'python'",
+      underlined: 'from',
+      fix: 'remove "python."',
     },
     'types that do not exist': {
       last: 'def f(x: Color) -> None: ...',
@@ -123,6 +135,12 @@ describe.each(['ts', 'py'] as const)('start and verify report a mistake in %s im
   afterAll(async () => {
     await dsc(['stop'], workspace);
     await rm(dirname(workspace), { recursive: true });
+  });
+
+  test.each(['empty', 'in UTF-16'])('a file that is %s', async (kind) => {
+    await writeFile(join(workspace, name), kind === 'empty' ? '' : `\ufeff${source}`, 'utf16le');
+    expect((await dsc(start, workspace)).stderr).toContain(`${name}:1:`);
+    expect((await dsc(['verify'], workspace)).stdout).toContain(`${name}:1:`);
   });
 
   test.each(Object.entries(MISTAKES[lang]))('%s', async (kind, mistake) => {

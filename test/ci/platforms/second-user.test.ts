@@ -8,7 +8,9 @@ import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { userName } from '../../../src/machine/this-user.ts';
+import { courseIn } from '../../support/course-folder.ts';
 import { dscIn, json, spawnDsc } from '../../support/dsc.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
 
 // The learner is root, who runs the tests. The stranger is `nobody`, and uses only the
@@ -196,4 +198,14 @@ server.serve_forever()`;
     expect(requests).toContain('GET');
     expect(requests).not.toContain(secretOf(book));
   });
+});
+
+test("root leaves nothing of its own in another user's course folder", async () => {
+  const course = await courseIn(await temporaryFolder(), '1');
+  await execa`chown -R ${STRANGER.uid} ${course}`;
+  const refused = { exitCode: 2, stderr: expect.stringContaining('without sudo') };
+  expect(await spawnDsc(['verify'], course)).toMatchObject(refused);
+  expect(await spawnDsc(['start', '2', '--dir', course], '/')).toMatchObject(refused);
+  expect(await spawnDsc(['stop'], course)).toMatchObject({ exitCode: 0 });
+  expect((await execa`find ${course} -uid 0`).stdout).toBe('');
 });

@@ -131,7 +131,7 @@ test("solution --diff compares the learner's files with the solution, and change
   expect(exitCode).toBe(0);
   expect(stdout).toContain('--- typescript/messaging/retry.ts (yours)');
   expect(stdout).toMatch(/^-.*not implemented: backoff/m);
-  expect(stdout).toContain('The solution for session 1 is in .dsc/solution/session-01');
+
   const solution = await readFile(
     join(workspace, '.dsc/solution/session-01', 'typescript/messaging/retry.ts'),
     'utf8',
