@@ -132,6 +132,7 @@ test("solution --diff compares the learner's files with the solution, and change
   expect(stdout).toContain('--- typescript/messaging/retry.ts (yours)');
   expect(stdout).toMatch(/^-.*not implemented: backoff/m);
 
+  expect((await dsc(['solution'], workspace)).stdout).toContain('is in .dsc/solution/session-01');
   const solution = await readFile(
     join(workspace, '.dsc/solution/session-01', 'typescript/messaging/retry.ts'),
     'utf8',
