@@ -1,6 +1,6 @@
 /** The list of learners and their work, which is settled before anyone is judged. */
 import { hash } from 'node:crypto';
-import { relative } from 'node:path';
+import { basename, relative } from 'node:path';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import type { Assignment } from './assignment.ts';
 import type { Row } from './grades.ts';
@@ -39,7 +39,7 @@ export interface Course {
 /** Reads an upload. Nothing in it is run. @param earlier the rows of earlier runs */
 export async function enroll(upload: Upload, earlier: readonly Row[], course: Course): Promise<Enrolled> {
   const place = relative(course.output, upload.place);
-  let people = upload.isDoubtful ? separateUploads(upload.handedIn) : [];
+  let people = upload.isDoubtful ? separateUploads(upload, earlier) : [];
   const noteVersions: NoteVersions = (paths, usual) => {
     const found = peopleIn(upload, paths, usual);
     if (found.length > people.length) people = found;
@@ -76,8 +76,15 @@ function peopleIn(
   return groups.map((group) => ownersAmong(group, usual)).find(({ length }) => length >= least) ?? [];
 }
 
-/** The files that could each be a whole upload, if there are several: archives, and files with the same name. */
-function separateUploads(handedIn: readonly string[]): string[] {
+/**
+ * The files that could each be one person's upload, if there are several: archives, files with the same name, or one that
+ * would replace another file's grade.
+ */
+function separateUploads(upload: Upload, earlier: readonly Row[]): string[] {
+  const { handedIn, place } = upload;
+  const before = earlier.find((row) => labelOf(row) === labelOf(upload));
+  if (before && basename(before.place) !== basename(place))
+    return [basename(place), `the grade for ${basename(before.place)}`];
   const found = handedIn.filter(
     (name) => isArchive(name) || handedIn.indexOf(name) !== handedIn.lastIndexOf(name),
   );

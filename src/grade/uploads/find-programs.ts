@@ -35,7 +35,7 @@ export async function findPrograms(
   const isNamed = (folder: string) => posix.basename(folder) === lesson.system;
   const isCandidate = (folder: string) =>
     !folder.split('/').includes('backups') && (isNamed(folder) || !taken.includes(posix.basename(folder)));
-  const folders = programFolders([...files.keys()]).filter(isCandidate);
+  const folders = programFolders([...files.keys()], lesson.system).filter(isCandidate);
   const named = folders.filter(isNamed);
   const unnamed = folders.filter((folder) => !isNamed(folder));
   noteVersions([...named, ...unnamed.filter((folder) => !foldersAbove(folder).some(isNamed))], lesson.system);
@@ -57,15 +57,19 @@ export async function findPrograms(
   });
 }
 
-/** The folders with a `program.json` or a Dockerfile, and outside of those, the outermost ones with a file like `main.py`. */
-function programFolders(paths: readonly string[]): string[] {
+/** The folders with a `program.json` or a Dockerfile, and those with a file like `main.py` that aren't part of another. */
+function programFolders(paths: readonly string[], system: string): string[] {
   const foldersWith = (...names: string[]) =>
     paths.filter((path) => names.includes(posix.basename(path))).map(folderOf);
-  const described = foldersWith(COMMANDS_FILE, 'Dockerfile');
-  const all = new Set([...described, ...foldersWith(...LANGUAGE_BY_FILE.keys())]);
-  const isOutermost = (folder: string) =>
-    foldersAbove(folder).every((above) => above === folder || !all.has(above));
-  return [...new Set([...described, ...[...all].filter(isOutermost)])];
+  const described = new Set(foldersWith(COMMANDS_FILE, 'Dockerfile'));
+  const bare = new Set(foldersWith(...LANGUAGE_BY_FILE.keys()));
+  const isPart = (folder: string) => {
+    const above = foldersAbove(folder).slice(0, -1);
+    // A stray script high above a class's folders doesn't make them one program.
+    const near = posix.basename(folder) === system ? above.slice(-1) : above;
+    return above.some((each) => described.has(each)) || near.some((each) => bare.has(each));
+  };
+  return [...new Set([...described, ...[...bare].filter((folder) => !isPart(folder))])];
 }
 
 /** Whether these files are the empty program of some language. */

@@ -1,3 +1,5 @@
+import { isArchive } from './archives.ts';
+
 /** Reads the names that a learning management system (LMS) gives to the files in its "download all". */
 
 /** `leeann_LATE_4711_90210_retry.ts`: the user's id, and then the attachment's. Text and links have no attachment. */
@@ -65,10 +67,14 @@ function fromCanvasOrMoodle(names: readonly string[]): (LmsName | undefined)[] {
   // In a download from Canvas, each learner's files begin with another name, and have another id.
   const isCommon = (field: 'name' | 'id', value: string) =>
     parsed.filter((each) => each?.[field] === value).length >= parsed.filter(Boolean).length / 2;
+  // And few of them hand in more than one archive.
+  const archives = parsed.filter((each) => isArchive(each?.file ?? ''));
+  const haveManyArchives = archives.length > 1.5 * new Set(archives.map((each) => each?.id)).size;
   return parsed.map((groups) => {
     const { name, id = '', attachment, file = '' } = groups ?? {};
     if (!name || (attachment && isShared(attachment))) return undefined;
-    const isDoubtful = attachment !== undefined && (isCommon('name', name) || isCommon('id', id));
+    const isDoubtful =
+      attachment !== undefined && (isCommon('name', name) || isCommon('id', id) || haveManyArchives);
     return { name, id, file, isDoubtful };
   });
 }

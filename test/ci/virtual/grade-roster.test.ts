@@ -135,6 +135,11 @@ test.for<[string, Tree, ...string[]]>([
   ["one who hasn't begun", { 'ann final/retry.ts': RETRY, 'bo final/retry.ts': UNTOUCHED }],
   ['a language for each', { 'ann/retry.ts': RETRY, 'bo/retry.py': IN_PYTHON }],
   ['programs', { 'ann/messaging/Dockerfile': 'a', 'bo/Dockerfile': 'b' }, '--from-scratch'],
+  [
+    'bare programs',
+    { 'main.py': '', 'ann/messaging/main.ts': 'a', 'bo/messaging/main.go': 'b' },
+    '--from-scratch',
+  ],
   ['incidents', { 'ann/scenario.txt': 'a', 'bo/session-1/scenario.txt': 'b' }, '--oncall'],
 ])('dsc stops at a class from an unknown LMS, with %s', async ([, tree, ...flags]) => {
   const cwd = await folderWith({ 'class.zip': await zip(tree) });
@@ -170,6 +175,7 @@ test.for<[string, Tree, ...string[]]>([
 test.for<[string, Tree]>([
   ['zip files', many(3, (n) => [`lab_1_2026100${n}_${'abc'[n]}.zip`, CODE])],
   ['two groups', many(4, (n) => [`lab_${n % 2}_2026100${n}_work.zip`, CODE])],
+  ['three days', many(6, (n) => [`day${n % 3}_${n % 3}_2026100${n}_p${n}.zip`, CODE])],
   ['loose files', many(2, (n) => [`lab_1_2026100${n}_retry.ts`, RETRY])],
   ['loose files with names', many(2, (n) => [`lab_1_2026100${n}_${'ab'[n]}_retry.ts`, RETRY])],
 ])("names that only look like Canvas's don't make a class one person: %s", async ([, tree]) => {

@@ -48,3 +48,9 @@ test.for([
   expect(await grade('late')).toMatchObject({ exitCode: 3, stderr: expect.stringContaining(why) });
   expect(await readTree(out)).toEqual(before);
 });
+
+test("a late file whose name only looks like Canvas's doesn't take over someone else's row", async () => {
+  const { grade } = await classWith({ 'lab_1_20261001_a.txt': '', 'lab_1_20261002_b.txt': '' });
+  await grade('lab_1_20261001_a.txt');
+  expect((await grade('lab_1_20261002_b.txt')).stderr).toContain('several people');
+});
