@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { isAbsolute, join } from 'node:path';
+import { basename, isAbsolute, join } from 'node:path';
 import { COMMANDS_FILE, isPython } from '../../course/workspace/program-commands.ts';
 import { backgroundPython, environmentOf, inEnvironment, pythonEnvironment } from '../../machine/python.ts';
 import { nameAsProgram, withSlashes } from '../../machine/system.ts';
@@ -24,12 +24,14 @@ export async function findProgram(
   report: Report,
 ): Promise<{ executable: string; python?: string }> {
   if (word === 'node') return { executable: ownNode() };
+  // Packages bring programs of their own, such as tsc or uvicorn.
+  const fromNpm = nameAsProgram(`node_modules/.bin/${word}`, code);
+  if (existsSync(fromNpm) && basename(word) === word) return { executable: fromNpm };
   const executable = nameAsProgram(withSlashes(word), cwd);
   const mightBeScript = !isAbsolute(executable) && existsSync(join(code, 'requirements.txt'));
   if (!isPython(word) && !mightBeScript) return { executable };
   const python = await pythonEnvironment(report, code);
   if (isPython(word)) return { executable: backgroundPython(python), python };
-  // Packages bring programs of their own, such as uvicorn.
   const script = inEnvironment(environmentOf(python), word);
   return { executable: existsSync(script) ? script : word, python };
 }

@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { mkdir, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm, stat, utimes, writeFile } from 'node:fs/promises';
 import { dirname, extname, join } from 'node:path';
 import * as v from 'valibot';
 import { removeFolder } from '../../machine/files/files.ts';
@@ -24,18 +24,19 @@ const PROGRAM_HEADERS = ['\x7fELF', '\xcf\xfa\xed\xfe'];
  * @param command the build's. If it has changed, or a file is gone, no earlier output stays, because it could be stale.
  */
 export async function updateCopy(source: string, copy: string, command: string): Promise<void> {
-  const files = new Map<string, { content: string; mode: number }>();
+  const files = new Map<string, { content: string; mode: number; mtime: Date }>();
   for (const path of await listSourceFiles(source)) {
     const content = await readFile(join(source, path), 'latin1');
-    const { mode } = await stat(join(source, path));
-    if (!isCompiledByHand(path, content)) files.set(withSlashes(path), { content, mode });
+    const { mode, mtime } = await stat(join(source, path));
+    if (!isCompiledByHand(path, content)) files.set(withSlashes(path), { content, mode, mtime });
   }
   const before = await readCache(join(copy, RECEIPT), ReceiptSchema);
   const isReusable = before?.command === command && before.paths.every((path) => files.has(path));
   if (!isReusable) await removeFolder(copy);
   await mkdir(copy, { recursive: true });
   await removeOutput(copy, [...files.keys(), ...KEPT]);
-  for (const [path, { content, mode }] of files) {
+  const hasKeptOutput = existsSync(join(copy, 'target'));
+  for (const [path, { content, mode, mtime }] of files) {
     const target = join(copy, path);
     const isSame =
       existsSync(target) &&
@@ -45,6 +46,8 @@ export async function updateCopy(source: string, copy: string, command: string):
     await mkdir(dirname(target), { recursive: true });
     await rm(target, { force: true });
     await writeFile(target, content, { encoding: 'latin1', mode });
+    // To make, a new copy of what the learner has built by hand would look up to date.
+    if (!hasKeptOutput) await utimes(target, mtime, mtime);
   }
   await writeFile(join(copy, RECEIPT), JSON.stringify({ command, paths: [...files.keys()] }));
 }

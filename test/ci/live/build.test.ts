@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { readdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { readdir, readFile, symlink, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ProcessRuntime } from '../../../src/stack/process/runtime.ts';
@@ -76,6 +76,22 @@ test("a program that was compiled by hand doesn't stand in for one that the buil
   const commands = '{ "build": ["node", "compile.cjs"], "start": ["./server"] }';
   const { create } = await compiled({ 'program.json': commands, server: '\x7fELF', 'server.exe': '' });
   await expect(create()).rejects.toThrow("node1 runs ./server, but there's no such file.");
+});
+
+test('make can tell that what was built by hand is out of date', async () => {
+  const { code, create } = await compiled({
+    'program.json': '{ "build": ["make"], "start": ["node", "was-built.cjs"] }',
+    Makefile: 'was-built.cjs: source.txt\n\tnode compile.cjs && mv server.cjs $@',
+    'was-built.cjs': 'stale',
+  });
+  await utimes(join(code, 'was-built.cjs'), 1, 1);
+  const stack = await create();
+  for (const source of ['one', 'two']) {
+    await writeFile(join(code, 'source.txt'), source);
+    await stack.prepare(() => {});
+    await stack.restart('node1');
+    expect(await stack.health('node1', 20_000)).toMatchObject({ source });
+  }
 });
 
 test("an error in a built program points to the learner's own file", async () => {

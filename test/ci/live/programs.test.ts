@@ -69,7 +69,11 @@ ENTRYPOINT ["sh", "canary.sh", "entrypoint"]`,
 
 test.for<[string, Record<string, string>, number | null]>([
   ['only its code', { 'main.ts': NODE_SERVER }, 1],
-  ['a build with tsc', COMPILED_WITH_TSC, 1],
+  [
+    'a build with tsc',
+    { ...COMPILED_WITH_TSC, 'program.json': '{ "build": ["tsc"], "start": ["node", "dist/main.js"] }' },
+    1,
+  ],
   ['commands that only its Dockerfile has', { 'main.ts': '', Dockerfile: 'ENTRYPOINT ["./a"]', a: '' }, null],
 ])('an upload with %s is graded fairly', async ([, files, points]) => {
   const upload = await temporaryFolder();
