@@ -61,7 +61,7 @@ test("if all of dsc's records are damaged, its commands say so, and can still st
   }
   expect(await run(['status'], workspace)).toMatchObject({
     exitCode: 3,
-    stderr: expect.stringMatching(/can't tell how your nodes were started[\s\S]*stack\.json[\s\S]*dsc start/),
+    stderr: expect.stringMatching(/stack\.json couldn't be read[\s\S]*dsc start/),
   });
   const doctor = await run(['doctor'], workspace);
   expect(doctor.stdout).toMatch(/stopped dsc-\w+-messaging, because .* damaged/);
