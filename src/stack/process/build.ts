@@ -9,7 +9,7 @@ import { isUnknownToShell, withSlashes } from '../../machine/system.ts';
 import { codeVersion } from '../code-version.ts';
 import type { Report } from '../runtime.ts';
 import { didNotBuild } from '../startup/node-did-not-start.ts';
-import { findProgram, notInstalled } from './find-program.ts';
+import { findProgram, isNotOnPath, notInstalled } from './find-program.ts';
 import { updateCopy } from './update-copy.ts';
 
 /** A file that marks a finished build. */
@@ -104,7 +104,8 @@ async function runBuild(
     ...(signal && { cancelSignal: signal }),
   });
   signal?.throwIfAborted();
-  if (code === 'ENOENT' || (failed && isUnknownToShell(withSlashes(executable)))) throw notInstalled(word);
+  if (isNotOnPath(executable, code) || (failed && isUnknownToShell(withSlashes(executable))))
+    throw notInstalled(word);
   if (failed) throw didNotBuild(shown, all?.trim() ? all.replaceAll(folders.cwd + sep, '') : shortMessage!);
 }
 

@@ -46,9 +46,14 @@ function ownNode(): string {
   });
 }
 
+/** Whether `spawn` searched the PATH in vain. It reports `EACCES` if the user can't look into one of the folders. */
+export function isNotOnPath(executable: string, errorCode: string | undefined): boolean {
+  return !isAbsolute(executable) && (errorCode === 'ENOENT' || errorCode === 'EACCES');
+}
+
 /** The error for a missing compiler or interpreter. */
 export function notInstalled(program: string): UserError {
-  return new UserError(`${program} isn't installed on this machine, or isn't on the PATH.`, {
+  return new UserError(`${program} isn't installed, or isn't on the PATH for the user who runs it.`, {
     code: 'program-missing',
     why: `Without Docker, the commands in ${COMMANDS_FILE} run on this machine.`,
     fix: `Install ${TOOLCHAINS[program] ?? 'it'} and open a new terminal, or use --runtime docker.`,

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile, symlink, utimes, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ProcessRuntime } from '../../../src/stack/process/runtime.ts';
 import { Stack } from '../../../src/stack/stack.ts';
@@ -70,6 +70,16 @@ test("a missing compiler is the machine's fault", async () => {
     message: expect.stringContaining('no-such-compiler'),
   };
   await expect((await compiled(files)).create()).rejects.toMatchObject(error);
+});
+
+test("so is a compiler that the user isn't allowed to run", async () => {
+  const tools = await temporaryFolder();
+  await writeFile(join(tools, 'private-compiler'), '', { mode: 0o600 });
+  const { create } = await compiled({
+    'program.json': '{ "build": ["private-compiler"], "start": ["./server"] }',
+  });
+  vi.stubEnv('PATH', process.env.PATH + delimiter + tools);
+  await expect(create()).rejects.toMatchObject({ code: 'program-missing' });
 });
 
 test("a program that was compiled by hand doesn't stand in for one that the build fails to make", async () => {
