@@ -1,0 +1,62 @@
+/**
+ * Attacks our own solutions with load, silence, size, and odd input, in virtual time.
+ *   npm run accuracy -- stress [--only words] [--lang ts|py|ts,py|py,ts] [--seed n]
+ * It judges by counts and states, never by the wall clock. If every system holds, it exits with 0.
+ */
+import { once } from 'node:events';
+import { parseArgs } from 'node:util';
+import { Worker } from 'node:worker_threads';
+import { parseLanguages } from '../src/course/lessons/languages.ts';
+import { LOCAL } from '../src/verify/local/platform.ts';
+import type { FromWorker, ToWorker } from '../src/verify/pool/jobs.ts';
+import { prepare } from '../src/verify/pool/prepare.ts';
+import { outcomeWords } from '../src/verify/report/wording.ts';
+import { shard } from './shard.ts';
+import { withCode } from './solution.ts';
+import { ATTACKS } from './stress/all.ts';
+import { type Attack, titleOf } from './stress/attack.ts';
+
+const { values: args } = parseArgs({
+  options: {
+    only: { type: 'string', default: '' },
+    lang: { type: 'string' },
+    seed: { type: 'string', default: String(shard()) },
+  },
+});
+const runs = ATTACKS.filter((attack) => titleOf(attack).includes(args.only)).flatMap((attack) =>
+  (args.lang ? [args.lang] : (attack.patterns ?? ['ts', 'py'])).map((pattern) => ({ attack, pattern })),
+);
+const worker = new Worker(new URL('./stress/worker.ts', import.meta.url), {
+  workerData: new Int32Array(new SharedArrayBuffer(4)),
+});
+
+let survived = 0;
+for (const group of Map.groupBy(
+  runs,
+  ({ attack, pattern }) => `${attack.system.session} ${pattern}`,
+).values()) {
+  const { attack: first, pattern } = group[0]!;
+  await withCode({ session: first.system.session, languages: parseLanguages(pattern) }, async (code) => {
+    send({ type: 'setup', setup: await prepare(code, LOCAL) });
+    for (const { attack } of group) if (await survives(attack, pattern)) survived += 1;
+  });
+}
+await worker.terminate();
+console.log(`${survived} of ${runs.length} attacks survived, with seed ${args.seed}`);
+process.exitCode = survived > 0 && survived === runs.length ? 0 : 1;
+
+async function survives(attack: Attack, pattern: string): Promise<boolean> {
+  send({ type: 'judge', job: { id: titleOf(attack), seed: Number(args.seed) }, lane: 0 });
+  const [reply] = (await once(worker, 'message')) as [FromWorker];
+  if (reply.type !== 'done') throw new Error(`"${titleOf(attack)}" didn't finish`, { cause: reply });
+  const { outcome } = reply.result;
+  const isKept = outcome.kind === 'kept';
+  console.log(`${isKept ? 'ok    ' : 'FAILED'} ${titleOf(attack)} (${pattern})`);
+  for (const line of isKept ? outcome.facts : outcomeWords(outcome))
+    console.log(`         ${line.slice(0, 160)}`);
+  return isKept;
+}
+
+function send(message: ToWorker): void {
+  worker.postMessage(message);
+}
