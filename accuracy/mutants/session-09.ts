@@ -253,7 +253,8 @@ export const typescript: Mutant[] = [
   {
     id: 'sends-the-rest-later',
     mistake: 'sends the entries that a peer is still missing only with the next heartbeat',
-    ignores: 'Call sendAppendEntries, but only if the peer is still missing entries.',
+    ignores:
+      'Call sendAppendEntries, but only if the peer is still missing entries, and not after a success that confirmed nothing new.',
     file: REPLICATION,
     replace: [
       [

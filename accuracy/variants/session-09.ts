@@ -11,6 +11,12 @@ const REFUSE = `  if (termAt(node.log, prevLogIndex) !== prevLogTerm) {
 `;
 
 export const typescript: Variant[] = [
+  {
+    id: 'ignores-an-old-success',
+    style: 'does nothing at all after a success that confirms nothing new',
+    file: 'consensus/replication.ts',
+    replace: [['  if (success) {\n', '  if (success) {\n    if (data.matchIndex <= known) return;\n']],
+  },
   preVote,
   preVoteAsAFlag,
   writesWhileItSends,
@@ -190,8 +196,8 @@ export const typescript: Variant[] = [
     file: LEADER,
     replace: [
       [
-        '  node.inFlight.add(to);\n',
-        '  node.inFlight.add(to);\n  node.nextIndex.set(to, nextIndex + data.entries.length);\n',
+        ' node.inFlight.add(to);\n',
+        ' node.inFlight.add(to);\n  node.nextIndex.set(to, nextIndex + data.entries.length);\n',
       ],
     ],
   },
@@ -425,6 +431,12 @@ export const typescript: Variant[] = [
 ];
 
 export const python: Variant[] = [
+  {
+    id: 'sends-after-every-success',
+    style: 'sends the missing entries even after a success that confirms nothing new',
+    file: 'consensus/replication.py',
+    replace: [['        if match_index == known:\n            return\n', '']],
+  },
   preVoteInPython,
   {
     id: 'compares-the-request',

@@ -40,8 +40,6 @@ const ONLY_PYTHON = new Set([
   'connectionLost',
   // In TypeScript, this is part of an interface.
   'sendAndWait',
-  // In TypeScript, promises run by themselves.
-  'inBackground',
   // Raft's inputs: objects with a type in TypeScript, small classes in Python.
   'ElectionTimeout',
   'HeartbeatTimeout',
@@ -54,6 +52,9 @@ const ONLY_PYTHON = new Set([
   // A Python program keeps its startup code in `main`, so that importing the module doesn't run it.
   'main',
 ]);
+
+/** In TypeScript, promises run by themselves, and an unhandled rejection ends the process. */
+const NEEDS_NO_TWIN = 'shared/background.ts';
 
 const camel = (name: string) => name.replace(/_+([a-z0-9])/g, (_, letter: string) => letter.toUpperCase());
 
@@ -82,6 +83,7 @@ export async function checkTwins(): Promise<Problem[]> {
   const typescript = await codeFiles('typescript');
   const python = await codeFiles('python');
   return [...new Set([...typescript.keys(), ...python.keys()])].flatMap((path) => {
+    if (path === NEEDS_NO_TWIN) return [];
     const [one, other] = [typescript.get(path), python.get(path)];
     if (!one) return problemAt(other!.file, '', `has no twin: write solutions/${path}`);
     if (!other) return problemAt(one.file, '', `has no twin: write it in python/solutions`);

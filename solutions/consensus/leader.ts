@@ -52,7 +52,7 @@ export function sendAppendEntries(node: RaftNode, to: string, effects: Effects):
     leaderCommit: node.commitIndex,
     round: node.round,
   };
-  node.inFlight.add(to);
+  if (data.entries.length > 0) node.inFlight.add(to);
   effects.send.push({ type: 'AppendEntries', term: node.currentTerm, from: node.id, to, data });
 }
 // ANCHOR_END: raft-send-append-entries

@@ -60,6 +60,7 @@ export function onAppendEntriesResponse(
     node.matchIndex.set(from, matchIndex);
     node.nextIndex.set(from, matchIndex + 1);
     advanceCommitIndex(node);
+    if (matchIndex === known) return;
   } else {
     const earlier = Math.min(sent.prevLogIndex, conflictIndex ?? sent.prevLogIndex);
     if (earlier >= node.nextIndex.get(from)!) return;

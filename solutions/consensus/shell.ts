@@ -2,6 +2,7 @@ import { NoAnswer } from '../shared/rpc-client.ts';
 import type { Trace } from '../shared/trace.ts';
 import { type Input, step } from './core.ts';
 import type { Effects } from './effects.ts';
+import { FlowControl } from './flow-control.ts';
 import type { Command, LogEntry, RaftMessage } from './messages.ts';
 import type { RaftSettings } from './settings.ts';
 import type { RaftNode } from './state.ts';
@@ -35,6 +36,7 @@ export class Shell {
   readonly #trace: Trace;
   // @since 9
   readonly #clients: WaitingClients;
+  readonly #flowControl = new FlowControl();
   // @end
   // @since 10
   readonly stateMachine = new StateMachine();
@@ -196,11 +198,14 @@ export class Shell {
 
   /** A lost request isn't sent again, because the next heartbeat or election repeats it. */
   async #ask(message: RaftMessage): Promise<void> {
+    message = this.#flowControl.limit(message); // @since 9
     try {
       const answer = await this.#send(message);
+      this.#flowControl.ended(message, 'response'); // @since 9
       this.#happened({ type: 'response', sent: message, message: answer });
     } catch (error) {
       if (!(error instanceof NoAnswer)) throw error;
+      this.#flowControl.ended(message, 'silence'); // @since 9
     }
   }
 

@@ -118,7 +118,13 @@ function viewOfResponse(outcome: CallResults, testCase: TestCase): unknown {
       leaderCommit: anyIn([before, after], message.data.leaderCommit, after),
     };
   }
-  if (data.success || node.state !== 'leader' || term !== node.currentTerm) {
+  const isCurrent = node.state === 'leader' && term === node.currentTerm;
+  if (isCurrent && data.success && data.matchIndex <= node.matchIndex.get(from)!) {
+    // After a success that confirms nothing new, sending is wasteful, but not wrong.
+    view.effects.send = [];
+    view.node.inFlight = [];
+  }
+  if (data.success || !isCurrent) {
     // inFlight comes last, because a missing message is easier to understand.
     const { inFlight, ...rest } = view.node;
     return { ...view, node: rest, 'node.inFlight': inFlight };

@@ -56,7 +56,8 @@ def send_append_entries(node: RaftNode, to: str, effects: Effects) -> None:
         leader_commit=node.commit_index,
         round=node.round,
     )
-    node.in_flight.add(to)
+    if data.entries:
+        node.in_flight.add(to)
     effects.send.append(Message(node.current_term, node.id, to, data))
 
 

@@ -64,6 +64,8 @@ def on_append_entries_response(
         node.match_index[peer] = match_index
         node.next_index[peer] = match_index + 1
         advance_commit_index(node)
+        if match_index == known:
+            return
     else:
         hint = sent.data.prev_log_index if data.conflict_index is None else data.conflict_index
         earlier = min(sent.data.prev_log_index, hint)

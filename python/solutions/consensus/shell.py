@@ -2,19 +2,21 @@ import asyncio
 import random
 import sys
 import traceback
-from collections.abc import Awaitable, Callable, Coroutine
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
 from consensus.core import ElectionTimeout, HeartbeatTimeout, Input, Propose, Read, Request, Response, step
 from consensus.effects import Effects
+from consensus.flow_control import FlowControl
 from consensus.messages import Command, LogEntry, RaftMessage
 from consensus.settings import RaftSettings
 from consensus.state import RaftNode
 from consensus.state_machine import StateMachine
 from consensus.storage import RaftStorage
 from consensus.waiting_clients import Committed, WaitingClients
+from shared.background import in_background
 from shared.rpc_client import NoAnswer
 from shared.trace import Trace
 
@@ -50,6 +52,7 @@ class Shell:
         self._trace = trace
         # @since 9
         self._clients = WaitingClients(settings.request_timeout_ms)
+        self._flow_control = FlowControl()
         # @end
         # @since 10
         self.state_machine = StateMachine()
@@ -61,8 +64,6 @@ class Shell:
         self._stopped = False
         self._election_timer: asyncio.TimerHandle | None = None
         self._next_heartbeat: asyncio.TimerHandle | None = None
-        # If nothing refers to a task, Python might discard it before it's done.
-        self._tasks: set[asyncio.Task[None]] = set()
         self._traced: tuple[str, int, str | None] | None = None
 
     def start(self) -> None:
@@ -137,7 +138,7 @@ class Shell:
         self._arrivals.append(_Arrival(input, carried_out, failed))
         if not self._working:
             self._working = True
-            self._in_background(self._work())
+            in_background(self._work())
 
     def _happened(self, input: Input) -> None:
         """Handles an input that no caller is waiting for."""
@@ -167,7 +168,7 @@ class Shell:
     def _carry_out(self, arrival: _Arrival, effects: Effects) -> None:
         arrival.carried_out(effects)
         for message in effects.send:
-            self._in_background(self._ask(message))
+            in_background(self._ask(message))
         if effects.reset_election_timer:
             self._wait_for_leader()
         # @since 9
@@ -207,10 +208,13 @@ class Shell:
 
     async def _ask(self, message: RaftMessage) -> None:
         """A lost request isn't sent again, because the next heartbeat or election repeats it."""
+        message = self._flow_control.limit(message)  # @since 9
         try:
             answer = await self._send(message)
         except NoAnswer:
+            self._flow_control.ended(message, "silence")  # @since 9
             return
+        self._flow_control.ended(message, "response")  # @since 9
         self._happened(Response(message, answer))
 
     # ANCHOR: raft-election-timer
@@ -257,11 +261,6 @@ class Shell:
         self._traced = seen
         role, term, leader = seen
         self._trace.event("state", {"role": role, "term": term, "leader": leader})
-
-    def _in_background(self, work: Coroutine[Any, Any, None]) -> None:
-        task = asyncio.create_task(work)
-        self._tasks.add(task)
-        task.add_done_callback(self._tasks.discard)
 
 
 def _settle(future: asyncio.Future[Any], value: Any) -> None:

@@ -1,0 +1,56 @@
+import json
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Literal
+
+from consensus.messages import AppendEntries, LogEntry, RaftMessage
+
+# Entries up to this size in all are cheap enough to repeat with every heartbeat, in bytes.
+SMALL_BYTES = 8 * 1024
+# How many bytes of entries fit in one request, unless a single entry is larger.
+MAX_BYTES = 256 * 1024
+
+
+class FlowControl:
+    """Keeps a leader from flooding a peer that's behind. The core puts the missing entries into every
+    heartbeat. If they're large, only one request at a time keeps them, and only while the peer responds.
+    Raft allows that, because a leader can always send fewer entries.
+    """
+
+    def __init__(self) -> None:
+        # By peer: the large request that's on its way.
+        self._large: dict[str, RaftMessage] = {}
+        # The peers whose last request got no response.
+        self._silent: set[str] = set()
+
+    def limit(self, message: RaftMessage) -> RaftMessage:
+        """Returns what to send in place of this request. Pass that to `ended` afterward."""
+        to, data = message.to, message.data
+        if not isinstance(data, AppendEntries):
+            return message
+        if _count_within(data.entries, SMALL_BYTES) == len(data.entries):
+            return message
+        if to in self._large or to in self._silent:
+            return replace(message, data=replace(data, entries=[]))
+        count = max(1, _count_within(data.entries, MAX_BYTES))
+        limited = replace(message, data=replace(data, entries=data.entries[:count]))
+        self._large[to] = limited
+        return limited
+
+    def ended(self, sent: RaftMessage, outcome: Literal["response", "silence"]) -> None:
+        if self._large.get(sent.to) is sent:
+            del self._large[sent.to]
+        if outcome == "silence":
+            self._silent.add(sent.to)
+        else:
+            self._silent.discard(sent.to)
+
+
+def _count_within(entries: Sequence[LogEntry], max_bytes: int) -> int:
+    """How many of the first entries fit in this many bytes."""
+    size = 0
+    for count, entry in enumerate(entries):
+        size += len(json.dumps(entry.command))
+        if size > max_bytes:
+            return count
+    return len(entries)

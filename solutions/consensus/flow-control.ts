@@ -1,0 +1,46 @@
+import type { LogEntry, RaftMessage } from './messages.ts';
+
+/** Entries up to this size in all are cheap enough to repeat with every heartbeat, in bytes. */
+const SMALL_BYTES = 8 * 1024;
+/** How many bytes of entries fit in one request, unless a single entry is larger. */
+const MAX_BYTES = 256 * 1024;
+
+/**
+ * Keeps a leader from flooding a peer that's behind. The core puts the missing entries into every heartbeat.
+ * If they're large, only one request at a time keeps them, and only while the peer responds. Raft allows
+ * that, because a leader can always send fewer entries.
+ */
+export class FlowControl {
+  /** By peer: the large request that's on its way. */
+  readonly #large = new Map<string, RaftMessage>();
+  /** The peers whose last request got no response. */
+  readonly #silent = new Set<string>();
+
+  /** Returns what to send in place of this request. Pass that to `ended` afterward. */
+  limit(message: RaftMessage): RaftMessage {
+    if (message.type !== 'AppendEntries') return message;
+    const { to, data } = message;
+    if (countWithin(data.entries, SMALL_BYTES) === data.entries.length) return message;
+    if (this.#large.has(to) || this.#silent.has(to)) return { ...message, data: { ...data, entries: [] } };
+    const count = Math.max(1, countWithin(data.entries, MAX_BYTES));
+    const limited = { ...message, data: { ...data, entries: data.entries.slice(0, count) } };
+    this.#large.set(to, limited);
+    return limited;
+  }
+
+  ended(sent: RaftMessage, outcome: 'response' | 'silence'): void {
+    if (this.#large.get(sent.to) === sent) this.#large.delete(sent.to);
+    if (outcome === 'silence') this.#silent.add(sent.to);
+    else this.#silent.delete(sent.to);
+  }
+}
+
+/** How many of the first entries fit in this many bytes. */
+function countWithin(entries: readonly LogEntry[], maxBytes: number): number {
+  let bytes = 0;
+  for (const [count, entry] of entries.entries()) {
+    bytes += Buffer.byteLength(JSON.stringify(entry.command));
+    if (bytes > maxBytes) return count;
+  }
+  return entries.length;
+}
