@@ -224,6 +224,13 @@ export const typescript: Mutant[] = [
     ],
   },
   {
+    id: 'stale-until-the-next-write',
+    mistake: 'applies nothing after a restart until the leader sends new entries',
+    chapter: 'data-store/07-consistency.md#the-ladder',
+    file: 'store/replicated/follower.ts',
+    replace: [['if (this.#log.lastTerm === term) this.#agree(term, this.#log.lastIndex);', '']],
+  },
+  {
     id: 'believes-any-commit-index',
     mistake: 'applies its own log as far as the leader has committed, even where the two logs may differ',
     chapter: 'data-store/07-consistency.md#the-ladder',

@@ -3,6 +3,7 @@ export const order = {
   'gives-a-token': 'store.md#token',
   'followers-apply': 'store.md#eventual',
   'only-committed-is-read': 'store.md#only-committed',
+  'converges-in-silence': 'store.md#converges',
   'acknowledged-as-asked': 'store.md#ack',
   'session-follows-its-client': 'store.md#session',
   'session-rather-waits': 'store.md#session',

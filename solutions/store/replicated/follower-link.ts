@@ -22,6 +22,8 @@ export class FollowerLink {
   #next: number;
   #storedIndex = 0;
   #sending = false;
+  /** Whether it has left a batch without a response, and hasn't responded to anything since. */
+  #silent = false;
   #heardAt = performance.now();
   #closed = false;
 
@@ -60,9 +62,9 @@ export class FollowerLink {
   }
   // ANCHOR_END: heartbeat
 
-  /** Sends the follower new entries, unless that's already in progress. */
+  /** Sends the follower new entries, unless that's already in progress. A silent one gets only heartbeats. */
   push(): void {
-    if (!this.#sending) void this.#send();
+    if (!this.#sending && !this.#silent) void this.#send();
   }
 
   // ANCHOR: replicate
@@ -86,6 +88,7 @@ export class FollowerLink {
       } while (!this.#closed && this.#next <= log.lastIndex);
     } catch (error) {
       if (!(error instanceof NoAnswer)) throw error;
+      this.#silent = true;
     } finally {
       this.#sending = false;
     }
@@ -98,6 +101,7 @@ export class FollowerLink {
     const answer = await peers.call(this.follower, type, term, data);
     if (this.#closed) throw new NoAnswer('this leadership is over');
     if (answer.ok === true) this.#heardAt = performance.now();
+    this.#silent = false;
     return answer;
   }
 }

@@ -96,6 +96,8 @@ export class Follower {
 
   /** Applies what the leader has committed, as far as the logs are known to match. */
   #learnCommit(term: number, commitIndex: number): void {
+    // Only this leader writes entries of its term, so a log that ends in one matches, even after a restart.
+    if (this.#log.lastTerm === term) this.#agree(term, this.#log.lastIndex);
     if (term === this.#agreed.term) this.#keyValues.commit(Math.min(commitIndex, this.#agreed.index));
   }
 

@@ -1,9 +1,9 @@
 import time
 
+from shared.background import in_background
 from shared.http_error import HttpError
 from shared.json_body import any_field
 from shared.rpc_client import NoAnswer
-from store.gather import in_background
 from store.replicated.election import Election
 from store.replicated.entry import parse_entries, whole_number
 from store.replicated.key_values import KeyValues
@@ -97,6 +97,9 @@ class Follower:
 
     def _learn_commit(self, term: int, commit_index: int) -> None:
         """Applies what the leader has committed, as far as the logs are known to match."""
+        # Only this leader writes entries of its term, so a log that ends in one matches, even after a restart.
+        if self._log.last_term == term:
+            self._agree(term, self._log.last_index)
         if term == self._agreed_term:
             self._key_values.commit(min(commit_index, self._agreed_index))
 

@@ -2,8 +2,8 @@ import time
 from collections.abc import Callable
 from dataclasses import asdict, dataclass
 
+from shared.background import in_background
 from shared.rpc_client import NoAnswer
-from store.gather import in_background
 from store.replicated.entry import whole_number
 from store.replicated.replication_log import ReplicationLog
 from store.replicated.rpc import Fields, Peers
@@ -32,6 +32,8 @@ class FollowerLink:
         self._next = settings.log.last_index + 1
         self._stored_index = 0
         self._sending = False
+        # Whether it has left a batch without a response, and hasn't responded to anything since.
+        self._silent = False
         self._heard_at = time.monotonic()
         self._closed = False
 
@@ -70,8 +72,8 @@ class FollowerLink:
     # ANCHOR_END: heartbeat
 
     def push(self) -> None:
-        """Sends the follower new entries, unless that's already in progress."""
-        if not self._sending:
+        """Sends the follower new entries, unless that's already in progress. A silent one gets only heartbeats."""
+        if not self._sending and not self._silent:
             self._sending = True
             in_background(self._send())
 
@@ -100,7 +102,7 @@ class FollowerLink:
                 if self._next > log.last_index:
                     return
         except NoAnswer:
-            pass
+            self._silent = True
         finally:
             self._sending = False
 
@@ -114,4 +116,5 @@ class FollowerLink:
             raise NoAnswer("this leadership is over")
         if answer.get("ok") is True:
             self._heard_at = time.monotonic()
+        self._silent = False
         return answer
