@@ -1,12 +1,6 @@
-import {
-  parseAppended,
-  parseClient,
-  parseKey,
-  parseLocal,
-  parseValue,
-} from '../../solutions/consensus/kv-request.ts';
+import { parseAppended, parseClient, parseKey, parseLocal } from '../../solutions/consensus/kv-request.ts';
 import type { HttpAnswer, HttpRequest, Route } from '../../solutions/shared/http-server.ts';
-import { anyField, objectBody } from '../../solutions/shared/json-body.ts';
+import { objectBody, valueField } from '../../solutions/shared/json-body.ts';
 import type { Gateway, RaftStatus } from './gateway.ts';
 import type { Store } from './store.ts';
 
@@ -19,10 +13,10 @@ export function routes(nodeId: string, store: Store, gateway: Gateway): Route[] 
   const put = (request: HttpRequest): Promise<HttpAnswer> => {
     const key = keyOf(request);
     const body = objectBody(request.body);
-    const value = parseValue(body, 'value');
+    const value = valueField(body, 'value');
     const by = parseClient(request.headers);
     if (!Object.hasOwn(body, 'expected')) return store.put(key, value, by);
-    return store.compareAndSet(key, anyField(body, 'expected'), value, by);
+    return store.compareAndSet(key, valueField(body, 'expected'), value, by);
   };
 
   const append = (request: HttpRequest): Promise<HttpAnswer> =>

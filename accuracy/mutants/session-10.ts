@@ -159,8 +159,8 @@ export const typescript: Mutant[] = [
     file: API,
     replace: [
       [
-        "    return change(request, { op: 'cas', key, value, expected: anyField(body, 'expected') });",
-        `    const expected = anyField(body, 'expected');
+        "    return change(request, { op: 'cas', key, value, expected: valueField(body, 'expected') });",
+        `    const expected = valueField(body, 'expected');
     const held = stateMachine.get(key);
     const fits = expected === null ? !held.exists : JSON.stringify(held.value) === JSON.stringify(expected);
     if (!fits) return { status: 409, body: { error: 'mismatch', message: 'no', key, value: held.value } };

@@ -1,6 +1,6 @@
 import { HttpError } from '../shared/http-error.ts';
 import type { HttpRequest, Route } from '../shared/http-server.ts';
-import { anyField, objectBody, stringField } from '../shared/json-body.ts';
+import { objectBody, stringField, valueField } from '../shared/json-body.ts';
 import type { Shell } from './shell.ts';
 
 /** Lets clients add a command to the leader's log. */
@@ -10,7 +10,7 @@ export function commandRoutes(shell: Shell): Route[] {
     const fields = objectBody(body);
     const committed = await shell.propose({
       key: stringField(fields, 'key'),
-      value: anyField(fields, 'value'),
+      value: valueField(fields, 'value'),
     });
     if (committed === null) throw notLeader(shell.node.id, shell.node.leader);
     const { index, term } = committed;

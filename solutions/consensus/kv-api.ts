@@ -1,9 +1,9 @@
 import type { Forwarder } from '../shared/forwarder.ts';
 import { HttpError } from '../shared/http-error.ts';
 import type { HttpAnswer, HttpRequest, Route } from '../shared/http-server.ts';
-import { anyField, objectBody } from '../shared/json-body.ts';
+import { objectBody, valueField } from '../shared/json-body.ts';
 import { type Reader, retryRead } from '../shared/retry-read.ts';
-import { parseAppended, parseClient, parseKey, parseLocal, parseValue } from './kv-request.ts';
+import { parseAppended, parseClient, parseKey, parseLocal } from './kv-request.ts';
 import type { Command } from './messages.ts';
 import type { Shell } from './shell.ts';
 import type { Held, Outcome } from './state-machine.ts';
@@ -66,9 +66,9 @@ export function kvRoutes(shell: Shell, forwarder: Forwarder): Route[] {
   const put = async (request: HttpRequest): Promise<HttpAnswer> => {
     const key = parseKey(request.params.key ?? '');
     const body = objectBody(request.body);
-    const value = parseValue(body, 'value');
+    const value = valueField(body, 'value');
     if (!Object.hasOwn(body, 'expected')) return change(request, { op: 'put', key, value });
-    return change(request, { op: 'cas', key, value, expected: anyField(body, 'expected') });
+    return change(request, { op: 'cas', key, value, expected: valueField(body, 'expected') });
   };
 
   const remove = async (request: HttpRequest): Promise<HttpAnswer> => {

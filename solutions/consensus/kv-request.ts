@@ -4,8 +4,6 @@ import { anyField, objectBody } from '../shared/json-body.ts';
 
 const MAX_KEY_BYTES = 256;
 const MAX_CLIENT_ID_BYTES = 256;
-/** A little less than the limit for a body, because nodes send values inside other objects. */
-const MAX_VALUE_DEPTH = 190;
 
 /** Checks a key from a decoded path: 1 to 256 bytes of UTF-8. Throws HttpError 400. */
 export function parseKey(text: string): string {
@@ -14,18 +12,12 @@ export function parseKey(text: string): string {
   throw new HttpError(400, 'bad_request', `A key must have 1 to ${MAX_KEY_BYTES} bytes, not ${bytes}.`);
 }
 
-/** A required field that can have any value, even null. Throws HttpError 400. */
-export function parseValue(fields: Record<string, unknown>, name: string): unknown {
-  const value = anyField(fields, name);
-  if (!isDeeperThan(value, MAX_VALUE_DEPTH)) return value;
-  throw new HttpError(400, 'bad_request', `"${name}" is nested more than ${MAX_VALUE_DEPTH} levels deep.`);
-}
-
 /** The text in the field `append`. Throws HttpError 400. */
 export function parseAppended(body: unknown): string {
   const text = anyField(objectBody(body), 'append');
-  if (typeof text === 'string') return text;
-  throw new HttpError(400, 'bad_request', '"append" must be a string.');
+  // Two halves of an emoji would become one character in JavaScript, but stay two in Python.
+  if (typeof text === 'string' && text.isWellFormed()) return text;
+  throw new HttpError(400, 'bad_request', '"append" must be a string of whole characters.');
 }
 
 /** Whether to read only this node's own copy: `?local=true`. Throws HttpError 400. */
@@ -51,9 +43,4 @@ export function parseClient(headers: HttpRequest['headers']): { clientId?: strin
     throw new HttpError(400, 'bad_request', 'X-Request-Id must be a whole number of at least 0.');
   }
   return { clientId: String(clientId), requestId: Number(requestId) };
-}
-
-function isDeeperThan(value: unknown, levels: number): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  return levels === 0 || Object.values(value).some((inner) => isDeeperThan(inner, levels - 1));
 }

@@ -2,6 +2,8 @@ import { HttpError } from './http-error.ts';
 
 /** Deeper nesting would exhaust the stack when the JSON is written later. */
 const MAX_DEPTH = 200;
+/** A little less, because nodes send values inside other objects. */
+const MAX_VALUE_DEPTH = 190;
 
 /** Parses a request body as JSON, whatever its Content-Type. Throws HttpError 400 `bad_json`. */
 export function parseJson(bytes: Uint8Array): unknown {
@@ -14,6 +16,7 @@ export function parseJson(bytes: Uint8Array): unknown {
   if (isDeeperThan(value, MAX_DEPTH)) {
     throw new HttpError(400, 'bad_json', `The body is nested more than ${MAX_DEPTH} levels deep.`);
   }
+  if (hasInfinity(value)) throw new HttpError(400, 'bad_json', "The body has a number that's too large.");
   return value;
 }
 
@@ -31,6 +34,13 @@ export function objectBody(body: unknown): Record<string, unknown> {
 export function anyField(body: Record<string, unknown>, name: string): unknown {
   if (!Object.hasOwn(body, name)) throw new HttpError(400, 'bad_request', `"${name}" is missing.`);
   return body[name];
+}
+
+/** Like `anyField`, for a value that this node will pass on to others. Throws HttpError 400 `bad_request`. */
+export function valueField(body: Record<string, unknown>, name: string): unknown {
+  const value = anyField(body, name);
+  if (!isDeeperThan(value, MAX_VALUE_DEPTH)) return value;
+  throw new HttpError(400, 'bad_request', `"${name}" is nested more than ${MAX_VALUE_DEPTH} levels deep.`);
 }
 
 /** A required field: a string with at least one character. Throws HttpError 400 `bad_request`. */
@@ -75,4 +85,10 @@ function isObject(value: unknown): value is Record<string, unknown> {
 function isDeeperThan(value: unknown, levels: number): boolean {
   if (!isObject(value)) return false;
   return levels === 0 || Object.values(value).some((inner) => isDeeperThan(inner, levels - 1));
+}
+
+/** `JSON.parse` reads 1e999 as Infinity, which would reach the disk and the other nodes as null. */
+function hasInfinity(value: unknown): boolean {
+  if (typeof value === 'number') return !Number.isFinite(value);
+  return isObject(value) && Object.values(value).some(hasInfinity);
 }

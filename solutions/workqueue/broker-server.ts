@@ -5,7 +5,7 @@ import { anyField, numberField, objectBody, stringField } from '../shared/json-b
 import { Trace } from '../shared/trace.ts';
 import { Broker, type BrokerSettings } from './broker.ts';
 import { Journal } from './journal.ts';
-import { parseLimit, parseStatus } from './task.ts';
+import { parseId, parseLimit, parseStatus } from './task.ts';
 import { TaskTable } from './task-table.ts';
 
 const MAX_WAIT_MS = 30_000;
@@ -57,7 +57,7 @@ export class BrokerServer {
   async receive({ body }: HttpRequest, broker: Broker): Promise<HttpAnswer> {
     const fields = objectBody(body);
     const payload = anyField(fields, 'data');
-    const id = 'id' in fields ? stringField(fields, 'id') : randomUUID();
+    const id = 'id' in fields ? parseId(stringField(fields, 'id')) : randomUUID();
     const { task, added } = await broker.enqueue(id, payload);
     return { status: added ? 201 : 200, body: task };
   }

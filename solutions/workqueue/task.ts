@@ -1,5 +1,7 @@
 import { HttpError } from '../shared/http-error.ts';
 
+const MAX_ID_BYTES = 1024;
+
 export type TaskStatus = 'pending' | 'processing' | 'completed' | 'failed';
 
 export const TASK_STATUSES: readonly TaskStatus[] = ['pending', 'processing', 'completed', 'failed'];
@@ -61,4 +63,12 @@ export function parseLimit(text: string | null, fallback: number): number {
     throw new HttpError(400, 'bad_request', '"limit" must be a whole number of at least 1.');
   }
   return Number(text);
+}
+
+/** Checks that an id can be part of a URL, or else no worker could report on its task. Throws HttpError 400. */
+export function parseId(id: string): string {
+  const fits = id.isWellFormed() && Buffer.byteLength(id) <= MAX_ID_BYTES;
+  if (fits && id !== '.' && id !== '..') return id;
+  const message = `"id" must be at most ${MAX_ID_BYTES} bytes of valid UTF-8, and can't be "." or "..".`;
+  throw new HttpError(400, 'bad_request', message);
 }

@@ -1,7 +1,7 @@
 from consensus.shell import Shell
 from shared.http_error import HttpError
 from shared.http_server import HttpAnswer, HttpRequest, Route
-from shared.json_body import any_field, object_body, string_field
+from shared.json_body import object_body, string_field, value_field
 
 
 def command_routes(shell: Shell) -> list[Route]:
@@ -11,7 +11,7 @@ def command_routes(shell: Shell) -> list[Route]:
     async def command(request: HttpRequest) -> HttpAnswer:
         fields = object_body(request.body)
         committed = await shell.propose(
-            {"key": string_field(fields, "key"), "value": any_field(fields, "value")}
+            {"key": string_field(fields, "key"), "value": value_field(fields, "value")}
         )
         if committed is None:
             raise _not_leader(shell.node.id, shell.node.leader)

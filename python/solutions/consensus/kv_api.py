@@ -1,14 +1,14 @@
 from dataclasses import asdict
 from typing import Any
 
-from consensus.kv_request import parse_appended, parse_client, parse_key, parse_local, parse_value
+from consensus.kv_request import parse_appended, parse_client, parse_key, parse_local
 from consensus.messages import Command
 from consensus.shell import Shell
 from consensus.state_machine import Held, Outcome
 from shared.forwarder import Forwarder
 from shared.http_error import HttpError
 from shared.http_server import HttpAnswer, HttpRequest, Route
-from shared.json_body import any_field, object_body
+from shared.json_body import object_body, value_field
 from shared.retry_read import Reader, retry_read
 
 
@@ -80,10 +80,10 @@ def kv_routes(shell: Shell, forwarder: Forwarder) -> list[Route]:
     async def put(request: HttpRequest) -> HttpAnswer:
         key = parse_key(request.params["key"])
         body = object_body(request.body)
-        value = parse_value(body, "value")
+        value = value_field(body, "value")
         if "expected" not in body:
             return await change(request, {"op": "put", "key": key, "value": value})
-        expected = any_field(body, "expected")
+        expected = value_field(body, "expected")
         return await change(request, {"op": "cas", "key": key, "value": value, "expected": expected})
 
     async def remove(request: HttpRequest) -> HttpAnswer:

@@ -6,8 +6,6 @@ from shared.json_body import any_field, object_body
 
 MAX_KEY_BYTES = 256
 MAX_CLIENT_ID_BYTES = 256
-# A little less than the limit for a body, because nodes send values inside other objects.
-MAX_VALUE_DEPTH = 190
 
 
 def parse_key(text: str) -> str:
@@ -18,20 +16,13 @@ def parse_key(text: str) -> str:
     raise HttpError(400, "bad_request", f"A key must have 1 to {MAX_KEY_BYTES} bytes, not {length}.")
 
 
-def parse_value(fields: dict[str, Any], name: str) -> Any:
-    """A required field that can have any value, even null. Raises HttpError 400."""
-    value = any_field(fields, name)
-    if not _is_deeper_than(value, MAX_VALUE_DEPTH):
-        return value
-    raise HttpError(400, "bad_request", f'"{name}" is nested more than {MAX_VALUE_DEPTH} levels deep.')
-
-
 def parse_appended(body: Any) -> str:
     """The text in the field `append`. Raises HttpError 400."""
     text = any_field(object_body(body), "append")
-    if isinstance(text, str):
+    # Two halves of an emoji would become one character in JavaScript, but stay two in Python.
+    if isinstance(text, str) and not re.search(r"[\ud800-\udfff]", text):
         return text
-    raise HttpError(400, "bad_request", '"append" must be a string.')
+    raise HttpError(400, "bad_request", '"append" must be a string of whole characters.')
 
 
 def parse_local(query: dict[str, str]) -> bool:
@@ -56,11 +47,3 @@ def parse_client(headers: dict[str, str]) -> dict[str, Any]:
     if not re.fullmatch(r"[0-9]{1,15}", request_id):
         raise HttpError(400, "bad_request", "X-Request-Id must be a whole number of at least 0.")
     return {"clientId": client_id, "requestId": int(request_id)}
-
-
-def _is_deeper_than(value: Any, levels: int) -> bool:
-    if isinstance(value, dict):
-        return levels == 0 or any(_is_deeper_than(inner, levels - 1) for inner in value.values())
-    if isinstance(value, list):
-        return levels == 0 or any(_is_deeper_than(inner, levels - 1) for inner in value)
-    return False

@@ -6,6 +6,8 @@ from shared.http_error import HttpError
 
 # Deeper nesting would exhaust the stack when the JSON is written later.
 MAX_DEPTH = 200
+# A little less, because nodes send values inside other objects.
+MAX_VALUE_DEPTH = 190
 MAX_INTEGER = 2**53 - 1
 MISSING = object()
 
@@ -13,7 +15,9 @@ MISSING = object()
 def parse_json(data: bytes) -> Any:
     """Parses a request body as JSON, whatever its Content-Type. Raises HttpError 400 `bad_json`."""
     try:
-        value = json.loads(data.decode("utf-8"), parse_constant=_refuse, parse_float=_finite)
+        value = json.loads(
+            data.decode("utf-8"), parse_constant=_refuse, parse_float=_finite, parse_int=_integer
+        )
     except (ValueError, RecursionError):
         raise HttpError(400, "bad_json", "The body isn't JSON.") from None
     if _is_deeper_than(value, MAX_DEPTH):
@@ -35,6 +39,14 @@ def any_field(body: dict[str, Any], name: str) -> Any:
     if name not in body:
         raise HttpError(400, "bad_request", f'"{name}" is missing.')
     return body[name]
+
+
+def value_field(body: dict[str, Any], name: str) -> Any:
+    """Like `any_field`, for a value that this node will pass on to others. Raises HttpError 400 `bad_request`."""
+    value = any_field(body, name)
+    if not _is_deeper_than(value, MAX_VALUE_DEPTH):
+        return value
+    raise HttpError(400, "bad_request", f'"{name}" is nested more than {MAX_VALUE_DEPTH} levels deep.')
 
 
 def string_field(body: dict[str, Any], name: str) -> str:
@@ -86,3 +98,9 @@ def _finite(digits: str) -> float:
     if math.isinf(number):
         raise ValueError(f"{digits} is too large")
     return number
+
+
+def _integer(digits: str) -> int | float:
+    """Rounds a huge integer as JavaScript does, so that all nodes have the same number. (RFC 8259, section 6)"""
+    number = int(digits)
+    return number if abs(number) <= MAX_INTEGER else _finite(digits)

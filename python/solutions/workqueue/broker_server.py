@@ -11,7 +11,7 @@ from shared.trace import Trace
 from workqueue.broker import Broker, BrokerSettings
 from workqueue.journal import Journal
 from workqueue.lease import grant_to_wire
-from workqueue.task import ABSENT, Task, parse_limit, parse_status, task_to_wire
+from workqueue.task import ABSENT, Task, parse_id, parse_limit, parse_status, task_to_wire
 from workqueue.task_table import TaskTable
 
 MAX_WAIT_MS = 30_000
@@ -62,7 +62,7 @@ class BrokerServer:
         """Receives a task from a producer."""
         fields = object_body(request.body)
         payload = any_field(fields, "data")
-        id = string_field(fields, "id") if "id" in fields else str(uuid.uuid4())
+        id = parse_id(string_field(fields, "id")) if "id" in fields else str(uuid.uuid4())
         task, added = await broker.enqueue(id, payload)
         return HttpAnswer(201 if added else 200, task_to_wire(task))
 

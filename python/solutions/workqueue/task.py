@@ -6,6 +6,8 @@ from typing import Any
 
 from shared.http_error import HttpError
 
+MAX_ID_BYTES = 1024
+
 
 class TaskStatus(StrEnum):
     PENDING = "pending"
@@ -112,3 +114,12 @@ def task_from_wire(wire: dict[str, Any]) -> Task:
         result=wire.get("result", ABSENT),
         error=wire.get("error"),
     )
+
+
+def parse_id(id: str) -> str:
+    """Checks that an id can be part of a URL, or else no worker could report on its task. Raises HttpError 400."""
+    has_half_a_character = re.search(r"[\ud800-\udfff]", id)
+    if not has_half_a_character and len(id.encode()) <= MAX_ID_BYTES and id not in (".", ".."):
+        return id
+    message = f'"id" must be at most {MAX_ID_BYTES} bytes of valid UTF-8, and can\'t be "." or "..".'
+    raise HttpError(400, "bad_request", message)

@@ -22,8 +22,8 @@ import type { StoreSettings } from './settings.ts';
  * extra for their disks.
  */
 const FORWARD_TIMEOUTS = 3;
-/** Nodes send each other values inside entries, and escaping makes them longer. */
-const MAX_MESSAGE_BYTES = 4 * 1024 * 1024;
+/** Nodes send each other values inside entries, and escaping makes them up to six times as long. */
+const MAX_MESSAGE_BYTES = 8 * 1024 * 1024;
 /** How long a stopping node waits for the current comparison. */
 const STOP_GRACE_MS = 1500;
 

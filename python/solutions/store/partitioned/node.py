@@ -4,6 +4,7 @@ from collections.abc import Callable
 from dataclasses import asdict
 from typing import Any
 
+from shared.background import in_background
 from shared.config import Config, wall_clock
 from shared.forwarder import Forwarder
 from shared.http_error import HttpError
@@ -26,8 +27,8 @@ from store.partitioned.settings import StoreSettings
 # How many timeouts a forwarded write can take: one to ask the owners, one to send them the entry, and one
 # extra for their disks.
 FORWARD_TIMEOUTS = 3
-# Nodes send each other values inside entries, and escaping makes them longer.
-MAX_MESSAGE_BYTES = 4 * 1024 * 1024
+# Nodes send each other values inside entries, and escaping makes them up to six times as long.
+MAX_MESSAGE_BYTES = 8 * 1024 * 1024
 # How long a stopping node waits for the current comparison.
 STOP_GRACE_MS = 1500
 
@@ -82,7 +83,7 @@ class RingNode:
         self._reconciler = reconciler
         self._server = HttpServer(self._config, self._trace, routes)
         await self._server.start()
-        self._reconciling = asyncio.create_task(reconciler.run())
+        self._reconciling = in_background(reconciler.run())
         started = {"status": "started", "mode": settings.mode, "keys": len(remembered.entries)}
         self._trace.event("state", started)
 
