@@ -74,6 +74,10 @@ export class Clients {
     } catch (error) {
       connection.send(errorFrame(error, frame));
     }
+    // Replies can pile up just like broadcasts.
+    if (connection.bufferedBytes() > this.#settings.maxBufferBytes) {
+      this.#giveUp(connection, CLOSE_CODES.slowReader, 'too much unread data');
+    }
   }
 
   async #receive(connection: Connection, frame: ClientFrame): Promise<void> {
@@ -94,17 +98,19 @@ export class Clients {
     const register = () => {
       if (this.#connections.has(connection)) this.#enter(connection, roomId);
     };
+    const readHistory = async () => {
+      try {
+        return await this.topics.read(roomId, after);
+      } catch (error) {
+        if (!wasMember) connection.discard(roomId);
+        throw error;
+      }
+    };
     try {
-      await catchUp(
-        connection,
-        roomId,
-        register,
-        () => this.topics.read(roomId, after),
-        (history) => {
-          const presence = this.presence.everybodyIn(roomId);
-          return connection.sendHistory({ type: 'joined', roomId, ...history, presence });
-        },
-      );
+      await catchUp(connection, roomId, register, readHistory, (history) => {
+        const presence = this.presence.everybodyIn(roomId);
+        return connection.sendHistory({ type: 'joined', roomId, ...history, presence });
+      });
     } catch (error) {
       if (!wasMember && connection.roomIds.has(roomId)) this.#exit(connection, roomId);
       throw error;

@@ -98,6 +98,11 @@ export class Connection {
     this.#catchingUp++;
   }
 
+  /** Forgets the messages of a room that were held back, because the client couldn't join it. */
+  discard(roomId: string): void {
+    this.#held = this.#held.filter(({ message }) => message?.roomId !== roomId);
+  }
+
   /** Sends a history, and resolves when it has left this process. */
   async sendHistory(frame: unknown): Promise<void> {
     this.#heldBefore = this.#held.length;

@@ -13,6 +13,7 @@ export class RoomCopy {
   readonly #tell: (message: ChatMessage) => void;
   readonly #buffer = new OrderingBuffer();
   #asking = false;
+  #fetching: Promise<void> | undefined;
 
   /** @param tell called for each message, in order */
   constructor(roomId: string, sequencer: string, servers: Servers, tell: (message: ChatMessage) => void) {
@@ -28,6 +29,15 @@ export class RoomCopy {
    * respond.
    */
   async refresh(): Promise<void> {
+    // A fetch that began earlier might miss the latest message. All callers that wait for it share the next one.
+    if (this.#fetching) await this.#fetching;
+    this.#fetching ??= this.#fetch().finally(() => {
+      this.#fetching = undefined;
+    });
+    await this.#fetching;
+  }
+
+  async #fetch(): Promise<void> {
     for (;;) {
       const { messages, sequenceNumber } = await this.#servers.subscribe(
         this.#sequencer,

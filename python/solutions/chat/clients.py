@@ -76,6 +76,9 @@ class Clients:
                 await connection.in_turn(lambda: self._receive(connection, parsed))
         except Exception as error:
             connection.send(_error_frame(error, frame))
+        # Replies can pile up just like broadcasts.
+        if connection.buffered_bytes() > self._settings.max_buffer_bytes:
+            self._give_up(connection, SLOW_READER, "too much unread data")
 
     async def _receive(self, connection: Connection, frame: ClientFrame) -> None:
         # The server may have given up on the client in the meantime.
@@ -101,14 +104,20 @@ class Clients:
             if connection in self._connections:
                 self._enter(connection, room_id)
 
+        async def read_history() -> Excerpt:
+            try:
+                return await self.topics.read(room_id, after)
+            except FrameError:
+                if not was_member:
+                    connection.discard(room_id)
+                raise
+
         async def send_history(history: Excerpt) -> None:
             messages = [message_to_wire(message) for message in history.messages]
             await connection.send_history(self._joined(room_id, history.sequence_number, messages))
 
         try:
-            await catch_up(
-                connection, room_id, register, lambda: self.topics.read(room_id, after), send_history
-            )
+            await catch_up(connection, room_id, register, read_history, send_history)
         except Exception:
             if not was_member and room_id in connection.room_ids:
                 self._exit(connection, room_id)

@@ -104,6 +104,10 @@ class Connection:
         """Starts holding back broadcasts."""
         self._catching_up += 1
 
+    def discard(self, room_id: str) -> None:
+        """Forgets the messages of a room that were held back, because the client couldn't join it."""
+        self._held = [each for each in self._held if each.message is None or each.message.room_id != room_id]
+
     async def send_history(self, frame: Any) -> None:
         """Sends a history, and returns when it has left this process."""
         self._held_before = len(self._held)

@@ -1,9 +1,11 @@
+import asyncio
 from collections.abc import Callable, Sequence
 
 from chat.message import ChatMessage
 from chat.ordering_buffer import OrderingBuffer
 from chat.room_log import RoomLog
-from chat.servers import Servers, in_background
+from chat.servers import Servers
+from shared.background import in_background
 from shared.rpc_client import NoAnswer
 
 
@@ -24,12 +26,22 @@ class RoomCopy:
         self._tell = tell
         self._buffer = OrderingBuffer()
         self._asking = False
+        self._fetching: asyncio.Task[None] | None = None
 
     # ANCHOR: room-copy
     async def refresh(self) -> None:
         """Brings the copy up to date, and subscribes to new messages. Raises NoAnswer if the sequencer
         doesn't respond.
         """
+        # A fetch that began earlier might miss the latest message. All callers that wait for it share the next one.
+        if self._fetching is not None and not self._fetching.done():
+            await asyncio.shield(self._fetching)
+        if self._fetching is None or self._fetching.done():
+            self._fetching = asyncio.create_task(self._fetch())
+        # The fetch is shared, so a caller that gives up must not cancel it.
+        await asyncio.shield(self._fetching)
+
+    async def _fetch(self) -> None:
         while True:
             excerpt = await self._servers.subscribe(self._sequencer, self._room_id, self._buffer.last)
             self._take(excerpt.messages)
