@@ -2,7 +2,8 @@ import time
 from collections.abc import Callable, Sequence
 
 from chat.message import Presence
-from chat.servers import Servers, in_background
+from chat.servers import Servers
+from shared.background import in_background
 from shared.rpc_client import NoAnswer
 
 

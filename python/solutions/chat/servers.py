@@ -1,5 +1,4 @@
-import asyncio
-from collections.abc import Coroutine, Sequence
+from collections.abc import Sequence
 from typing import Any
 
 from chat.message import (
@@ -15,16 +14,6 @@ from chat.room_log import Excerpt
 from shared.config import Config
 from shared.rpc_client import NoAnswer, RpcClient
 from shared.trace import Trace
-
-# Tasks that run in the background. If nothing refers to a task, Python might discard it before it's done.
-_background: set[asyncio.Task[None]] = set()
-
-
-def in_background(work: Coroutine[Any, Any, None]) -> None:
-    """Starts work in the background. If it fails, the event loop reports the error."""
-    task = asyncio.create_task(work)
-    _background.add(task)
-    task.add_done_callback(_background.discard)
 
 
 class Servers:

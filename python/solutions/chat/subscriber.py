@@ -1,5 +1,6 @@
 from chat.room_log import RoomLog
-from chat.servers import Servers, in_background
+from chat.servers import Servers
+from shared.background import in_background
 from shared.rpc_client import NoAnswer
 
 # The maximum number of messages to send to another server at once.

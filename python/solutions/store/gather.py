@@ -1,24 +1,14 @@
 import asyncio
-from collections.abc import Awaitable, Callable, Coroutine, Sequence
-from typing import Any, TypeVar
+from collections.abc import Awaitable, Callable, Sequence
+from typing import TypeVar
 
 from shared.http_error import HttpError
 from shared.rpc_client import NoAnswer
 
 T = TypeVar("T")
 
-# Tasks that run in the background. If nothing refers to a task, Python might discard it before it's done.
-_background: set[asyncio.Task[None]] = set()
-
-
-def in_background(work: Coroutine[Any, Any, None]) -> None:
-    """Starts work in the background. If it fails, the event loop reports the error."""
-    _leave_alone(asyncio.create_task(work))
-
-
-def _leave_alone(task: asyncio.Task[None]) -> None:
-    _background.add(task)
-    task.add_done_callback(_background.discard)
+# The requests that are no longer needed. If nothing refers to a task, Python might discard it before it's done.
+_stragglers: set[asyncio.Task[None]] = set()
 
 
 # ANCHOR: gather
@@ -50,7 +40,8 @@ async def gather(
         for task in done:
             task.result()
     for task in waiting:
-        _leave_alone(task)
+        _stragglers.add(task)
+        task.add_done_callback(_stragglers.discard)
     return dict(answers)
 
 

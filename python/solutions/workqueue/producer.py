@@ -5,6 +5,7 @@ import uuid
 from dataclasses import dataclass
 from typing import Any
 
+from shared.background import in_background
 from shared.config import Config
 from shared.http_server import HttpAnswer, HttpRequest, HttpServer, Route
 from shared.rpc_client import NoAnswer, PeerAnswer, RpcClient
@@ -35,12 +36,11 @@ class Producer:
         self._broker = RpcClient(config, trace)
         self._stopping = asyncio.Event()
         self._started_at = time.monotonic()
-        self._running: asyncio.Task[None] | None = None
         self._sent = 0
 
     async def start(self) -> None:
         await self._server.start()
-        self._running = asyncio.create_task(self._run())
+        in_background(self._run())
 
     async def stop(self) -> None:
         self._stopping.set()

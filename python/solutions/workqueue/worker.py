@@ -4,6 +4,7 @@ import time
 from typing import Any
 from urllib.parse import quote
 
+from shared.background import in_background
 from shared.config import Config
 from shared.http_server import HttpAnswer, HttpRequest, HttpServer, Route
 from shared.rpc_client import NoAnswer, PeerAnswer, RpcClient
@@ -31,14 +32,13 @@ class Worker:
         self._broker = RpcClient(config, self._trace)
         self._stopping = asyncio.Event()
         self._started_at = time.monotonic()
-        self._running: asyncio.Task[None] | None = None
         # Done when the current task is done.
         self._working: asyncio.Task[None] | None = None
         self._completed = 0
 
     async def start(self) -> None:
         await self._server.start()
-        self._running = asyncio.create_task(self._run())
+        in_background(self._run())
 
     async def stop(self) -> None:
         """Takes no more tasks. If the current one can't be finished in time, its lease runs out."""

@@ -2,8 +2,9 @@ import asyncio
 import time
 from collections.abc import Callable
 
+from shared.background import in_background
 from shared.rpc_client import NoAnswer
-from store.gather import gather, in_background
+from store.gather import gather
 from store.replicated.entry import Change, ReplicationLogEntry
 from store.replicated.follower_link import FollowerLink, LinkSettings
 from store.replicated.key_values import KeyValues
