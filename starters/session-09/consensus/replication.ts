@@ -57,8 +57,8 @@ export function onAppendEntriesResponse(
   // - Otherwise, nextIndex goes back by at least one. If the peer names a conflictIndex, going straight
   //   there saves round trips.
   // - Even then, nextIndex stays above matchIndex.
-  // Unless the response is ignored, a peer that's still missing entries gets them at once. No other message
-  // is sent.
+  // If the response tells the leader something new, a peer that's still missing entries gets them at once. No
+  // other message is sent.
   // Helpers: advanceCommitIndex, sendAppendEntries, and lastIndex.
   throw new Error('not implemented: append-entries-response');
 }

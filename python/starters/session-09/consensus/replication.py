@@ -59,7 +59,7 @@ def on_append_entries_response(
     # - Otherwise, next_index goes back by at least one. If the peer names a conflict_index, going straight
     #   there saves round trips.
     # - Even then, next_index stays above match_index.
-    # Unless the response is ignored, a peer that's still missing entries gets them at once. No other message
-    # is sent.
+    # If the response tells the leader something new, a peer that's still missing entries gets them at once.
+    # No other message is sent.
     # Helpers: advance_commit_index, send_append_entries, and last_index.
     raise NotImplementedError("not implemented: append-entries-response")

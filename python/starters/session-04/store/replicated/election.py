@@ -3,9 +3,9 @@ import random
 from collections.abc import Callable
 from dataclasses import dataclass
 
+from shared.background import in_background
 from shared.rpc_client import NoAnswer
 from shared.trace import Trace
-from store.gather import in_background
 from store.replicated.node_state import NodeState
 from store.replicated.replication_log import ReplicationLog
 from store.replicated.rpc import Fields, Peers
