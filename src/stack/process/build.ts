@@ -69,7 +69,11 @@ export async function buildCode(
 async function linkPackages(code: string, copy: string): Promise<void> {
   const installed = join(code, 'node_modules');
   const link = join(copy, 'node_modules');
-  if (existsSync(installed) && !existsSync(link)) await symlink(installed, link, 'junction');
+  if (!existsSync(installed) || existsSync(link)) return;
+  // Some drives can't have links, such as network drives and those with exFAT.
+  await symlink(installed, link, 'junction').catch(() =>
+    cp(installed, link, { recursive: true, dereference: true }),
+  );
 }
 
 async function copyBuild(from: string, to: string): Promise<void> {

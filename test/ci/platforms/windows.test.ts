@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { execa } from 'execa';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import type { VerifyResult } from '../../../src/verify/result.ts';
@@ -9,6 +10,7 @@ import { COMPILED_PROGRAM } from '../../support/compiled-program.ts';
 import { writeTree } from '../../support/course-fixture.ts';
 import { json } from '../../support/dsc.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
+import { COMPILED_WITH_TSC } from '../../support/programs.ts';
 import { promisesKept, promisesKeptHere, SESSION, VERIFY } from '../../support/promises-kept.ts';
 import { installWine, startCourse, type WindowsCourse, type Wine } from '../../support/wine.ts';
 
@@ -96,5 +98,16 @@ test('on Windows, a program from scratch is built and started, and built again w
     expect(await dsc('start', '--no-book')).toMatchObject({ exitCode: 0 });
     await expect.poll(async () => json(await dsc('status', '--json')).nodes[0].health?.source).toBe(source);
   }
+  await dsc('stop');
+});
+
+test("a program is compiled with tsc on a drive without links, as Wine's are", async () => {
+  const { course, dsc } = await startCourse(wine, 1, 'ts', '--from-scratch');
+  const code = join(course, 'messaging');
+  const commands = { build: ['node', 'node_modules/typescript/bin/tsc'], start: ['node', 'dist/main.js'] };
+  await writeTree(code, { ...COMPILED_WITH_TSC, 'program.json': JSON.stringify(commands) });
+  await execa('npm', ['install'], { cwd: code });
+  const { exitCode, stderr } = await dsc('start', '--no-book');
+  expect(exitCode, stderr).toBe(0);
   await dsc('stop');
 });
