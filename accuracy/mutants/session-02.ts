@@ -1271,16 +1271,13 @@ export const python: Mutant[] = [
   },
   {
     id: 'worker-ends-without-response',
-    mistake: "a worker doesn't expect the broker to be gone, and its loop ends",
+    mistake: "a worker doesn't expect the broker to go away once it has been there",
     chapter: 'fundamentals/03-queue-system.md#workers',
     file: 'workqueue/worker.py',
     replace: [
       [
-        `        try:
-            return await self._broker.post("broker", path, body, timeout_ms)
-        except NoAnswer:
-            return None`,
-        `        return await self._broker.post("broker", path, body, timeout_ms)`,
+        '        except NoAnswer:\n',
+        '        except NoAnswer:\n            if self._completed > 0:\n                raise\n',
       ],
     ],
   },
