@@ -1,24 +1,12 @@
-import * as v from 'valibot';
+import type * as v from 'valibot';
 import type { DirectedRule } from '../proxy/protocol.ts';
 import type { Runtime } from '../runtime.ts';
 import { parseDuration, parseShare } from './duration.ts';
 import { FaultArguments } from './fault-arguments.ts';
+import type { FaultSchema } from './schemas.ts';
 
 /** A way to break a cluster, as plain JSON. */
 export type Fault = v.InferOutput<typeof FaultSchema>;
-
-const LINK_ENDS = { node: v.optional(v.string()), other: v.optional(v.string()) };
-
-export const FaultSchema = v.variant('kind', [
-  v.object({ kind: v.literal('kill'), node: v.string() }),
-  v.object({ kind: v.literal('pause'), node: v.string() }),
-  v.object({ kind: v.literal('slow'), node: v.string(), share: v.number() }),
-  v.object({ kind: v.literal('isolate'), node: v.string() }),
-  v.object({ kind: v.literal('partition'), groups: v.array(v.array(v.string())) }),
-  v.object({ kind: v.literal('cut'), from: v.string(), to: v.string() }),
-  v.object({ kind: v.literal('loss'), share: v.number(), ...LINK_ENDS }),
-  v.object({ kind: v.literal('delay'), ms: v.number(), ...LINK_ENDS }),
-]);
 
 export type FaultKind = Fault['kind'];
 

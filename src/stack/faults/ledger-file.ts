@@ -3,7 +3,8 @@ import * as v from 'valibot';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
 import { readCache } from '../../machine/files/json-file.ts';
 import { withLock } from '../../machine/files/lock.ts';
-import { type InjectedFault, InjectedFaultSchema, type Ledger } from './ledger.ts';
+import type { InjectedFault, Ledger } from './ledger.ts';
+import { InjectedFaultSchema } from './schemas.ts';
 
 const LOCK = '.faults.lock';
 

@@ -1,19 +1,8 @@
-import * as v from 'valibot';
-import { FaultSchema } from './fault.ts';
+import type * as v from 'valibot';
+import type { InjectedFaultSchema } from './schemas.ts';
 
 /** A fault in the ledger, from before it's injected until it's undone. */
 export type InjectedFault = v.InferOutput<typeof InjectedFaultSchema>;
-
-export const InjectedFaultSchema = v.intersect([
-  FaultSchema,
-  v.object({
-    id: v.string(),
-    /** Epoch ms. */
-    at: v.number(),
-    /** In words: "node2 paused". */
-    what: v.string(),
-  }),
-]);
 
 /** Where a stack's faults are recorded. */
 export interface Ledger {
