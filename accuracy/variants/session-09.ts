@@ -183,6 +183,8 @@ export const typescript: Variant[] = [
         'entriesFrom(node.log, nextIndex, most)',
       ],
     ],
+    // Without entries in heartbeats, it's their responses that have to trigger another try.
+    elsewhere: { 'consensus/replication.ts': [['    if (matchIndex === known) return;\n', '']] },
   },
   {
     id: 'clients-wait-for-their-time',
