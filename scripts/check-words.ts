@@ -32,6 +32,7 @@ const RULES: readonly (readonly [avoid: string, instead: string])[] = [
 /** Quotations and story passages that may use such words, by file. */
 const ALLOWED: Readonly<Record<string, readonly string[]>> = {
   'book/src/consensus/11-what-is-consensus.md': ['"Whoever texts first decides."'],
+  'python/solutions/shared/background.py': ['task.cancelled()'],
 };
 
 /** Files that are generated, recorded, or not ours. */

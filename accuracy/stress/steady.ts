@@ -8,7 +8,7 @@ const PERIODS = 4;
 const WRITES_IN_PERIOD = 40;
 const PAUSE_MS = 25;
 const MAX_GROWTH = 1.5;
-/** Leaves room for timers that fire once more in one period than in another. */
+/** Leaves room for timers that fire more often in one period than in another. */
 const SLACK: Traffic = { messages: 4, bytes: 4_000 };
 
 const CONDITIONS: Record<string, (context: CheckContext, client: Client) => Promise<void>> = {
