@@ -1272,7 +1272,7 @@ export const python: Mutant[] = [
   {
     id: 'worker-ends-without-response',
     mistake: "a worker doesn't expect the broker to go away once it has been there",
-    chapter: 'fundamentals/03-queue-system.md#workers',
+    chapter: 'fundamentals/03-queue-system.md#after-a-crash',
     file: 'workqueue/worker.py',
     replace: [
       [
