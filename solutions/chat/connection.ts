@@ -98,7 +98,7 @@ export class Connection {
     this.#catchingUp++;
   }
 
-  /** Forgets the messages of a room that were held back, because the client couldn't join it. */
+  /** Drops the messages that were held back for a room that the client failed to join. */
   discard(roomId: string): void {
     this.#held = this.#held.filter(({ message }) => message?.roomId !== roomId);
   }

@@ -1,6 +1,6 @@
 import type { LogEntry, RaftMessage } from './messages.ts';
 
-/** Entries up to this size in all are cheap enough to repeat with every heartbeat, in bytes. */
+/** A batch of up to this many bytes is cheap enough to repeat with every heartbeat. */
 const SMALL_BYTES = 8 * 1024;
 /** How many bytes of entries fit in one request, unless a single entry is larger. */
 const MAX_BYTES = 256 * 1024;

@@ -105,7 +105,7 @@ class Connection:
         self._catching_up += 1
 
     def discard(self, room_id: str) -> None:
-        """Forgets the messages of a room that were held back, because the client couldn't join it."""
+        """Drops the messages that were held back for a room that the client failed to join."""
         self._held = [each for each in self._held if each.message is None or each.message.room_id != room_id]
 
     async def send_history(self, frame: Any) -> None:

@@ -5,7 +5,7 @@ from typing import Literal
 
 from consensus.messages import AppendEntries, LogEntry, RaftMessage
 
-# Entries up to this size in all are cheap enough to repeat with every heartbeat, in bytes.
+# A batch of up to this many bytes is cheap enough to repeat with every heartbeat.
 SMALL_BYTES = 8 * 1024
 # How many bytes of entries fit in one request, unless a single entry is larger.
 MAX_BYTES = 256 * 1024

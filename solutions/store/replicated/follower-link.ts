@@ -22,7 +22,7 @@ export class FollowerLink {
   #next: number;
   #storedIndex = 0;
   #sending = false;
-  /** Whether it has left a batch without a response, and hasn't responded to anything since. */
+  /** Whether the follower didn't respond to the last batch, or to anything since. */
   #silent = false;
   #heardAt = performance.now();
   #closed = false;

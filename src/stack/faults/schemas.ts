@@ -1,4 +1,4 @@
-/** Apart from the code that uses their types, so that the book's figures don't have to load valibot. */
+/** These schemas have their own file, so that the book's figures don't have to load valibot. */
 import * as v from 'valibot';
 
 const LINK_ENDS = { node: v.optional(v.string()), other: v.optional(v.string()) };

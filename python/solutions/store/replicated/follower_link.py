@@ -32,7 +32,7 @@ class FollowerLink:
         self._next = settings.log.last_index + 1
         self._stored_index = 0
         self._sending = False
-        # Whether it has left a batch without a response, and hasn't responded to anything since.
+        # Whether the follower didn't respond to the last batch, or to anything since.
         self._silent = False
         self._heard_at = time.monotonic()
         self._closed = False
