@@ -1,4 +1,4 @@
-import { cp, rename, rm } from 'node:fs/promises';
+import { cp, open, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { DockerRuntime } from '../../../src/stack/docker/runtime.ts';
@@ -17,6 +17,12 @@ test("containers stay with a renamed course folder, and are found after it's del
   ];
   const start = ['start', 'session-1', '--runtime', 'docker', '--yes', '--json', '--dir', course];
   const { project } = json(await run(start, folder));
+  // dsc knows a folder by its inode number. If a new folder got the number of a deleted one, it would take over
+  // these containers and remove them. The number of an open folder is never reused.
+  for (const path of [course, join(course, '.dsc')]) {
+    const held = await open(path);
+    onTestFinished(() => held.close());
+  }
   const engine = await requireEngine();
   onTestFinished(() => new DockerRuntime(engine, project, folder).remove());
   const states = async () => {
