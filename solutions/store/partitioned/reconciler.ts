@@ -2,15 +2,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { HttpError } from '../../shared/http-error.ts';
 import { anyField, stringField } from '../../shared/json-body.ts';
 import { NoAnswer } from '../../shared/rpc-client.ts';
+import { Arcs } from './arcs.ts';
 import { type Entry, parseEntry, stampOf } from './entry.ts';
 import { type Membership, parseRing } from './membership.ts';
 import type { Network } from './messages.ts';
 import type { Replica } from './replica.ts';
-import { hash32 } from './ring.ts';
 import type { StoreSettings } from './settings.ts';
 
-/** For comparisons, the ring is divided into this many arcs of equal length. */
-const ARCS = 64;
 /** How many stamps fit in one message. */
 const STAMPS_AT_ONCE = 500;
 /** How many bytes of entries fit in one message, unless a single entry is larger. */
@@ -26,16 +24,14 @@ export class Reconciler {
   readonly #membership: Membership;
   readonly #replica: Replica;
   readonly #stopping = new AbortController();
-  /** By peer: the sums, and what they were computed from. */
-  readonly #sums = new Map<string, { basis: string; sums: number[] }>();
-  /** The value of `#basis` when there was nothing to hand over. */
-  #tidyBasis = '';
+  readonly #arcs: Arcs;
 
   constructor(network: Network, settings: StoreSettings, membership: Membership, replica: Replica) {
     this.#network = network;
     this.#settings = settings;
     this.#membership = membership;
     this.#replica = replica;
+    this.#arcs = new Arcs(network, membership, replica);
   }
 
   /** Keeps comparing until it's stopped. */
@@ -65,11 +61,11 @@ export class Reconciler {
    */
   async #compareWith(peer: string): Promise<void> {
     try {
-      const sums = this.#sumsWith(peer);
+      const sums = this.#arcs.sumsWith(peer);
       const mine = { from: this.#network.nodeId, ring: this.#membership.ring, sums };
       const { ring, arcs } = await this.#call(peer, 'sums', mine);
       this.#membership.adopt(ring);
-      const entries = this.#sharedWith(peer).filter(({ key }) => arcs.includes(arcOf(key)));
+      const entries = this.#arcs.sharedWith(peer, arcs);
       for (const some of inBatches(entries, STAMPS_AT_ONCE, () => 1)) {
         const stamps = some.map((entry) => [entry.key, stampOf(entry)]);
         const { wanted } = await this.#call(peer, 'stamps', { stamps });
@@ -91,7 +87,7 @@ export class Reconciler {
     const theirs = anyField(data, 'sums');
     if (!Array.isArray(theirs)) throw new HttpError(400, 'bad_request', '"sums" must be a list.');
     this.#membership.adopt(parseRing(anyField(data, 'ring')));
-    const sums = this.#sumsWith(from);
+    const sums = this.#arcs.sumsWith(from);
     const arcs = sums.flatMap((sum, arc) => (sum === theirs[arc] ? [] : [arc]));
     await this.#replica.sync();
     return { ring: this.#membership.ring, arcs };
@@ -130,10 +126,9 @@ export class Reconciler {
   /** Hands over the entries that this node holds but doesn't own, and drops them once all owners have them. */
   async handOver(): Promise<void> {
     const { ring, changing } = this.#membership;
-    const basis = this.#basis();
-    if (changing || basis === this.#tidyBasis) return;
-    const strays = this.#replica.all().filter(({ key }) => !this.#isOwner(this.#network.nodeId, key));
-    if (strays.length === 0) this.#tidyBasis = basis;
+    if (changing) return;
+    const strays = this.#arcs.strays();
+    if (strays.length === 0) return;
     const unreached: string[] = [];
     for (const owner of ring.nodes) {
       const theirs = strays.filter(({ key }) => this.#isOwner(owner, key));
@@ -155,43 +150,9 @@ export class Reconciler {
     return this.#membership.ownersOf(key).includes(node);
   }
 
-  /**
-   * Changes whenever an entry or the ring changes. As long as it stays the same, there's no need to go
-   * through all entries again.
-   */
-  #basis(): string {
-    return `${this.#replica.changes} ${JSON.stringify(this.#membership.ring)}`;
-  }
-
-  /** The entries that both this node and the peer should hold. */
-  #sharedWith(peer: string): Entry[] {
-    return this.#replica.all().filter(({ key }) => {
-      const owners = this.#membership.ownersOf(key);
-      return owners.includes(this.#network.nodeId) && owners.includes(peer);
-    });
-  }
-
-  /** For each arc, the sum of the hashes of the shared entries. Their order doesn't matter. */
-  #sumsWith(peer: string): number[] {
-    const basis = this.#basis();
-    const known = this.#sums.get(peer);
-    if (known?.basis === basis) return known.sums;
-    const sums = Array<number>(ARCS).fill(0);
-    for (const entry of this.#sharedWith(peer)) {
-      const arc = arcOf(entry.key);
-      sums[arc] = (sums[arc]! + hash32(`${entry.key} ${stampOf(entry)}`)) % 2 ** 32;
-    }
-    this.#sums.set(peer, { basis, sums });
-    return sums;
-  }
-
   #call(to: string, type: string, data: Record<string, unknown>): Promise<any> {
     return this.#network.send(to, { type, data }, this.#settings.replicaTimeoutMs);
   }
-}
-
-function arcOf(key: string): number {
-  return Math.floor(hash32(key) / (2 ** 32 / ARCS));
 }
 
 /** Splits a list into batches of at most this total size, unless a single item is larger. */

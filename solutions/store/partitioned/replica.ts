@@ -14,7 +14,7 @@ export class Replica {
   readonly #trace: Trace;
   readonly #entries: Map<string, Entry>;
   readonly #conflicts: Conflict[];
-  #changes = 0;
+  readonly #changedKeys = new Set<string>();
 
   constructor(journal: Journal, { entries, conflicts }: Remembered, mode: Mode, trace: Trace) {
     this.#journal = journal;
@@ -24,9 +24,11 @@ export class Replica {
     this.#conflicts = conflicts;
   }
 
-  /** Incremented whenever an entry changes. */
-  get changes(): number {
-    return this.#changes;
+  /** The keys whose entries were stored or dropped since the last call. */
+  takeChangedKeys(): string[] {
+    const keys = [...this.#changedKeys];
+    this.#changedKeys.clear();
+    return keys;
   }
 
   /** Oldest first. */
@@ -51,7 +53,7 @@ export class Replica {
     if (mine !== undefined && stampOf(kept) === stampOf(mine)) return;
     this.#entries.set(entry.key, kept);
     this.#journal.append({ entry: kept });
-    this.#changes += 1;
+    this.#changedKeys.add(entry.key);
   }
   // ANCHOR_END: store
 
@@ -59,7 +61,7 @@ export class Replica {
   drop(key: string): void {
     this.#entries.delete(key);
     this.#journal.append({ dropped: key });
-    this.#changes += 1;
+    this.#changedKeys.add(key);
   }
 
   /** Resolves when everything stored so far is on disk. */

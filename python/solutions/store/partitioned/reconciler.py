@@ -9,17 +9,16 @@ from typing import Any, TypeVar
 from shared.http_error import HttpError
 from shared.json_body import any_field, string_field
 from shared.rpc_client import NoAnswer
+from store.partitioned.arcs import Arcs
 from store.partitioned.entry import Entry, parse_entry, stamp_of
 from store.partitioned.membership import Membership, parse_ring
 from store.partitioned.messages import Message, Network
 from store.partitioned.replica import Replica
-from store.partitioned.ring import RingState, hash32
+from store.partitioned.ring import RingState
 from store.partitioned.settings import StoreSettings
 
 T = TypeVar("T")
 
-# For comparisons, the ring is divided into this many arcs of equal length.
-ARCS = 64
 # How many stamps fit in one message.
 STAMPS_AT_ONCE = 500
 # How many bytes of entries fit in one message, unless a single entry is larger.
@@ -39,10 +38,7 @@ class Reconciler:
         self._membership = membership
         self._replica = replica
         self._stopping = asyncio.Event()
-        # By peer: what the sums were computed from, and the sums.
-        self._sums: dict[str, tuple[str, list[int]]] = {}
-        # The value of `_basis` when there was nothing to hand over.
-        self._tidy_basis = ""
+        self._arcs = Arcs(network, membership, replica)
 
     async def run(self) -> None:
         """Keeps comparing until it's stopped."""
@@ -68,12 +64,11 @@ class Reconciler:
         """
         # The peer isn't responding. A later round will try again.
         with contextlib.suppress(NoAnswer):
-            sums = self._sums_with(peer)
+            sums = self._arcs.sums_with(peer)
             mine = {"from": self._network.node_id, "ring": asdict(self._membership.ring), "sums": sums}
             reply = await self._call(peer, "sums", mine)
             self._membership.adopt(RingState(**reply["ring"]))
-            arcs = reply["arcs"]
-            entries = [entry for entry in self._shared_with(peer) if _arc_of(entry.key) in arcs]
+            entries = self._arcs.shared_with(peer, reply["arcs"])
             for some in _in_batches(entries, STAMPS_AT_ONCE, lambda _: 1):
                 stamps = [[entry.key, stamp_of(entry)] for entry in some]
                 wanted = (await self._call(peer, "stamps", {"stamps": stamps}))["wanted"]
@@ -88,7 +83,7 @@ class Reconciler:
         if not isinstance(theirs, list):
             raise HttpError(400, "bad_request", '"sums" must be a list.')
         self._membership.adopt(parse_ring(any_field(data, "ring")))
-        mine = self._sums_with(sender)
+        mine = self._arcs.sums_with(sender)
         arcs = [arc for arc, sum in enumerate(mine) if theirs[arc : arc + 1] != [sum]]
         await self._replica.sync()
         return {"ring": asdict(self._membership.ring), "arcs": arcs}
@@ -124,13 +119,11 @@ class Reconciler:
     async def hand_over(self) -> None:
         """Hands over the entries that this node holds but doesn't own, and drops them once all owners have them."""
         ring = self._membership.ring
-        basis = self._basis()
-        if self._membership.changing or basis == self._tidy_basis:
+        if self._membership.changing:
             return
-        me = self._network.node_id
-        strays = [entry for entry in self._replica.all() if not self._is_owner(me, entry.key)]
+        strays = self._arcs.strays()
         if not strays:
-            self._tidy_basis = basis
+            return
         unreached: list[str] = []
         for owner in ring.nodes:
             theirs = [entry for entry in strays if self._is_owner(owner, entry.key)]
@@ -150,36 +143,8 @@ class Reconciler:
     def _is_owner(self, node: str, key: str) -> bool:
         return node in self._membership.owners_of(key)
 
-    def _basis(self) -> str:
-        """Changes whenever an entry or the ring changes. As long as it stays the same, there's no
-        need to go through all entries again.
-        """
-        return f"{self._replica.changes} {self._membership.ring}"
-
-    def _shared_with(self, peer: str) -> list[Entry]:
-        """The entries that both this node and the peer should hold."""
-        both = {self._network.node_id, peer}
-        return [entry for entry in self._replica.all() if both <= set(self._membership.owners_of(entry.key))]
-
-    def _sums_with(self, peer: str) -> list[int]:
-        """For each arc, the sum of the hashes of the shared entries. Their order doesn't matter."""
-        basis = self._basis()
-        known_basis, known_sums = self._sums.get(peer, ("", []))
-        if known_basis == basis:
-            return known_sums
-        sums = [0] * ARCS
-        for entry in self._shared_with(peer):
-            arc = _arc_of(entry.key)
-            sums[arc] = (sums[arc] + hash32(f"{entry.key} {stamp_of(entry)}")) % 2**32
-        self._sums[peer] = (basis, sums)
-        return sums
-
     async def _call(self, to: str, type: str, data: dict[str, Any]) -> Any:
         return await self._network.send(to, Message(type, data), self._settings.replica_timeout_ms)
-
-
-def _arc_of(key: str) -> int:
-    return hash32(key) // (2**32 // ARCS)
 
 
 def _is_pair(stamp: Any) -> bool:

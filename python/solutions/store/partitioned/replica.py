@@ -20,12 +20,13 @@ class Replica:
         self._trace = trace
         self._entries = remembered.entries
         self._conflicts = remembered.conflicts
-        self._changes = 0
+        self._changed_keys: set[str] = set()
 
-    @property
-    def changes(self) -> int:
-        """Incremented whenever an entry changes."""
-        return self._changes
+    def take_changed_keys(self) -> list[str]:
+        """The keys whose entries were stored or dropped since the last call."""
+        keys = list(self._changed_keys)
+        self._changed_keys.clear()
+        return keys
 
     @property
     def conflicts(self) -> Sequence[Conflict]:
@@ -49,7 +50,7 @@ class Replica:
             return
         self._entries[entry.key] = kept
         self._journal.append({"entry": asdict(kept)})
-        self._changes += 1
+        self._changed_keys.add(entry.key)
 
     # ANCHOR_END: store
 
@@ -57,7 +58,7 @@ class Replica:
         """Drops an entry that other nodes own."""
         self._entries.pop(key, None)
         self._journal.append({"dropped": key})
-        self._changes += 1
+        self._changed_keys.add(key)
 
     async def sync(self) -> None:
         """Returns when everything stored so far is on disk."""
