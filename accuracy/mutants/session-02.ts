@@ -792,7 +792,10 @@ export const typescript: Mutant[] = [
     mistake: 'looks for a ready task only among the first thousand, which are all completed at some point',
     file: BROKER,
     replace: [
-      ['oldestReady(this.#tasks.all(), now)', 'oldestReady([...this.#tasks.all()].slice(0, 1_000), now)'],
+      [
+        'oldestReady(this.#tasks.unfinished(), now)',
+        'oldestReady([...this.#tasks.all()].slice(0, 1_000), now)',
+      ],
     ],
   },
   {
@@ -820,7 +823,7 @@ export const typescript: Mutant[] = [
     file: 'workqueue/broker.ts',
     replace: [
       [
-        '    const entry = oldestReady(this.#tasks.all(), now);',
+        '    const entry = oldestReady(this.#tasks.unfinished(), now);',
         "    const ready = [...this.#tasks.all()].filter(\n      ({ task }) => task.status === 'pending' && (task.availableAt ?? 0) <= now,\n    );\n    // With a long backlog, serve the newest task first, so that at least some of the clients get a quick result.\n    const entry = ready.length > 100 ? ready.at(-1) : oldestReady(ready, now);",
       ],
     ],
@@ -1121,7 +1124,7 @@ export const python: Mutant[] = [
     file: BROKER_PY,
     replace: [
       [
-        `        for entry in expired_entries(self._tasks.all(), now):
+        `        for entry in expired_entries(self._tasks.unfinished(), now):
             entry.task.retries += 1`,
         `        for entry in self._tasks.all():
             if entry.lease is None or entry.lease.expires_at > now:
@@ -1372,7 +1375,9 @@ export const python: Mutant[] = [
     id: 'looks-at-a-thousand-tasks',
     mistake: 'looks for a ready task only among the first thousand, which are all completed at some point',
     file: BROKER_PY,
-    replace: [['oldest_ready(self._tasks.all(), now)', 'oldest_ready(list(self._tasks.all())[:1000], now)']],
+    replace: [
+      ['oldest_ready(self._tasks.unfinished(), now)', 'oldest_ready(list(self._tasks.all())[:1000], now)'],
+    ],
   },
   {
     id: 'drops-a-long-payload',
@@ -1399,7 +1404,7 @@ export const python: Mutant[] = [
     replace: [
       ['    oldest_ready,\n', ''],
       [
-        '        entry = oldest_ready(self._tasks.all(), now)\n',
+        '        entry = oldest_ready(self._tasks.unfinished(), now)\n',
         '        ready = [\n            entry\n            for entry in self._tasks.all()\n            if entry.task.status == TaskStatus.PENDING and (entry.task.available_at or 0) <= now\n        ]\n        # In a tie, the one that arrived first.\n        entry = min(ready, key=lambda entry: (entry.task.available_at or 0, entry.task.created_at), default=None)\n',
       ],
     ],
@@ -1415,8 +1420,8 @@ export const python: Mutant[] = [
         '        self._wall_clock = wall_clock\n        self._failures_in_a_row = 0\n        self._resting_until: float = 0\n',
       ],
       [
-        '        entry = oldest_ready(self._tasks.all(), now)\n',
-        '        if now < self._resting_until:\n            return None\n        entry = oldest_ready(self._tasks.all(), now)\n',
+        '        entry = oldest_ready(self._tasks.unfinished(), now)\n',
+        '        if now < self._resting_until:\n            return None\n        entry = oldest_ready(self._tasks.unfinished(), now)\n',
       ],
       [
         '            entry.completed_by = lease_id\n',
@@ -1484,8 +1489,8 @@ export const python: Mutant[] = [
     file: 'workqueue/broker.py',
     replace: [
       [
-        '        entry = oldest_ready(self._tasks.all(), now)\n',
-        '        # Leave something for the others.\n        held = [other for other in self._tasks.all() if other.lease is not None and other.lease.worker == worker]\n        if len(held) >= 20:\n            return None\n        entry = oldest_ready(self._tasks.all(), now)\n',
+        '        entry = oldest_ready(self._tasks.unfinished(), now)\n',
+        '        # Leave something for the others.\n        held = [other for other in self._tasks.all() if other.lease is not None and other.lease.worker == worker]\n        if len(held) >= 20:\n            return None\n        entry = oldest_ready(self._tasks.unfinished(), now)\n',
       ],
     ],
   },
@@ -1495,8 +1500,8 @@ export const python: Mutant[] = [
     file: 'workqueue/broker.py',
     replace: [
       [
-        '        for entry in expired_entries(self._tasks.all(), now):\n',
-        "        for entry in expired_entries(self._tasks.all(), now):\n            if entry.lease is not None and now - entry.lease.expires_at > self._settings.lease_ms:\n                # The broker itself was asleep, so the worker couldn't extend its lease. That's like a restart.\n                make_pending(entry, now)\n                self._tasks.changed(entry)\n                continue\n",
+        '        for entry in expired_entries(self._tasks.unfinished(), now):\n',
+        "        for entry in expired_entries(self._tasks.unfinished(), now):\n            if entry.lease is not None and now - entry.lease.expires_at > self._settings.lease_ms:\n                # The broker itself was asleep, so the worker couldn't extend its lease. That's like a restart.\n                make_pending(entry, now)\n                self._tasks.changed(entry)\n                continue\n",
       ],
     ],
   },

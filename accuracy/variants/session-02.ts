@@ -136,7 +136,7 @@ export const typescript: Variant[] = [
       ],
       [
         `    const now = nowMs();
-    const entry = oldestReady(this.#tasks.all(), now);
+    const entry = oldestReady(this.#tasks.unfinished(), now);
     if (entry === undefined) return undefined;
     // Take the task before awaiting anything. Otherwise, two workers could both find it ready.
     const lease = grantLease(entry, worker, now, this.#settings.leaseMs);
@@ -147,7 +147,7 @@ export const typescript: Variant[] = [
 `,
         `    return this.#inTurn(async () => {
       const now = nowMs();
-      const entry = oldestReady(this.#tasks.all(), now);
+      const entry = oldestReady(this.#tasks.unfinished(), now);
       if (entry === undefined) return undefined;
       // Take the task before awaiting anything. Otherwise, two workers could both find it ready.
       const lease = grantLease(entry, worker, now, this.#settings.leaseMs);
@@ -399,7 +399,7 @@ from collections.abc`,
       ],
       [
         `        now = now_ms()
-        entry = oldest_ready(self._tasks.all(), now)
+        entry = oldest_ready(self._tasks.unfinished(), now)
         if entry is None:
             return None
         # Take the task before awaiting anything. Otherwise, two workers could both find it ready.
@@ -411,7 +411,7 @@ from collections.abc`,
 `,
         `        async with self._lock:
             now = now_ms()
-            entry = oldest_ready(self._tasks.all(), now)
+            entry = oldest_ready(self._tasks.unfinished(), now)
             if entry is None:
                 return None
             # Take the task before awaiting anything. Otherwise, two workers could both find it ready.

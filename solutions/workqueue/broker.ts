@@ -61,7 +61,7 @@ export class Broker {
    */
   async lease(worker: string): Promise<Grant | undefined> {
     const now = nowMs();
-    const entry = oldestReady(this.#tasks.all(), now);
+    const entry = oldestReady(this.#tasks.unfinished(), now);
     if (entry === undefined) return undefined;
     // @exercise 2 lease
     // Take the task before awaiting anything. Otherwise, two workers could both find it ready.
@@ -124,7 +124,7 @@ export class Broker {
    */
   expireLeases(now: number): void {
     // @exercise 2 expire-leases
-    for (const entry of expiredEntries(this.#tasks.all(), now)) {
+    for (const entry of expiredEntries(this.#tasks.unfinished(), now)) {
       entry.task.retries += 1;
       entry.task.error = `lease expired ${entry.task.retries} times`;
       if (entry.task.retries > this.#settings.maxRetries) bury(entry);
@@ -176,6 +176,6 @@ export class Broker {
   /** Calls `expireLeases` if any lease has run out: on a timer, and before requests that depend on it. */
   expireDue(): void {
     const now = nowMs();
-    if (expiredEntries(this.#tasks.all(), now).length > 0) this.expireLeases(now);
+    if (expiredEntries(this.#tasks.unfinished(), now).length > 0) this.expireLeases(now);
   }
 }

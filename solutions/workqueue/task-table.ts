@@ -8,6 +8,8 @@ export class TaskTable {
   readonly #journal: Journal;
   /** By task id, in order of arrival. */
   readonly #entries: Map<string, Entry>;
+  /** The entries that are pending or processing, by task id. */
+  readonly #unfinished = new Map<string, Entry>();
   readonly #onDue: () => void;
   readonly #waiting = new Set<() => void>();
   /** How many times something has changed that a waiting worker should look at. */
@@ -20,6 +22,7 @@ export class TaskTable {
     this.#journal = journal;
     this.#entries = entries;
     this.#onDue = onDue;
+    for (const id of entries.keys()) this.#track(id);
     this.#setAlarm();
   }
 
@@ -43,6 +46,11 @@ export class TaskTable {
     return this.#entries.values();
   }
 
+  /** The entries that are pending or processing. Unlike `all`, this doesn't grow with every finished task. */
+  unfinished(): Entry[] {
+    return [...this.#unfinished.values()];
+  }
+
   add(entry: Entry): void {
     this.#entries.set(entry.task.id, entry);
     this.changed(entry);
@@ -51,6 +59,7 @@ export class TaskTable {
   /** Call this after every change to an entry. Records it in the journal and tells the waiting workers. */
   changed(entry: Entry): void {
     this.#journal.append(entry);
+    this.#track(entry.task.id);
     this.#reschedule();
   }
 
@@ -74,8 +83,8 @@ export class TaskTable {
   }
 
   list(status: TaskStatus | undefined, limit: number): Task[] {
-    const tasks = [...this.#entries.values()].map((entry) => ({ ...entry.task }));
-    return tasks.filter((task) => status === undefined || task.status === status).slice(0, limit);
+    const found = [...this.all()].filter(({ task }) => status === undefined || task.status === status);
+    return found.slice(0, limit).map(({ task }) => ({ ...task }));
   }
 
   stats(): Record<TaskStatus, number> {
@@ -96,6 +105,12 @@ export class TaskTable {
     await this.#journal.close();
   }
 
+  #track(id: string): void {
+    const entry = this.#entries.get(id);
+    if (entry && ['pending', 'processing'].includes(entry.task.status)) this.#unfinished.set(id, entry);
+    else this.#unfinished.delete(id);
+  }
+
   #reschedule(): void {
     this.#setAlarm();
     this.#wakeAll();
@@ -109,7 +124,7 @@ export class TaskTable {
   /** Sets a timer for the next moment when a lease runs out or a pause ends. */
   #setAlarm(): void {
     clearTimeout(this.#alarm);
-    const due = nextDue(this.#entries.values(), nowMs());
+    const due = nextDue(this.unfinished(), nowMs());
     if (due === undefined || this.#closed) return;
     const delayMs = Math.min(Math.max(due - nowMs(), 1), 2 ** 31 - 1);
     this.#alarm = setTimeout(() => this.#ring(), delayMs);

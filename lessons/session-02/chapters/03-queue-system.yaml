@@ -14,8 +14,8 @@ annotation:
     The broker hands out a task in a handful of lines. Imagine that two workers ask at the same moment, and that the broker can be
     killed between any two lines.
   notes:
-    - typescript: "oldestReady(this.#tasks.all(), now)"
-      python: "oldest_ready(self._tasks.all(), now)"
+    - typescript: "oldestReady(this.#tasks.unfinished(), now)"
+      python: "oldest_ready(self._tasks.unfinished(), now)"
       ask: Two workers ask at the same moment. Why don't they both find the same task here?
       answer: >-
         Everything up to the first `await` runs in one go. By the time the second worker's request gets to this line, the first

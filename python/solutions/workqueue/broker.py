@@ -67,7 +67,7 @@ class Broker:
             The task and the lease that this call granted, once that's on disk; None if no task is ready.
         """
         now = now_ms()
-        entry = oldest_ready(self._tasks.all(), now)
+        entry = oldest_ready(self._tasks.unfinished(), now)
         if entry is None:
             return None
         # @exercise 2 lease
@@ -131,7 +131,7 @@ class Broker:
             now: Epoch ms.
         """
         # @exercise 2 expire-leases
-        for entry in expired_entries(self._tasks.all(), now):
+        for entry in expired_entries(self._tasks.unfinished(), now):
             entry.task.retries += 1
             entry.task.error = f"lease expired {entry.task.retries} times"
             if entry.task.retries > self._settings.max_retries:
@@ -179,5 +179,5 @@ class Broker:
     def expire_due(self) -> None:
         """Calls `expire_leases` if any lease has run out: on a timer, and before requests that depend on it."""
         now = now_ms()
-        if expired_entries(self._tasks.all(), now):
+        if expired_entries(self._tasks.unfinished(), now):
             self.expire_leases(now)

@@ -1,7 +1,7 @@
 import asyncio
 import contextlib
 import traceback
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 
 from shared.http_error import HttpError
@@ -18,6 +18,10 @@ class TaskTable:
         self._journal = journal
         # By task id, in order of arrival.
         self._entries = entries
+        # The entries that are pending or processing, by task id.
+        self._unfinished: dict[str, Entry] = {}
+        for id in entries:
+            self._track(id)
         self._on_due = on_due
         self._waiting: set[asyncio.Future[None]] = set()
         # How many times something has changed that a waiting worker should look at.
@@ -44,6 +48,10 @@ class TaskTable:
         """All entries, in order of arrival."""
         return self._entries.values()
 
+    def unfinished(self) -> Sequence[Entry]:
+        """The entries that are pending or processing. Unlike `all`, this doesn't grow with every finished task."""
+        return [*self._unfinished.values()]
+
     def add(self, entry: Entry) -> None:
         self._entries[entry.task.id] = entry
         self.changed(entry)
@@ -51,6 +59,7 @@ class TaskTable:
     def changed(self, entry: Entry) -> None:
         """Call this after every change to an entry. Records it in the journal and tells the waiting workers."""
         self._journal.append(entry)
+        self._track(entry.task.id)
         self._reschedule()
 
     async def sync(self) -> None:
@@ -68,8 +77,8 @@ class TaskTable:
         self._waiting.discard(wake)
 
     def list(self, status: TaskStatus | None, limit: int) -> list[Task]:
-        tasks = [replace(entry.task) for entry in self._entries.values()]
-        return [task for task in tasks if status is None or task.status == status][:limit]
+        found = [entry for entry in self.all() if status is None or entry.task.status == status]
+        return [replace(entry.task) for entry in found[:limit]]
 
     def stats(self) -> dict[str, int]:
         counts = {str(status): 0 for status in TaskStatus}
@@ -88,6 +97,13 @@ class TaskTable:
         """Call this when there are no more changes."""
         await self._journal.close()
 
+    def _track(self, id: str) -> None:
+        entry = self._entries.get(id)
+        if entry and entry.task.status in (TaskStatus.PENDING, TaskStatus.PROCESSING):
+            self._unfinished[id] = entry
+        else:
+            self._unfinished.pop(id, None)
+
     def _reschedule(self) -> None:
         self._set_alarm()
         self._wake_all()
@@ -102,7 +118,7 @@ class TaskTable:
         """Sets a timer for the next moment when a lease runs out or a pause ends."""
         if self._alarm is not None:
             self._alarm.cancel()
-        due = next_due(self._entries.values(), now_ms())
+        due = next_due(self.unfinished(), now_ms())
         if due is None or self._closed:
             return
         delay_ms = max(due - now_ms(), 1)

@@ -56,7 +56,7 @@ export class Broker {
    */
   async lease(worker: string): Promise<Grant | undefined> {
     const now = nowMs();
-    const entry = oldestReady(this.#tasks.all(), now);
+    const entry = oldestReady(this.#tasks.unfinished(), now);
     if (entry === undefined) return undefined;
     // TODO(session 2): Take the task with grantLease, and then call #tasks.changed and #tasks.sync. Nothing
     // can interrupt your code before the first await, so how could two workers get the same task?
@@ -153,6 +153,6 @@ export class Broker {
   /** Calls `expireLeases` if any lease has run out: on a timer, and before requests that depend on it. */
   expireDue(): void {
     const now = nowMs();
-    if (expiredEntries(this.#tasks.all(), now).length > 0) this.expireLeases(now);
+    if (expiredEntries(this.#tasks.unfinished(), now).length > 0) this.expireLeases(now);
   }
 }

@@ -60,7 +60,7 @@ class Broker:
             The task and the lease that this call granted, once that's on disk; None if no task is ready.
         """
         now = now_ms()
-        entry = oldest_ready(self._tasks.all(), now)
+        entry = oldest_ready(self._tasks.unfinished(), now)
         if entry is None:
             return None
         # TODO(session 2): Take the task with grant_lease, and then call _tasks.changed and _tasks.sync.
@@ -149,5 +149,5 @@ class Broker:
     def expire_due(self) -> None:
         """Calls `expire_leases` if any lease has run out: on a timer, and before requests that depend on it."""
         now = now_ms()
-        if expired_entries(self._tasks.all(), now):
+        if expired_entries(self._tasks.unfinished(), now):
             self.expire_leases(now)
