@@ -1139,17 +1139,8 @@ export const python: Mutant[] = [
   {
     id: 'shared-session-default-pool',
     mistake: 'shares a pool of 100 connections among all peers',
-    file: 'shared/rpc_client.py',
-    replace: [
-      [
-        'async def _exchange(url',
-        '_session: aiohttp.ClientSession | None = None\n\n\ndef _shared_session() -> aiohttp.ClientSession:\n    global _session\n    if _session is None:\n        _session = aiohttp.ClientSession(connector=aiohttp.TCPConnector(force_close=True))\n    return _session\n\n\nasync def _exchange(url',
-      ],
-      [
-        '            aiohttp.ClientSession(timeout=timeout) as session,\n            session.post(URL(url, encoded=True), data=data, headers=headers) as response,',
-        '            _shared_session().post(URL(url, encoded=True), data=data, headers=headers, timeout=timeout) as response,',
-      ],
-    ],
+    file: 'shared/connections.py',
+    replace: [['limit=0, ', '']],
   },
   {
     id: 'cancels-when-the-sender-hangs-up',

@@ -9,6 +9,7 @@ import traceback
 from typing import Protocol
 
 from shared.config import ConfigError, Environment
+from shared.connections import connections
 
 # The calls that wait for someone to type, by the event that Python reports for them.
 PROMPTS = {"builtins.breakpoint": "breakpoint()", "pdb.Pdb": "pdb.set_trace()", "builtins.input": "input()"}
@@ -35,9 +36,10 @@ async def main(args: list[str], env: Environment) -> None:
             loop.add_signal_handler(number, stopping.set)
         except NotImplementedError:  # On Windows.
             signal.signal(number, lambda *_: loop.call_soon_threadsafe(stopping.set))
-    await program.start()
-    await stopping.wait()
-    await program.stop()
+    async with connections():
+        await program.start()
+        await stopping.wait()
+        await program.stop()
 
 
 def exit_at_prompt(event: str, _: object) -> None:

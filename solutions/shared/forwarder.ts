@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { request as httpRequest } from 'node:http';
 import type { Config } from './config.ts';
+import { connections } from './connections.ts';
 import { HttpError } from './http-error.ts';
 import type { HttpAnswer, HttpRequest } from './http-server.ts';
 import { describeRequest, type Trace } from './trace.ts';
@@ -46,7 +47,7 @@ export class Forwarder {
   // ANCHOR_END: forward
 }
 
-/** Sends one request on its own connection. Rejects if the connection fails or the time is up. */
+/** Sends a request once. Rejects if the connection fails or the time is up. */
 function exchange(
   url: string,
   { method, target, headers, rawBody }: HttpRequest,
@@ -57,7 +58,7 @@ function exchange(
     const request = httpRequest(url, {
       method,
       path: target,
-      agent: false,
+      agent: connections,
       headers: { ...passedOn(headers), ...own, 'content-length': rawBody.length },
       signal: AbortSignal.timeout(timeoutMs),
     });

@@ -123,6 +123,8 @@ export class HttpServer {
     const { type, text } = answer.page ?? jsonOf(answer.body);
     // ~ const text = answer.body === undefined ? '' : JSON.stringify(answer.body);
     // @end
+    // A connection that stays open would hold up `stop`.
+    if (!this.#server.listening) response.setHeader('Connection', 'close');
     if (answer.status === 503) response.setHeader('Retry-After', RETRY_AFTER);
     for (const [name, value] of Object.entries(answer.headers ?? {})) response.setHeader(name, value);
     // @since 6

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { request as httpRequest } from 'node:http';
 import type { Config } from './config.ts';
+import { connections } from './connections.ts';
 import { describeRequest, type Trace } from './trace.ts';
 
 export interface PeerAnswer {
@@ -48,7 +49,6 @@ export class RpcClient {
   // ANCHOR_END: post
 }
 
-/** Opens a new connection each time, because the peer may have restarted since the last call. */
 function exchange(
   url: string,
   headers: Record<string, string>,
@@ -59,7 +59,7 @@ function exchange(
   return new Promise((resolve, reject) => {
     const request = httpRequest(url, {
       method: 'POST',
-      agent: false,
+      agent: connections,
       headers: { ...headers, 'content-type': 'application/json', 'content-length': bytes.length },
     });
     const fail = (reason: string) => {

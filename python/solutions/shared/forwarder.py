@@ -6,6 +6,7 @@ import aiohttp
 from yarl import URL
 
 from shared.config import Config
+from shared.connections import connections
 from shared.http_error import HttpError
 from shared.http_server import HttpAnswer, HttpRequest
 from shared.json_body import MISSING
@@ -54,26 +55,15 @@ class Forwarder:
     # ANCHOR_END: forward
 
 
-async def _once(request: aiohttp.ClientRequest, handler: aiohttp.ClientHandlerType) -> aiohttp.ClientResponse:
-    """Keeps aiohttp from repeating a PUT or DELETE when the connection breaks. The first attempt
-    may have been carried out, and only the client knows whether it's safe to repeat it.
-    """
-    try:
-        return await handler(request)
-    except (aiohttp.ClientOSError, aiohttp.ServerDisconnectedError) as error:
-        raise aiohttp.ClientError(f"the connection broke: {error}") from error
-
-
 async def _exchange(url: str, request: HttpRequest, own: dict[str, str], timeout_ms: float) -> HttpAnswer:
-    """Sends one request on its own connection. Raises if the connection fails or the time is up."""
+    """Sends a request once. Raises if the connection fails or the time is up."""
     timeout = aiohttp.ClientTimeout(total=timeout_ms / 1000, ceil_threshold=math.inf)
     target = URL(url + request.target, encoded=True)
     data = request.raw_body or None
     headers = {**_passed_on(request.headers), **own}
-    async with (
-        aiohttp.ClientSession(timeout=timeout, middlewares=[_once]) as session,
-        session.request(request.method, target, data=data, headers=headers) as response,
-    ):
+    async with connections().request(
+        request.method, target, data=data, headers=headers, timeout=timeout
+    ) as response:
         text = await response.read()
         answered = _passed_on({name.lower(): value for name, value in response.headers.items()})
         return HttpAnswer(response.status, json.loads(text) if text else MISSING, answered)

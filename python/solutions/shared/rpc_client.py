@@ -8,6 +8,7 @@ import aiohttp
 from yarl import URL
 
 from shared.config import Config
+from shared.connections import connections
 from shared.trace import Trace, describe_request
 
 
@@ -58,16 +59,15 @@ class RpcClient:
 
 
 async def _exchange(url: str, headers: dict[str, str], body: Any, timeout_ms: float) -> PeerAnswer:
-    """Opens a new connection each time, because the peer may have restarted since the last call."""
+    if connections().closed:
+        raise NoAnswer("this node is stopping")
+    target = URL(url, encoded=True)
     # By default, aiohttp rounds long timeouts up to whole seconds.
     timeout = aiohttp.ClientTimeout(total=max(1, timeout_ms) / 1000, ceil_threshold=math.inf)
     data = json.dumps(body, separators=(",", ":")).encode()
     headers = {**headers, "content-type": "application/json"}
     try:
-        async with (
-            aiohttp.ClientSession(timeout=timeout) as session,
-            session.post(URL(url, encoded=True), data=data, headers=headers) as response,
-        ):
+        async with connections().post(target, data=data, headers=headers, timeout=timeout) as response:
             text = await response.read()
             return PeerAnswer(response.status, json.loads(text) if text else None)
     except TimeoutError:
