@@ -4,8 +4,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeSolution } from '../src/course/derive/write-solution.ts';
 import { until } from '../src/machine/wait.ts';
+import { Cluster } from './local-cluster.ts';
 import { median } from './median.ts';
-import { Cluster, type System, systemsToMeasure } from './raft-clusters.ts';
+import { type RaftSystem, systemsToMeasure } from './raft-clusters.ts';
 
 const ROUNDS = 2;
 const FAILOVERS = 3;
@@ -41,8 +42,8 @@ export async function measureRaft(): Promise<string[]> {
   const folder = await mkdtemp(join(tmpdir(), 'dsc-bench-raft-'));
   try {
     await writeSolution(join(folder, 'code'), 10);
-    const systems = await systemsToMeasure(join(folder, 'code'));
-    const figures = new Map<System, Figures>(systems.map((system) => [system, new Map()]));
+    const systems = systemsToMeasure(join(folder, 'code'));
+    const figures = new Map<RaftSystem, Figures>(systems.map((system) => [system, new Map()]));
     // The systems take turns, so that a busy moment doesn't affect only one of them.
     for (let round = 0; round < ROUNDS; round++) {
       for (const system of systems) await measure(system, join(folder, 'data'), figures.get(system)!);
@@ -53,7 +54,7 @@ export async function measureRaft(): Promise<string[]> {
   }
 }
 
-async function measure(system: System, dataDir: string, figures: Figures): Promise<void> {
+async function measure(system: RaftSystem, dataDir: string, figures: Figures): Promise<void> {
   const note = (what: string, figure: Figure) => figures.set(what, [...(figures.get(what) ?? []), figure]);
   const cluster = await Cluster.start(system, dataDir);
   try {
@@ -61,7 +62,8 @@ async function measure(system: System, dataDir: string, figures: Figures): Promi
     for (const { what, kind, clients } of LOADS) note(what, await load(cluster, kind, clients, LOAD_MS));
     for (let n = 0; n < FAILOVERS; n++) note(FAILOVER, { value: await failover(cluster) });
   } finally {
-    await cluster.remove();
+    await cluster.stop();
+    await rm(dataDir, { recursive: true, force: true });
   }
 }
 
@@ -70,7 +72,7 @@ async function measure(system: System, dataDir: string, figures: Figures): Promi
  * @returns successful operations per second
  */
 async function load(
-  cluster: Cluster,
+  cluster: Cluster<RaftSystem>,
   kind: 'write' | 'read',
   clients: number,
   forMs: number,
@@ -90,7 +92,7 @@ async function load(
 }
 
 /** Kills the leader, and starts it again afterward. @returns the time until the next acknowledged write, ms */
-async function failover(cluster: Cluster): Promise<number> {
+async function failover(cluster: Cluster<RaftSystem>): Promise<number> {
   const leader = await cluster.leader();
   const killed = performance.now();
   await cluster.kill(leader);
@@ -126,12 +128,12 @@ async function waitForDiskMs(path: string): Promise<number> {
 }
 
 /** A row for each measurement: median, lowest, and highest values, and the ratio to etcd. */
-function report(figures: ReadonlyMap<System, Figures>, diskMs: number): string[] {
+function report(figures: ReadonlyMap<RaftSystem, Figures>, diskMs: number): string[] {
   const systems = [...figures.keys()];
   const etcd = systems.find(({ isEtcd }) => isEtcd);
   return [...LOADS.map(({ what }) => what), FAILOVER].map((what) => {
-    const noted = (system: System) => figures.get(system)!.get(what)!;
-    const values = (system: System) => noted(system).map(({ value }) => value);
+    const noted = (system: RaftSystem) => figures.get(system)!.get(what)!;
+    const values = (system: RaftSystem) => noted(system).map(({ value }) => value);
     const each = systems.map((system) => {
       const middle = median(values(system));
       const said = [`${count(Math.min(...values(system)))} to ${count(Math.max(...values(system)))}`];

@@ -3,7 +3,8 @@
  *   node bench/run.ts [part...]
  * By default, it runs all parts, and writes bench/RESULTS.md. Single parts are only printed.
  * For more: DSC_BENCH_SESSIONS=1,2,3 (`watch`, `verify`, `story`, `on-call`, and `simulation`), DSC_BENCH_PAIRS=10 (comparisons in
- * `stack` and `live`), and DSC_BENCH_CHAOS_S=600 (seconds of random faults in `live`).
+ * `stack` and `live`), DSC_BENCH_SYSTEM=Raft (only that one in `load` and `growth`), and
+ * DSC_BENCH_CHAOS_S=600 (seconds of random faults in `live`).
  */
 import { spawnSync } from 'node:child_process';
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
@@ -30,6 +31,8 @@ const parts: Record<string, () => Promise<void>> = {
   simulation,
   chat,
   raft,
+  load,
+  growth,
   book,
   clusters,
   page,
@@ -142,6 +145,18 @@ async function chat(): Promise<void> {
 async function raft(): Promise<void> {
   const { measureRaft } = await import('./raft.ts');
   rows.push(...(await measureRaft()));
+}
+
+/** Every system under steady load from many clients. */
+async function load(): Promise<void> {
+  const { measureLoad } = await import('./load.ts');
+  rows = await measureLoad();
+}
+
+/** What every system costs with few items, and with many. */
+async function growth(): Promise<void> {
+  const { measureGrowth } = await import('./load.ts');
+  rows = await measureGrowth();
 }
 
 /** Clusters that run in the book's pages. */
