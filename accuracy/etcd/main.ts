@@ -21,7 +21,7 @@ const etcd = await startEtcd(config, process.env, proxyPort);
 const gateway = new Gateway(etcd.clientUrl, requestTimeoutMs);
 const api = new HttpServer(
   { ...config, host: '127.0.0.1', port: 0 },
-  new Trace(config.nodeId),
+  new Trace(config),
   routes(config.nodeId, new Store(gateway, config.nodeId), gateway),
 );
 const front = switchboard({ api: `http://127.0.0.1:${await api.start()}`, peer: etcd.peerUrl });

@@ -391,8 +391,8 @@ export const typescript: Mutant[] = [
       ['this.topics.lastNumber(roomId)', 'this.#topicsOf(roomId).lastNumber(roomId)'],
       ['this.topics.publish(draft)', 'this.#topicsOf(roomId).publish(draft)'],
       [
-        '  constructor(config: Config, settings: ChatSettings) {\n',
-        '  #topicsOf: (roomId: string) => Topics;\n\n  constructor(config: Config, settings: ChatSettings) {\n    this.#topicsOf = (roomId) => {\n      const topics = this.#byRoom.get(roomId) ?? new (this.topics.constructor as any)(config, this);\n      this.#byRoom.set(roomId, topics);\n      return topics;\n    };\n',
+        '  constructor(config: Config, settings: ChatSettings, trace: Trace) {\n',
+        '  #topicsOf: (roomId: string) => Topics;\n\n  constructor(config: Config, settings: ChatSettings, trace: Trace) {\n    this.#topicsOf = (roomId) => {\n      const topics = this.#byRoom.get(roomId) ?? new (this.topics.constructor as any)(config, this);\n      this.#byRoom.set(roomId, topics);\n      return topics;\n    };\n',
       ],
       [
         '  #exit(connection: Connection, roomId: string): void {\n    if (this.rooms.leave(connection, roomId)) this.presence.announce(connection.userId, roomId);\n',

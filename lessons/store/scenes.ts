@@ -11,7 +11,12 @@ export const isBefore = (a: number, b: number) => a < b - 0.1;
 /** A fake journal with a slow disk. */
 export const journal = { append: fake('append'), sync: fake('sync', { after: DISK_MS }) };
 
-export const trace = { event: fake('trace'), message: fake('trace') };
+export const trace = {
+  event: fake('trace'),
+  message: fake('trace'),
+  role: fake('trace'),
+  say: fake('trace'),
+};
 
 /** Any JSON, but often the same string, so that the value doesn't always change. */
 export const value = fc.oneof({ withCrossShrink: true }, fc.constant<unknown>('a'), json, json);

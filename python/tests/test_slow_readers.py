@@ -15,6 +15,7 @@ from chat.message import ChatMessage
 from chat.room_log import Excerpt
 from chat.settings import read_settings
 from shared.config import read_config
+from shared.trace import Trace
 
 READERS = 300
 ENVIRONMENT = {
@@ -23,6 +24,7 @@ ENVIRONMENT = {
     "HOST": "localhost",
     "PORT": "1",
     "DATA_DIR": "/nowhere",
+    "TRACE": "json",
 }
 
 
@@ -51,7 +53,8 @@ class Socket:
 
 class SlowReaders(unittest.IsolatedAsyncioTestCase):
     async def test_hundreds_at_once(self) -> None:
-        clients = Clients(read_config(ENVIRONMENT), read_settings(ENVIRONMENT))
+        config = read_config(ENVIRONMENT)
+        clients = Clients(config, read_settings(ENVIRONMENT), Trace(config))
         topics: Any = Topics()
         clients.topics = topics
         for number in range(READERS):

@@ -1,4 +1,5 @@
 import type { Config } from '../shared/config.ts';
+import type { Trace } from '../shared/trace.ts';
 import { catchUp } from './catch-up.ts';
 import type { Listener } from './client-sockets.ts';
 import { type Broadcast, CLOSE_CODES, Connection, type Socket } from './connection.ts';
@@ -23,8 +24,10 @@ export class Clients {
   topics!: Topics;
   readonly #settings: ChatSettings;
   readonly #connections = new Set<Connection>();
+  readonly #trace: Trace;
 
-  constructor(config: Config, settings: ChatSettings) {
+  constructor(config: Config, settings: ChatSettings, trace: Trace) {
+    this.#trace = trace;
     this.#settings = settings;
     this.presence = new PresenceBoard(config, this.rooms, (presence) => this.#tellPresence(presence));
   }
@@ -49,6 +52,9 @@ export class Clients {
 
   /** Sends a message to everyone in the room. */
   tell(message: ChatMessage): void {
+    this.#trace.say(
+      `delivers message ${message.sequenceNumber} in ${message.roomId}, from ${message.userId}`,
+    );
     const text = JSON.stringify({ type: 'message', message });
     // @since 7
     this.#publish(message.roomId, { text, message });
@@ -145,6 +151,7 @@ export class Clients {
   }
 
   #tellPresence(presence: Presence): void {
+    this.#trace.say(`sees ${presence.userId} ${presence.status} in ${presence.roomId}`);
     const text = JSON.stringify({ type: 'presence', ...presence });
     // @since 7
     this.#publish(presence.roomId, { text, message: undefined });

@@ -30,8 +30,8 @@ export class ChatServer {
   constructor(config: Config, settings: ChatSettings) {
     this.#config = config;
     this.#settings = settings;
-    this.#trace = new Trace(config.nodeId);
-    this.#clients = new Clients(config, settings);
+    this.#trace = new Trace(config);
+    this.#clients = new Clients(config, settings, this.#trace);
     // @since 7
     this.#servers = new Servers(config, this.#trace, settings.publishTimeoutMs);
     this.#clients.presence.connect(this.#servers);
@@ -51,6 +51,7 @@ export class ChatServer {
     clients.topics = topics;
     this.#server = new HttpServer(this.#config, this.#trace, this.#routes(), this.#sockets.upgrade);
     await this.#server.start();
+    this.#trace.say('has started');
     this.#every(this.#settings.heartbeatMs, () => clients.sweep());
     // @since 7
     this.#every(this.#settings.heartbeatMs, () => clients.presence.beat(this.#settings.presenceTimeoutMs));

@@ -30,7 +30,7 @@ export class ConsensusNode {
   constructor(config: Config, settings: RaftSettings) {
     this.#config = config;
     this.#settings = settings;
-    this.#trace = new Trace(config.nodeId);
+    this.#trace = new Trace(config);
     this.#client = new RpcClient(config, this.#trace);
   }
 
@@ -44,6 +44,7 @@ export class ConsensusNode {
     this.#shell = shell;
     this.#server = new HttpServer(this.#config, this.#trace, this.#routes(shell));
     await this.#server.start();
+    this.#trace.say('has started');
     shell.start();
     const { currentTerm: term, log } = state;
     this.#trace.event('state', { status: 'started', term, entries: lastIndex(log) });

@@ -227,6 +227,7 @@ export class Shell {
   #apply(entry: LogEntry): void {
     const { index, term } = entry;
     this.#trace.event('apply', { index, term });
+    this.#trace.say(`applies entry ${index} from term ${term}`);
     // @since 10
     try {
       const outcome = this.stateMachine.apply(entry);
@@ -245,6 +246,6 @@ export class Shell {
     const seen = `${state} ${currentTerm} ${leader}`;
     if (seen === this.#traced) return;
     this.#traced = seen;
-    this.#trace.event('state', { role: state, term: currentTerm, leader });
+    this.#trace.role(state, currentTerm, leader);
   }
 }

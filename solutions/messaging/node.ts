@@ -28,13 +28,14 @@ export class MessageNode {
   constructor(config: Config, timing: Timing) {
     this.#config = config;
     this.#timing = timing;
-    this.#trace = new Trace(config.nodeId);
+    this.#trace = new Trace(config);
     this.#server = new HttpServer(config, this.#trace, this.#routes());
     this.#client = new RpcClient(config, this.#trace);
   }
 
   async start(): Promise<void> {
     await this.#server.start();
+    this.#trace.say('has started');
     this.#trace.event('state', { status: 'started' });
   }
 
@@ -80,6 +81,7 @@ export class MessageNode {
    * doesn't respond.
    */
   readonly #attempt = async (message: Message, timeoutMs: number): Promise<unknown> => {
+    this.#trace.say(`sends ${message.type} ${message.id} to ${message.to}`);
     const { status, body } = await this.#client.post(message.to, '/message', message, timeoutMs);
     if (status === 200) return body?.reply;
     if (status >= 500) throw new NoAnswer(`${message.to} responded with ${status}`);
@@ -117,6 +119,7 @@ export class MessageNode {
     this.#handled.push({ id, type, from, data, receivedAt: wallClock(this.#config) });
     if (this.#handled.length > INBOX_SIZE) this.#handled.shift();
     this.#trace.event('apply', { msg: { id, type, from, to: message.to } });
+    this.#trace.say(`handles ${type} ${id} from ${from}`);
   }
 
   #routes(): Route[] {

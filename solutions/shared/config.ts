@@ -11,6 +11,8 @@ export interface Config {
   dataDir: string;
   /** Added to every timestamp this node makes, in ms, but never to a timer. */
   clockSkewMs: number;
+  /** Whether the node prints sentences for people, or JSON for dsc. */
+  trace: 'text' | 'json';
 }
 
 export type Environment = Record<string, string | undefined>;
@@ -29,6 +31,7 @@ export function readConfig(env: Environment): Config {
     peers: peers(env, nodeId),
     dataDir: text(env, 'DATA_DIR'),
     clockSkewMs: integer(env, 'CLOCK_SKEW_MS', 0, -Number.MAX_SAFE_INTEGER),
+    trace: env.TRACE === 'json' ? 'json' : 'text',
   };
 }
 

@@ -1,3 +1,5 @@
+import type { Config } from './config.ts';
+
 /** What a trace says about a message between two nodes. */
 export interface TracedMessage {
   id: string;
@@ -10,16 +12,34 @@ export interface TracedMessage {
 export type TraceEvent = 'send' | 'recv' | 'timeout' | 'state' | 'apply' | 'deliver';
 
 /**
- * Writes what a node does to stdout, one JSON object per line. The timelines are drawn from it; nothing
- * else depends on it.
+ * Writes what a node does to stdout. People get a sentence for each thing that matters. dsc sets TRACE=json,
+ * and gets every message and event as JSON instead, to draw its timelines.
  */
 export class Trace {
   readonly #node: string;
+  readonly #format: Config['trace'];
 
-  constructor(node: string) {
-    this.#node = node;
+  constructor(config: Config) {
+    this.#node = config.nodeId;
+    this.#format = config.trace;
   }
 
+  /** Prints a sentence about this node: `say('has started')`. */
+  say(text: string): void {
+    if (this.#format === 'text') console.log(`${this.#node} ${text}`);
+  }
+
+  // @since 4
+  /** Reports that this node has a new role, term, or leader. */
+  role(role: string, term: number, leader: string | null): void {
+    this.event('state', { role, term, leader });
+    if (role === 'leader') this.say(`is the leader in term ${term}`);
+    else if (role === 'candidate') this.say(`starts an election for term ${term}`);
+    else if (leader === null) this.say(`waits for a leader in term ${term}`);
+    else this.say(`follows ${leader} in term ${term}`);
+  }
+
+  // @end
   message(event: 'send' | 'recv' | 'timeout', message: TracedMessage): void {
     this.#write(event, { msg: message });
   }
@@ -29,6 +49,7 @@ export class Trace {
   }
 
   #write(event: TraceEvent, fields: Record<string, unknown>): void {
+    if (this.#format !== 'json') return;
     // Messages are often less than a millisecond apart, so the time has three decimals.
     const ts = Math.round((performance.timeOrigin + performance.now()) * 1000) / 1000;
     process.stdout.write(`${JSON.stringify({ ts, node: this.#node, event, ...fields })}\n`);

@@ -31,7 +31,7 @@ export class BrokerServer {
     const { journal, entries } = await Journal.open(this.#config.dataDir);
     const tasks = new TaskTable(journal, entries, () => broker.expireDue());
     const broker = new Broker(this.#settings, tasks, () => wallClock(this.#config));
-    const trace = new Trace(this.#config.nodeId);
+    const trace = new Trace(this.#config);
     this.#tasks = tasks;
     this.#server = new HttpServer(this.#config, trace, [
       ...this.#readRoutes(tasks, broker),
@@ -40,6 +40,7 @@ export class BrokerServer {
       ...writeRoutes(broker),
     ]);
     await this.#server.start();
+    trace.say('has started');
     trace.event('state', { status: 'started', tasks: entries.size });
   }
 

@@ -30,7 +30,7 @@ export class Producer {
   constructor(config: Config, settings: ProducerSettings) {
     this.#config = config;
     this.#settings = settings;
-    const trace = new Trace(config.nodeId);
+    const trace = new Trace(config);
     const health = () => ({ status: 200, body: this.health() });
     this.#server = new HttpServer(config, trace, [{ method: 'GET', path: '/health', handle: health }]);
     this.#broker = new RpcClient(config, trace);

@@ -31,7 +31,7 @@ export class Worker {
   constructor(config: Config, leaseMs: number) {
     this.#config = config;
     this.#leaseMs = leaseMs;
-    this.#trace = new Trace(config.nodeId);
+    this.#trace = new Trace(config);
     const health = () => ({ status: 200, body: this.health() });
     this.#server = new HttpServer(config, this.#trace, [{ method: 'GET', path: '/health', handle: health }]);
     this.#broker = new RpcClient(config, this.#trace);
@@ -39,6 +39,7 @@ export class Worker {
 
   async start(): Promise<void> {
     await this.#server.start();
+    this.#trace.say('has started');
     void this.#run();
   }
 
@@ -70,6 +71,7 @@ export class Worker {
   /** Does a task that the broker has handed out, and reports how it went. */
   async receive({ task, leaseId }: Grant): Promise<void> {
     const path = `/task/${encodeURIComponent(task.id)}`;
+    if (task.retries > 0) this.#trace.say(`retries task ${task.id}: ${task.error}`);
     console.log(`${this.#config.nodeId} starts task ${task.id} (lease ${leaseId}, retries ${task.retries})`);
     const extending = setInterval(() => {
       // If an extension gets lost, it isn't sent again, because the next one follows soon.

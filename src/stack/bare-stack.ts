@@ -3,7 +3,7 @@ import { unknownNode } from './faults/fault-arguments.ts';
 import { Faults, proxyMissing } from './faults/faults.ts';
 import { type Ledger, PassingLedger } from './faults/ledger.ts';
 import { askHealth } from './health.ts';
-import { throughTheProxy } from './links.ts';
+import { instrumented } from './links.ts';
 import { ProxyClient } from './proxy/client.ts';
 import type { LogLine, LogOptions, NodeState, Placement, Runtime, RuntimeName } from './runtime.ts';
 import { type Output, outputFromNow } from './runtime.ts';
@@ -239,8 +239,8 @@ export class BareStack {
   }
 
   #definition(service: Service, settings: Readonly<Record<string, string>>): Service {
-    const proxied = throughTheProxy(service, this.placement.links);
-    return { ...proxied, environment: { ...proxied.environment, ...settings } };
+    const { environment } = instrumented(service, this.placement.links);
+    return { ...service, environment: { ...environment, ...settings } };
   }
 
   /**

@@ -29,10 +29,13 @@ export function findLinks(model: { services: readonly Linked[] }): NamedLink[] {
   return [...links.values()];
 }
 
-/** The service with every URL of another service replaced by the proxy's listener for that link. */
-export function throughTheProxy<S extends Linked>(service: S, links: Link[]): S {
+/**
+ * A service as dsc starts it: it prints its full trace, and every URL of another service is replaced by the proxy's
+ * listener for that link.
+ */
+export function instrumented<S extends Linked>(service: S, links: Link[]): S {
   const urls = new Map(links.filter((link) => link.from === service.name).map((link) => [link.to, link.url]));
-  const environment: Record<string, string> = {};
+  const environment: Record<string, string> = { TRACE: 'json' };
   for (const [name, value] of Object.entries(service.environment)) {
     environment[name] = value.replaceAll(SERVICE_URL, (direct, to: string) => urls.get(to) ?? direct);
   }

@@ -18,12 +18,14 @@ from chat.rooms import Rooms
 from chat.settings import ChatSettings
 from chat.topics import Topics
 from shared.config import Config
+from shared.trace import Trace
 
 
 class Clients:
     """The clients of this server. Handles their frames, and sends them messages and presence updates."""
 
-    def __init__(self, config: Config, settings: ChatSettings) -> None:
+    def __init__(self, config: Config, settings: ChatSettings, trace: Trace) -> None:
+        self._trace = trace
         self.rooms = Rooms()
         self.presence = PresenceBoard(config, self.rooms, self._tell_presence)
         # Set before the first client connects.
@@ -49,6 +51,9 @@ class Clients:
 
     def tell(self, message: ChatMessage) -> None:
         """Sends a message to everyone in the room."""
+        self._trace.say(
+            f"delivers message {message.sequence_number} in {message.room_id}, from {message.user_id}"
+        )
         text = _to_text({"type": "message", "message": message_to_wire(message)})
         # @since 7
         self._publish(message.room_id, Broadcast(text, message))
@@ -156,6 +161,7 @@ class Clients:
             self.presence.announce(connection.user_id, room_id)
 
     def _tell_presence(self, presence: Presence) -> None:
+        self._trace.say(f"sees {presence.user_id} {presence.status} in {presence.room_id}")
         text = _to_text({"type": "presence", **presence_to_wire(presence)})
         # @since 7
         self._publish(presence.room_id, Broadcast(text, None))

@@ -29,8 +29,8 @@ class ChatServer:
     def __init__(self, config: Config, settings: ChatSettings) -> None:
         self._config = config
         self._settings = settings
-        self._trace = Trace(config.node_id)
-        self._clients = Clients(config, settings)
+        self._trace = Trace(config)
+        self._clients = Clients(config, settings, self._trace)
         # @since 7
         self._servers = Servers(config, self._trace, settings.publish_timeout_ms)
         self._clients.presence.connect(self._servers)
@@ -53,6 +53,7 @@ class ChatServer:
         clients.topics = topics
         self._server = HttpServer(self._config, self._trace, self._routes(), self._sockets.listen)
         await self._server.start()
+        self._trace.say("has started")
         self._every(self._settings.heartbeat_ms, clients.sweep)
         # @since 7
         timeout_ms = self._settings.presence_timeout_ms

@@ -29,7 +29,7 @@ class ConsensusNode:
     def __init__(self, config: Config, settings: RaftSettings) -> None:
         self._config = config
         self._settings = settings
-        self._trace = Trace(config.node_id)
+        self._trace = Trace(config)
         self._client = RpcClient(config, self._trace)
         self._started_at = time.monotonic()
         self._storage: RaftStorage | None = None
@@ -46,6 +46,7 @@ class ConsensusNode:
         self._shell = shell
         self._server = HttpServer(self._config, self._trace, self._routes(shell))
         await self._server.start()
+        self._trace.say("has started")
         shell.start()
         started = {"status": "started", "term": state.current_term, "entries": last_index(state.log)}
         self._trace.event("state", started)

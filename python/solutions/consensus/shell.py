@@ -242,6 +242,7 @@ class Shell:
     # @since 9
     def _apply(self, entry: LogEntry) -> None:
         self._trace.event("apply", {"index": entry.index, "term": entry.term})
+        self._trace.say(f"applies entry {entry.index} from term {entry.term}")
         # @since 10
         try:
             outcome = self.state_machine.apply(entry)
@@ -260,7 +261,7 @@ class Shell:
             return
         self._traced = seen
         role, term, leader = seen
-        self._trace.event("state", {"role": role, "term": term, "leader": leader})
+        self._trace.role(role, term, leader)
 
 
 def _settle(future: asyncio.Future[Any], value: Any) -> None:

@@ -32,7 +32,7 @@ class MessageNode:
     def __init__(self, config: Config, timing: Timing) -> None:
         self._config = config
         self._timing = timing
-        self._trace = Trace(config.node_id)
+        self._trace = Trace(config)
         self._server = HttpServer(config, self._trace, self._routes())
         self._client = RpcClient(config, self._trace)
         self._inbox = Inbox(self._handle)
@@ -42,6 +42,7 @@ class MessageNode:
 
     async def start(self) -> None:
         await self._server.start()
+        self._trace.say("has started")
         self._trace.event("state", {"status": "started"})
 
     async def stop(self) -> None:
@@ -76,6 +77,7 @@ class MessageNode:
         """Tries to send a message once. Raises HttpError if the peer refuses it, and NoAnswer if the peer
         fails or doesn't respond.
         """
+        self._trace.say(f"sends {message.type} {message.id} to {message.to}")
         answer = await self._client.post(message.to, "/message", message_to_wire(message), timeout_ms)
         body = answer.body if isinstance(answer.body, dict) else {}
         if answer.status == 200:
@@ -108,6 +110,7 @@ class MessageNode:
         self._handled.append(Handled(message.id, message.type, message.from_, message.data, received_at))
         fields = {"id": message.id, "type": message.type, "from": message.from_, "to": message.to}
         self._trace.event("apply", {"msg": fields})
+        self._trace.say(f"handles {message.type} {message.id} from {message.from_}")
 
     def _routes(self) -> list[Route]:
         async def health(_: HttpRequest) -> HttpAnswer:

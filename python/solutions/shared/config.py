@@ -2,6 +2,7 @@ import re
 import time
 from collections.abc import Mapping
 from dataclasses import dataclass
+from typing import Literal
 from urllib.parse import urlsplit
 
 Environment = Mapping[str, str]
@@ -24,6 +25,8 @@ class Config:
     """The only directory this node may write to. It survives a restart."""
     clock_skew_ms: int
     """Added to every timestamp this node makes, in ms, but never to a timer."""
+    trace: Literal["text", "json"] = "text"
+    """Whether the node prints sentences for people, or JSON for dsc."""
 
 
 class ConfigError(Exception):
@@ -41,6 +44,7 @@ def read_config(env: Environment) -> Config:
         peers=_peers(env, node_id),
         data_dir=_text(env, "DATA_DIR"),
         clock_skew_ms=_integer(env, "CLOCK_SKEW_MS", 0, -MAX_INTEGER),
+        trace="json" if env.get("TRACE") == "json" else "text",
     )
 
 

@@ -4,6 +4,8 @@ import time
 from dataclasses import asdict, dataclass
 from typing import Any, Literal
 
+from shared.config import Config
+
 TraceEvent = Literal["send", "recv", "timeout", "state", "apply", "deliver"]
 
 
@@ -19,13 +21,35 @@ class TracedMessage:
 
 
 class Trace:
-    """Writes what a node does to stdout, one JSON object per line. The timelines are drawn from it; nothing else
-    depends on it.
+    """Writes what a node does to stdout. People get a sentence for each thing that matters. dsc sets TRACE=json,
+    and gets every message and event as JSON instead, to draw its timelines.
     """
 
-    def __init__(self, node: str) -> None:
-        self._node = node
+    def __init__(self, config: Config) -> None:
+        self._node = config.node_id
+        self._format = config.trace
 
+    def say(self, text: str) -> None:
+        """Prints a sentence about this node: `say("has started")`."""
+        if self._format == "text":
+            # Clients choose names, and not every terminal can print every character.
+            printable = text.encode("ascii", "backslashreplace").decode()
+            print(f"{self._node} {printable}", flush=True)
+
+    # @since 4
+    def role(self, role: str, term: int, leader: str | None) -> None:
+        """Reports that this node has a new role, term, or leader."""
+        self.event("state", {"role": role, "term": term, "leader": leader})
+        if role == "leader":
+            self.say(f"is the leader in term {term}")
+        elif role == "candidate":
+            self.say(f"starts an election for term {term}")
+        elif leader is None:
+            self.say(f"waits for a leader in term {term}")
+        else:
+            self.say(f"follows {leader} in term {term}")
+
+    # @end
     def message(self, event: Literal["send", "recv", "timeout"], message: TracedMessage) -> None:
         fields = {name.rstrip("_"): value for name, value in asdict(message).items() if value is not None}
         self._write(event, {"msg": fields})
@@ -34,6 +58,8 @@ class Trace:
         self._write(event, fields)
 
     def _write(self, event: TraceEvent, fields: dict[str, Any]) -> None:
+        if self._format != "json":
+            return
         # Messages are often less than a millisecond apart, so the time has three decimals.
         ts = round(time.time() * 1000, 3)
         line = json.dumps({"ts": ts, "node": self._node, "event": event, **fields}, separators=(",", ":"))

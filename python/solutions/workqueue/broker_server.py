@@ -35,7 +35,7 @@ class BrokerServer:
         journal, entries = Journal.open(self._config.data_dir)
         tasks = TaskTable(journal, entries, lambda: broker.expire_due())
         broker = Broker(self._settings, tasks, lambda: wall_clock(self._config))
-        trace = Trace(self._config.node_id)
+        trace = Trace(self._config)
         self._tasks = tasks
         routes = [
             *self._read_routes(tasks, broker),
@@ -45,6 +45,7 @@ class BrokerServer:
         ]
         self._server = HttpServer(self._config, trace, routes)
         await self._server.start()
+        trace.say("has started")
         trace.event("state", {"status": "started", "tasks": len(entries)})
 
     async def stop(self) -> None:

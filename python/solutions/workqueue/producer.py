@@ -31,7 +31,7 @@ class Producer:
     def __init__(self, config: Config, settings: ProducerSettings) -> None:
         self._config = config
         self._settings = settings
-        trace = Trace(config.node_id)
+        trace = Trace(config)
         self._server = HttpServer(config, trace, [Route("GET", "/health", self._answer_health)])
         self._broker = RpcClient(config, trace)
         self._stopping = asyncio.Event()

@@ -27,7 +27,7 @@ class Worker:
     def __init__(self, config: Config, lease_ms: float) -> None:
         self._config = config
         self._lease_ms = lease_ms
-        self._trace = Trace(config.node_id)
+        self._trace = Trace(config)
         self._server = HttpServer(config, self._trace, [Route("GET", "/health", self._answer_health)])
         self._broker = RpcClient(config, self._trace)
         self._stopping = asyncio.Event()
@@ -38,6 +38,7 @@ class Worker:
 
     async def start(self) -> None:
         await self._server.start()
+        self._trace.say("has started")
         in_background(self._run())
 
     async def stop(self) -> None:
@@ -74,6 +75,8 @@ class Worker:
     async def receive(self, task: Task, lease_id: str) -> None:
         """Does a task that the broker has handed out, and reports how it went."""
         path = f"/task/{quote(task.id, safe='')}"
+        if task.retries > 0:
+            self._trace.say(f"retries task {task.id}: {task.error}")
         print(f"{self._config.node_id} starts task {task.id} (lease {lease_id}, retries {task.retries})")
         extending = asyncio.create_task(self._extend(path, lease_id))
         try:

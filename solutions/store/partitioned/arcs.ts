@@ -8,7 +8,7 @@ import { hash32, type RingState } from './ring.ts';
 const ARCS = 64;
 
 /** The hash of each entry in an arc, by key. */
-type Arc = Map<string, number>;
+export type Arc = Map<string, number>;
 
 /**
  * Sorts this node's entries by the peers that share them, and by arc. Hashing is slow, so it looks at an

@@ -45,7 +45,7 @@ export class RingNode {
   constructor(config: Config, settings: StoreSettings) {
     this.#config = config;
     this.#settings = settings;
-    this.#trace = new Trace(config.nodeId);
+    this.#trace = new Trace(config);
     this.#client = new RpcClient(config, this.#trace);
   }
 
@@ -81,6 +81,7 @@ export class RingNode {
       ...clientRoutes(nodeId, coordinator, forwarder),
     ]);
     await this.#server.start();
+    this.#trace.say('has started');
     this.#reconciling = reconciler.run();
     this.#trace.event('state', { status: 'started', mode: settings.mode, keys: remembered.entries.size });
   }

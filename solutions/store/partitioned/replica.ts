@@ -78,6 +78,7 @@ export class Replica {
     this.#journal.append({ conflict });
     const { key, lost } = conflict;
     this.#trace.event('state', { key, kept: `by ${kept.writer}`, lost: `by ${lost.writer}` });
+    this.#trace.say(`keeps ${kept.writer}'s write to ${key}, and loses ${lost.writer}'s`);
   }
 
   /** The same loss can come up again, because several owners send the same entry. */

@@ -155,6 +155,6 @@ export class Election {
 
   #traceRole(): void {
     const { role, term, leader } = this.#state;
-    this.#trace.event('state', { role, term, leader });
+    this.#trace.role(role, term, leader);
   }
 }

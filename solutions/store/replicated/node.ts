@@ -37,7 +37,7 @@ export class StoreNode {
     this.peers = [...config.peers.keys()];
     this.#config = config;
     this.#settings = settings;
-    this.#trace = new Trace(config.nodeId);
+    this.#trace = new Trace(config);
     this.#client = new RpcClient(config, this.#trace);
   }
 
@@ -76,6 +76,7 @@ export class StoreNode {
       // @end
     ]);
     await this.#server.start();
+    this.#trace.say('has started');
     replica.start();
     this.#trace.event('state', {
       status: 'started',

@@ -7,7 +7,7 @@ import { type Action, badStep, CLIENT, parseStep } from '../../scenario/step.ts'
 import { definitionOf } from '../../stack/faults/fault.ts';
 import { Faults, type LinkFaults } from '../../stack/faults/faults.ts';
 import { type InjectedFault, PassingLedger } from '../../stack/faults/ledger.ts';
-import { findLinks, throughTheProxy } from '../../stack/links.ts';
+import { findLinks, instrumented } from '../../stack/links.ts';
 import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { Placement } from '../../stack/runtime.ts';
 import { type SimulatedNode, SimulatedRuntime, type SimulatedService, type StateChange } from '../runtime.ts';
@@ -243,8 +243,7 @@ export class PageCluster {
 
   async #start(name: string): Promise<void> {
     const service = [...this.#services, ...this.#people].find((candidate) => candidate.name === name)!;
-    const proxied = throughTheProxy(service, this.#placement.links);
-    await this.#runtime.start(undefined, proxied, this.#placement);
+    await this.#runtime.start(undefined, instrumented(service, this.#placement.links), this.#placement);
     await this.#faults.forget(name);
   }
 

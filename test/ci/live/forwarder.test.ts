@@ -44,7 +44,7 @@ async function forwardInTypeScript(url: string, method: string): Promise<string>
     rawBody: Buffer.from('{"value":1}'),
     clientGone: () => false,
   };
-  const forwarder = new Forwarder(config, new Trace('node1'), TIMEOUT_MS);
+  const forwarder = new Forwarder(config, new Trace(config), TIMEOUT_MS);
   return forwarder.forward('node2', request).then(
     () => 'answered',
     ({ status }) => String(status),
@@ -63,7 +63,7 @@ async def main(url, method):
     config = Config("node1", "blue", "127.0.0.1", 0, {"node2": url}, "/nowhere", 0)
     request = HttpRequest(method, "/key", {}, {}, {}, None, b'{"value":1}', lambda: False)
     try:
-        await Forwarder(config, Trace("node1"), ${TIMEOUT_MS}).forward("node2", request)
+        await Forwarder(config, Trace(config), ${TIMEOUT_MS}).forward("node2", request)
         return "answered"
     except HttpError as error:
         return str(error.status)

@@ -3,6 +3,7 @@ import { Clients } from '../../../solutions/chat/clients.ts';
 import type { Socket } from '../../../solutions/chat/connection.ts';
 import { readSettings } from '../../../solutions/chat/settings.ts';
 import { readConfig } from '../../../solutions/shared/config.ts';
+import { Trace } from '../../../solutions/shared/trace.ts';
 
 /** If giving up on one reader triggered the next in the same call, the stack would overflow. */
 const READERS = 1_500;
@@ -10,7 +11,8 @@ const READERS = 1_500;
 test('a server can give up on more than a thousand slow readers at once', async () => {
   const errors = vi.spyOn(console, 'error').mockImplementation(() => {});
   const env = { NODE_ID: 'chat1', CLUSTER_ID: 'test', HOST: 'localhost', PORT: '1', DATA_DIR: '/nowhere' };
-  const clients = new Clients(readConfig(env), readSettings(env));
+  const config = readConfig({ ...env, TRACE: 'json' });
+  const clients = new Clients(config, readSettings(env), new Trace(config));
   clients.topics = { read: async () => ({ messages: [], sequenceNumber: 0 }) } as any;
   let bytes = 0;
   const socket: Socket = {

@@ -39,7 +39,7 @@ class RingNode:
     def __init__(self, config: Config, settings: StoreSettings) -> None:
         self._config = config
         self._settings = settings
-        self._trace = Trace(config.node_id)
+        self._trace = Trace(config)
         self._client = RpcClient(config, self._trace)
         self._started_at = time.monotonic()
         # By message type.
@@ -83,6 +83,7 @@ class RingNode:
         self._reconciler = reconciler
         self._server = HttpServer(self._config, self._trace, routes)
         await self._server.start()
+        self._trace.say("has started")
         self._reconciling = in_background(reconciler.run())
         started = {"status": "started", "mode": settings.mode, "keys": len(remembered.entries)}
         self._trace.event("state", started)

@@ -75,6 +75,7 @@ class Replica:
         self._journal.append({"conflict": asdict(conflict)})
         writers = {"kept": f"by {kept.writer}", "lost": f"by {conflict.lost.writer}"}
         self._trace.event("state", {"key": conflict.key, **writers})
+        self._trace.say(f"keeps {kept.writer}'s write to {conflict.key}, and loses {conflict.lost.writer}'s")
 
     def _is_noted(self, conflict: Conflict) -> bool:
         """The same loss can come up again, because several owners send the same entry."""

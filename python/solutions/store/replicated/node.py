@@ -35,7 +35,7 @@ class StoreNode:
         self.peers = list(config.peers)
         self._config = config
         self._settings = settings
-        self._trace = Trace(config.node_id)
+        self._trace = Trace(config)
         self._client = RpcClient(config, self._trace)
         self._started_at = time.monotonic()
         self._journal: Journal | None = None
@@ -79,6 +79,7 @@ class StoreNode:
             self._config, self._trace, [*self._own_routes(replica), *client_routes(store)]
         )
         await self._server.start()
+        self._trace.say("has started")
         replica.start()
         started = {
             "status": "started",

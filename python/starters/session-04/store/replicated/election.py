@@ -151,4 +151,4 @@ class Election:
 
     def _trace_role(self) -> None:
         state = self._state
-        self._trace.event("state", {"role": state.role, "term": state.term, "leader": state.leader})
+        self._trace.role(state.role, state.term, state.leader)
