@@ -1,3 +1,4 @@
+import type { Effects } from './effects.ts';
 import type { LogEntry, RaftMessage } from './messages.ts';
 
 /** A batch of up to this many bytes is cheap enough to repeat with every heartbeat. */
@@ -35,6 +36,20 @@ export class FlowControl {
   }
 }
 
+// @since 10
+/**
+ * Keeps only the newest request of each type for each peer, because it makes the older ones unnecessary. That
+ * way, all reads in a batch share one round of heartbeats. (Ongaro's dissertation, section 6.4)
+ */
+export function dropOlderRequests(batch: readonly Effects[]): void {
+  const keyOf = ({ type, to }: RaftMessage) => `${type} ${to}`;
+  const newest = new Map(batch.flatMap(({ send }) => send).map((message) => [keyOf(message), message]));
+  for (const effects of batch) {
+    effects.send = effects.send.filter((message) => message === newest.get(keyOf(message)));
+  }
+}
+
+// @end
 /** How many of the first entries fit in this many bytes. */
 function countWithin(entries: readonly LogEntry[], maxBytes: number): number {
   let bytes = 0;

@@ -2,7 +2,7 @@ import { NoAnswer } from '../shared/rpc-client.ts';
 import type { Trace } from '../shared/trace.ts';
 import { type Input, step } from './core.ts';
 import type { Effects } from './effects.ts';
-import { FlowControl } from './flow-control.ts';
+import { dropOlderRequests, FlowControl } from './flow-control.ts';
 import type { Command, LogEntry, RaftMessage } from './messages.ts';
 import type { RaftSettings } from './settings.ts';
 import type { RaftNode } from './state.ts';
@@ -149,7 +149,12 @@ export class Shell {
   async #work(): Promise<void> {
     this.#working = true;
     while (this.#arrivals.length > 0) {
+      // @since 10
+      // Reads don't wait for the disk. Without this pause, each of them would be a batch of its own.
+      await new Promise((resolve) => setImmediate(resolve));
+      // @end
       const steps = this.#stepAll(this.#arrivals.splice(0));
+      dropOlderRequests(steps.map(({ effects }) => effects)); // @since 10
       if (steps.some(({ effects }) => effects.persist)) this.#storage.save(this.node);
       await this.#storage.sync();
       for (const { arrival, effects } of steps) this.#carryOut(arrival, effects);

@@ -3,6 +3,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import Literal
 
+from consensus.effects import Effects
 from consensus.messages import AppendEntries, LogEntry, RaftMessage
 
 # A batch of up to this many bytes is cheap enough to repeat with every heartbeat.
@@ -46,6 +47,17 @@ class FlowControl:
             self._silent.discard(sent.to)
 
 
+# @since 10
+def drop_older_requests(batch: Sequence[Effects]) -> None:
+    """Keeps only the newest request of each type for each peer, because it makes the older ones unnecessary. That
+    way, all reads in a batch share one round of heartbeats. (Ongaro's dissertation, section 6.4)
+    """
+    newest = {(type(message.data), message.to): message for effects in batch for message in effects.send}
+    for effects in batch:
+        effects.send = [each for each in effects.send if each is newest[type(each.data), each.to]]
+
+
+# @end
 def _count_within(entries: Sequence[LogEntry], max_bytes: int) -> int:
     """How many of the first entries fit in this many bytes."""
     size = 0

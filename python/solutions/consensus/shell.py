@@ -9,7 +9,7 @@ from typing import Any
 
 from consensus.core import ElectionTimeout, HeartbeatTimeout, Input, Propose, Read, Request, Response, step
 from consensus.effects import Effects
-from consensus.flow_control import FlowControl
+from consensus.flow_control import FlowControl, drop_older_requests
 from consensus.messages import Command, LogEntry, RaftMessage
 from consensus.settings import RaftSettings
 from consensus.state import RaftNode
@@ -153,6 +153,7 @@ class Shell:
         while self._arrivals:
             arrivals, self._arrivals = self._arrivals, []
             steps = self._step_all(arrivals)
+            drop_older_requests([effects for _, effects in steps])  # @since 10
             if any(effects.persist for _, effects in steps):
                 self._storage.save(self.node)
             await self._storage.sync()
