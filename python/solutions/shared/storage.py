@@ -2,7 +2,8 @@ import asyncio
 import json
 import os
 import sys
-from io import FileIO
+from collections.abc import Iterator
+from io import BytesIO, FileIO
 from pathlib import Path
 from typing import Any
 
@@ -24,7 +25,7 @@ class Storage:
         self._planned_write: asyncio.Task[None] | None = None
 
     @staticmethod
-    def open(data_dir: str, name: str) -> tuple["Storage", list[Any]]:
+    def open(data_dir: str, name: str) -> tuple["Storage", Iterator[Any]]:
         """Opens or creates a log and reads its records. If the last record is torn, it's cut off.
 
         Raises:
@@ -71,22 +72,22 @@ class Storage:
         await asyncio.to_thread(_write_and_sync, self._file, data)
 
 
-def read_records(data: bytes, name: str) -> tuple[list[Any], int]:
+def read_records(data: bytes, name: str) -> tuple[Iterator[Any], int]:
     """Reads all complete records. Raises ValueError if a broken one is followed by others."""
-    records: list[Any] = []
     start = 0
     while start < len(data):
         end = data.find(b"\n", start)
         if end == -1:
             break
         try:
-            records.append(json.loads(data[start:end]))
+            json.loads(data[start:end])
         except ValueError:
             if end + 1 < len(data):
                 raise ValueError(f"{name} is damaged at byte {start}") from None
             break
         start = end + 1
-    return records, start
+    # A parsed record is many times as large as its line, so the caller gets one at a time.
+    return (json.loads(line) for line in BytesIO(data[:start])), start
 
 
 def _write_and_sync(file: FileIO, data: bytes) -> None:

@@ -1,3 +1,4 @@
+from collections.abc import Iterable
 from typing import Any
 
 from shared.storage import Storage
@@ -34,7 +35,7 @@ class Journal:
         await self._storage.close()
 
 
-def replay(records: list[dict[str, Any]], now: float) -> dict[str, Entry]:
+def replay(records: Iterable[dict[str, Any]], now: float) -> dict[str, Entry]:
     """Rebuilds the tasks from the journal's records. Each is a task as it was after a change, and
     only the last one for a task counts.
 
