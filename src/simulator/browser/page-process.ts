@@ -58,6 +58,8 @@ export class PageProcess extends ProgramProcess implements SimulatedNode {
       process: { ...process, stdout: { write: print } },
       console: { log: print, error: print },
     });
+    // In a simulated world, each request has a connection of its own.
+    Object.assign(modules.http!, { Agent: class {} });
     const all: Record<string, unknown> = { ...MODULES, ...modules, process: globals.process };
     return { globals, moduleOf: (name) => all[name] };
   }
