@@ -9,6 +9,8 @@ x-node: &node
   mem_limit: 256m
   pids_limit: 512
   tmpfs: [/tmp]
+  # Otherwise, Docker asks outside name servers for a stopped node, and slow ones hold up all other lookups.
+  dns: 127.0.0.1
   stop_grace_period: 5s
 
 x-build-args: &build-args

@@ -21,12 +21,16 @@ interface LearnersLine {
   sets: string[];
 }
 
+/** The keys that work only with `docker compose`, and why. */
+const NEVER_USED = {
+  healthcheck: 'dsc itself asks each node for /health',
+  depends_on: 'dsc starts all nodes at once',
+  dns: "the nodes reach each other through dsc's proxy",
+};
+
 /** The keys and variables that each runtime ignores, and why. */
 const WITHOUT_EFFECT: Record<RuntimeName, Record<string, string>> = {
-  docker: {
-    healthcheck: 'dsc itself asks each node for /health',
-    depends_on: 'dsc starts all nodes at once',
-  },
+  docker: NEVER_USED,
   process: {
     ...Object.fromEntries(
       [
@@ -41,8 +45,7 @@ const WITHOUT_EFFECT: Record<RuntimeName, Record<string, string>> = {
         'user',
       ].map((key) => [key, 'it works only in containers (--runtime docker)']),
     ),
-    healthcheck: 'dsc itself asks each node for /health',
-    depends_on: 'dsc starts all nodes at once',
+    ...NEVER_USED,
     HOST: 'local processes listen on 127.0.0.1',
     PORT: 'local processes share one address, so each listens on the port that `ports` publishes',
     DATA_DIR: 'local processes keep their data in .dsc/data',

@@ -1,6 +1,7 @@
-/** All that the rig can reach: a registry of images, an index for npm and pip, and a proxy for that index. */
+/** All that the rig can reach: a registry of images, an index for npm and pip, a proxy for that index, and a name server. */
 
 import { hash } from 'node:crypto';
+import type { Socket } from 'node:dgram';
 import { readdir, readFile } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { basename, join } from 'node:path';
@@ -27,6 +28,9 @@ const STALL_MS = 25_000;
 
 /** How much of a layer arrives before it stalls or is cut off, bytes. */
 const BEFORE_FAULT = 3_000_000;
+
+/** How long the name server takes, ms. Seconds aren't unusual with Docker Desktop or a VPN. */
+const LOOKUP_MS = 2000;
 
 export class Internet {
   registry: 'healthy' | 'needs-login' | 'rate-limited' | 'stalls' | 'cuts-off' | 'unreachable' = 'healthy';
@@ -90,6 +94,20 @@ export class Internet {
     const links = (await readdir(this.#wheels)).map((file) => `<a href="/${file}">${file}</a>`);
     return response.writeHead(200, { 'content-type': 'text/html' }).end(links.join('\n'));
   }
+}
+
+/** Responds to every query with "no such name", slowly (RFC 1035, section 4.1.1). */
+export function serveNames(socket: Socket): void {
+  const RESPONSE_WITH_NAME_ERROR = 0x8183;
+  let isOpen = true;
+  socket.on('close', () => {
+    isOpen = false;
+  });
+  socket.on('message', async (query, { port, address }) => {
+    await sleep(LOOKUP_MS);
+    query.writeUInt16BE(RESPONSE_WITH_NAME_ERROR, 2);
+    if (isOpen) socket.send(query, port, address, () => {});
+  });
 }
 
 function refuse(response: ServerResponse, status: number, code: string): void {

@@ -4,6 +4,7 @@
  * needs rootlesskit, slirp4netns, and uidmap.
  */
 import { spawn } from 'node:child_process';
+import type { Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { chmod, mkdir, mkdtemp, readFile, symlink, writeFile } from 'node:fs/promises';
 import { createServer, type RequestListener, type Server } from 'node:http';
@@ -14,7 +15,7 @@ import { execa, type Options } from 'execa';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { until } from '../../src/machine/wait.ts';
 import { lookAlikes } from './images.ts';
-import { GATEWAY, INDEX_VARIABLES, Internet, PROXY_PORT } from './internet.ts';
+import { GATEWAY, INDEX_VARIABLES, Internet, PROXY_PORT, serveNames } from './internet.ts';
 import { downloadWheels, installEngine, TOOLS } from './tools.ts';
 
 /** The current engine (with either image store, or rootless), or the engine that Debian 12 has. */
@@ -44,6 +45,7 @@ export class Rig {
     detached: true,
   });
   readonly #servers: Server[] = [];
+  #nameServer: Socket | undefined;
   #stopEngine = async () => {};
 
   private constructor(folder: string, internet: Internet) {
@@ -66,6 +68,7 @@ export class Rig {
       await rig.#createLearner();
       await rig.#createNetwork(kind);
       await rig.#startEngine(kind);
+      await rig.#startNameServer();
       return rig;
     } catch (error) {
       await rig.stop();
@@ -101,6 +104,7 @@ export class Rig {
   async stop(): Promise<void> {
     await this.#stopEngine();
     for (const server of this.#servers) server.close().closeAllConnections();
+    this.#nameServer?.close();
     this.#holder.stdin.end();
     await execa`rm -rf ${this.#folder}`;
   }
@@ -157,15 +161,28 @@ export class Rig {
     await this.#listen(PROXY_PORT, proxy);
   }
 
-  /** A process inside opens the port and hands it over, so that the server runs here, where tests control it. */
   async #listen(port: number, server: Server): Promise<void> {
-    const code = `const server = net.createServer().listen(${port}, () => process.send('', server))`;
+    this.#servers.push(server.listen(await this.#openInside(`net.createServer().listen(${port})`)));
+  }
+
+  /** Its address exists only once the engine has started. */
+  async #startNameServer(): Promise<void> {
+    this.#nameServer = await this.#openInside<Socket>(`dgram.createSocket('udp4').bind(53, '${GATEWAY}')`);
+    serveNames(this.#nameServer);
+  }
+
+  /**
+   * A process inside opens a port and hands it over, so that the server runs here, where tests control it.
+   * @param expression JavaScript that opens it
+   */
+  async #openInside<T>(expression: string): Promise<T> {
+    const code = `const socket = ${expression}.on('listening', () => process.send('', socket))`;
     const opener = spawn('nsenter', [...this.#namespaces(), process.execPath, '-e', code], {
       stdio: ['ignore', 'inherit', 'inherit', 'ipc'],
     });
     const [, socket] = await once(opener, 'message');
     opener.kill();
-    this.#servers.push(server.listen(socket));
+    return socket;
   }
 
   async #startEngine(kind: EngineKind): Promise<void> {

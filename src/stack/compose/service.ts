@@ -22,6 +22,8 @@ const READERS: Record<string, Reader> = {
   // dsc starts all nodes at once, and asks them for /health itself. `dsc start` says so.
   depends_on: () => ({}),
   healthcheck: () => ({}),
+  // Behind dsc's proxy, no node looks up another one.
+  dns: () => ({}),
   init: (value, values) => ({ init: values.boolean(value) }),
   read_only: (value, values) => ({ readOnly: values.boolean(value) }),
   user: (value, values) => ({ user: values.text(value) }),
