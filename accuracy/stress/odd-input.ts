@@ -62,6 +62,15 @@ const FOR_RAFT: Record<string, Requests> = {
   },
 };
 
+const oddRings: Requests = async (context, send, path) => {
+  await send('PUT', path(), '{"value":1}');
+  for (const odd of await oddJson(context)) {
+    await send('PUT', '/_ring', `{"nodes":${odd}}`);
+    await send('PUT', '/_ring', `{"nodes":["node1",${odd}]}`);
+  }
+  for (const key of await oddNames(context)) await send('GET', `/_owner/${key}`);
+};
+
 function onStore(system: Store, [name, requests]: [string, Requests]): Attack {
   return {
     system,
@@ -191,6 +200,7 @@ const unreadErrors: Attack = {
 };
 
 export const ODD_INPUT: Attack[] = [
+  onStore(STORES[0]!, ['odd rings', oddRings]),
   oddTasks,
   oddReports,
   ...STORES.flatMap((store) => Object.entries(FOR_STORES).map((each) => onStore(store, each))),
