@@ -8,7 +8,7 @@ export class TaskTable {
   readonly #journal: Journal;
   /** By task id, in order of arrival. */
   readonly #entries: Map<string, Entry>;
-  /** The entries that are pending or processing, by task id. */
+  /** The entries that aren't completed, by task id. Dead letters stay, because they can be revived. */
   readonly #unfinished = new Map<string, Entry>();
   readonly #onDue: () => void;
   readonly #waiting = new Set<() => void>();
@@ -46,7 +46,7 @@ export class TaskTable {
     return this.#entries.values();
   }
 
-  /** The entries that are pending or processing. Unlike `all`, this doesn't grow with every finished task. */
+  /** The entries that aren't completed, in order of arrival. There are usually far fewer than in `all`. */
   unfinished(): Entry[] {
     return [...this.#unfinished.values()];
   }
@@ -107,7 +107,7 @@ export class TaskTable {
 
   #track(id: string): void {
     const entry = this.#entries.get(id);
-    if (entry && ['pending', 'processing'].includes(entry.task.status)) this.#unfinished.set(id, entry);
+    if (entry && entry.task.status !== 'completed') this.#unfinished.set(id, entry);
     else this.#unfinished.delete(id);
   }
 

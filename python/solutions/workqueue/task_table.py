@@ -18,7 +18,7 @@ class TaskTable:
         self._journal = journal
         # By task id, in order of arrival.
         self._entries = entries
-        # The entries that are pending or processing, by task id.
+        # The entries that aren't completed, by task id. Dead letters stay, because they can be revived.
         self._unfinished: dict[str, Entry] = {}
         for id in entries:
             self._track(id)
@@ -49,7 +49,7 @@ class TaskTable:
         return self._entries.values()
 
     def unfinished(self) -> Sequence[Entry]:
-        """The entries that are pending or processing. Unlike `all`, this doesn't grow with every finished task."""
+        """The entries that aren't completed, in order of arrival. There are usually far fewer than in `all`."""
         return [*self._unfinished.values()]
 
     def add(self, entry: Entry) -> None:
@@ -99,7 +99,7 @@ class TaskTable:
 
     def _track(self, id: str) -> None:
         entry = self._entries.get(id)
-        if entry and entry.task.status in (TaskStatus.PENDING, TaskStatus.PROCESSING):
+        if entry and entry.task.status != TaskStatus.COMPLETED:
             self._unfinished[id] = entry
         else:
             self._unfinished.pop(id, None)
