@@ -10,9 +10,9 @@ export const impactRuns = {
     { id: 'bad-day', seed: 3 },
   ],
   complete: [
-    { id: 'bad-day', seed: 5 },
+    { id: 'bad-day', seed: 7 },
     { id: 'bad-day', seed: 1 },
-    { id: 'silent-worker', seed: 1 },
+    { id: 'bad-day', seed: 5 },
   ],
   fail: [
     { id: 'bad-day', seed: 1 },

@@ -6,13 +6,13 @@ export const impactRuns = {
     { id: 'join-and-leave', seed: 1 },
   ],
   ownersOf: [{ id: 'bad-day', seed: 1 }],
-  canServe: [
-    { id: 'minority-refuses', seed: 1 },
-    { id: 'both-sides-respond', seed: 1 },
-  ],
   merge: [
     { id: 'both-sides-respond', seed: 1 },
     { id: 'ties', seed: 1 },
+  ],
+  canServe: [
+    { id: 'minority-refuses', seed: 1 },
+    { id: 'both-sides-respond', seed: 1 },
   ],
   read: [
     { id: 'minority-refuses', seed: 1 },

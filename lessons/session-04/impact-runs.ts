@@ -11,9 +11,9 @@ export const impactRuns = {
     { id: 'majority-has-it', seed: 1 },
   ],
   takeOver: [
-    { id: 'minority-refuses', seed: 1 },
-    { id: 'bad-day', seed: 11 },
-    { id: 'bad-day', seed: 1 },
+    { id: 'long-wrong-log', seed: 1 },
+    { id: 'bad-day', seed: 6 },
+    { id: 'power-failure', seed: 1 },
   ],
   shouldGrantVote: [
     { id: 'promised-is-on-disk', seed: 1 },

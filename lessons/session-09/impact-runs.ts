@@ -1,9 +1,9 @@
 /** The runs that "see it break" tries first for each function. Written by `npm run accuracy -- impact-runs`. */
 export const impactRuns = {
   onAppendEntries: [
+    { id: 'wrong-entries-are-replaced', seed: 1 },
     { id: 'bad-day', seed: 1 },
     { id: 'bad-day', seed: 2 },
-    { id: 'command-is-an-entry', seed: 1 },
     { id: 'commits-what-it-has', seed: 1 },
   ],
   advanceCommitIndex: [

@@ -2,6 +2,7 @@
 export const impactRuns = {
   execute: [
     { id: 'compare-and-set', seed: 1 },
+    { id: 'bad-day', seed: 2 },
     { id: 'bad-day', seed: 1 },
   ],
   apply: [
@@ -10,5 +11,5 @@ export const impactRuns = {
     { id: 'nothing-twice', seed: 1 },
   ],
   linearizableRead: [{ id: 'new-leader-looks-first', seed: 1 }],
-  confirmReads: [{ id: 'bad-day', seed: 7 }],
+  confirmReads: [{ id: 'written-anywhere', seed: 1 }],
 };
