@@ -44,7 +44,7 @@ export async function playExample(name: string, { first = '', actions = {} }: Op
   };
   for (const [index, [step = '', ...lines]] of steps.entries()) {
     const command = step.slice('$ '.length).replace('compose up', 'compose up --detach');
-    const printed = async () => comparable((await run(command)).stdout);
+    const printed = async () => comparable((await run(command)).stdout.replace(/^\n/gm, ''));
     const expected = comparable(lines.filter((line) => !LOG_PREFIX.test(line)).join('\n'));
     if (step.startsWith('(')) await actions[step]?.();
     else if (steps[index - 1]?.[0]?.startsWith('(Wait')) await expect.poll(printed, POLL).toBe(expected);
