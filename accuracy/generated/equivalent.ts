@@ -17,6 +17,8 @@ const BOTH_OR_NEITHER =
 const NEXT_HEARTBEAT =
   'The next heartbeat begins the round. The contract allows that, even if the read takes a little longer.';
 const SENT_AGAIN = 'The leader sends the same entries again, which does no harm.';
+const ONLY_COSTS =
+  "The leader sends more requests under load. The contract sets no limit on that for a learner's node.";
 const UNKNOWN_LEASE =
   "Before the response, nobody knows the lease's id, so the task stays as it is unless a write to the disk takes longer than a whole lease.";
 const HISTORY_NEVER_FAILS =
@@ -184,6 +186,19 @@ export const EQUIVALENT: readonly Equivalent[] = [
     why: 'A round only has to be later than the one before.',
   },
   { file: 'consensus/reads.py', change: 'send_to_all(node, effects) → pass', why: NEXT_HEARTBEAT },
+  {
+    file: 'consensus/replication.ts',
+    change: 'if (matchIndex === known) return; → if (false) return;',
+    why: ONLY_COSTS,
+  },
+  { file: 'consensus/replication.ts', change: 'if (matchIndex === known) return; → ;', why: ONLY_COSTS },
+  { file: 'consensus/replication.py', change: 'if match_index == known: return → pass', why: ONLY_COSTS },
+  { file: 'consensus/replication.py', change: 'return → pass', why: ONLY_COSTS },
+  {
+    file: 'consensus/replication.py',
+    change: 'if match_index == known: → if match_index <= known:',
+    why: 'match_index is never less than known.',
+  },
   {
     file: 'consensus/replication.py',
     change: 'if earlier >= node.next_index[peer]: → if earlier > node.next_index[peer]:',
