@@ -41,7 +41,7 @@ class Arcs:
     def strays(self) -> list[Entry]:
         """The entries that this node holds but doesn't own."""
         self._refresh()
-        return self._entries_of(self._strays)
+        return self._entries_of(sorted(self._strays))
 
     def _arcs_of(self, peer: str) -> list[Arc]:
         self._refresh()

@@ -24,7 +24,7 @@ class Replica:
 
     def take_changed_keys(self) -> list[str]:
         """The keys whose entries were stored or dropped since the last call."""
-        keys = list(self._changed_keys)
+        keys = sorted(self._changed_keys)
         self._changed_keys.clear()
         return keys
 
