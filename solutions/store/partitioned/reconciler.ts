@@ -128,7 +128,6 @@ export class Reconciler {
     const { ring, changing } = this.#membership;
     if (changing) return;
     const strays = this.#arcs.strays();
-    if (strays.length === 0) return;
     const unreached: string[] = [];
     for (const owner of ring.nodes) {
       const theirs = strays.filter(({ key }) => this.#isOwner(owner, key));
@@ -143,6 +142,7 @@ export class Reconciler {
       const safe = !unreached.some((owner) => this.#isOwner(owner, stray.key));
       if (safe && this.#replica.get(stray.key) === stray) this.#replica.drop(stray.key);
     }
+    // This also puts a ring that was just adopted on disk.
     await this.#replica.sync();
   }
 

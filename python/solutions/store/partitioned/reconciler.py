@@ -122,8 +122,6 @@ class Reconciler:
         if self._membership.changing:
             return
         strays = self._arcs.strays()
-        if not strays:
-            return
         unreached: list[str] = []
         for owner in ring.nodes:
             theirs = [entry for entry in strays if self._is_owner(owner, entry.key)]
@@ -138,6 +136,7 @@ class Reconciler:
             safe = not any(self._is_owner(owner, stray.key) for owner in unreached)
             if safe and self._replica.get(stray.key) is stray:
                 self._replica.drop(stray.key)
+        # This also puts a ring that was just adopted on disk.
         await self._replica.sync()
 
     def _is_owner(self, node: str, key: str) -> bool:
