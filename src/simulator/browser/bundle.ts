@@ -57,6 +57,9 @@ export const FOR_PAGES = {
 /** Where programs in pages seem to be installed. */
 const INSTALLED = 'file:///code';
 
+/** esbuild labels each module with its path, for stack traces. Figures show none, so they needn't download those. */
+const MODULE_LABEL = /(__(?:esm|commonJS)\(\{\s*(?:async )?)"[^"]*"/g;
+
 /** What the chat's code needs besides its own files: WebSockets, and people who use it. */
 const FOR_CHATS = new Map([
   ['node_modules/ws/index.js', "export const { WebSocketServer } = __builtIn('ws');"],
@@ -78,7 +81,7 @@ export async function buildPageProgram(folder: string, system: string): Promise<
   const isChat = system === 'chat';
   if (isChat) await writeTree(folder, FOR_CHATS);
   const { code } = await buildProgram(folder, system, isChat ? ['person'] : []);
-  const placed = code.replaceAll(pathToFileURL(folder).href, INSTALLED);
+  const placed = code.replaceAll(pathToFileURL(folder).href, INSTALLED).replace(MODULE_LABEL, '$1load');
   const program = `async (${PARAMETERS.join(', ')}) => { const { Buffer } = __builtIn('buffer'); ${placed} }`;
   // esbuild would remove an expression that nothing uses.
   const minified = await transform(`program = ${program}`, { minify: true, target: 'es2022' });
