@@ -4,6 +4,7 @@ import { cp, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { count } from './count.ts';
 import { Cluster } from './local-cluster.ts';
 import { type Client, type Implementation, workloads } from './workloads.ts';
 
@@ -12,7 +13,7 @@ const LOAD_MS = 20_000;
 const [FEW, MANY] = [1_000, 50_000];
 /** How long restarted nodes get for their first comparisons and for applying their logs, ms. */
 const RECOVERY_MS = 4000;
-/** A load that's light enough to leave the number of items about the same. */
+/** A light load, which adds at most 400 items. */
 const LIGHT = { clients: 16, forMs: 5000, pauseMs: 200 };
 
 /** When each successful operation ended, in ms since the load began, and how many failed. */
@@ -51,7 +52,7 @@ export async function measureLoad(): Promise<string[]> {
 /** @returns lines of the report */
 export async function measureGrowth(): Promise<string[]> {
   const rows = await forEachSystem(async (name, implementations, folder) => {
-    // Both languages have the same files, and TypeScript fills them sooner.
+    // Both languages use the same file format, and TypeScript fills the files faster.
     const small = await fill(implementations[0]!, folder, FEW);
     const large = await fill(implementations[0]!, folder, MANY);
     const lines: string[] = [];
@@ -151,8 +152,4 @@ async function afterRestart(system: Implementation, dataDir: string) {
     const { endedMs, failed } = await writeAndRead(clients, LIGHT.forMs, LIGHT.pauseMs);
     return { peakMiB, failed, cpuMs: ((await cluster.cpuMs()) - cpuBefore) / endedMs.length };
   });
-}
-
-function count(value: number): string {
-  return Math.round(value).toLocaleString('en');
 }

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { writeSolution } from '../src/course/derive/write-solution.ts';
 import { until } from '../src/machine/wait.ts';
+import { count } from './count.ts';
 import { Cluster } from './local-cluster.ts';
 import { median } from './median.ts';
 import { type RaftSystem, systemsToMeasure } from './raft-clusters.ts';
@@ -144,8 +145,4 @@ function report(figures: ReadonlyMap<RaftSystem, Figures>, diskMs: number): stri
     });
     return `| Raft on three nodes, \`fdatasync\` (${diskMs.toFixed(1)} ms here) before each response: ${what} | ${each.join('; ')} | |`;
   });
-}
-
-function count(value: number): string {
-  return Math.round(value).toLocaleString('en');
 }

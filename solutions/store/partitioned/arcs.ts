@@ -11,7 +11,7 @@ const ARCS = 64;
 export type Arc = Map<string, number>;
 
 /**
- * Sorts this node's entries by the peers that share them, and by arc. Hashing is slow, so it looks at an
+ * Groups this node's entries by the peers that share them, and by arc. Hashing is slow, so it looks at an
  * entry again only if that entry or the ring has changed.
  */
 export class Arcs {
@@ -22,7 +22,7 @@ export class Arcs {
   readonly #shared: Map<string, Arc[]>;
   /** The keys that this node holds but doesn't own. */
   readonly #strays = new Set<string>();
-  /** The ring by which the entries were sorted. */
+  /** The ring that the groups are based on. */
   #ring: RingState | undefined;
 
   constructor({ nodeId, peers }: Network, membership: Membership, replica: Replica) {

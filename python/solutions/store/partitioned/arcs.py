@@ -14,7 +14,7 @@ Arc = dict[str, int]
 
 
 class Arcs:
-    """Sorts this node's entries by the peers that share them, and by arc. Hashing is slow, so it looks at an
+    """Groups this node's entries by the peers that share them, and by arc. Hashing is slow, so it looks at an
     entry again only if that entry or the ring has changed.
     """
 
@@ -26,7 +26,7 @@ class Arcs:
         self._shared: dict[str, list[Arc]] = {peer: [{} for _ in range(ARCS)] for peer in network.peers}
         # The keys that this node holds but doesn't own.
         self._strays: set[str] = set()
-        # The ring by which the entries were sorted.
+        # The ring that the groups are based on.
         self._ring: RingState | None = None
 
     def sums_with(self, peer: str) -> list[int]:
