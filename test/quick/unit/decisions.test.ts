@@ -34,6 +34,7 @@ const READS: Readonly<Record<string, string>> = {
   'src/machine/python.ts': 'what pip prints',
   'src/stack/docker/': 'what container engines and ldd print',
   'src/stack/startup/refused-by-machine.ts': 'errors of the system',
+  'src/simulator/browser/bundle.ts': "esbuild's output",
   'src/simulator/node/load-test.ts': 'errors of Node',
   'src/simulator/node/program.ts': "source code, and esbuild's errors",
   'src/simulator/node/stack-traces.ts': 'stack traces',
