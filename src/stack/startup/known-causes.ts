@@ -56,6 +56,9 @@ const CAUSES: readonly [RegExp, Explain][] = [
   [/^Module "(file:.+\.json)" needs an import attribute/, importedJson],
   [/^The requested module '(.+)' does not provide an export named '(.+)'$/, missingExport],
   [/^TypeScript (.+) is not supported in strip-only mode$/, notOnlyTypes],
+  [/^Named export '(.+)' not found. The requested module '(.+)' is a CommonJS/, commonJsExport],
+  [/^Invalid or unexpected token$/, unexpectedToken],
+  [/^f-string/, badFString],
   [/^Expected .*, got .*$/, notInPairs],
   [PORT_IN_USE, portInUse],
   [READ_ONLY.pattern, () => ({ fix: READ_ONLY.fix })],
@@ -177,6 +180,24 @@ function notOnlyTypes({ groups: [syntax = ''] }: Found): Cause {
   }[syntax];
   return {
     fix: `Node.js only removes types, but this syntax is more than a type. ${instead ?? ''}`.trim(),
+  };
+}
+
+function commonJsExport({ groups: [name, module] }: Found): Cause {
+  return {
+    message: `'${module}' is a CommonJS package, so ${name} can't be imported by name`,
+    fix: `Import the whole package: import pkg from '${module}'; const { ${name} } = pkg;`,
+  };
+}
+
+function unexpectedToken({ place }: Found): Cause {
+  if (place?.source[place.column - 1] !== '@') return {};
+  return { fix: "Node.js can't run decorators. Remove this one, and call a function instead." };
+}
+
+function badFString(): Cause {
+  return {
+    fix: `Close every brace. Before Python 3.12, use neither a backslash nor the string's own quotes between them: f"{task['id']}"`,
   };
 }
 

@@ -37,6 +37,18 @@ const MISTAKES: Record<'ts' | 'py', Record<string, Mistake>> = {
       message: 'SyntaxError: TypeScript enum is not supported in strip-only mode',
       underlined: 'enum Color { Red }',
     },
+    'a decorator': {
+      last: 'class A { @logged run() {} }',
+      message: 'SyntaxError',
+      underlined: '@logged',
+      fix: "can't run decorators",
+    },
+    'a name from a CommonJS package': {
+      first: "import { shuffle } from '../old.cjs';",
+      message: 'is a CommonJS package',
+      underlined: 'shuffle',
+      fix: 'Import the whole package',
+    },
     'name declared twice': {
       last: 'const twice = 1; let twice = 2;',
       message: "SyntaxError: Identifier 'twice' has already been declared",
@@ -105,6 +117,12 @@ const MISTAKES: Record<'ts' | 'py', Record<string, Mistake>> = {
       message: 'RuntimeError: boom',
       underlined: 'raise',
     },
+    'an f-string': {
+      last: 'print(f"{vars()["a"]")',
+      message: 'SyntaxError: f-string',
+      underlined: '',
+      fix: 'Before Python 3.12',
+    },
     indentation: { last: '  x = 1', message: 'IndentationError: unindent does not match', underlined: '' },
     'unknown name': {
       last: 'print(backof)',
@@ -130,6 +148,7 @@ describe.each(['ts', 'py'] as const)('start and verify report a mistake in %s im
     workspace = join(await realpath(await mkdtemp(join(tmpdir(), 'dsc-walkthrough-'))), 'course');
     expect((await dsc([...start, '--dir', workspace], '/tmp')).exitCode).toBe(0);
     source = await readFile(join(workspace, name), 'utf8');
+    await writeFile(join(workspace, name, '../../old.cjs'), 'module.exports = () => {};');
   });
   afterEach(() => writeFile(join(workspace, name), source));
   afterAll(async () => {
