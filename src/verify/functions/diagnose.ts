@@ -131,8 +131,12 @@ async function explainOwnMistake(
   const { functions, language, setup } = inquiry;
   const traced = await traceCrash(found, inquiry);
   const { outcome, call } = explainCounterexample(check, traced, language, setup);
-  const passesWith = async ({ file, text }: Swap) =>
-    (await verdictWith(new Map([[file, text]]), check, found, inquiry)) === 'pass';
+  // One of our lines can hide the symptom in one input, so the others have to pass, too.
+  const passesWith = async ({ file, text }: Swap) => {
+    const changed = new Map([[file, text]]);
+    if ((await verdictWith(changed, check, found, inquiry)) !== 'pass') return false;
+    return (await judgeChanged(changed, check, INPUTS, inquiry)) === 'pass';
+  };
   const provided = await blameProvidedCode({ ...setup, languages: [language] }, functions, passesWith);
   if (provided) return { outcome: { ...outcome, blame: provided, hints: undefined }, call };
 
@@ -233,15 +237,24 @@ async function tryAgain(
   changed: Sources,
   { largest: _, ...check }: FunctionCheck,
   { testCase, outcome }: Counterexample,
-  { libraryWith, reference, language, seed, allowsBreakpoints }: DiagnosisContext,
+  inquiry: DiagnosisContext,
 ): Promise<'pass' | Counterexample | undefined> {
   // Each try of an endless loop would take seconds, and the failure already has its line.
   if (outcome.calls.some(({ endless }) => endless)) return undefined;
+  return judgeChanged(changed, { ...check, testCases: fc.constant(testCase) }, 1, inquiry);
+}
+
+async function judgeChanged(
+  changed: Sources,
+  check: FunctionCheck,
+  inputs: number,
+  { libraryWith, reference, language, seed, allowsBreakpoints }: DiagnosisContext,
+): Promise<'pass' | Counterexample | undefined> {
   let library: Library | undefined;
   try {
     library = await libraryWith(changed);
-    const judging = { library, reference, language, seed, allowsBreakpoints, inputs: 1 };
-    const found = await judgeFunction({ ...check, testCases: fc.constant(testCase) }, judging);
+    const judging = { library, reference, language, seed, allowsBreakpoints, inputs };
+    const found = await judgeFunction(check, judging);
     if (!found) return 'pass';
     return found.unwritten ? undefined : found;
   } catch (error) {

@@ -103,3 +103,23 @@ test("a node's prints are in the timeline, between the events around them", asyn
     },
   );
 });
+
+test("a provided line isn't blamed if our version of it only hides the symptom", async () => {
+  const replace = [
+    ['#held = new Map<number, ChatMessage>()', '#held: ChatMessage[] = []'],
+    ['#held.size', '#held.length'],
+    ['#held.set(message.sequenceNumber, message)', '#held.push(message)'],
+    ['#held.get(this.#last + 1)', '#held.find((each) => each.sequenceNumber === this.#last + 1)'],
+    ['#held.delete(next.sequenceNumber)', '#held.splice(this.#held.indexOf(next), 1)'],
+  ] as const;
+  const file = 'chat/ordering-buffer.ts';
+  const alteration = { id: 'holds-copies', session: 7, language: 'typescript', file, replace } as const;
+  const { results } = await verifySolution({
+    session: 7,
+    languages: ['typescript'],
+    runtime: 'simulated',
+    only: 'accept',
+    alteration,
+  });
+  expect(blameOf(results[0]!.outcome)).toMatchObject({ culprit: { id: 'accept' } });
+});
