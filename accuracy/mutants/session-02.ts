@@ -488,7 +488,7 @@ export const typescript: Mutant[] = [
     id: 'expiry-not-counted',
     mistake: "doesn't count an expired lease as a failed delivery",
     ignores:
-      'For each of expiredEntries, count a failure and set the error to "lease expired n times", where n is the number of failures.',
+      'For each of expiredEntries, count a failure and set the error to a text with the word "expired".',
     file: BROKER,
     replace: [
       [
@@ -718,12 +718,12 @@ export const typescript: Mutant[] = [
     file: BROKER,
     replace: [
       [
-        `      entry.task.error = \`lease expired \${entry.task.retries} times\`;
+        `      entry.task.error = \`lease expired on delivery \${entry.task.retries}\`;
       if (entry.task.retries > this.#settings.maxRetries) bury(entry);
       else makePending(entry, now);
 `,
         `      if (entry.task.retries > this.#settings.maxRetries) {
-        entry.task.error = \`lease expired \${entry.task.retries} times\`;
+        entry.task.error = \`lease expired on delivery \${entry.task.retries}\`;
         bury(entry);
       } else makePending(entry, now);
 `,
@@ -1291,11 +1291,11 @@ export const python: Mutant[] = [
     file: BROKER_PY,
     replace: [
       [
-        `            entry.task.error = f"lease expired {entry.task.retries} times"
+        `            entry.task.error = f"lease expired on delivery {entry.task.retries}"
             if entry.task.retries > self._settings.max_retries:
 `,
         `            if entry.task.retries > self._settings.max_retries:
-                entry.task.error = f"lease expired {entry.task.retries} times"
+                entry.task.error = f"lease expired on delivery {entry.task.retries}"
 `,
       ],
     ],

@@ -126,7 +126,7 @@ export class Broker {
     // @exercise 2 expire-leases
     for (const entry of expiredEntries(this.#tasks.unfinished(), now)) {
       entry.task.retries += 1;
-      entry.task.error = `lease expired ${entry.task.retries} times`;
+      entry.task.error = `lease expired on delivery ${entry.task.retries}`;
       if (entry.task.retries > this.#settings.maxRetries) bury(entry);
       else makePending(entry, now);
       this.#tasks.changed(entry);

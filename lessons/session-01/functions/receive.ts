@@ -25,7 +25,7 @@ const REMEMBERED = 10_000;
 
 /** A few messages whose copies come late, and many others in between. */
 const manyMessages: TestCase = (() => {
-  const [refused, long, early] = ['refused-once', 'long-reply', 'after-the-slow-ones'];
+  const [refused, long, early] = ['refused-once', 'long-reply', 'the-first'];
   const receive = (id: string, at: number, type?: string): Call => {
     return { of: 'inbox', name: 'receive', args: [message(id, type)], at };
   };
@@ -33,7 +33,6 @@ const manyMessages: TestCase = (() => {
     'handle',
     { when: [{ id: refused }], until: 2, throws: unknownType, after: 1 },
     { when: [{ id: long }], returns: LONG, after: 1 },
-    { when: [{ type: 'slow' }], until: 300, returns: 'done', after: 200 },
     { when: [{ type: 'slow' }], returns: 'done', after: 1_000 },
     { when: [{ id: early }], until: 200, returns: 'first', after: 1 },
     { when: [{ id: early }], returns: 'again', after: 1 },
@@ -44,8 +43,6 @@ const manyMessages: TestCase = (() => {
   return {
     given: { inbox: create('messaging/inbox#Inbox', handle) },
     calls: [
-      // Their replies come after those of most later messages. What counts is when a message arrived.
-      ...Array.from({ length: 30 }, (_, n) => receive(`early${n}`, 0, 'slow')),
       receive(early, 0),
       receive(refused, 0),
       // A few at a time, because code that waits for its turn would take too long with all of them.

@@ -68,8 +68,7 @@ const TASK_FIELDS = 'id payload retries status createdAt availableAt worker resu
 
 /**
  * Hides what the contract leaves open: additional fields, whether a task keeps an earlier error when it's completed,
- * whether an expired lease's error counts only such failures or all of them, and whether a pause begins before or
- * after a slow disk write.
+ * how an expired lease's error is worded, and whether a pause begins before or after a slow disk write.
  */
 function determined(all: any, syncMs: number): unknown {
   if (!all) return all;
@@ -77,10 +76,9 @@ function determined(all: any, syncMs: number): unknown {
     TASK_FIELDS.filter((field) => field in all).map((field) => [field, all[field]]),
   );
   if (task.status === 'completed') return { ...task, error: 'open' };
-  const expired = Number(/^lease expired (\d+) times$/.exec(task.error)?.[1]);
   return {
     ...task,
-    ...(expired >= 1 && expired <= task.retries && { error: `lease expired ${task.retries} times` }),
+    ...(/expired/i.test(task.error) && { error: '... expired ...' }),
     ...(syncMs !== BRISK.syncMs && task.availableAt && { availableAt: 'open' }),
   };
 }

@@ -133,7 +133,7 @@ class Broker:
         # @exercise 2 expire-leases
         for entry in expired_entries(self._tasks.unfinished(), now):
             entry.task.retries += 1
-            entry.task.error = f"lease expired {entry.task.retries} times"
+            entry.task.error = f"lease expired on delivery {entry.task.retries}"
             if entry.task.retries > self._settings.max_retries:
                 bury(entry)
             else:

@@ -31,6 +31,8 @@ export function processOf(node: Node, common: Record<string, unknown>, moduleOf:
   return {
     ...common,
     ...(Object.fromEntries(listening) as object),
+    // It's deprecated, so packages such as lodash only call it if it exists.
+    binding: undefined,
     argv: [process.execPath, join(node.folder, 'main.ts'), ...(common.argv as string[]).slice(2)],
     stdout,
     stderr: stdout,

@@ -104,8 +104,7 @@ export class Broker {
    */
   expireLeases(now: number): void {
     // TODO(session 2):
-    // - For each of expiredEntries, count a failure and set the error to "lease expired n times", where n
-    //   is the number of failures.
+    // - For each of expiredEntries, count a failure and set the error to a text with the word "expired".
     // - Then make the task pending from now on, or bury it if it has failed more than maxRetries times.
     // - In both cases, call changed.
     throw new Error('not implemented: expire-leases');
