@@ -74,6 +74,37 @@ import type { Message } from './messages.ts';
       ['this.#replies.set(message.id, reply);', 'this.#replies.set(message.id, { message, reply });'],
     ],
   },
+  {
+    id: 'in-flight-apart',
+    style: 'keeps the messages in flight in a map of their own',
+    file: 'messaging/inbox.ts',
+    replace: [
+      ['this.#replies.get(message.id);', 'this.#replies.get(message.id) ?? this.#inFlight.get(message.id);'],
+      [
+        `    this.#replies.set(message.id, reply);
+    this.#forgetOldest();
+    try {
+      return await reply;
+    } catch (error) {
+      this.#replies.delete(message.id);
+      throw error;
+`,
+        `    this.#inFlight.set(message.id, reply);
+    try {
+      await reply;
+      this.#replies.set(message.id, reply);
+      this.#forgetOldest();
+      return reply;
+    } finally {
+      this.#inFlight.delete(message.id);
+`,
+      ],
+      [
+        '  #forgetOldest(): void {',
+        '  readonly #inFlight = new Map<string, Promise<unknown>>();\n  #forgetOldest(): void {',
+      ],
+    ],
+  },
 ];
 
 export const python: Variant[] = [
@@ -122,6 +153,20 @@ export const python: Variant[] = [
     except TimeoutError:
         raise DeadlinePassed(attempts) from None
 `,
+      ],
+    ],
+  },
+  {
+    id: 'named-tuple',
+    style: 'returns a named tuple with names of its own',
+    file: 'messaging/retry.py',
+    replace: [
+      ['return reply, attempts', 'return Sent(reply, attempts)'],
+      [
+        'async def send_with_retry(',
+        `from collections import namedtuple
+Sent = namedtuple("Sent", "value tries")
+async def send_with_retry(`,
       ],
     ],
   },

@@ -313,6 +313,12 @@ export interface BrokerSettings extends`,
       ],
     ],
   },
+  {
+    id: 'own-words-for-expiry',
+    style: 'words the error of an expired lease in its own way',
+    file: 'workqueue/broker.ts',
+    replace: [[`\`lease expired on delivery \${entry.task.retries}\``, "'Expired: the worker was silent'"]],
+  },
 ];
 
 export const python: Variant[] = [
@@ -510,6 +516,14 @@ from collections.abc`,
         if entry.completed_by != lease_id or not is_same:
             require_lease`,
       ],
+    ],
+  },
+  {
+    id: 'grant-as-named-tuple',
+    style: 'declares Grant as a named tuple',
+    file: 'workqueue/lease.py',
+    replace: [
+      ['@dataclass(slots=True)\nclass Grant:', 'from typing import NamedTuple\nclass Grant(NamedTuple):'],
     ],
   },
 ];

@@ -253,4 +253,32 @@ export const python: Variant[] = [
       ],
     ],
   },
+  {
+    id: 'other-kinds-of-records',
+    style: 'declares its records as a TypedDict and a plain class, without type hints',
+    file: 'store/replicated/vote.py',
+    replace: [
+      ['@dataclass(slots=True)\nclass Voter:', 'from typing import TypedDict\nclass Voter(TypedDict):'],
+      [
+        '@dataclass(slots=True)\nclass VoteRequest:',
+        `class VoteRequest:
+    def __init__(self, term, candidate, last_log_term, last_log_index):
+        self.term, self.candidate = term, candidate
+        self.last_log_term, self.last_log_index = last_log_term, last_log_index
+`,
+      ],
+      [
+        '(voter: Voter, request: VoteRequest) -> bool:',
+        `(voter, request):
+    from types import SimpleNamespace
+    voter = SimpleNamespace(**voter)`,
+      ],
+    ],
+  },
+  {
+    id: 'keywords-in-any-order',
+    style: 'names the arguments of append, and passes them in another order',
+    file: 'store/replicated/write.py',
+    replace: [['leadership.append(key, change)', 'leadership.append(change=change, key=key)']],
+  },
 ];

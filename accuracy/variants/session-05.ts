@@ -111,6 +111,23 @@ export const typescript: Variant[] = [
       ],
     ],
   },
+  {
+    id: 'leadership-has-a-helper',
+    style: 'adds a method to Leadership',
+    file: 'store/replicated/reads.ts',
+    replace: [['await leadership.confirm()', 'await leadership.mayRead()']],
+    elsewhere: {
+      'store/replicated/leadership.ts': [
+        [
+          '  isReady(): Promise<boolean> {',
+          `  async mayRead(): Promise<boolean> {
+    return !this.#over && this.confirm();
+  }
+  isReady(): Promise<boolean> {`,
+        ],
+      ],
+    },
+  },
 ];
 
 export const python: Variant[] = [
@@ -128,6 +145,31 @@ export const python: Variant[] = [
         if not await leadership.confirm():
             raise no_quorum("No majority confirms that this node still leads.")
         return held
+`,
+      ],
+    ],
+  },
+  {
+    id: 'prints-the-term',
+    style: 'prints the term of its leadership',
+    file: 'store/replicated/reads.py',
+    replace: [
+      [
+        '        if not await leadership.confirm():',
+        '        print(leadership.term)\n        if not await leadership.confirm():',
+      ],
+    ],
+  },
+  {
+    id: 'held-as-plain-class',
+    style: 'declares Held as a plain class',
+    file: 'store/replicated/key_values.py',
+    replace: [
+      [
+        '@dataclass(slots=True)\nclass Held:',
+        `class Held:
+    def __init__(self, value, exists, version):
+        self.value, self.exists, self.version = value, exists, version
 `,
       ],
     ],

@@ -209,6 +209,27 @@ interface Candidate extends RaftNode {
       ],
     ],
   },
+  {
+    id: 'more-state',
+    style: 'adds a field to the node, and one to the effects',
+    file: 'consensus/election.ts',
+    replace: [
+      [
+        '  node.currentTerm += 1;\n',
+        `  node.currentTerm += 1;
+  node.refusals.clear();
+  effects.notes.push('election');
+`,
+      ],
+    ],
+    elsewhere: {
+      'consensus/state.ts': [
+        ['  votes: Set<string>;', '  votes: Set<string>;\n  refusals: Set<string>;'],
+        ['    votes: new Set(),', '    votes: new Set(),\n    refusals: new Set(),'],
+      ],
+      'consensus/effects.ts': [['  persist = false;', '  persist = false;\n  notes: string[] = [];']],
+    },
+  },
 ];
 
 export const python: Variant[] = [
@@ -231,5 +252,29 @@ export const python: Variant[] = [
 `,
       ],
     ],
+  },
+  {
+    id: 'more-state',
+    style: 'adds a field without a default to the node',
+    file: 'consensus/election.py',
+    replace: [
+      [
+        '    node.current_term += 1\n',
+        `    node.current_term += 1
+    node.refusals.clear()
+`,
+      ],
+    ],
+    elsewhere: {
+      'consensus/state.py': [
+        [
+          '    cluster_size: int\n',
+          `    cluster_size: int
+    refusals: set[str]
+`,
+        ],
+        ['        id=id,', '        id=id,\n        refusals=set(),'],
+      ],
+    },
   },
 ];

@@ -220,4 +220,26 @@ export const python: Variant[] = [
       ['from consensus.leader import send_to_all\n', ''],
     ],
   },
+  {
+    id: 'reads-in-a-deque',
+    style: 'keeps the waiting reads in a deque',
+    file: 'consensus/reads.py',
+    replace: [
+      [
+        `    waiting = node.reads
+    node.reads = []
+`,
+        '    waiting = [node.reads.popleft() for _ in range(len(node.reads))]\n',
+      ],
+    ],
+    elsewhere: {
+      'consensus/state.py': [
+        [
+          'reads: list[PendingRead] = field(default_factory=list)',
+          'reads: deque[PendingRead] = field(default_factory=deque)',
+        ],
+        ['from typing import', 'from collections import deque\nfrom typing import'],
+      ],
+    },
+  },
 ];

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { type Answer, create, fake, type TestCase } from '../../src/verify/authoring.ts';
+import { type Answer, create, dummy, fake, overlay, type TestCase } from '../../src/verify/authoring.ts';
 import { similarNames } from '../shared/inputs.ts';
 
 /** The people in a test case, and the rooms. */
@@ -48,11 +48,12 @@ export function connections(
   waiting: readonly (readonly Answer[])[] = [],
 ): Record<string, unknown> {
   const all = Object.entries(windows).map(([name, user], index) => {
-    const socket = {
+    const socket = overlay(dummy('the socket'), {
       bufferedBytes: fake('bufferedBytes', ...(waiting[index] ?? [{ returns: 0 }])),
       send: fake(sendOf(name)),
+      sendAndWait: fake(sendOf(name), { after: 1 }),
       close: fake(`${name}.close`),
-    };
+    });
     return [name, create('chat/connection#Connection', user, socket)];
   });
   return Object.fromEntries(all);

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import { type CallResults, data, given, type TestCase } from '../../src/verify/authoring.ts';
+import { type CallResults, create, data, given, overlay, type TestCase } from '../../src/verify/authoring.ts';
 import { int, mostly } from '../shared/inputs.ts';
 
 export type Role = 'follower' | 'candidate' | 'leader';
@@ -9,6 +9,19 @@ export interface Entry {
   term: number;
   command: { key: string; value: unknown } | null;
 }
+
+export const logEntry = <T extends object>(fields: T): T => data('consensus/messages#LogEntry', fields);
+
+export const pendingRead = (id: number, readIndex: number, round: number) =>
+  data('consensus/state#PendingRead', { id, readIndex, round });
+
+/** @param type `RequestVote`, for example */
+export const raftMessage = <T extends { data: object }>(type: string, message: T): T =>
+  data('consensus/messages#Message', {
+    type,
+    ...message,
+    data: data(`consensus/messages#${type}`, message.data),
+  });
 
 /** The part of the core's state that its functions use. */
 export type RaftNode = ReturnType<typeof build>;
@@ -83,7 +96,7 @@ function build(role: Role, chosen: Chosen) {
     .sort((a, b) => a - b)
     .map((term, position): Entry => {
       const index = position + 1;
-      return { index, term, command: index % 3 === 0 ? null : { key: 'x', value: index } };
+      return logEntry({ index, term, command: index % 3 === 0 ? null : { key: 'x', value: index } });
     });
   const last = log.length;
   const majority = Math.floor(size / 2) + 1;
@@ -100,7 +113,8 @@ function build(role: Role, chosen: Chosen) {
   // has already voted.
   const votedFor = role !== 'follower' ? id : (leader ?? (vote < 4 ? all[vote % size]! : null));
   const answered = peers.map((_, index) => Math.min(round, chosen.rounds[index]!));
-  return {
+  const onDisk = data('consensus/state#PersistentState', { currentTerm, votedFor, log: [] });
+  return overlay(create('consensus/state#createState', id, peers, onDisk), {
     id,
     peers,
     clusterSize: size,
@@ -124,7 +138,7 @@ function build(role: Role, chosen: Chosen) {
     round,
     answeredRound: new Map(peers.map((peer, index) => [peer, answered[index]!])),
     reads: [] as { id: number; readIndex: number; round: number }[],
-  };
+  });
 }
 
 /** A node that has just entered its term, and knows nothing about it yet. */
@@ -135,7 +149,7 @@ export const newcomer = fc
     return { ...node, state: 'follower', currentTerm, votedFor: null, leader: null };
   });
 
-export const noEffects = {
+export const noEffects = overlay(create('consensus/effects#Effects'), {
   persist: false,
   reply: null,
   send: [],
@@ -143,7 +157,7 @@ export const noEffects = {
   proposed: null,
   apply: [],
   reads: [],
-};
+});
 
 /** A call of one of the core's functions: its first argument is the node, and its last one the effects. */
 export const raftCall = (file: string, name: string, ...args: unknown[]): TestCase => ({
@@ -157,7 +171,7 @@ export const raftCalls = (
   node: RaftNode,
   each: readonly unknown[][],
 ): TestCase => ({
-  given: { node: data('consensus/state#RaftNode', node) },
+  given: { node },
   calls: each.map((args) => ({
     of: `consensus/${file}`,
     name,
@@ -192,6 +206,9 @@ export function alsoInNewTerm(testCases: fc.Arbitrary<TestCase>): fc.Arbitrary<T
   });
 }
 
+const onlyFieldsOf = (ours: object, theirs: object) =>
+  Object.fromEntries(Object.entries(theirs).filter(([field]) => field in ours));
+
 /**
  * What to compare after a call: its result, the node, and the effects. Fields that mean nothing in the node's
  * new role are left out.
@@ -211,7 +228,7 @@ export function raftView({ calls: [ended] }: CallResults, { calls: [call] }: Tes
   } = node;
   const known = call!.args[0] as RaftNode;
   // Learners can add fields, and a leader can count itself among its peers.
-  const rest = Object.fromEntries(Object.entries(others).filter(([field]) => field in known));
+  const rest = onlyFieldsOf(known, others);
   const ofPeers = (numbers: Record<string, number>) =>
     Object.fromEntries(known.peers.map((peer) => [peer, numbers[peer]]));
   const durable = ({ currentTerm, votedFor, log }: RaftNode) =>
@@ -226,7 +243,7 @@ export function raftView({ calls: [ended] }: CallResults, { calls: [call] }: Tes
     returned: ended!.returned,
     node: { ...rest, ...(node.state === 'candidate' && { votes }), ...(node.state === 'leader' && leading) },
     effects: {
-      ...effects,
+      ...onlyFieldsOf(noEffects, effects),
       // Writing to disk unnecessarily is slow, but not wrong.
       persist: isChanged || wasChanged ? effects.persist : 'as you like',
       send: inAnyOrder(effects.send),

@@ -1,5 +1,4 @@
 import * as fc from 'fast-check';
-import { fake } from '../../src/verify/authoring.ts';
 import { json } from '../shared/inputs.ts';
 
 /** Not a whole number, so that nothing else happens at the same moment. */
@@ -7,16 +6,6 @@ export const DISK_MS = 10.3;
 
 /** Compares two moments, ms. */
 export const isBefore = (a: number, b: number) => a < b - 0.1;
-
-/** A fake journal with a slow disk. */
-export const journal = { append: fake('append'), sync: fake('sync', { after: DISK_MS }) };
-
-export const trace = {
-  event: fake('trace'),
-  message: fake('trace'),
-  role: fake('trace'),
-  say: fake('trace'),
-};
 
 /** Any JSON, but often the same string, so that the value doesn't always change. */
 export const value = fc.oneof({ withCrossShrink: true }, fc.constant<unknown>('a'), json, json);

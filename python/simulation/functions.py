@@ -62,7 +62,7 @@ class Functions:
             self._run(performance)
             self._running = None
             performance.note_prints()
-            performance.note_types()
+            performance.note_values()
 
     def print(self, text: str) -> None:
         """Takes what the program prints."""
@@ -148,10 +148,12 @@ class Performance:
             self._output.seek(0)
             self._output.truncate()
 
-    def note_types(self) -> None:
-        """Adds the types of the values so far, if the test case is watched."""
+    def note_values(self) -> None:
+        """Adds what the values have lacked and, if the test case is watched, their types."""
+        if self._values.lacking:
+            self.outcome["lacking"] = self._values.lacking[0]
         if self._watched:
-            self.outcome["types"] = self._types.describe(self._folder)
+            self.outcome["types"] = self._types.describe()
 
     def _note(self, kind: str, what: object) -> None:
         self.note_prints()
@@ -216,20 +218,25 @@ class Performance:
     async def _run(self, call: dict[str, Any], index: int) -> None:
         values, ended = self._values, self.outcome["calls"][index]
         function = find(values.given.get(call["of"], call["of"]), in_python(call["name"]))
-        args = values.make_args(function, call["args"]) if callable(function) else []
-        if self._watched and inspect.isroutine(function):
-            ended["parameters"] = parameter_names(function)
+        args = values.make(call["args"])
+        if self._watched and inspect.isroutine(function) and (names := parameter_names(function)):
+            ended["parameters"] = names
         self._note("begin", index)
         try:
             returned = function(*args) if callable(function) else function
-            if asyncio.iscoroutine(returned) or asyncio.isfuture(returned):
+            if inspect.isawaitable(returned):
                 returned = await returned
+            if call.get("returnsTuple") and isinstance(returned, tuple):
+                returned = tuple(returned)
             ended["returned"] = self._describe_result(returned)
             if self._watched:
                 self._types.note(returned, call["name"])
         except (NotCallable, Ended):
             raise
         except BaseException as error:
+            has_begun = error.__traceback__ and error.__traceback__.tb_next
+            if isinstance(error, TypeError) and not has_begun:
+                raise NotCallable(str(error)) from error
             fields = values.plain(vars(error))
             ended["threw"] = {**fields, "error": type(error).__name__, "message": str(error)}
             is_built_in = type(error).__module__ == "builtins"

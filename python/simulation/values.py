@@ -1,8 +1,11 @@
 """Translates between the data of a test case and the values that a learner's functions work with.
 
-Type hints say what a dict has to become. Names are camelCase in a test case and snake_case in Python.
+The test case says what a dict has to become, so type hints don't matter. Names are camelCase in a test case
+and snake_case in Python.
 """
 
+import contextlib
+import copy
 import dataclasses
 import enum
 import errno
@@ -16,7 +19,8 @@ import re
 import sys
 import types
 import typing
-from collections.abc import Callable, Mapping
+from collections import deque
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from typing import Any
 
@@ -27,16 +31,15 @@ if sys.version_info >= (3, 14):
 
     # Python evaluates type hints only when someone asks for them (PEP 649), so correct code can have some that fail.
     _AS_TEXT = {"annotation_format": annotationlib.Format.STRING}
-    _written_hints = functools.partial(annotationlib.get_annotations, format=annotationlib.Format.STRING)
 else:
     _AS_TEXT: dict[str, Any] = {}
-    _written_hints = inspect.get_annotations
 
 _PLAIN = {types.NoneType, bool, int, str}
+_VARIADIC = inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD
 
 
 class NotCallable(Exception):
-    """The function isn't where the course put it, or has no type hints for its arguments."""
+    """The function isn't where the course put it, or its parameters are different."""
 
 
 @functools.cache
@@ -63,7 +66,7 @@ def find(owner: Any, name: str) -> Any:
 
 def forget_types() -> None:
     """Lets go of the learner's functions and classes, so that their modules can be freed."""
-    for cached in (_parameters, _fields, _without_none):
+    for cached in (_parameters, _declared_fields, _is_learners, _typed_dicts):
         cached.cache_clear()
 
 
@@ -89,43 +92,31 @@ class Values:
     ) -> None:
         """
         Args:
-            read: Gets the names of the fields that the code reads in dataclasses, unless it's None.
+            read: Gets the names of the fields that the code reads in records, unless it's None.
         """
         self._fake = fake
         self._read = read
         self.given: dict[str, Any] = {}
         self._names: dict[int, str] = {}
+        self.lacking: list[str] = []
+        """What the code has needed that the test case doesn't have."""
 
     def give(self, name: str, value: Any) -> None:
         """Names an object of the test case, so that calls can refer to it."""
         self.given[name] = value
         self._names.setdefault(address_of(value), name)
 
-    def make_args(self, function: Any, args: list[Any]) -> list[Any]:
-        # Use the function itself, because the cache wouldn't recognize a bound method.
-        hints, required = _parameters(getattr(function, "__func__", function))
-        if inspect.ismethod(function):
-            hints, required = hints[1:], required - 1
-        if not required <= len(args) <= len(hints):
-            raise NotCallable(f"{function} takes other arguments")
-        return [self.make(arg, hint) for arg, hint in zip(args, hints, strict=False)]
-
-    def make(self, value: Any, hint: Any = Any) -> Any:
-        if isinstance(value, dict):
-            if "$" in value:
-                return getattr(self, f"_make_{value['$']}")(value)
-            if hint is inspect.Parameter.empty:
-                raise NotCallable("its type hints are missing")
-            return self._make_dict(value, hint)
-        if value is None or hint is Any or hint is type(value):
+    def make(self, value: Any) -> Any:
+        """Converts a test case's value. See `Special` and `Recipe` in src/verify/functions/test-case.ts."""
+        if type(value) is list:
+            return [self.make(item) for item in value]
+        if type(value) is not dict:
             return value
-        hint = _without_none(hint)
-        if isinstance(value, list):
-            kind = typing.get_origin(hint)
-            items = typing.get_args(hint) or (Any,)
-            made = [self.make(item, items[0]) for item in value]
-            return set(made) if isinstance(kind, type) and issubclass(kind, AbstractSet) else made
-        return hint(value) if isinstance(hint, type) and issubclass(hint, enum.Enum) else value
+        if "$" in value:
+            return getattr(self, f"_make_{value['$']}")(value)
+        if "$class" in value or "$base" in value:
+            return self._make_record(value)
+        return {key: self.make(item) for key, item in value.items()}
 
     def plain(self, value: Any, around: tuple[int, ...] = ()) -> Any:
         """Converts a value to JSON. Objects that the test case names are replaced by their names.
@@ -143,11 +134,11 @@ class Values:
         if address in around:
             return "a circular reference"
         path = (*around, address)
-        if (fields := _fields(kind)) is not None:
-            return {outside: self.plain(getattr(value, name), path) for name, outside, _, _ in fields}
-        if isinstance(value, (list, tuple)):
+        if (fields := _fields_of(value)) is not None:
+            return {in_test_case(name): self.plain(item, path) for name, item in fields}
+        if isinstance(value, (list, tuple, deque)):
             return [self.plain(item, path) for item in value]
-        if isinstance(value, dict):
+        if isinstance(value, Mapping):
             return {str(key): self.plain(item, path) for key, item in value.items()}
         if isinstance(value, AbstractSet):
             return sorted((self.plain(item, path) for item in value), key=str)
@@ -155,15 +146,41 @@ class Values:
             return "a coroutine that was never awaited"
         return value.value if isinstance(value, enum.Enum) else None
 
-    def _make_new(self, value: dict[str, Any]) -> Any:
-        kind = find(*value["class"].split("#"))
-        made = kind(*self.make_args(kind, value["args"]))
-        for name, item in value.get("set", {}).items():
-            setattr(made, in_python(name), item)
+    def _make_record(self, value: dict[str, Any]) -> Any:
+        fields = {in_python(key): self.make(item) for key, item in value.items() if key[0] != "$"}
+        for name, path in value.get("$enums", {}).items():
+            fields[name] = _creator(path)(fields[name])
+        if "$base" in value:
+            made = _with_fields(self.make(value["$base"]), fields)
+        else:
+            made = self._create(value["$class"], [], fields)
+        if self._read is not None and _is_learners(made.__class__):
+            _watch(type(made), self._read)
         return made
 
-    def _make_data(self, value: dict[str, Any]) -> Any:
-        return self.make(value["fields"], find(*value["type"].split("#")))
+    def _make_new(self, value: dict[str, Any]) -> Any:
+        return self._create(value["class"], self.make(value["args"]), {})
+
+    def _create(self, path: str, args: list[Any], fields: dict[str, Any]) -> Any:
+        creator = _creator(path)
+        known, required = _parameters(creator)
+        # TypeScript's records can have more fields, such as a message's type.
+        if known and not fields.keys() <= known:
+            fields = {name: item for name, item in fields.items() if name in known}
+        for name in required[len(args) :]:
+            if name not in fields:
+                fields[name] = None
+                self.lacking.append(f"a value for {name} in {creator.__name__}")
+        try:
+            return creator(*args, **fields)
+        except Exception as error:
+            raise NotCallable(f"{creator.__name__} raises {type(error).__name__}: {error}") from error
+
+    def _make_set(self, value: dict[str, Any]) -> Any:
+        return set(value["items"])
+
+    def _make_dummy(self, value: dict[str, Any]) -> Any:
+        return Dummy(value["name"], self.lacking)
 
     def _make_given(self, value: dict[str, Any]) -> Any:
         return self.given[value["name"]]
@@ -191,25 +208,23 @@ class Values:
         setattr(owner, name, spy)
         return spy
 
-    def _make_dict(self, value: dict[str, Any], hint: Any) -> Any:
-        hint = _without_none(hint)
-        if (fields := _fields(hint)) is not None:
-            given = {
-                name: self.make(value.get(outside), item)
-                for name, outside, item, is_optional in fields
-                # What's undefined in TypeScript is missing in JSON.
-                if outside in value or is_optional
-            }
-            if self._read is not None:
-                _watch(typing.get_origin(hint) or hint, self._read)
-            return hint(**given)
-        origin = typing.get_origin(hint)
-        if isinstance(origin, type) and issubclass(origin, Mapping):
-            _, item = typing.get_args(hint)
-            return {key: self.make(each, item) for key, each in value.items()}
-        if any(isinstance(each, dict) and each.get("$") == "fake" for each in value.values()):
-            return types.SimpleNamespace(**{in_python(key): self.make(each) for key, each in value.items()})
-        return value
+
+class Dummy:
+    """Takes the place of something that the function shouldn't need, and notes each use."""
+
+    def __init__(self, name: str, uses: list[str]) -> None:
+        self.__name = name
+        self.__uses = uses
+
+    def __call__(self, *_: object) -> None:
+        self.__uses.append(self.__name)
+
+    def __getattr__(self, field: str) -> int:
+        if field.startswith("__"):
+            raise AttributeError(field)
+        self.__uses.append(f"{field} in {self.__name}")
+        # A constructor can calculate with this.
+        return 1
 
 
 class Types:
@@ -225,8 +240,8 @@ class Types:
             return
         kind: Any = type(value)
         inner: list[tuple[str, Any]] = []
-        if (fields := _fields(kind)) is not None:
-            inner = [(outside, getattr(value, name)) for name, outside, _, _ in fields]
+        if kind is not dict and (fields := _fields_of(value)) is not None:
+            inner = [(in_test_case(name), item) for name, item in fields]
         elif isinstance(value, dict):
             inner = [(str(key), item) for key, item in value.items()]
             self._dicts.add(tuple(key for key, _ in inner))
@@ -237,16 +252,12 @@ class Types:
         for name, item in inner:
             self.note(item, name, (*around, address_of(value)))
 
-    def describe(self, folder: str) -> dict[str, Any]:
-        """What has been noted, and the dataclasses of the modules in this folder."""
+    def describe(self) -> dict[str, Any]:
+        """What has been noted, and the learner's classes of records."""
         records = [("dict", list(keys)) for keys in sorted(self._dicts)]
-        for name, module in list(sys.modules.items()):
-            if not (getattr(module, "__file__", None) or "").startswith(folder):
-                continue
-            for kind in vars(module).values():
-                if isinstance(kind, type) and kind.__module__ == name and dataclasses.is_dataclass(kind):
-                    fields = [in_test_case(field.name) for field in dataclasses.fields(kind)]
-                    records.append((kind.__name__, fields))
+        for kind in _learners_classes():
+            if (names := _declared_fields(kind)) is not None:
+                records.append((kind.__name__, [in_test_case(name) for name in names]))
         return {"records": records, "collections": self._collections}
 
 
@@ -267,65 +278,116 @@ def _watch(kind: Any, read: list[str]) -> None:
 
 
 def parameter_names(function: Any) -> list[str]:
-    return list(inspect.signature(function, **_AS_TEXT).parameters)
+    """Empty if a decorator hides them."""
+    parameters = inspect.signature(function, **_AS_TEXT).parameters.values()
+    return [each.name for each in parameters if each.kind not in _VARIADIC]
+
+
+def _creator(path: str) -> Any:
+    """A class, `messaging/inbox#Inbox`, or a function, `consensus/state#createState`."""
+    file, name = path.split("#")
+    return find(file, name if name[0].isupper() else in_python(name))
 
 
 @functools.cache
-def _parameters(function: Any) -> tuple[list[Any], int]:
-    """The types of a function's parameters, and how many of them are required. A class has those of its constructor."""
+def _parameters(creator: Any) -> tuple[set[str], list[str]]:
+    """The names of a constructor's parameters, and of the required ones. Both are empty if it takes anything."""
     try:
-        parameters = inspect.signature(function, **_AS_TEXT).parameters
-    except ValueError:  # An error without a constructor of its own.
-        return [str], 0
-    hints = _hints(function.__init__ if isinstance(function, type) else function)  # type: ignore[misc]
-    variable = inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD
-    required = sum(
-        each.default is inspect.Parameter.empty and each.kind not in variable for each in parameters.values()
-    )
-    return [hints.get(name, inspect.Parameter.empty) for name in parameters], required
+        parameters = inspect.signature(creator, **_AS_TEXT).parameters
+    except ValueError:  # A TypedDict, or an error without a constructor of its own.
+        return set(), []
+    if any(each.kind in _VARIADIC for each in parameters.values()):
+        return set(), []
+    return set(parameters), [name for name, each in parameters.items() if each.default is each.empty]
+
+
+def _with_fields(base: Any, fields: dict[str, Any]) -> Any:
+    """Sets fields on any kind of record, even a frozen one."""
+    if isinstance(base, dict):
+        return base | fields
+    if isinstance(base, tuple):
+        return type(base)(*(fields.get(name, old) for name, old in _fields_of(base) or ()))
+    for name, item in fields.items():
+        if callable(item):
+            _replace_method(base, name, item)
+            continue
+        # A field can be a property that the object computes itself, or belong to a later session.
+        with contextlib.suppress(AttributeError):
+            object.__setattr__(base, name, _in_same_collection(getattr(base, name), item))
+    return base
+
+
+def _in_same_collection(old: Any, new: Any) -> Any:
+    """The new items, in the kind of collection that the learner has chosen, such as a deque or a defaultdict."""
+    if type(old) is type(new):
+        return new
+    if isinstance(old, dict):
+        emptied = copy.copy(old)
+        emptied.clear()
+        emptied.update(new)
+        return emptied
+    return type(old)(new) if isinstance(old, (list, tuple, set, frozenset, deque)) else new
+
+
+def _replace_method(owner: Any, name: str, fake: Callable[..., Any]) -> None:
+    real = getattr(type(owner), name, None)
+
+    def method(*args: Any, **named: Any) -> Any:
+        if not (named and real):
+            return fake(*args, **named)
+        # Keyword arguments can come in any order.
+        bound = inspect.signature(real, **_AS_TEXT).bind(owner, *args, **named)
+        return fake(*bound.args[1:], **bound.kwargs)
+
+    try:
+        object.__setattr__(owner, name, method)
+    except AttributeError as error:
+        raise NotCallable(f"{type(owner).__name__} has __slots__, so {name} can't be faked") from error
+
+
+def _fields_of(value: Any) -> list[tuple[str, Any]] | None:
+    """The names and values of a record's public fields. None if the value isn't a record."""
+    kind: Any = type(value)
+    if kind is dict:
+        return list(value.items()) if value.keys() in _typed_dicts() else None
+    names = _declared_fields(kind)
+    if names is None:
+        is_own_class = kind is types.SimpleNamespace or _is_learners(kind)
+        if not is_own_class or isinstance(value, (enum.Enum, Mapping, Sequence, AbstractSet)):
+            return None
+        names = [*getattr(value, "__dict__", ()), *getattr(kind, "__slots__", ())]
+    return [(name, getattr(value, name, None)) for name in names if name[0] != "_"]
 
 
 @functools.cache
-def _fields(kind: Any) -> list[tuple[str, str, Any, bool]] | None:
-    """The fields of a dataclass: their names in Python and in test cases, their types, and whether None is allowed.
-
-    Returns:
-        None for any other type.
-    """
-    owner = typing.get_origin(kind) or kind
-    if not dataclasses.is_dataclass(owner):
-        return None
-    hints = _hints(owner)
-    # What `Data` means in `Message[RequestVote]`.
-    meant = dict(zip(getattr(owner, "__parameters__", ()), typing.get_args(kind), strict=False))
-    kinds = {
-        field.name: meant.get(hints[field.name], hints[field.name]) for field in dataclasses.fields(owner)
-    }
-    return [
-        (name, in_test_case(name), hint, types.NoneType in typing.get_args(hint))
-        for name, hint in kinds.items()
-    ]
-
-
-def _hints(owner: Any) -> dict[str, Any]:
-    try:
-        return typing.get_type_hints(owner)
-    except (NameError, TypeError):
-        # A name is imported only for the type checker, or a method named `list` hides the type.
-        names = vars(sys.modules[owner.__module__])
-        return {name: _evaluate(hint, names) for name, hint in _written_hints(owner).items()}
-
-
-def _evaluate(hint: Any, names: dict[str, Any]) -> Any:
-    try:
-        return eval(hint, names) if isinstance(hint, str) else hint
-    except (NameError, TypeError):
-        return Any
+def _declared_fields(kind: Any) -> Sequence[str] | None:
+    """The fields of a dataclass or a named tuple. None for any other class."""
+    if dataclasses.is_dataclass(kind):
+        return [field.name for field in dataclasses.fields(kind)]
+    return getattr(kind, "_fields", None) if issubclass(kind, tuple) else None
 
 
 @functools.cache
-def _without_none(hint: Any) -> Any:
-    """The type that an optional value has if it isn't None."""
-    if typing.get_origin(hint) not in (typing.Union, types.UnionType):
-        return hint
-    return next(part for part in typing.get_args(hint) if part is not types.NoneType)
+def _typed_dicts() -> list[frozenset[str]]:
+    """The keys of each of the learner's TypedDicts. Their values are ordinary dicts, so only the keys tell."""
+    kinds = filter(typing.is_typeddict, _learners_classes())
+    return [kind.__required_keys__ | kind.__optional_keys__ for kind in kinds]
+
+
+@functools.cache
+def _is_learners(kind: Any) -> bool:
+    return _is_in_folder(sys.modules.get(kind.__module__), os.getcwd())
+
+
+def _learners_classes() -> Iterator[Any]:
+    folder = os.getcwd()
+    for name, module in list(sys.modules.items()):
+        if _is_in_folder(module, folder):
+            yield from (
+                each for each in vars(module).values() if isinstance(each, type) and each.__module__ == name
+            )
+
+
+def _is_in_folder(module: object, folder: str) -> bool:
+    file = getattr(module, "__file__", None) or ""
+    return file.startswith(folder + os.sep) and "site-packages" not in file

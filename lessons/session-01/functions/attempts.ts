@@ -7,6 +7,7 @@ import {
   type Ended,
   type FakeCall,
   firstViolation,
+  plain,
   type Rule,
   type Rules,
   type TestCase,
@@ -34,7 +35,7 @@ interface Attempt {
   /** From 1. */
   number: number;
   isLast: boolean;
-  message: unknown;
+  message: Record<string, unknown> | undefined;
   timeoutMs: number;
   /** How long after the previous attempt failed it began, ms. */
   pauseMs: number;
@@ -115,7 +116,7 @@ const WHEN_AN_ATTEMPT_BEGINS: Rules<[Attempt, Sending]> = {
       hint: '#still-running',
     },
   'sends the same message': ({ number, message }, sending) =>
-    JSON.stringify(message) !== JSON.stringify(sending.message) && {
+    Object.entries(plain(sending.message)).some(([field, value]) => message?.[field] !== value) && {
       expected: `attempt ${number} should send the same message, with the same id`,
       seen: 'yours sends another one',
       hint: '#changed-message',

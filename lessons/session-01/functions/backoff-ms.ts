@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription, Hint, Rule, Violation } from '../../../src/verify/authoring.ts';
+import { data } from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
 import { ceilingOf, leavesTimingAlone, RETRY, type Timing, timing } from './timing.ts';
 
@@ -55,11 +56,11 @@ export const backoffMs: FunctionDescription = {
   file: RETRY,
   promise: '`backoffMs` doubles the pause with each failure, up to a limit, and makes it random',
   chapter: 'fundamentals/02-message-passing.md#retry-with-backoff',
-  testCases: fc.tuple(failures, timing).map((args) => ({
+  testCases: fc.tuple(failures, timing).map(([failures, timing]) => ({
     calls: Array.from({ length: PAUSES }, () => ({
       of: RETRY,
       name: 'backoffMs',
-      args,
+      args: [failures, data(`${RETRY}#Timing`, timing)],
       probe: true as const,
     })),
   })),

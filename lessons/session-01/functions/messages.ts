@@ -1,13 +1,14 @@
 /** Messages and refusals, for the functions of both the sender and the receiver. */
 
 import * as fc from 'fast-check';
-import { type Answer, create } from '../../../src/verify/authoring.ts';
+import { type Answer, create, data } from '../../../src/verify/authoring.ts';
 import { json, refusalStatus } from '../../shared/inputs.ts';
 
 /** Clocks and timers count in whole ms. */
 export const GRAIN_MS = 2;
 
-export const message = (id: string, type = 'echo') => ({ id, type, from: 'node1', to: 'node2', data: id });
+export const message = (id: string, type = 'echo') =>
+  data('messaging/messages#Message', { id, type, from: 'node1', to: 'node2', data: id });
 
 /** An example has an ordinary reply, unless the mistake needs an odd one. */
 export const reply = fc.oneof(

@@ -3,8 +3,11 @@ import {
   type Answer,
   type Call,
   create,
+  data,
+  dummy,
   type FunctionDescription,
   fake,
+  overlay,
   type Special,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
@@ -28,11 +31,12 @@ const silences = [
 ];
 
 function sending(message: unknown, attempt: Special, timing: Timing, deadlineMs: number, at = 0): Call {
-  return { of: RETRY, name: 'sendWithRetry', args: [message, attempt, timing, deadlineMs], at };
+  const args = [message, attempt, data(`${RETRY}#Timing`, timing), deadlineMs];
+  return { of: RETRY, name: 'sendWithRetry', args, at, returnsTuple: true };
 }
 
 /** What the node can do in the meantime, and when. */
-const others = { work: fake('work') };
+const others = overlay(dummy('the node'), { work: fake('work') });
 const working = (at: number): Call => ({ of: 'others', name: 'work', args: [], at, probe: true });
 
 const USUAL: Timing = { attemptTimeoutMs: 200, backoffBaseMs: 50, backoffMaxMs: 1_000 };

@@ -2,6 +2,7 @@
 
 import * as fc from 'fast-check';
 import type { Rule } from '../../../src/verify/authoring.ts';
+import { plain } from '../../../src/verify/authoring.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 
 export const RETRY = 'messaging/retry';
@@ -26,7 +27,7 @@ export function ceilingOf(failures: number, { backoffBaseMs, backoffMaxMs }: Tim
 /** All messages of a node share its timing. */
 export const leavesTimingAlone: Rule = ({ calls }, testCase) => {
   const index = testCase.calls.findLastIndex(({ of }) => of === RETRY);
-  const given = testCase.calls[index]!.args.find((arg: any) => arg?.backoffBaseMs) as Timing;
+  const given = plain(testCase.calls[index]!.args.find((arg: any) => arg?.backoffBaseMs)) as Timing;
   const now: Timing | undefined = calls[index]!.args.find((arg) => arg?.backoffBaseMs !== undefined);
   const changed = now && (Object.keys(given) as (keyof Timing)[]).find((name) => now[name] !== given[name]);
   return (

@@ -4,6 +4,7 @@ import {
   type Answer,
   type Call,
   create,
+  data,
   type Facts,
   fake,
   given,
@@ -11,6 +12,7 @@ import {
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { LONGEST_WAIT_MS, MONTH_MS } from '../../shared/inputs.ts';
+import { storage } from '../../shared/objects.ts';
 
 export const NOW = 1_700_000_000_000;
 
@@ -57,6 +59,16 @@ export function remembered(
   };
 }
 
+function withClasses({ task, ...entry }: any): unknown {
+  const $enums = { status: 'workqueue/task#TaskStatus' };
+  return data('workqueue/lease#Entry', { task: data('workqueue/task#Task', { ...task, $enums }), ...entry });
+}
+
+/** A call of one of the broker's methods. @param at when it begins, ms */
+export function brokerCall(name: Method, args: unknown[], at: number): Call {
+  return { of: 'broker', name, args, at, returnsTuple: name === 'enqueue' };
+}
+
 /** A broker, and what it needs. */
 export function brokerWith(
   entries: [id: string, entry: unknown][],
@@ -65,17 +77,22 @@ export function brokerWith(
 ): Record<string, unknown> {
   const { leaseMs, maxRetries, stepMs } = settings;
   return {
-    storage: { append: fake('append'), sync: fake('sync', ...sync) },
+    storage: storage(...sync),
     journal: create('workqueue/journal#Journal', given('storage')),
     tasks: create(
       'workqueue/task-table#TaskTable',
       given('journal'),
-      new Map(entries),
+      new Map(entries.map(([id, entry]) => [id, withClasses(entry)])),
       method('broker', 'expireDue'),
     ),
     broker: create(
       'workqueue/broker#Broker',
-      { leaseMs, maxRetries, backoffBaseMs: PAUSES.base * stepMs, backoffMaxMs: PAUSES.max * stepMs },
+      data('workqueue/broker#BrokerSettings', {
+        leaseMs,
+        maxRetries,
+        backoffBaseMs: PAUSES.base * stepMs,
+        backoffMaxMs: PAUSES.max * stepMs,
+      }),
       given('tasks'),
       fake('wallClock', { until: MONTH_MS, returns: NOW }, { returns: NOW + MONTH_MS }),
     ),
@@ -151,7 +168,7 @@ export function amongMany(methods: Method[], { leaseMs = 10_000, waiting = 0 } =
     calls: [
       ...requests
         .filter(([name]) => methods.includes(name))
-        .map(([name, args], index): Call => ({ of: 'broker', name, args, at: index * BRISK.stepMs })),
+        .map(([name, args], index) => brokerCall(name, args, index * BRISK.stepMs)),
       look(100 * BRISK.stepMs, 'pending'),
     ],
   };
@@ -163,9 +180,7 @@ export function inSteps(
   { syncMs = BRISK.syncMs, before = [] as [string, unknown][] } = {},
 ): TestCase {
   const settings = { leaseMs: LEASE * BRISK.stepMs, maxRetries: 9, stepMs: BRISK.stepMs };
-  const calls = requests.map(([step, name, ...args]): Call => {
-    return { of: 'broker', name, args, at: step * BRISK.stepMs };
-  });
+  const calls = requests.map(([step, name, ...args]) => brokerCall(name, args, step * BRISK.stepMs));
   return {
     chance: 0.5,
     given: brokerWith(before, settings, [{ after: syncMs }]),

@@ -3,6 +3,7 @@ import { type Answer, type Call, systemError, type TestCase } from '../../../src
 import { ids, int, json, lookalikes, mostly } from '../../shared/inputs.ts';
 import {
   BRISK,
+  brokerCall,
   brokerWith,
   LONG,
   LONG_LEASE,
@@ -159,11 +160,9 @@ export function requests(methods: Method[], lease = LONG_LEASE): fc.Arbitrary<Te
         lease !== LONG_LEASE,
       );
       const args = argumentsOf(scheduled, few, pasts?.[0].leases ?? 0);
-      const calls = scheduled.map(
-        ({ name, step }, index): Call => ({ of: 'broker', name, args: args[index]!, at: step * stepMs }),
-      );
+      const calls = scheduled.map(({ name, step }, index) => brokerCall(name, args[index]!, step * stepMs));
       const lastAt = calls.at(-1)!.at!;
-      const added = first.map((id): Call => ({ of: 'broker', name: 'enqueue', args: [id, few[0]], at: 0 }));
+      const added = first.map((id) => brokerCall('enqueue', [id, few[0]], 0));
       const entries = pasts
         ? tasks.map((id, index): [string, unknown] => [
             id,

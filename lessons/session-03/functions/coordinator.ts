@@ -2,14 +2,17 @@ import * as fc from 'fast-check';
 import {
   type Answer,
   create,
+  data,
   type FunctionDescription,
   fake,
   given,
+  overlay,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { counter, int } from '../../shared/inputs.ts';
-import { DISK_MS, journal, trace, value } from '../../store/scenes.ts';
-import { COORDINATOR } from './inputs.ts';
+import { storage, trace } from '../../shared/objects.ts';
+import { DISK_MS, value } from '../../store/scenes.ts';
+import { COORDINATOR, ENTRY, RING } from './inputs.ts';
 
 const NODES = ['node1', 'node2', 'node3', 'node4', 'node5'];
 
@@ -49,6 +52,8 @@ const held = fc
 /** A node that isn't on the ring yet. It responds to everything, but it doesn't own any keys. */
 export const NEWCOMER = 'node9';
 const welcome: Answer = { when: [NEWCOMER], returns: {}, after: 1 };
+
+const journal = create('store/partitioned/journal#Journal', storage({ after: DISK_MS }));
 
 const othersRespond = fc.oneof(
   { withCrossShrink: true },
@@ -91,27 +96,32 @@ export const coordinator = fc
       // Before a read returns an entry, it can copy it to other owners.
       return [...reading, answer('write', writes[index - 1], {}), answer('copy', true, {})];
     });
-    const settings = {
+    const settings = overlay(create('store/partitioned/settings#readSettings', {}), {
       mode,
       vnodes: 2,
       replicas: nodes.length + spare,
       replicaTimeoutMs: 1_000,
       reconcileMs: 1_000,
       ringTimeoutMs: 1_000,
-    };
-    const remembered = { entries: new Map(held[0] ? [['x', held[0]]] : []), conflicts: [], ring: null };
+    });
+    const entries = new Map(held[0] ? [['x', data(ENTRY, held[0])]] : []);
+    const remembered = data('store/partitioned/journal#Remembered', { entries, conflicts: [], ring: null });
     return {
       membership: create(
         'store/partitioned/membership#Membership',
         journal,
-        { epoch: 1, nodes },
+        data(`${RING}#RingState`, { epoch: 1, nodes }),
         2,
         settings.replicas,
       ),
       replica: create('store/partitioned/replica#Replica', journal, remembered, mode, trace),
       coordinator: create(
         `${COORDINATOR}#Coordinator`,
-        { nodeId: 'node1', peers: [...nodes.slice(1), NEWCOMER], send: fake('send', ...answers, welcome) },
+        data('store/partitioned/messages#Network', {
+          nodeId: 'node1',
+          peers: [...nodes.slice(1), NEWCOMER],
+          send: fake('send', ...answers, welcome),
+        }),
         settings,
         given('membership'),
         given('replica'),
@@ -124,7 +134,7 @@ export const coordinator = fc
 export const changeRing = {
   of: 'membership',
   name: 'prepare',
-  args: [{ epoch: 2, nodes: ['node1', 'node6'] }, 15_000],
+  args: [data(`${RING}#RingState`, { epoch: 2, nodes: ['node1', 'node6'] }), 15_000],
   description: 'the ring begins to change',
 };
 

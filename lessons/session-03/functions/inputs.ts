@@ -2,11 +2,14 @@
 
 import { createHash } from 'node:crypto';
 import * as fc from 'fast-check';
+import { data } from '../../../src/verify/authoring.ts';
 import { counter, int, json, mostly } from '../../shared/inputs.ts';
 
 export const RING = 'store/partitioned/ring';
 export const MERGE = 'store/partitioned/merge';
 export const COORDINATOR = 'store/partitioned/coordinator';
+
+export const ENTRY = 'store/partitioned/entry#Entry';
 
 export function hash32(text: string): number {
   return Number.parseInt(createHash('sha256').update(text).digest('hex').slice(0, 8), 16);
@@ -49,7 +52,7 @@ export const entries = fc
       const before = both[1 - index]!;
       const seen = { [entry.writer]: entry.version };
       if (knows && entry.version > before.version) seen[before.writer] = before.version;
-      return { ...entry, seen };
+      return data(ENTRY, { ...entry, seen });
     });
   })
   .filter(([a, b]) => a!.writer !== b!.writer);

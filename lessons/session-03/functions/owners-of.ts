@@ -1,11 +1,13 @@
 import * as fc from 'fast-check';
-import { type FunctionDescription, resultsOf } from '../../../src/verify/authoring.ts';
+import { data, type FunctionDescription, resultsOf } from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
 import { hash32, node, nodes, RING } from './inputs.ts';
 
 const ring = fc.tuple(nodes, int(1, 6)).map(([nodes, vnodes]) => {
   const points = nodes.flatMap((node) =>
-    Array.from({ length: vnodes }, (_, index) => ({ hash: hash32(`${node}#${index}`), node })),
+    Array.from({ length: vnodes }, (_, index) =>
+      data(`${RING}#Point`, { hash: hash32(`${node}#${index}`), node }),
+    ),
   );
   return points.sort((a, b) => a.hash - b.hash);
 });

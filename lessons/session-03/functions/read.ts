@@ -1,7 +1,8 @@
 import * as fc from 'fast-check';
-import { type FunctionDescription, resultsOf } from '../../../src/verify/authoring.ts';
+import { data, type FunctionDescription, resultsOf } from '../../../src/verify/authoring.ts';
 import { DISK_MS, isBefore } from '../../store/scenes.ts';
 import { changeRing, coordinating, coordinator } from './coordinator.ts';
+import { ENTRY } from './inputs.ts';
 
 const UNSYNCED = 'not on disk yet';
 const storeUnsynced = {
@@ -9,7 +10,7 @@ const storeUnsynced = {
   name: 'store',
   description: `node1 gets the value "${UNSYNCED}", and begins to write it to disk`,
   args: [
-    {
+    data(ENTRY, {
       key: 'x',
       value: UNSYNCED,
       deleted: false,
@@ -17,7 +18,7 @@ const storeUnsynced = {
       timestamp: 10_000,
       writer: 'node1',
       seen: { node1: 1_000 },
-    },
+    }),
   ],
 };
 

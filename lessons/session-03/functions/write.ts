@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import {
   type Answer,
   type CallResults,
+  data,
   type Ended,
   type FunctionDescription,
   firstViolation,
@@ -15,7 +16,11 @@ import { change, isBefore } from '../../store/scenes.ts';
 import { changeRing, coordinating, coordinator, NEWCOMER, ownersIn } from './coordinator.ts';
 
 const writing = (change: object, at?: number) => {
-  const call = { of: 'coordinator', name: 'write', args: ['x', change] };
+  const call = {
+    of: 'coordinator',
+    name: 'write',
+    args: ['x', data('store/partitioned/entry#Change', change)],
+  };
   return at === undefined ? call : { ...call, at };
 };
 

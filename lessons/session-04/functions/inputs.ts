@@ -1,9 +1,12 @@
 /** Nodes, logs, and settings of the replicated store. Session 5 uses them, too. */
 
 import * as fc from 'fast-check';
+import { create, data, overlay } from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
 
 export const WRITE = 'store/replicated/write';
+
+export const ENTRY = 'store/replicated/entry#ReplicationLogEntry';
 
 export const node = fc.constantFrom('node1', 'node2', 'node10');
 
@@ -20,23 +23,25 @@ export const log = (maxLength: number) =>
     .map(([all, earlier]) =>
       all
         .sort(([a], [b]) => a - b)
-        .map(([term, key, number], at) => ({
-          index: at + 1,
-          term: earlier + term,
-          key,
-          value: key && number,
-          deleted: false,
-        })),
+        .map(([term, key, number], at) =>
+          data(ENTRY, {
+            index: at + 1,
+            term: earlier + term,
+            key,
+            value: key && number,
+            deleted: false,
+          }),
+        ),
     );
 
-export const settings = {
+export const settings = overlay(create('store/replicated/settings#readSettings', {}), {
   heartbeatMs: 100,
   electionMinMs: 500,
   electionMaxMs: 1_000,
   rpcTimeoutMs: 500,
   requestTimeoutMs: 2_000,
   sessionWaitMs: 300,
-};
+});
 
 /** How much longer than necessary a function can take, ms. */
 export const GRACE_MS = 100;

@@ -2,15 +2,18 @@ import * as fc from 'fast-check';
 import {
   type Call,
   create,
+  data,
   type FunctionDescription,
   fake,
   given,
   type Hint,
+  overlay,
   resultsOf,
 } from '../../../src/verify/authoring.ts';
 import { counter, int } from '../../shared/inputs.ts';
-import { journal, trace } from '../../store/scenes.ts';
+import { trace } from '../../shared/objects.ts';
 import { node, settings } from './inputs.ts';
+import { nodeState, peers, withLog } from './objects.ts';
 
 /** The random number that makes a follower wait for almost `electionMaxMs`. */
 const LONG_WAIT = 0.9;
@@ -34,17 +37,13 @@ const testCases = fc
     waitedMs: fc.option(fc.oneof(int(300, 490), fc.constant(CANDIDATE_AT_MS)), { freq: 2 }),
   })
   .map(({ term, later, votedFor, role, waitedMs }) => {
-    const remembered = {
-      entries: [],
-      term,
-      votedFor: role === 'follower' ? votedFor : 'node1',
-      commitIndex: 0,
-    };
     const leader = role === 'leader' ? 'node1' : role === 'follower' ? 'node2' : null;
-    const state = create('store/replicated/node-state#NodeState', 'node1', journal, remembered);
-    const listener = { elected: fake('elected'), deposed: fake('deposed') };
+    const state = nodeState(term, role === 'follower' ? votedFor : 'node1');
+    const listener = data('store/replicated/election#ElectionListener', {
+      elected: fake('elected'),
+      deposed: fake('deposed'),
+    });
     const silence = { throws: create('shared/rpc-client#NoAnswer', 'no response'), after: 500 };
-    const peers = { names: ['node2', 'node3'], majority: 2, call: fake('call', silence) };
     // Nothing waits for observeTerm, so the state has to be right as soon as it's called.
     const read = (name: string): Call => ({ of: 'state', name, args: [], at: 1, probe: true });
     const observe = { of: 'election', name: 'observeTerm', args: [term + later], at: 0 };
@@ -56,13 +55,13 @@ const testCases = fc
     return {
       chance: LONG_WAIT,
       given: {
-        state: { ...state, set: { role, leader } },
-        log: create('store/replicated/replication-log#ReplicationLog', journal, []),
+        ...withLog([]),
+        state: overlay(state, { role, leader }),
         election: create(
           'store/replicated/election#Election',
           given('state'),
           given('log'),
-          peers,
+          peers(fake('send', silence)),
           settings,
           listener,
           trace,
@@ -96,7 +95,7 @@ export const observeTerm: FunctionDescription = {
     'leaves the election timer running': ({ fakes }, { calls }) => {
       if (calls[0]!.name !== 'start') return undefined;
       const [, { at: observedAt }, { at: endsAt }] = calls as [Call, Call, Call];
-      if (fakes.some(({ name, at }) => name === 'call' && at > observedAt! && at < endsAt!)) return undefined;
+      if (fakes.some(({ name, at }) => name === 'send' && at > observedAt! && at < endsAt!)) return undefined;
       if (observedAt === CANDIDATE_AT_MS)
         return {
           expected: `the node is a candidate when it hears of term ${calls[1]!.args[0]}, and without a leader, it should stand again`,
@@ -110,11 +109,12 @@ export const observeTerm: FunctionDescription = {
       };
     },
   },
-  untold: ['trace', 'append', 'sync', 'call'],
+  untold: ['trace', 'append', 'sync', 'send'],
   facts: ({ given }) => {
-    const { args, set } = given!.state as any;
+    const { $base, role, leader } = given!.state as any;
+    const { term, votedFor } = $base.args[2];
     return {
-      'at 0 ms': `${set.role} in term ${args[2].term}, voted for ${args[2].votedFor ?? 'no one'}, knows ${set.leader ?? 'no one'} as the leader`,
+      'at 0 ms': `${role} in term ${term}, voted for ${votedFor ?? 'no one'}, knows ${leader ?? 'no one'} as the leader`,
     };
   },
   hintFor: (_seen, { fakes }, _testCase, [part]) => {

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/authoring.ts';
+import { data } from '../../../src/verify/authoring.ts';
 import { counter, int, mostly } from '../../shared/inputs.ts';
 import { node } from './inputs.ts';
 
@@ -41,7 +42,8 @@ export const shouldGrantVote: FunctionDescription = {
       const term = 1 + Math.max(least, voters.lastLogTerm, candidates.lastLogTerm);
       const voter = { term: isOver === 0 ? term + 1 : term, votedFor, ...voters };
       const request = { term, candidate, ...candidates };
-      return { calls: [{ of: VOTE, name: 'shouldGrantVote', args: [voter, request] }] };
+      const args = [data(`${VOTE}#Voter`, voter), data(`${VOTE}#VoteRequest`, request)];
+      return { calls: [{ of: VOTE, name: 'shouldGrantVote', args }] };
     }),
   hintFor: (_seen, _expected, { calls }) => {
     const [voter, request] = calls[0]!.args as any[];

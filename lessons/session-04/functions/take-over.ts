@@ -3,10 +3,10 @@ import * as fc from 'fast-check';
 import {
   type Answer,
   type Call,
-  create,
+  data,
   type FunctionDescription,
-  fake,
   given,
+  plain,
   type Rules,
   resultsOf,
   systemError,
@@ -14,7 +14,8 @@ import {
 } from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
 import { DISK_MS, isBefore } from '../../store/scenes.ts';
-import { log, MANY } from './inputs.ts';
+import { ENTRY, log, MANY } from './inputs.ts';
+import { withLog } from './objects.ts';
 
 const TAKE_OVER = 'store/replicated/take-over';
 
@@ -37,7 +38,7 @@ const logs = fc
       let term = (leaders.at(-1)?.term ?? 1) + step;
       // An index and a term identify the same entry in all logs.
       while (own[index - 1]?.term === term) term += 1;
-      leaders.push({ index, term, key: 'y', value: deleted ? null : 7, deleted });
+      leaders.push(data(ENTRY, { index, term, key: 'y', value: deleted ? null : 7, deleted }));
     }
     const prevIndex = Math.min(previous, leaders.length);
     // Entries from the leader's own term can't be missing in its log.
@@ -60,15 +61,11 @@ function copying(own: unknown[], currentTerm: number, part: any, write: Answer, 
   const last = part.entries.at(-1);
   const nothingNew = last && { ...part, prevIndex: last.index, prevTerm: last.term, entries: [] };
   // The disk is still busy with the first part when the others arrive.
-  const parts = [part, part, nothingNew ?? part].slice(0, count);
+  const parts = [part, part, nothingNew ?? part]
+    .slice(0, count)
+    .map((each) => data(`${TAKE_OVER}#LogPart`, each));
   return {
-    given: {
-      log: create(
-        'store/replicated/replication-log#ReplicationLog',
-        { append: fake('append'), sync: fake('sync', write) },
-        own,
-      ),
-    },
+    given: withLog(own, write),
     calls: [
       ...parts.map((each, index): Call => {
         return { of: TAKE_OVER, name: 'takeOver', args: [given('log'), currentTerm, each], at: 2 * index };
@@ -86,7 +83,7 @@ const diskWrite = fc.constantFrom<Answer>(
   { after: DISK_MS, throws: systemError('ENOSPC') },
 );
 
-const diskWriteOf = ({ given }: TestCase): Answer => (given!.log as any).args[0].sync.answers[0];
+const diskWriteOf = ({ given }: TestCase): Answer => (given!.storage as any).sync.answers[0];
 
 /** The entries in the first part that the leader sends. */
 const entriesOf = ({ calls }: TestCase): { index: number }[] => (calls[0]!.args[2] as any).entries;
@@ -163,7 +160,7 @@ export const takeOver: FunctionDescription = {
       prevIndex: 0,
       prevTerm: 0,
       entries: Array.from({ length: MANY }, (_, at) => {
-        return { index: at + 1, term: 1, key: 'x', value: at, deleted: false };
+        return data(ENTRY, { index: at + 1, term: 1, key: 'x', value: at, deleted: false });
       }),
     },
     { after: DISK_MS },
@@ -179,7 +176,7 @@ export const takeOver: FunctionDescription = {
     if (!fits(testCase)) return { key: '#does-not-fit', values };
     if (where === 'calls') return seen.calls[0]!.returned === false ? { key: '#fits', values } : undefined;
     const [yours, ours] = [seen, expected].map(({ calls }) => calls.at(-1)!.returned);
-    const isUnchanged = isDeepStrictEqual(ours, ownLogOf(testCase));
+    const isUnchanged = isDeepStrictEqual(ours, plain(ownLogOf(testCase)));
     return isUnchanged && yours.length < ours.length ? '#late-part' : undefined;
   },
   // If the disk is slow or full, it can also give up.

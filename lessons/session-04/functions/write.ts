@@ -17,7 +17,8 @@ import {
 } from '../../../src/verify/authoring.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 import { change, isBefore } from '../../store/scenes.ts';
-import { GRACE_MS, MANY, WRITE } from './inputs.ts';
+import { ENTRY, GRACE_MS, MANY, WRITE } from './inputs.ts';
+import { leadership, withKeys } from './objects.ts';
 
 /** A value as text. The order of its fields makes no difference. */
 const inFull = (value: unknown) =>
@@ -46,18 +47,25 @@ function writes(
 ): TestCase {
   const entries = changes.map((change, at): Answer => {
     const entry = { index: 9 + at, term: 2, ...change };
-    return { returns: data('store/replicated/entry#ReplicationLogEntry', entry) };
+    return { returns: data(ENTRY, entry) };
   });
   return {
     given: {
-      leadership: {
+      ...withKeys([]),
+      leadership: leadership(2, {
         append: fake('append', ...entries),
         sendToFollowers: fake('sendToFollowers'),
         store: fake('store', { after: storeMs }),
-      },
+        isOnMajority: fake('isOnMajority', { returns: isSafe, after: safeMs }),
+      }),
     },
     calls: changes.map(({ key, ...change }, at) => {
-      const args = [given('leadership'), key, change, fake('isSafe', { returns: isSafe, after: safeMs })];
+      const args = [
+        given('leadership'),
+        key,
+        data('store/replicated/entry#Change', change),
+        fake('isSafe', { returns: isSafe, after: safeMs }),
+      ];
       return { of: WRITE, name: 'write', args, at };
     }),
   };

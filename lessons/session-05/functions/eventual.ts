@@ -21,7 +21,9 @@ export const eventual: FunctionDescription = {
     })),
   rules: {
     'asks no other node': ({ fakes }) => {
-      const call = fakes.find(({ name }) => ['lastLogIndex', 'isReady', 'confirm'].includes(name));
+      const call = fakes.find(({ name }) =>
+        ['lastLogIndex', 'isReady', 'confirm', 'isOnMajority', 'isOnAll'].includes(name),
+      );
       return (
         call && {
           expected: "eventual shouldn't ask any other node",

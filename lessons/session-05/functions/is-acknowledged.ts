@@ -1,14 +1,22 @@
 import * as fc from 'fast-check';
-import { type FunctionDescription, fake, type Rules, resultsOf } from '../../../src/verify/authoring.ts';
+import {
+  type FunctionDescription,
+  fake,
+  given,
+  type Rules,
+  resultsOf,
+} from '../../../src/verify/authoring.ts';
 import { GRACE_MS } from '../../session-04/functions/inputs.ts';
+import { withKeys } from '../../session-04/functions/objects.ts';
 import { int, mostly } from '../../shared/inputs.ts';
+import { leading } from './reads.ts';
 
 const ACKNOWLEDGE = 'store/replicated/acknowledge';
 
 const rules: Rules = {
   'asks about the right entry': ({ fakes }, { calls }) => {
     const [, index] = calls[0]!.args;
-    const other = fakes.find(({ args }) => args[0] !== index);
+    const other = fakes.find(({ args }) => args.length > 0 && args[0] !== index);
     if (!other) return undefined;
     return {
       expected: `isAcknowledged should ask about entry ${index}`,
@@ -16,8 +24,9 @@ const rules: Rules = {
       hint: '#wrong-index',
     };
   },
-  'waits only for a majority': ({ calls: [ended] }, { calls }) => {
-    const [leadership, , ack] = calls[0]!.args as any[];
+  'waits only for a majority': ({ calls: [ended] }, { given, calls }) => {
+    const { leadership } = given as any;
+    const ack = calls[0]!.args[2];
     const isLate = ended!.at! > leadership.isOnMajority.answers[0].after + GRACE_MS;
     if (ack !== 'majority' || !isLate) return undefined;
     return {
@@ -51,17 +60,19 @@ export const isAcknowledged: FunctionDescription = {
       waitMs: mostly(fc.constant(30), fc.constant(1_900)),
     })
     .map(({ ack, onMajority, onAll, index, waitMs }) => {
-      const leadership = {
+      const leadership = leading(2, {
         isOnMajority: fake('isOnMajority', { returns: onMajority || onAll, after: waitMs * 0.6 }),
         isOnAll: fake('isOnAll', { returns: onAll, after: waitMs }),
+      });
+      return {
+        given: { ...withKeys([]), leadership },
+        calls: [{ of: ACKNOWLEDGE, name: 'isAcknowledged', args: [given('leadership'), index, ack] }],
       };
-      return { calls: [{ of: ACKNOWLEDGE, name: 'isAcknowledged', args: [leadership, index, ack] }] };
     }),
   rules,
-  facts: ({ calls }) => {
-    const [onMajority, onAll] = Object.values<any>(calls[0]!.args[0] as object).map(
-      ({ answers }) => answers[0].returns,
-    );
+  facts: ({ given }) => {
+    const { isOnMajority, isOnAll } = given!.leadership as any;
+    const [onMajority, onAll] = [isOnMajority, isOnAll].map(({ answers }) => answers[0].returns);
     return {
       'the entry': `reaches ${onAll ? 'all nodes' : onMajority ? 'a majority, but not all nodes' : 'only a minority of the nodes'}`,
     };

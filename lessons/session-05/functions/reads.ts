@@ -8,27 +8,41 @@ import {
   type FunctionDescription,
   fake,
   given,
+  overlay,
   resultsOf,
   spy,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { settings } from '../../session-04/functions/inputs.ts';
-import { journal } from '../../store/scenes.ts';
+import { leadership, nodeState, withKeys } from '../../session-04/functions/objects.ts';
 
 export const READS = 'store/replicated/reads';
 
-/** A node that has this log and serves reads. */
-export const reading = (log: unknown[], leadership: Answer[] = []) => ({
-  log: create('store/replicated/replication-log#ReplicationLog', journal, log),
-  keyValues: create('store/replicated/key-values#KeyValues', given('log'), journal),
+/** Later than the term of any entry. */
+export const TERM = 305;
+
+/** A leader whose followers all respond at once, apart from what these fakes say. */
+export function leading<T extends object>(term: number, fakes: T): T {
+  const waits = ['isOnMajority', 'isOnAll', 'isReady', 'confirm'];
+  const usual = Object.fromEntries(waits.map((name) => [name, fake(name, { returns: true, after: 1 })]));
+  return leadership(term, { ...usual, ...fakes });
+}
+
+const quorum = overlay(
+  create('store/replicated/quorum#Quorum', nodeState(TERM, null), given('log'), given('peers')),
+  { lastLogIndex: fake('lastLogIndex', { returns: 0, after: 1 }) },
+);
+
+/**
+ * A node that has this log and serves reads.
+ * @param leaderships by name
+ * @param current which of those the node has, and when
+ */
+export const reading = (log: unknown[], leaderships: object = {}, current: Answer[] = []) => ({
+  ...withKeys(log),
+  ...leaderships,
   reaches: spy('keyValues.applied', 'reaches'),
-  reads: create(
-    'store/replicated/reads#Reads',
-    given('keyValues'),
-    { lastLogIndex: fake('lastLogIndex', { returns: 0, after: 1 }) },
-    settings,
-    fake('leadership', ...leadership),
-  ),
+  reads: create(`${READS}#Reads`, given('keyValues'), quorum, settings, fake('leadership', ...current)),
 });
 
 export const commit = (index: number): Call => ({
@@ -70,13 +84,13 @@ export function viewOfReads(outcome: CallResults, { calls }: TestCase, mayRefuse
 }
 
 /** A leader that can't reach the other nodes. */
-const cutOff = {
+const cutOff = leading(TERM, {
+  isOnMajority: fake('isOnMajority', { returns: false, after: settings.requestTimeoutMs }),
+  isOnAll: fake('isOnAll', { returns: false, after: settings.requestTimeoutMs }),
   isReady: fake('isReady', { returns: false, after: settings.requestTimeoutMs }),
   confirm: fake('confirm', { returns: false, after: settings.rpcTimeoutMs }),
-};
+});
 
 /** A node that has this log and serves weak reads. It might lead, but that doesn't matter to them. */
-export const readingWeakly = (log: unknown[], leads: boolean) => ({
-  ...(leads && { cutOff }),
-  ...reading(log, leads ? [{ returns: given('cutOff') }] : []),
-});
+export const readingWeakly = (log: unknown[], leads: boolean) =>
+  leads ? reading(log, { cutOff }, [{ returns: given('cutOff') }]) : reading(log);

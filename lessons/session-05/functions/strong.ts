@@ -8,7 +8,7 @@ import {
 } from '../../../src/verify/authoring.ts';
 import { log, settings } from '../../session-04/functions/inputs.ts';
 import { int, mostly } from '../../shared/inputs.ts';
-import { commit, READS, reading, viewOfReads } from './reads.ts';
+import { commit, leading, READS, reading, TERM, viewOfReads } from './reads.ts';
 
 /** How long a leader waits for the other nodes, ms. */
 interface Pace {
@@ -50,8 +50,14 @@ const testCases = fc
     // It's fine to ask again, so in the same term, the answer never gets better.
     const later = confirms[0] ? confirmed[1]! : confirmed[0]!;
     const terms = {
-      firstLeadership: { isReady: fake('isReady', ready[0]!), confirm: fake('confirm', first, later) },
-      secondLeadership: { isReady: fake('isReady', ready[1]!), confirm: fake('confirm', confirmed[1]!) },
+      firstLeadership: leading(TERM, {
+        isReady: fake('isReady', ready[0]!),
+        confirm: fake('confirm', first, later),
+      }),
+      secondLeadership: leading(TERM + 1, {
+        isReady: fake('isReady', ready[1]!),
+        confirm: fake('confirm', confirmed[1]!),
+      }),
     };
     const leadership = [
       { returns: given('firstLeadership'), until: changeMs },
@@ -60,7 +66,7 @@ const testCases = fc
     ];
     const read = { of: 'reads', name: 'strong', args: ['x'] };
     return {
-      given: { ...terms, ...reading(entries, leads === 0 ? [] : leadership) },
+      given: reading(entries, terms, leads === 0 ? [] : leadership),
       calls: [commit(Math.min(committed, entries.length)), { ...read, at: 1 }, { ...read, at: secondAt }],
     };
   });

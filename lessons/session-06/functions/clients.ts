@@ -25,7 +25,9 @@ export const someWindows = fc.subarray(NAMES, { minLength: 1 });
 
 /** How many bytes are waiting for a window in a round, which counts from 0. */
 export const waitingFor = ({ given }: TestCase, window: string, round = 0): number =>
-  (given![window] as any).args[1].bufferedBytes.answers[round]?.returns ?? 0;
+  socketOf(given![window]).bufferedBytes.answers[round]?.returns ?? 0;
+
+const socketOf = (connection: any) => (connection.$base ?? connection).args[1];
 
 /** The calls of `giveUp` for each window. */
 export const givenUpIn = ({ fakes }: CallResults) =>

@@ -3,11 +3,14 @@ import {
   type Answer,
   type Call,
   type CallResults,
+  data,
   type FunctionDescription,
   fake,
   firstViolationAmong,
   given,
+  overlay,
   type Rules,
+  type Special,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { connections, NAMES, PARTICIPANTS, sendOf, windowIn } from '../../chat/connections.ts';
@@ -38,8 +41,11 @@ function newsOf(isMessage: boolean, userId: string, sequenceNumber: number) {
   const [roomId, timestamp] = ['r1', 1_700_000_000_000];
   const message = { id: `id${sequenceNumber}`, roomId, userId, content: 'hi', timestamp, sequenceNumber };
   const presence = { userId, roomId, status: 'online', lastSeen: timestamp + sequenceNumber };
-  if (isMessage) return { text: JSON.stringify({ type: 'message', message }), message };
-  return { text: JSON.stringify({ type: 'presence', ...presence }), message: undefined };
+  const frame = isMessage ? { type: 'message', message } : { type: 'presence', ...presence };
+  return data('chat/connection#Broadcast', {
+    text: JSON.stringify(frame),
+    message: isMessage ? data('chat/message#ChatMessage', message) : undefined,
+  });
 }
 
 function publishing([windows, rounds]: [string[], Round[]]): TestCase {
@@ -67,7 +73,7 @@ const inTheRoom = (clients: Record<string, unknown>) =>
   Object.fromEntries(
     Object.entries(clients).map(([name, client]) => [
       name,
-      { ...client!, set: { roomIds: new Set(['r1']) } },
+      overlay(client as Special, { roomIds: new Set(['r1']) }),
     ]),
   );
 

@@ -10,6 +10,7 @@ import {
   fake,
   firstViolationAmong,
   given,
+  plain,
   type Rules,
   runs,
   systemError,
@@ -107,7 +108,10 @@ function callsOfJoin(joining: Joining & Omit<Joiner, 'joins'>, begin: number): C
     .map(([ahead, after]): Call => {
       const sequenceNumber = last + ahead;
       const description = `message ${sequenceNumber} arrives for ${window}`;
-      const broadcast = { text: `message ${sequenceNumber}`, message: message(sequenceNumber, roomId) };
+      const broadcast = data('chat/connection#Broadcast', {
+        text: `message ${sequenceNumber}`,
+        message: message(sequenceNumber, roomId),
+      });
       // Everything else happens at whole milliseconds.
       return { of: window, name: 'sendLive', args: [broadcast], at: begin + after + 0.5, description };
     });
@@ -161,7 +165,7 @@ function joinsIn({ calls, fakes }: CallResults, testCase: TestCase) {
       fakes.filter((each) => each.serial === serial),
     );
     const [, reading, sending] = callbacks.map(({ answers }) => answers[0]);
-    const history: History | undefined = reading.returns?.fields;
+    const history: History | undefined = plain(reading.returns);
     const end = begin + reading.after + (history ? sending.after : 0);
     const isMeanwhile = (at = 0) => at > begin && at < end + BETWEEN_JOINS_MS;
     const live = testCase.calls

@@ -4,8 +4,8 @@ import {
   type Call,
   type CallResults,
   create,
+  data,
   type FunctionDescription,
-  fake,
   given,
   type Rule,
   type Rules,
@@ -14,6 +14,7 @@ import {
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { int, LONGEST_WAIT_MS, MONTH_MS, marked, similarNames } from '../../shared/inputs.ts';
+import { storage } from '../../shared/objects.ts';
 import { message, NOW } from './messages.ts';
 
 type Message = ReturnType<typeof message>;
@@ -66,24 +67,31 @@ function sequencing(
     return {
       of: 'chat/sequence',
       name: 'sequence',
-      args: [given(`room${room + 1}`), draft, NOW + at - setBack],
+      args: [given(`room${room + 1}`), data('chat/message#Draft', draft), NOW + at - setBack],
       at,
     };
   });
-  const record = earlier !== undefined && {
-    message: {
-      ...message(1, rooms[0]),
-      userId: users[0],
-      content: CONTENTS[earlier % CONTENTS.length],
-      timestamp: NOW,
-    },
-    clientMessageId: ids[earlier],
-  };
+  const record =
+    earlier !== undefined &&
+    data('chat/journal#JournalRecord', {
+      message: {
+        ...message(1, rooms[0]),
+        userId: users[0],
+        content: CONTENTS[earlier % CONTENTS.length],
+        timestamp: NOW,
+      },
+      clientMessageId: ids[earlier],
+    });
   const description = `room1 reads message 1 from its disk: ${JSON.stringify(users[0])} sent it as ${JSON.stringify(ids[earlier!])}`;
   const restart: Call = { of: 'room1', name: 'remember', args: [record], description };
   const room = create('chat/numbered-room#NumberedRoom', given('journal'));
   return {
-    given: { journal: { append: fake('append'), sync: fake('sync', write) }, room1: room, room2: room },
+    given: {
+      storage: storage(write),
+      journal: create('chat/journal#Journal', given('storage')),
+      room1: room,
+      room2: room,
+    },
     calls: record ? [restart, ...calls] : calls,
   };
 }
@@ -106,7 +114,7 @@ const manyMessages = ((): TestCase => {
 })();
 
 /** How each write ends in a test case. */
-const writeOf = ({ given }: TestCase): Answer => (given!.journal as any).sync.answers[0];
+const writeOf = ({ given }: TestCase): Answer => (given!.storage as any).sync.answers[0];
 
 /** Ids are random, so the rules judge them. */
 function viewOfSequence(outcome: CallResults, testCase: TestCase): unknown {

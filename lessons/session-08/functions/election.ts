@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check';
 import type { Hint, TestCase } from '../../../src/verify/authoring.ts';
-import { newcomer, type RaftNode, raftNode, termOfMessage } from '../../consensus/raft-nodes.ts';
+import { newcomer, type RaftNode, raftMessage, raftNode, termOfMessage } from '../../consensus/raft-nodes.ts';
 
 export const file = 'consensus/election';
 
@@ -17,7 +17,8 @@ export const message = (
   data: object,
 ) => {
   const term = termOfMessage(node, isOver);
-  return { term, from: node.peers[peer % node.peers.length]!, to: node.id, data };
+  const type = 'voteGranted' in data ? 'RequestVoteResponse' : 'RequestVote';
+  return raftMessage(type, { term, from: node.peers[peer % node.peers.length]!, to: node.id, data });
 };
 
 /** For a call after which `effects.persist` is false, but shouldn't be. */

@@ -36,7 +36,7 @@ const requests = fc
     const lastLogIndex = Math.max(least, last.index + indexes);
     // A candidate has just entered its term, so its log can't have an entry from it.
     const lastLogTerm = Math.min(request.term - 1, Math.max(1, last.term + terms));
-    if (lastLogIndex > 0 && lastLogTerm > 0) request.data = { lastLogIndex, lastLogTerm };
+    if (lastLogIndex > 0 && lastLogTerm > 0) Object.assign(request.data, { lastLogIndex, lastLogTerm });
     return raftCall('election', 'onRequestVote', node, request);
   });
 

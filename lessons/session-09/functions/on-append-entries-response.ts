@@ -11,6 +11,7 @@ import {
   type RaftNode,
   type Role,
   raftCall,
+  raftMessage,
   raftNode,
   raftView,
   termOfMessage,
@@ -74,8 +75,8 @@ const responses = fc
       'replication',
       'onAppendEntriesResponse',
       own,
-      { term, from: node.id, to: from, data: sent },
-      { term, from, to: node.id, data },
+      raftMessage('AppendEntries', { term, from: node.id, to: from, data: sent }),
+      raftMessage('AppendEntriesResponse', { term, from, to: node.id, data }),
     );
   });
 

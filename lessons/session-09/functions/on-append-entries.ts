@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import {
   type CallResults,
-  data,
   type FunctionDescription,
   given,
   type Hint,
   type HintFor,
+  plain,
   type Rule,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
@@ -13,9 +13,11 @@ import {
   alsoInNewTerm,
   type Entry,
   largeNode,
+  logEntry,
   newcomer,
   type RaftNode,
   raftCall,
+  raftMessage,
   raftNode,
   raftView,
   termOfMessage,
@@ -46,11 +48,14 @@ const followerAndLeader = fc
       while (node.log[index - 1]?.term === term) term += 1;
       if (term > node.currentTerm) break;
       // Each leader begins with an entry that has no command.
-      log.push({ index, term, command: term > before ? null : { key: 'y', value } });
+      log.push(logEntry({ index, term, command: term > before ? null : { key: 'y', value } }));
     }
     const commitIndex = Math.min(node.commitIndex, shared, node.log.length);
     return { node: { ...node, commitIndex, lastApplied: commitIndex }, log };
   });
+
+const receiving = <T extends { data: object }>(node: object, message: T) =>
+  raftCall('replication', 'onAppendEntries', node, raftMessage('AppendEntries', message));
 
 const appendEntries = fc
   .record({
@@ -71,7 +76,7 @@ const appendEntries = fc
       round: 1,
     };
     const term = termOfMessage(node, isOver);
-    return raftCall('replication', 'onAppendEntries', node, { term, from, to: node.id, data });
+    return receiving(node, { term, from, to: node.id, data });
   });
 
 /**
@@ -82,13 +87,13 @@ const replacing = fc.tuple(raftNode('follower'), int(1, 3), int(-1, 1)).map(([fo
   const term = follower.currentTerm + 1;
   const kept = Math.max(follower.commitIndex, follower.log.length - wrong);
   const entries = Array.from({ length: Math.max(1, follower.log.length - kept + more) }, (_, n) => {
-    return { index: kept + 1 + n, term, command: n === 0 ? null : { key: 'y', value: n } };
+    return logEntry({ index: kept + 1 + n, term, command: n === 0 ? null : { key: 'y', value: n } });
   });
   const from = follower.peers[0]!;
   const node = { ...follower, currentTerm: term, votedFor: null, leader: from };
   const prevLogTerm = node.log[kept - 1]?.term ?? 0;
   const data = { prevLogIndex: kept, prevLogTerm, entries, leaderCommit: node.commitIndex, round: 1 };
-  return raftCall('replication', 'onAppendEntries', node, { term, from, to: node.id, data });
+  return receiving(node, { term, from, to: node.id, data });
 });
 
 /** A leader can send a whole log at once. */
@@ -97,7 +102,7 @@ const allEntries = (() => {
   const entries = largeNode('leader', 5_000).log;
   const data = { prevLogIndex: 0, prevLogTerm: 0, entries, leaderCommit: entries.length, round: 1 };
   const message = { term: node.currentTerm, from: node.leader, to: node.id, data };
-  return raftCall('replication', 'onAppendEntries', node, message);
+  return receiving(node, message);
 })();
 
 /**
@@ -106,14 +111,11 @@ const allEntries = (() => {
  */
 const sentAgain = followerAndLeader.map(({ node, log }): TestCase => {
   const names = node.log.map(({ index, term }) => `entry ${index} of term ${term}`);
-  const entries = node.log.map((entry) => data('consensus/messages#LogEntry', { ...entry }));
   const message = { prevLogIndex: 0, prevLogTerm: 0, entries: log, leaderCommit: 0, round: 1 };
   const from = node.leader ?? node.peers[0]!;
   return {
-    given: Object.fromEntries(names.map((name, n) => [name, entries[n]])),
-    ...raftCall(
-      'replication',
-      'onAppendEntries',
+    given: Object.fromEntries(names.map((name, n) => [name, node.log[n]])),
+    ...receiving(
       { ...node, log: names.map(given) },
       { term: node.currentTerm, from, to: node.id, data: message },
     ),
@@ -190,7 +192,7 @@ function viewOfAppend(outcome: CallResults, testCase: TestCase): unknown {
   // A node that has a different entry at that index can remove it now, or later, when the leader's entry
   // arrives.
   if (view.node.log.length === data.prevLogIndex - 1 && before.log.length >= data.prevLogIndex) {
-    view.node.log = before.log;
+    view.node.log = plain(before.log);
     const { persist: isNewTerm } = testCase.calls[0]!.args.at(-1) as { persist: boolean };
     if (!isNewTerm) view.effects.persist = 'as you like';
   }

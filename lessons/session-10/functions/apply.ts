@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription, TestCase } from '../../../src/verify/authoring.ts';
+import { logEntry } from '../../consensus/raft-nodes.ts';
 import { int, MONTH_MS, mostly } from '../../shared/inputs.ts';
 import { command, crowd, lookUpAll, MACHINE, machine, viewOfMachine } from './state-machine.ts';
 
@@ -29,7 +30,7 @@ function applications(commands: readonly Numbered[], first: number): TestCase {
   const entries = commands.map(([each, from], index) => {
     const client = from && { ...from, requestId: first + from.requestId };
     // Between two entries, there may have been many elections.
-    return { index: index + 1, term: 10 * index + 1, command: { ...each, ...client } };
+    return logEntry({ index: index + 1, term: 10 * index + 1, command: { ...each, ...client } });
   });
   return {
     given: machine,

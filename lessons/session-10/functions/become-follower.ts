@@ -1,9 +1,10 @@
 import type { FunctionDescription, TestCase } from '../../../src/verify/authoring.ts';
 import type { RaftNode } from '../../consensus/raft-nodes.ts';
+import { pendingRead } from '../../consensus/raft-nodes.ts';
 import { becomeFollower as before } from '../../session-08/functions/become-follower.ts';
 
 /** A read that waits while its leader steps down. Either `becomeFollower` or `confirmReads` refuses it. */
-const waitingRead = { id: 5, readIndex: 0, round: 0 };
+const waitingRead = pendingRead(5, 0, 0);
 
 function whileReading({ calls: [call] }: TestCase): TestCase {
   const [node, ...others] = call!.args as [RaftNode];

@@ -1,7 +1,13 @@
 /** Nodes with reads that are waiting. */
 
 import * as fc from 'fast-check';
-import { afterCommitting, largeNode, type RaftNode, raftNode } from '../../consensus/raft-nodes.ts';
+import {
+  afterCommitting,
+  largeNode,
+  pendingRead,
+  type RaftNode,
+  raftNode,
+} from '../../consensus/raft-nodes.ts';
 import { int } from '../../shared/inputs.ts';
 
 export const READS = 'consensus/reads';
@@ -20,7 +26,7 @@ export const reading = fc
     let readIndex = node.commitIndex;
     const reads = possible.toReversed().map((round, index) => {
       readIndex -= since[index]!;
-      return { id: possible.length - index, readIndex: Math.max(node.firstIndexOfTerm, readIndex), round };
+      return pendingRead(possible.length - index, Math.max(node.firstIndexOfTerm, readIndex), round);
     });
     return { ...node, reads: reads.toReversed(), round: node.round + laterRounds };
   });
@@ -30,5 +36,5 @@ export const busy = largeNode('leader', 0);
 export const busyReader: RaftNode = {
   ...busy,
   round: 1,
-  reads: Array.from({ length: 1_100 }, (_, index) => ({ id: index + 10, readIndex: 1, round: 1 })),
+  reads: Array.from({ length: 1_100 }, (_, index) => pendingRead(index + 10, 1, 1)),
 };

@@ -21,7 +21,7 @@ import type { Engine, Plan } from '../../verify/engine.ts';
 import type { DebuggedCall } from '../../verify/functions/debugged-call.ts';
 import { loadFunctions } from '../../verify/functions/load-functions.ts';
 import { prepareFunctions } from '../../verify/functions/prepare-functions.ts';
-import { withoutMaps } from '../../verify/functions/python-library.ts';
+import { forPython } from '../../verify/functions/python-library.ts';
 import { LOCAL } from '../../verify/local/platform.ts';
 import type { Code } from '../../verify/pool/platform.ts';
 import { prepareCode } from '../../verify/pool/prepare.ts';
@@ -153,10 +153,10 @@ async function runCall(
   context: Context,
 ): Promise<void> {
   const dsc = packagePath('python');
-  const forPython = { ...call, testCase: withoutMaps(call.testCase), epoch: EPOCH / 1_000, dsc };
+  const pythonCall = { ...call, testCase: forPython(call.testCase), epoch: EPOCH / 1_000, dsc };
   if (language === 'python' && context.env.DSC_CALL_FILE) {
     const text = printable(`${ending.join('\n')}\n`, context.paint.level > 0);
-    return writeFile(context.env.DSC_CALL_FILE, JSON.stringify({ ...forPython, ending: text }));
+    return writeFile(context.env.DSC_CALL_FILE, JSON.stringify({ ...pythonCall, ending: text }));
   }
   const { program, args, ...settings } =
     language === 'python'
@@ -171,7 +171,7 @@ async function runCall(
   await runInForeground(async (interrupted) => {
     // A Ctrl-C that comes before the process exists has to end it, too. In pdb, Ctrl-C only leads to the prompt.
     const onCtrlC = language === 'typescript' && { cancelSignal: interrupted };
-    await writeFile(file, language === 'python' ? JSON.stringify(forPython) : serialize(call));
+    await writeFile(file, language === 'python' ? JSON.stringify(pythonCall) : serialize(call));
     await execa(program, [...args, file], { ...settings, ...onCtrlC, stdio: 'inherit', reject: false });
     await removeFolder(join(file, '..'));
   });

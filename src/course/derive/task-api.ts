@@ -137,7 +137,7 @@ function entriesOf(file: string, sources: Sources, language: Language): InFile[]
 }
 
 /** What a file declares, and what it imports from the course's other files. */
-function visibleIn(file: string, sources: Sources, language: Language): InFile[] {
+export function visibleIn(file: string, sources: Sources, language: Language): InFile[] {
   const imported = readOutline(sources.get(file) ?? '', language).imports.flatMap((statement) => {
     const names = statement.bindings.map(({ imported }) => imported);
     const declared = entriesOf(fileOfImport(statement, file, language), sources, language);

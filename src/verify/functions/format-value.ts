@@ -2,7 +2,7 @@ import type { Language } from '../../course/lessons/languages.ts';
 import { EPOCH } from '../../simulator/index.ts';
 import { formatMs } from '../report/wording.ts';
 import { formatName } from './names.ts';
-import { isSpecial, type PythonTypes, type Special } from './test-case.ts';
+import { isSpecial, mapFields, type PythonTypes, type Special } from './test-case.ts';
 
 const PYTHON_WORDS: Record<string, string> = {
   null: 'None',
@@ -71,9 +71,14 @@ export function collectionIn(
 /** An object or a Map in TypeScript, and a dataclass or a dict in Python. */
 function formatRecord(value: object, options: FormatOptions, other: any): string {
   const isMap = value instanceof Map;
-  const entries: [string, unknown][] = isMap ? [...value] : Object.entries(value);
+  const entries: [string, unknown][] = isMap ? [...value] : Object.entries(mapFields(value));
   const isDict = isMap || collectionIn(options.holder, options) === 'dict';
-  const dataclass = isDict ? undefined : dataclassOf(Object.keys(value), options);
+  const dataclass = isDict
+    ? undefined
+    : dataclassOf(
+        entries.map(([key]) => key),
+        options,
+      );
   // TypeScript's records can have fields that Python's don't, such as a message's type.
   const all = entries.filter(([key]) => dataclass?.fields.includes(key) ?? true);
   const matter = all.filter(([key]) => options.fields?.has(key));
@@ -132,7 +137,6 @@ export function formatField(name: string, language: Language): string {
 
 function formatSpecial(value: Special, options: FormatOptions): string {
   if (value.$ === 'float') return value.value.toFixed(options.language === 'python' ? 1 : 0);
-  if (value.$ === 'data') return formatValue(value.fields, options);
   if (value.$ === 'system') return `${value.name}${value.name === 'ENOSPC' ? ' (the disk is full)' : ''}`;
   if (value.$ !== 'new') return formatName(value.name, options.language).replace(COMBINING, escaped);
   return `${value.class.split('#')[1]}(${value.args.map((arg) => formatValue(arg, options)).join(', ')})`;

@@ -56,7 +56,7 @@ export interface Counterexample extends Omit<Finding, 'rows' | 'path'> {
  * Calls a function with generated inputs until one of them reveals a violation, and then looks for a smaller
  * input that does, too.
  * @returns undefined if nothing is wrong
- * @throws NotCallable if the function isn't where the course put it
+ * @throws NotCallable if the function isn't where the course put it, or needs more than its test cases have
  */
 export async function judgeFunction(
   check: FunctionDescription,
@@ -270,6 +270,7 @@ async function firstFailing(
     }
     const finding = findViolation(pair);
     if (!finding) continue;
+    if (seen.lacking) throw new NotCallable(`it needs ${seen.lacking}, which only a running node has`);
     // Code that runs on a timer has no caller to throw to, so it prints a stub's error instead.
     const printed = (seen.steps ?? []).flatMap(([kind, line]) => (kind === 'print' ? line : []));
     const caught = stubsIn(printed)?.[0];

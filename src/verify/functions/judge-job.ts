@@ -64,7 +64,8 @@ export async function judgeFunctionJob(
       return judged({ outcome: leftSimulation(error.by, true), unsimulated: error.by });
     if (!(error instanceof NotCallable)) throw error;
     const why = `dsc can't call ${check.id} separately: ${error.message}.`;
-    const next = 'Keep each function in its file and under its name, as in the starter code.';
+    const next =
+      "Keep the starter code's files, names, and parameters, and use the helpers that the task names. Give any new parameter or field a default value.";
     return judged({ outcome: { kind: 'not-judged', reason: 'not-callable', why, next } });
   }
 }

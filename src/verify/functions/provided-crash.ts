@@ -9,9 +9,8 @@ import { findDifference } from './compare.ts';
 import { formatBriefly, formatValue } from './format-value.ts';
 import type { Counterexample } from './judge-function.ts';
 import { formatName } from './names.ts';
-import { withoutMaps } from './python-library.ts';
 import { parameterName, thrownAtRow } from './story.ts';
-import { type Frame, given, type Library } from './test-case.ts';
+import { type Frame, given, type Library, plain } from './test-case.ts';
 import { isPartOf, type TwoVersions } from './two-versions.ts';
 
 /**
@@ -110,7 +109,7 @@ function callRows(name: string, args: readonly unknown[] | undefined, found: Cou
     const n = isRecord(arg) ? outcome.calls[call]!.args.findIndex((each) => isSame(each, arg)) : -1;
     if (n < 0) return formatBriefly(arg, context);
     const parameter = parameterName(call, n, context);
-    const before = withoutMaps(testCase.calls[call]!.args[n]) as Record<string, unknown>;
+    const before = plain(testCase.calls[call]!.args[n]);
     for (const [field, value] of Object.entries(arg as object)) {
       if (!(field in before) || isSame(before[field], value)) continue;
       const text = formatBriefly(value, { ...context, holder: field });

@@ -6,7 +6,7 @@ import {
   LeftSimulation,
   type Place,
 } from '../../simulator/index.ts';
-import { type CallResults, type Library, mapFields, NotCallable, type TestCase } from './test-case.ts';
+import { type CallResults, type Library, NotCallable, type TestCase } from './test-case.ts';
 
 interface Response {
   outcomes: CallResults[];
@@ -32,7 +32,7 @@ export class PythonLibrary implements Library {
   async perform(testCases: readonly TestCase[]): Promise<CallResults[]> {
     this.#caller ??= this.#program.startCaller();
     if (this.#changed) await this.#caller.exchange(Object.fromEntries(this.#changed));
-    const response = (await this.#caller.exchange(testCases.map(withoutMaps))) as Response | undefined;
+    const response = (await this.#caller.exchange(testCases.map(forPython))) as Response | undefined;
     if (!response) throw new NotCallable('Python exited');
     const { outcomes, endless, unsimulated, notCallable } = response;
     if (unsimulated) {
@@ -55,9 +55,12 @@ function placeOf([file, line]: NonNullable<Response['endless']>): Place | true {
   return file === null ? true : { file, line };
 }
 
-/** Turns Maps into objects and Sets into arrays, for JSON. In Python, type hints say what to turn them back into. */
-export function withoutMaps(value: unknown): unknown {
+/** Replaces what JSON doesn't have: Maps, Sets, and the undefined fields of a class. */
+export function forPython(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value) || value instanceof Set) return [...value].map(withoutMaps);
-  return mapFields(value instanceof Map ? Object.fromEntries(value) : value, withoutMaps);
+  if (Array.isArray(value)) return value.map(forPython);
+  if (value instanceof Set) return { $: 'set', items: [...value] };
+  const copy = value instanceof Map ? Object.fromEntries(value) : { ...value };
+  for (const key of Object.keys(copy)) copy[key] = forPython(copy[key]) ?? (copy.$class ? null : copy[key]);
+  return copy;
 }

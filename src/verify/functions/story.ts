@@ -20,7 +20,9 @@ import {
   type CallResults,
   type FakeCall,
   isSpecial,
+  mapFields,
   ownCalls,
+  plain,
   type Step,
   type TestCase,
   type TimerCall,
@@ -117,8 +119,7 @@ function callOf(
   for (const [n, text] of longestFirst) {
     const arg = args[n];
     const object = isSpecial(arg) && arg.$ === 'given' ? testCase.given?.[arg.name] : undefined;
-    if (isSpecial(object) && object.$ === 'data')
-      moved[n] = { label: text, text: formatBriefly(object, context), value: object };
+    if (holdsData(object)) moved[n] = { label: text, text: formatBriefly(object, context), value: object };
     const label = parameterName(index, n, context);
     const isLong = texts.join(', ').length > ARGUMENTS_ROOM && text.length > label.length + LEAST_SAVING;
     if (!isLong && !isMadeOfFakes(arg) && text === formatValue(arg, inFull(context))) continue;
@@ -133,7 +134,7 @@ function callOf(
 
 /** Whether a record stands in for an object with methods. */
 function isMadeOfFakes(value: unknown): boolean {
-  const fields = typeof value === 'object' && value !== null ? Object.values(value) : [];
+  const fields = typeof value === 'object' && value !== null ? Object.values(mapFields(value)) : [];
   return fields.length > 0 && fields.every((field) => isSpecial(field) && field.$ === 'fake');
 }
 
@@ -145,9 +146,11 @@ export function parameterName(call: number, n: number, { parameters, check, lang
 /** Whether a value is worth showing. Fakes, empty collections, and records with only such fields aren't. */
 function holdsData(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return Boolean(value) || value === 0;
-  if (isSpecial(value)) return value.$ === 'data';
+  if (isSpecial(value)) return false;
   if (Array.isArray(value)) return value.length > 0;
-  return value instanceof Map || value instanceof Set ? value.size > 0 : Object.values(value).some(holdsData);
+  return value instanceof Map || value instanceof Set
+    ? value.size > 0
+    : Object.values(mapFields(value)).some(holdsData);
 }
 
 /** Everything that's shown below the sentence that says what's wrong. */
@@ -193,7 +196,7 @@ function factsOf(facts: Facts, options: FormatOptions): Fact[] {
 /** The records and lists that the given objects were created from. */
 function createdFrom(context: CallContext): Fact[] {
   return Object.entries(context.testCase.given ?? {}).flatMap(([name, object]) => {
-    const all = isSpecial(object) && object.$ === 'new' ? [...object.args, object.set] : [];
+    const all = isSpecial(object) && object.$ === 'new' ? object.args : [];
     const isRead = (arg: object) => Object.keys(arg).some((key) => context.fields?.has(key));
     const data = all.filter(
       (arg) => arg instanceof Object && holdsData(arg) && (Symbol.iterator in arg || isRead(arg)),
@@ -397,7 +400,7 @@ function answerTo({ serial, answer = -1 }: FakeCall, { answers }: StoryContext):
 
 /** Formats a value from the learner's code, with all its fields. An argument that it passes on is shown by name. */
 function formatOutput(value: unknown, context: StoryContext): string {
-  const argument = context.moved.find((each) => JSON.stringify(each.value) === JSON.stringify(value));
+  const argument = context.moved.find((each) => JSON.stringify(plain(each.value)) === JSON.stringify(value));
   return argument?.label ?? formatValue(value, inFull(context));
 }
 

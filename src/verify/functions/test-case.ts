@@ -2,8 +2,8 @@ import type { Place } from '../../simulator/index.ts';
 
 /**
  * Calls to a learner's functions, and what they need. It's plain data, so that either language can carry it
- * out: names are spelled as in TypeScript, and Python converts them. A value can be JSON, a Map, a Set, or a
- * `Special`.
+ * out: names are spelled as in TypeScript, and Python converts them. A value can be JSON, a Map, a Set, a
+ * `Special`, or a record with a `Recipe`.
  */
 export interface TestCase {
   /** Objects that the calls need, by name, in the order in which they're created. */
@@ -31,6 +31,8 @@ export interface Call {
    * waits for them.
    */
   at?: number;
+  /** Set if Python's version returns a tuple. Otherwise, a named tuple counts as a record. */
+  returnsTuple?: boolean;
   /** Set if the call only inspects the state. A failure's story (see story.ts) omits it, unless it shows the bug. */
   probe?: true;
   /** What a failure's story says instead of the call, if that isn't the learner's: `the broker restarts`. */
@@ -39,13 +41,10 @@ export interface Call {
 
 /** A value that exists only once the test case is running. */
 export type Special =
-  /** An object of a class in the learner's folder: `messaging/inbox#Inbox`. */
-  | { $: 'new'; class: string; args: unknown[]; set?: Record<string, unknown> }
-  /**
-   * Data that has a class in Python: `store/replicated/entry#ReplicationLogEntry`. Arguments don't need this,
-   * because their type hints name the class.
-   */
-  | { $: 'data'; type: string; fields: Record<string, unknown> }
+  /** What a class or a function in the learner's folder creates: `messaging/inbox#Inbox`. */
+  | { $: 'new'; class: string; args: unknown[] }
+  /** Takes the place of something that the function shouldn't need. Using it sets `CallResults.lacking`. */
+  | { $: 'dummy'; name: string }
   | { $: 'given'; name: string }
   /** A whole number that a client wrote as `1.0`. Python reads a float, and TypeScript the same as for `1`. */
   | { $: 'float'; value: number }
@@ -64,6 +63,16 @@ export type Special =
    * the one that has the method: `keyValues.applied`.
    */
   | { $: 'spy'; of: string; name: string };
+
+/** Says how a record becomes one of the learner's own objects. These keys are in the record, beside its fields. */
+export interface Recipe {
+  /** Its class in Python: `store/replicated/vote#Voter`. Without one, it's a dict. */
+  $class?: string;
+  /** By a field's name, its enum in Python. */
+  $enums?: Record<string, string>;
+  /** The object on which the fields are set. It keeps all others, including those that the learner has added. */
+  $base?: Special;
+}
 
 /** How a fake responds to a call. */
 export interface Answer {
@@ -93,13 +102,15 @@ export interface CallResults {
   /** The names of the fields that the code read in the test case's data. */
   read?: string[];
   types?: PythonTypes;
+  /** What the code needed that the test case doesn't have. If it's set, a wrong result proves nothing. */
+  lacking?: string;
   /** The first call that would have waited for someone to type, such as `breakpoint()`. It was skipped. */
   leftover?: { call: string; place: Place };
 }
 
 /** What JSON doesn't say about Python's values. Names are spelled as in TypeScript. */
 export interface PythonTypes {
-  /** The dicts that the calls took or returned, and then all dataclasses in the learner's folder. */
+  /** The dicts that the calls took or returned, and then all classes of records in the learner's folder. */
   records: [name: string, fields: string[]][];
   /** By the name of the field that holds one, or of the function that returns one. */
   collections: Record<string, 'dict' | 'set' | 'tuple'>;
@@ -179,7 +190,13 @@ export class NotCallable extends Error {}
 
 export const create = (name: string, ...args: unknown[]): Special => ({ $: 'new', class: name, args });
 
-export const data = (type: string, fields: Record<string, unknown>): Special => ({ $: 'data', type, fields });
+/** A record that has a class in Python. */
+export const data = <T extends object>($class: string, fields: T): T => ({ ...fields, $class });
+
+/** The learner's own object, with these values or fakes in place of some of its fields or methods. */
+export const overlay = <T extends object>($base: Special, fields: T): T => ({ ...fields, $base });
+
+export const dummy = (name: string): Special => ({ $: 'dummy', name });
 
 export const float = (value: number): Special => ({ $: 'float', value });
 
@@ -205,13 +222,20 @@ export function isSpecial(value: unknown): value is Special {
 }
 
 /**
- * Copies an object, and converts the value of each field. Test cases have so many objects that
+ * Copies a record without its `Recipe`, and converts the value of each field. Test cases have so many records that
  * `Object.fromEntries` would noticeably delay the verdict.
  */
-export function mapFields(object: object, convert: (value: unknown) => unknown): Record<string, unknown> {
-  const copy: Record<string, unknown> = { ...object };
+export function mapFields(record: object, convert = (value: unknown) => value): Record<string, unknown> {
+  const { $class, $enums, $base, ...copy } = record as Record<string, unknown>;
   for (const key of Object.keys(copy)) copy[key] = convert(copy[key]);
   return copy;
+}
+
+/** A test case's data in the form that it has in `CallResults`, so that the two can be compared. */
+export function plain(value: unknown): any {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value) || value instanceof Set) return [...value].map(plain);
+  return mapFields(value instanceof Map ? Object.fromEntries(value) : value, plain);
 }
 
 /**

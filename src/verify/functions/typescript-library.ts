@@ -19,6 +19,7 @@ import {
   type Library,
   mapFields,
   NotCallable,
+  type Recipe,
   type Special,
   type Step,
   type TestCase,
@@ -313,19 +314,17 @@ class TestCaseRun {
     }
   }
 
-  /** Wraps a record to note which fields are read. A Proxy would be simpler, but `structuredClone` rejects those. */
-  #watched(record: Record<string, unknown>): Record<string, unknown> {
+  /** Makes an object note which of these fields are read. A Proxy would be simpler, but `structuredClone` rejects those. */
+  #watch(object: object, fields: Record<string, unknown>): void {
     const { read } = this.outcome;
-    const watched = {};
-    for (const key of Object.keys(record)) {
+    for (const key of Object.keys(fields).filter((key) => Object.hasOwn(object, key))) {
       const get = () => {
         if (!read.includes(key)) read.push(key);
-        return record[key];
+        return fields[key];
       };
-      const set = (value: unknown) => Reflect.set(record, key, value);
-      Object.defineProperty(watched, key, { get, set, enumerable: true, configurable: true });
+      const set = (value: unknown) => Reflect.set(fields, key, value);
+      Reflect.defineProperty(object, key, { get, set, enumerable: true, configurable: true });
     }
-    return watched;
   }
 
   #describe(error: unknown): NonNullable<Ended['threw']> {
@@ -344,12 +343,15 @@ class TestCaseRun {
     if (value instanceof Set) return new Set([...value].map((item) => this.#make(item)));
     if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, this.#make(item)]));
     if (isSpecial(value)) return this.#instantiate(value);
-    const made = mapFields(value, (item) => this.#make(item));
-    return this.#testCase.watched ? this.#watched(made) : made;
+    const fields = mapFields(value, (item) => this.#make(item));
+    const { $base } = value as Recipe;
+    const made = $base ? withFields(this.#make($base), fields) : fields;
+    if (this.#testCase.watched) this.#watch(made, { ...fields });
+    return made;
   }
 
   #instantiate(value: Special): unknown {
-    if (value.$ === 'data') return this.#make(value.fields);
+    if (value.$ === 'dummy') return this.#dummy(value.name);
     if (value.$ === 'float') return value.value;
     if (value.$ === 'given') return this.#given.get(value.name);
     if (value.$ === 'system') return Object.assign(new Error(value.name), { code: value.name });
@@ -357,11 +359,30 @@ class TestCaseRun {
     if (value.$ === 'spy') return this.#spy(value);
     if (value.$ === 'method')
       return (...args: unknown[]) => (this.#given.get(value.of) as any)[value.name](...args);
+    return this.#create(value);
+  }
+
+  #create(value: Extract<Special, { $: 'new' }>): unknown {
     const [file, name] = value.class.split('#') as [string, string];
-    const Class = this.#find(file)[name];
-    if (typeof Class !== 'function') throw new NotCallable(`${file} has no ${name}`);
-    const made = new Class(...value.args.map((arg) => this.#make(arg)));
-    return Object.assign(made, value.set);
+    const creator = this.#find(file)[name];
+    if (typeof creator !== 'function') throw new NotCallable(`${file} has no ${name}`);
+    const args = value.args.map((arg) => this.#make(arg));
+    if (creator.length > args.length) this.outcome.lacking ??= `a value for the new parameter of ${name}`;
+    try {
+      return creator.prototype ? new creator(...args) : creator(...args);
+    } catch (error) {
+      throw new NotCallable(`${name} throws ${error}`);
+    }
+  }
+
+  #dummy(name: string): unknown {
+    const note = (what: string) => {
+      this.outcome.lacking ??= what;
+    };
+    return new Proxy(() => note(name), {
+      get: (target, key) =>
+        typeof key === 'symbol' || key in target ? Reflect.get(target, key) : note(`${key} in ${name}`),
+    });
   }
 
   #spy({ of, name }: Extract<Special, { $: 'spy' }>): unknown {
@@ -430,6 +451,13 @@ class TestCaseRun {
     }
     return fields;
   }
+}
+
+/** Sets fields on an object, or on a copy if it's frozen. A field that the object computes itself stays as it is. */
+function withFields(object: object, fields: Record<string, unknown>): object {
+  const target = Object.isFrozen(object) ? { ...object } : object;
+  for (const key of Object.keys(fields)) Reflect.set(target, key, fields[key]);
+  return target;
 }
 
 /** The names in a function's list of parameters. */
