@@ -4,12 +4,14 @@
  * requires mypy. With DSC_REQUIRE_ALL=1, it's an error if mypy isn't installed.
  */
 import { readCatches } from '../accuracy/results.ts';
+import { loadTasks } from '../src/course/derive/tasks.ts';
 import { describeProblem, type Problem } from '../src/course/lessons/problem.ts';
-import { availableSessions } from '../src/course/lessons/sessions.ts';
+import { availableSessions, loadLessons } from '../src/course/lessons/sessions.ts';
 import { checkChecks, checkFunctions, checkStages } from './course/checks.ts';
 import { checkDemands } from './course/demands.ts';
 import { checkExerciseLabels } from './course/exercise-labels.ts';
 import { checkExercises } from './course/exercises.ts';
+import { checkHelpers } from './course/helpers.ts';
 import { checkHintKeys, checkHints } from './course/hints.ts';
 import { checkMinutes } from './course/minutes.ts';
 import { checkMutants } from './course/mutants.ts';
@@ -40,6 +42,7 @@ for (const session of sessions) {
   report(await checkMutants(session, catches));
   report(await checkDemands(session));
 }
+for (const task of await loadTasks(await loadLessons())) report(await checkHelpers(task));
 report(await checkExerciseLabels());
 report(await checkMinutes());
 report(await checkTerms());

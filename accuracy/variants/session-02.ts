@@ -67,7 +67,7 @@ export const typescript: Variant[] = [
     style: 'says how often the lease of a task has run out, without its other failures',
     file: 'workqueue/broker.ts',
     replace: [
-      ['entry.task.retries} times`;\n', 'this.#countExpiry(entry)} times`;\n'],
+      ['entry.task.retries}`;\n', 'this.#countExpiry(entry)}`;\n'],
       [
         '  readonly #wallClock: () => number;\n',
         `  readonly #wallClock: () => number;

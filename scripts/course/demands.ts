@@ -35,10 +35,11 @@ function plain(demand: string): string {
   return demand.replaceAll('`', '');
 }
 
-/** The sentences of an exercise's text, except for questions. */
+/** The sentences of an exercise's text, except for questions and its line of helpers. */
 function demandsIn(whole: string): string[] {
   const { text, steps = text } = splitSteps(whole);
   const sentences = steps
+    .replace(/^Helpers: .*/m, '')
     .split('\n')
     .flatMap((line) => line.replace(/^(\d+\.|-) /, '').split(/(?<=[.?!]) +/));
   return sentences.filter((sentence) => sentence !== '' && !sentence.endsWith('?'));

@@ -3,7 +3,6 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findDefinition, nameIn } from '../../course/derive/our-versions.ts';
 import { inLanguage } from '../../course/derive/stub.ts';
-import { apiOf, helpersOf } from '../../course/derive/task-api.ts';
 import { loadTasks, type Task } from '../../course/derive/tasks.ts';
 import { courseLanguages, exerciseFile, type Language } from '../../course/lessons/languages.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
@@ -16,8 +15,6 @@ import type { Page } from '../output/paragraph.ts';
 export interface TaskDetails {
   /** Lays out the task's text. */
   text(page: Page): string;
-  /** The signatures of its helpers. */
-  helpers: string[];
   /** Functions that are written, but can't be judged without one that isn't. */
   waiting: { name: string; waitsFor: string }[];
 }
@@ -49,7 +46,7 @@ export async function loadTaskDetails(
     // Other verdicts shouldn't wait for this module's syntax highlighter to load.
     const { renderMarkdown } = await import('../output/markdown.ts');
     const text = (page: Page) => renderMarkdown(inLanguage(task.text, language), page);
-    return { text, helpers: helpersOf(await apiOf(task, language), language), waiting };
+    return { text, waiting };
   }
   return undefined;
 }

@@ -1,14 +1,14 @@
 /** Lays out the function that a learner has to write next. */
 import type { ToWrite } from '../../verify/outcome.ts';
 import { inline } from '../output/inline.ts';
-import { type Page, paragraph } from '../output/paragraph.ts';
+import type { Page } from '../output/paragraph.ts';
 import { heightOf, row, stacked } from '../output/rows.ts';
 import type { TaskDetails } from './task-details.ts';
 
 const INDENT = '  ';
 
 /**
- * Shows the function to write, its task, and its helpers. Empty lines are dropped if it doesn't fit.
+ * Shows the function to write, and its task. Empty lines are dropped if it doesn't fit.
  * @param rows where to write it, and where to read about it. They come last, so that they stay visible, or first on the
  * loop's screen, which starts at the top.
  */
@@ -23,10 +23,8 @@ export function taskToWrite(
   const waiting = details.waiting.map(({ name, waitsFor }) =>
     row('Waiting', `Your ${name} can't be checked until you've written ${waitsFor}.`, page),
   );
-  const task = [textLines(details, page), helperLines(details.helpers, page)];
-  const groups = page.hasKeys
-    ? [[title, ...rows, ...waiting], ...task]
-    : [[title], ...task, [...waiting, ...rows]];
+  const task = textLines(details, page);
+  const groups = page.hasKeys ? [[title, ...rows, ...waiting], task] : [[title], task, [...waiting, ...rows]];
   const spacious = stacked(...groups);
   return heightOf(spacious, page.width) <= page.height ? spacious : spacious.filter((line) => line !== '');
 }
@@ -34,11 +32,4 @@ export function taskToWrite(
 function textLines({ text }: TaskDetails, { paint, width }: Page): string[] {
   const lines = text({ paint, width: width - INDENT.length }).split('\n');
   return lines.map((line) => line && INDENT + line);
-}
-
-function helperLines(signatures: readonly string[], page: Page): string[] {
-  const lines = signatures.map((signature) =>
-    paragraph(INDENT + INDENT, page.paint.cyan(signature), page.width),
-  );
-  return lines.length === 0 ? [] : [INDENT + page.paint.bold('You can use'), ...lines];
 }

@@ -44,7 +44,9 @@ export async function apiOf(
   const starter = await deriveTree(language, { session, kind: 'starter' });
   const path = exerciseFile(file, language);
   const used = new Set(wordsOf(ours.text, language));
-  const isUsed = (member: Declaration) => used.has(member.name.replace('#', ''));
+  // A method can have the same name as a parameter or a variable, so it counts only if it's called on something.
+  const isUsed = (member: Declaration) =>
+    isCallable(member) ? ours.text.includes(`.${member.name}(`) : used.has(member.name.replace('#', ''));
   const ownMembers: string[] = ours.text.match(/(?<=\b(this|self)\.)#?\w+/g) ?? [];
   const visibleByFile = new Map<string, InFile[]>();
   const namedIn = (text: string, from: string) => {
@@ -80,36 +82,16 @@ export async function apiOf(
     const leads = entry.members.length > 0 ? members.filter(isUsed) : [entry];
     // A type that the function only passes on needs no explanation.
     const isNeeded = (type: InFile) =>
-      /^[A-Z][a-z]/.test(type.name) && (type.members.length === 0 || membersOf(type).some(isUsed));
+      /^_?[A-Z][a-z]/.test(type.name) && (type.members.length === 0 || membersOf(type).some(isUsed));
     for (const lead of leads) queue.push(...namedIn(lead.signature, lead.file).filter(isNeeded));
   }
   const { signature = '', parameters = [] } = (owner?.members ?? inFile).find(isItself) ?? {};
   return { signature, parameters, owner: owner?.name, entries };
 }
 
-/**
- * The signatures of what a task can call, and of its own object's fields, as a learner would write them:
- * `self._forget_oldest() -> None`. The methods of other objects have their type in front.
- */
-export function helpersOf({ owner, entries }: TaskApi, language: Language): string[] {
-  const self = language === 'python' ? 'self' : 'this';
-  const memberOf = (object: string, { signature }: Described) =>
-    signature.replace(/^(async )?/, `$&${object}.`);
-  const creation = (type: string, { name, signature }: Described) =>
-    language === 'python'
-      ? signature.replace(name, type).replace(/ -> None$/, '')
-      : signature.replace(name, `new ${type}`);
-  return entries.flatMap((entry) => {
-    if (isCallable(entry)) return entry.signature;
-    if (entry.name === owner) return entry.members.map((member) => memberOf(self, member));
-    const methods = entry.members.filter(isCallable);
-    return methods.map((method) => (isConstructor(method) ? creation : memberOf)(entry.name, method));
-  });
-}
-
 /** Whether it's a function or a method. */
 export function isCallable({ signature }: Described): boolean {
-  return /^(async )?\w+[(<]/.test(signature);
+  return /^(async )?#?\w+[(<]/.test(signature);
 }
 
 function isConstructor({ name }: Described): boolean {
@@ -117,7 +99,12 @@ function isConstructor({ name }: Described): boolean {
 }
 
 function described({ name, signature, doc }: Declaration): Described {
-  return { name, signature, doc: withoutTags(doc) };
+  return { name, signature: withoutValue(signature), doc: withoutTags(doc) };
+}
+
+/** A field's first value looks like an assignment to copy, so `#held = new Map<K, V>()` becomes `#held: Map<K, V>`. */
+function withoutValue(signature: string): string {
+  return signature.replace(/^(#?\w+) = new (.*)\(\)$/, '$1: $2');
 }
 
 /** Turns JSDoc's tags into sentences. */

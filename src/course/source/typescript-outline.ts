@@ -103,7 +103,9 @@ class Reader {
     const held = functionAfter(name);
     const body = bodyOf(held ?? node);
     const keyword = childrenOf(node).find((child) => KEYWORDS.includes(child.name));
-    const head = inOneLine(this.#code.slice(name.from, body?.from ?? node.to)).replace(/ ?;$/, '');
+    const written = inOneLine(this.#code.slice(name.from, body?.from ?? node.to)).replace(/ ?;$/, '');
+    // A getter is used like a field.
+    const head = node.getChild('get') ? written.replace('()', '') : written;
     const bases = childrenOf(node).filter((child) => ['extends', ','].includes(before(child)?.name ?? ''));
     return declare({
       name: this.#text(name),

@@ -29,6 +29,7 @@ export class Inbox {
     // - A copy that arrives while #handle is still running waits for its reply.
     // - If #handle throws, the id is forgotten, so a later copy gets another try.
     // - Forget successful replies only through #forgetOldest, which you can call after you add an id.
+    // Helpers: this.#handle(message), this.#replies, and this.#forgetOldest().
     throw new Error('not implemented: receive');
   }
 

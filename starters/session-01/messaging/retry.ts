@@ -39,6 +39,7 @@ export class DeadlinePassed extends Error {
 export function backoffMs(failures: number, timing: Timing): number {
   // TODO(session 1): Double the ceiling with each failure, up to the maximum, and return a random pause
   // between half the ceiling and the ceiling.
+  // Helpers: timing.backoffBaseMs and timing.backoffMaxMs.
   throw new Error('not implemented: backoff');
 }
 
@@ -63,5 +64,7 @@ export async function sendWithRetry(
   // - Never wait past the deadline, either for a response or in a pause.
   // - If a pause would end after the deadline, give up at once.
   // - Measure time with performance.now(), because someone can set the wall clock back.
+  // Helpers: await attempt(message, timeoutMs), backoffMs(failures, timing), await sleep(ms), and the error
+  // new DeadlinePassed(attempts). Return an object with reply and attempts.
   throw new Error('not implemented: send');
 }

@@ -44,8 +44,10 @@ export class Broker {
       throw new HttpError(409, 'id_conflict', `Task ${id} already exists with different data.`);
     }
     const entry = known ?? { task: newTask(id, payload, this.#wallClock(), nowMs()), leases: 0 };
-    // TODO(session 2): If the task is new, add its entry to #tasks. When can the response leave (see
-    // TaskTable.sync)? What does a copy of the request have to wait for?
+    // TODO(session 2): If the task is new, add its entry to #tasks. When can the response leave? What does a
+    // copy of the request have to wait for?
+    // Helpers: this.#tasks.add(entry) and await this.#tasks.sync(). Return an object with the Task in task,
+    // and whether it's new in added.
     throw new Error('not implemented: enqueue');
   }
 
@@ -60,6 +62,9 @@ export class Broker {
     if (entry === undefined) return undefined;
     // TODO(session 2): Take the task with grantLease, and then call #tasks.changed and #tasks.sync. Nothing
     // can interrupt your code before the first await, so how could two workers get the same task?
+    // Helpers: grantLease(entry, worker, now, this.#settings.leaseMs), which returns a Lease,
+    // this.#tasks.changed(entry), and await this.#tasks.sync(). Return a Grant, with the fields task,
+    // leaseId, and expiresAt.
     throw new Error('not implemented: lease');
   }
 
@@ -76,6 +81,8 @@ export class Broker {
     // - Otherwise, check the lease with requireLease, mark the task as completed, and keep its result. End
     //   the lease (delete entry.lease), keep its id in completedBy, and call changed.
     // - In both cases, wait for sync.
+    // Helpers: requireLease(entry, leaseId), this.#tasks.changed(entry), and await this.#tasks.sync(). Return
+    // the Task.
     throw new Error('not implemented: settle');
   }
 
@@ -93,6 +100,7 @@ export class Broker {
     //   nowMs() + pause.
     // - If it has failed more than maxRetries times, bury it instead.
     // - Then call changed and sync, as before.
+    // Helpers: makePending(entry, availableAt), bury(entry), and this.#settings.maxRetries. Return the Task.
     throw new Error('not implemented: settle');
   }
 
@@ -107,6 +115,8 @@ export class Broker {
     // - For each of expiredEntries, count a failure and set the error to a text with the word "expired".
     // - Then make the task pending from now on, or bury it if it has failed more than maxRetries times.
     // - In both cases, call changed.
+    // Helpers: expiredEntries(this.#tasks.unfinished(), now), makePending(entry, availableAt), bury(entry),
+    // and this.#tasks.changed(entry).
     throw new Error('not implemented: expire-leases');
   }
 

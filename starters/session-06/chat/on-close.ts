@@ -13,6 +13,7 @@ export function onClose(
   announce: (userId: string, roomId: string) => void,
 ): void {
   // TODO(session 6): Afterward, the connection is in none of its roomIds anymore, and each room that has lost
-  // the user has been told once. Helpers: announce, and rooms.leave, which changes connection.roomIds.
+  // the user has been told once.
+  // Helpers: announce(userId, roomId), and rooms.leave(connection, roomId), which changes connection.roomIds.
   throw new Error('not implemented: on-close');
 }

@@ -14,7 +14,7 @@ export function publish(
   giveUp: (slow: Connection) => void,
 ): void {
   // TODO(session 6): Every member gets the broadcast, except those that are already too slow: the server
-  // gives up on them, and sends them nothing more. No member holds up another. Helpers: a connection has
-  // sendLive and bufferedBytes.
+  // gives up on them, and sends them nothing more. No member holds up another.
+  // Helpers: member.sendLive(broadcast), member.bufferedBytes(), and giveUp(member).
   throw new Error('not implemented: publish');
 }

@@ -32,6 +32,7 @@ export class OrderingBuffer {
     // - Each is returned as soon as all earlier ones have arrived.
     // - #last is the number of the last one that was returned.
     // - #held has only those that are still waiting.
+    // Helpers: this.#last and this.#held. Return a list of ChatMessage.
     throw new Error('not implemented: ordering-buffer');
   }
 }

@@ -17,7 +17,7 @@ export function becomeFollower(node: RaftNode, term: number, effects: Effects): 
   // - In a later term, it hasn't voted yet.
   // - In the same term, it never gets a second vote.
   // - A crash can't make it forget its term or its vote.
-  // If you set the flag effects.persist, the term and the vote are saved before any message leaves.
+  // Helpers: if you set the flag effects.persist, the term and the vote are saved before any message leaves.
   throw new Error('not implemented: become-follower');
 }
 
@@ -32,7 +32,9 @@ export function onElectionTimeout(node: RaftNode, effects: Effects): void {
   // - A crash can't make it forget the new term or that vote.
   // - Every peer gets a RequestVote.
   // - If this election fails, there will be another.
-  // Helpers: lastIndex and lastTerm. effects has the list send, and the flags persist and resetElectionTimer.
+  // Helpers: lastIndex(node.log), lastTerm(node.log), the list effects.send, and the flags effects.persist
+  // and effects.resetElectionTimer. A message has the fields type, term, from, to, and data, which has
+  // lastLogIndex and lastLogTerm.
   throw new Error('not implemented: election-timeout');
 }
 
@@ -53,7 +55,8 @@ export function onRequestVote(
   // - This node hasn't voted for a different candidate in this term. The same one can ask twice.
   // - The candidate's log isn't behind this node's.
   // A yes survives a crash, and gives the candidate a full election timeout to win. A no changes nothing.
-  // Helpers: lastIndex and lastTerm. effects has the flags persist and resetElectionTimer.
+  // Helpers: lastIndex(node.log), lastTerm(node.log), and the flags effects.persist and
+  // effects.resetElectionTimer. Return a RequestVoteResponse, with the field voteGranted.
   throw new Error('not implemented: request-vote');
 }
 
@@ -68,6 +71,6 @@ export function onRequestVoteResponse(
   // - node.votes has the nodes that have said yes so far.
   // - A no changes nothing, and neither does a second yes from the same node.
   // - A response changes nothing if its election is over.
-  // Helpers: hasMajority and becomeLeader.
+  // Helpers: hasMajority(count, node.clusterSize) and becomeLeader(node, effects).
   throw new Error('not implemented: count-votes');
 }

@@ -16,7 +16,8 @@ export function linearizableRead(node: RaftNode, id: number, effects: Effects): 
   //   node.firstIndexOfTerm.
   // - Its round is a new one, so that responses to earlier requests can't confirm it.
   // - Every peer gets a request in that round.
-  // Helper: sendToAll sends every peer a request that belongs to node.round.
+  // Helpers: sendToAll(node, effects) sends every peer a request that belongs to node.round. A PendingRead
+  // has the fields id, readIndex, and round, and a ReadAnswer has id and confirmed.
   throw new Error('not implemented: linearizable-read');
 }
 
@@ -29,7 +30,8 @@ export function confirmReads(node: RaftNode, effects: Effects): void {
   // until both of these are true, and then it's confirmed:
   // - A majority of all nodes have followed this leader since the read arrived.
   // - The state machine has applied everything that the read must see.
-  // Helper: hasMajority. node.answeredRound has each peer's latest round, and node.lastApplied says how much
-  // is applied.
+  // Helpers: hasMajority(count, node.clusterSize). node.answeredRound has each peer's latest round, and
+  // node.lastApplied says how much is applied. effects.reads takes a ReadAnswer, with the fields id and
+  // confirmed.
   if (node.reads.length > 0) throw new Error('not implemented: confirm-reads');
 }

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { checkHelpers } from '../../../scripts/course/helpers.ts';
 import { deriveTree } from '../../../src/course/derive/derive-tree.ts';
 import { inLanguage } from '../../../src/course/derive/stub.ts';
 import { apiOf } from '../../../src/course/derive/task-api.ts';
@@ -42,6 +43,8 @@ test.for([
   ['onRequestVoteResponse', 'typescript', 'node.votes.', 'size', 'length'],
   ['onRequestVoteResponse', 'python', 'node.votes.', 'add', 'append'],
   ['onRequestVoteResponse', 'python', 'message.data.', 'vote_granted', 'has_majority'],
+  ['catchUp', 'typescript', 'connection.', 'hold', 'sendHistory'],
+  ['catchUp', 'python', 'connection.', 'hold', 'send_history'],
   ['enqueue', 'typescript', 'await this.#tasks.', 'sync', 'payload'],
   ['enqueue', 'python', 'await self._tasks.', 'sync', 'payload'],
 ] as const)(
@@ -52,3 +55,24 @@ test.for([
     expect(names).not.toContain(wrong);
   },
 );
+
+test.for([
+  ['typescript', 'lastNumber: number'],
+  ['python', 'last_number: int'],
+] as const)('a getter is shown as a field (%s)', async ([language, shown]) => {
+  const members = namesAfter('room.', await apiFor('sequence', language));
+  expect(members.map(({ signature }) => signature)).toContain(shown);
+});
+
+test.for([
+  ['sequence', 'room.lastNumber', 'room.lastNumber()'],
+  ['sequence', 'room.find(draft)', 'room.find(draft, id)'],
+  ['catchUp', 'await sendHistory', 'await connection.sendHistory'],
+  ['lease', 'a `Grant`', 'it'],
+] as const)("the helpers of %s can't have their %s changed to %s", async ([name, right, wrong]) => {
+  const task = tasks.find((each) => each.name === name)!;
+  expect(await checkHelpers(task)).toEqual([]);
+  expect(await checkHelpers({ ...task, text: task.text.replace(right, wrong) })).toHaveLength(
+    LANGUAGES.length,
+  );
+});

@@ -33,6 +33,7 @@ class Inbox:
         # - A copy that arrives while _handle is still running waits for its reply.
         # - If _handle raises, the id is forgotten, so a later copy gets another try.
         # - Forget successful replies only through _forget_oldest, which you can call after you add an id.
+        # Helpers: self._handle(message), self._replies, and self._forget_oldest().
         raise NotImplementedError("not implemented: receive")
 
     def _forget_oldest(self) -> None:

@@ -47,6 +47,7 @@ def backoff_ms(failures: int, timing: Timing) -> float:
     """
     # TODO(session 1): Double the ceiling with each failure, up to the maximum, and return a random pause
     # between half the ceiling and the ceiling.
+    # Helpers: timing.backoff_base_ms and timing.backoff_max_ms.
     raise NotImplementedError("not implemented: backoff")
 
 
@@ -72,4 +73,6 @@ async def send_with_retry(
     # - Never wait past the deadline, either for a response or in a pause.
     # - If a pause would end after the deadline, give up at once.
     # - Measure time with time.monotonic(), because someone can set the wall clock back.
+    # Helpers: await attempt(message, timeout_ms), backoff_ms(failures, timing), await asyncio.sleep(seconds),
+    # and the error DeadlinePassed(attempts). Return a tuple of reply and attempts.
     raise NotImplementedError("not implemented: send")

@@ -49,8 +49,10 @@ class Broker:
         if known is not None and not same_json(known.task.payload, payload):
             raise HttpError(409, "id_conflict", f"Task {id} already exists with different data.")
         entry = known or Entry(new_task(id, payload, self._wall_clock(), now_ms()), leases=0)
-        # TODO(session 2): If the task is new, add its entry to _tasks. When can the response leave (see
-        # TaskTable.sync)? What does a copy of the request have to wait for?
+        # TODO(session 2): If the task is new, add its entry to _tasks. When can the response leave? What does
+        # a copy of the request have to wait for?
+        # Helpers: self._tasks.add(entry) and await self._tasks.sync(). Return a tuple of the Task and whether
+        # it's new.
         raise NotImplementedError("not implemented: enqueue")
 
     async def lease(self, worker: str) -> Grant | None:
@@ -65,6 +67,9 @@ class Broker:
             return None
         # TODO(session 2): Take the task with grant_lease, and then call _tasks.changed and _tasks.sync.
         # Nothing can interrupt your code before the first await, so how could two workers get the same task?
+        # Helpers: grant_lease(entry, worker, now, self._settings.lease_ms), which returns a Lease,
+        # self._tasks.changed(entry), and await self._tasks.sync(). Return a Grant, with the fields task,
+        # lease_id, and expires_at.
         raise NotImplementedError("not implemented: lease")
 
     async def complete(self, id: str, lease_id: str, result: Any = ABSENT) -> Task:
@@ -80,6 +85,8 @@ class Broker:
         # - Otherwise, check the lease with require_lease, mark the task as completed, and keep its result.
         #   End the lease (entry.lease = None), keep its id in completed_by, and call changed.
         # - In both cases, wait for sync.
+        # Helpers: require_lease(entry, lease_id), TaskStatus.COMPLETED, self._tasks.changed(entry), and await
+        # self._tasks.sync(). Return the Task.
         raise NotImplementedError("not implemented: settle")
 
     async def fail(self, id: str, lease_id: str, error: str) -> Task:
@@ -96,6 +103,8 @@ class Broker:
         #   at now_ms() + pause.
         # - If it has failed more than max_retries times, bury it instead.
         # - Then call changed and sync, as before.
+        # Helpers: make_pending(entry, available_at), bury(entry), and self._settings.max_retries. Return the
+        # Task.
         raise NotImplementedError("not implemented: settle")
 
     def expire_leases(self, now: float) -> None:
@@ -110,6 +119,8 @@ class Broker:
         #   "expired".
         # - Then make the task pending from now on, or bury it if it has failed more than max_retries times.
         # - In both cases, call changed.
+        # Helpers: expired_entries(self._tasks.unfinished(), now), make_pending(entry, available_at),
+        # bury(entry), and self._tasks.changed(entry).
         raise NotImplementedError("not implemented: expire-leases")
 
     async def lease_within(self, worker: str, wait_ms: float, gone: Callable[[], bool]) -> Grant | None:

@@ -12,5 +12,7 @@ def on_close(connection: Connection, rooms: Rooms, announce: Callable[[str, str]
         announce: Tells everyone in a room whether a user is still in it: user_id, room_id.
     """
     # TODO(session 6): Afterward, the connection is in none of its room_ids anymore, and each room that has
-    # lost the user has been told once. Helpers: announce, and rooms.leave, which changes connection.room_ids.
+    # lost the user has been told once.
+    # Helpers: announce(user_id, room_id), and rooms.leave(connection, room_id), which changes
+    # connection.room_ids.
     raise NotImplementedError("not implemented: on-close")

@@ -17,6 +17,6 @@ def publish(
         give_up: What to do with such a member.
     """
     # TODO(session 6): Every member gets the broadcast, except those that are already too slow: the server
-    # gives up on them, and sends them nothing more. No member holds up another. Helpers: a connection has
-    # send_live and buffered_bytes.
+    # gives up on them, and sends them nothing more. No member holds up another.
+    # Helpers: member.send_live(broadcast), member.buffered_bytes(), and give_up(member).
     raise NotImplementedError("not implemented: publish")

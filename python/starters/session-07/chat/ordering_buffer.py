@@ -34,4 +34,5 @@ class OrderingBuffer:
         # - Each is returned as soon as all earlier ones have arrived.
         # - _last is the number of the last one that was returned.
         # - _held has only those that are still waiting.
+        # Helpers: self._last and self._held. Return a list of ChatMessage.
         raise NotImplementedError("not implemented: ordering-buffer")

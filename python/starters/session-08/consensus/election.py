@@ -18,7 +18,7 @@ def become_follower(node: RaftNode, term: int, effects: Effects) -> None:
     # - In a later term, it hasn't voted yet.
     # - In the same term, it never gets a second vote.
     # - A crash can't make it forget its term or its vote.
-    # If you set the flag effects.persist, the term and the vote are saved before any message leaves.
+    # Helpers: if you set the flag effects.persist, the term and the vote are saved before any message leaves.
     raise NotImplementedError("not implemented: become-follower")
 
 
@@ -32,8 +32,9 @@ def on_election_timeout(node: RaftNode, effects: Effects) -> None:
     # - A crash can't make it forget the new term or that vote.
     # - Every peer gets a RequestVote.
     # - If this election fails, there will be another.
-    # Helpers: last_index and last_term. effects has the list send, and the flags persist and
-    # reset_election_timer.
+    # Helpers: last_index(node.log), last_term(node.log), the list effects.send, and the flags effects.persist
+    # and effects.reset_election_timer. Send a Message(term, sender, receiver, data), whose data is a
+    # RequestVote(last_log_index, last_log_term).
     raise NotImplementedError("not implemented: election-timeout")
 
 
@@ -50,7 +51,8 @@ def on_request_vote(node: RaftNode, message: Message[RequestVote], effects: Effe
     # - This node hasn't voted for a different candidate in this term. The same one can ask twice.
     # - The candidate's log isn't behind this node's.
     # A yes survives a crash, and gives the candidate a full election timeout to win. A no changes nothing.
-    # Helpers: last_index and last_term. effects has the flags persist and reset_election_timer.
+    # Helpers: last_index(node.log), last_term(node.log), and the flags effects.persist and
+    # effects.reset_election_timer. Return a RequestVoteResponse, with the field vote_granted.
     raise NotImplementedError("not implemented: request-vote")
 
 
@@ -61,5 +63,5 @@ def on_request_vote_response(node: RaftNode, message: Message[RequestVoteRespons
     # - node.votes has the nodes that have said yes so far.
     # - A no changes nothing, and neither does a second yes from the same node.
     # - A response changes nothing if its election is over.
-    # Helpers: has_majority and become_leader.
+    # Helpers: has_majority(count, node.cluster_size) and become_leader(node, effects).
     raise NotImplementedError("not implemented: count-votes")

@@ -16,7 +16,8 @@ def linearizable_read(node: RaftNode, id: int, effects: Effects) -> None:
     #   node.first_index_of_term.
     # - Its round is a new one, so that responses to earlier requests can't confirm it.
     # - Every peer gets a request in that round.
-    # Helper: send_to_all sends every peer a request that belongs to node.round.
+    # Helpers: send_to_all(node, effects) sends every peer a request that belongs to node.round. A PendingRead
+    # has the fields id, read_index, and round, and a ReadAnswer has id and confirmed.
     raise NotImplementedError("not implemented: linearizable-read")
 
 
@@ -28,7 +29,8 @@ def confirm_reads(node: RaftNode, effects: Effects) -> None:
     # until both of these are true, and then it's confirmed:
     # - A majority of all nodes have followed this leader since the read arrived.
     # - The state machine has applied everything that the read must see.
-    # Helper: has_majority. node.answered_round has each peer's latest round, and node.last_applied says how
-    # much is applied.
+    # Helpers: has_majority(count, node.cluster_size). node.answered_round has each peer's latest round, and
+    # node.last_applied says how much is applied. effects.reads takes a ReadAnswer, with the fields id and
+    # confirmed.
     if node.reads:
         raise NotImplementedError("not implemented: confirm-reads")

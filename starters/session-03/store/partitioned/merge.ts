@@ -18,6 +18,7 @@ export interface Conflict {
 export function merge(a: Entry, b: Entry): Entry {
   // TODO(session 3): Return one of the two: the same one on every node, even if some nodes pass a and b in
   // the opposite order. What if their timestamps are equal?
+  // Helpers: an Entry has the fields timestamp and writer.
   throw new Error('not implemented: merge');
 }
 

@@ -28,7 +28,8 @@ export function hash32(text: string): number {
  */
 export function buildRing(nodes: readonly string[], vnodes: number): Point[] {
   // TODO(session 3): The ring has vnodes points for each node, clockwise, which means from the lowest hash to
-  // the highest. Helper: hash32.
+  // the highest.
+  // Helpers: hash32(text). Return a list of Point, with the fields hash and node.
   throw new Error('not implemented: build-ring');
 }
 
@@ -40,6 +41,7 @@ export function buildRing(nodes: readonly string[], vnodes: number): Point[] {
  */
 export function ownersOf(ring: readonly Point[], key: string, replicas: number): string[] {
   // TODO(session 3): A key belongs to the first replicas different nodes that you meet clockwise from its
-  // hash. A point exactly at that hash counts, and a ring has no end. Helper: hash32.
+  // hash. A point exactly at that hash counts, and a ring has no end.
+  // Helpers: hash32(key). Return the names of the nodes.
   throw new Error('not implemented: build-ring');
 }

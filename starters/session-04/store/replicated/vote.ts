@@ -33,6 +33,8 @@ export function shouldGrantVote(voter: Voter, request: VoteRequest): boolean {
   // - The voter hasn't voted for a different candidate in this term.
   // - Its log isn't behind the voter's.
   // The same candidate can ask twice, because a response can get lost.
+  // Helpers: voter.votedFor and request.candidate. Both records also have term, lastLogTerm, and
+  // lastLogIndex.
   throw new Error('not implemented: grant-vote');
 }
 

@@ -31,7 +31,8 @@ export async function write(
   // - It has been sent to the followers.
   // - isSafe has returned true for its entry.
   // If isSafe returns false, the client gets the error from mayBeLost.
-  // Helpers: leadership has append, store, and sendToFollowers.
+  // Helpers: leadership.append(key, change), which makes the ReplicationLogEntry to return, await
+  // leadership.store(entry), leadership.sendToFollowers(), await isSafe(index), and mayBeLost(key).
   throw new Error('not implemented: write');
 }
 

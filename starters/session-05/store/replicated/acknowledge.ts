@@ -11,5 +11,6 @@ import type { Ack } from './levels.ts';
 export async function isAcknowledged(leadership: Leadership, index: number, ack: Ack): Promise<boolean> {
   // TODO(session 5): Which nodes must have the write if the client asked for one, majority, or all? Use
   // leadership to wait for them.
+  // Helpers: await leadership.isOnMajority(index) and await leadership.isOnAll(index).
   throw new Error('not implemented: acknowledge');
 }

@@ -42,6 +42,7 @@ export class Reads {
   /** Whatever this node has applied, no matter how old it is. Asks no other node. */
   async eventual(key: string): Promise<Held> {
     // TODO(session 5): Return what this node has applied: this.#keyValues has it.
+    // Helpers: this.#keyValues.get(key) returns a Held.
     throw new Error('not implemented: weak-reads');
   }
 
@@ -50,7 +51,8 @@ export class Reads {
     // TODO(session 5): The client has seen the log up to the index token, and must never get anything older.
     // - This node serves the read if it has applied that much within this.#settings.sessionWaitMs.
     // - Otherwise, it returns undefined, which leaves the read to the leader.
-    // Helper: this.#keyValues.applied.reaches waits for an index, and returns whether it came in time.
+    // Helpers: await this.#keyValues.applied.reaches(index, timeoutMs) says whether an index came in time,
+    // and this.#keyValues.get(key) has the Held to return.
     throw new Error('not implemented: weak-reads');
   }
 
@@ -77,8 +79,9 @@ export class Reads {
     // - A new leader might not know yet what earlier leaders acknowledged.
     // - A leader might have been replaced without noticing.
     // - A leader that can't rule out both throws noQuorum(message).
-    // Helpers: this.#leadership() returns this node's leadership, or undefined if it doesn't lead. A
-    // leadership has the async methods confirm and isReady, which return true or false.
+    // Helpers: this.#leadership() returns this node's leadership, or undefined if it doesn't lead. await
+    // leadership.confirm() and await leadership.isReady() return true or false. this.#keyValues.get(key) has
+    // the Held to return.
     throw new Error('not implemented: strong-read');
   }
 }

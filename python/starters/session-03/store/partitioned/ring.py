@@ -37,7 +37,8 @@ def build_ring(nodes: Sequence[str], vnodes: int) -> list[Point]:
         All points, clockwise.
     """
     # TODO(session 3): The ring has vnodes points for each node, clockwise, which means from the lowest hash
-    # to the highest. Helper: hash32.
+    # to the highest.
+    # Helpers: hash32(text). Return a list of Point, with the fields hash and node.
     raise NotImplementedError("not implemented: build-ring")
 
 
@@ -51,5 +52,6 @@ def owners_of(ring: Sequence[Point], key: str, replicas: int) -> list[str]:
         The owners in clockwise order; fewer than `replicas` if there aren't enough nodes.
     """
     # TODO(session 3): A key belongs to the first replicas different nodes that you meet clockwise from its
-    # hash. A point exactly at that hash counts, and a ring has no end. Helper: hash32.
+    # hash. A point exactly at that hash counts, and a ring has no end.
+    # Helpers: hash32(key). Return the names of the nodes.
     raise NotImplementedError("not implemented: build-ring")

@@ -40,6 +40,8 @@ def should_grant_vote(voter: Voter, request: VoteRequest) -> bool:
     # - The voter hasn't voted for a different candidate in this term.
     # - Its log isn't behind the voter's.
     # The same candidate can ask twice, because a response can get lost.
+    # Helpers: voter.voted_for and request.candidate. Both records also have term, last_log_term, and
+    # last_log_index.
     raise NotImplementedError("not implemented: grant-vote")
 
 

@@ -14,4 +14,5 @@ async def is_acknowledged(leadership: Leadership, index: int, ack: Ack) -> bool:
     """
     # TODO(session 5): Which nodes must have the write if the client asked for one, majority, or all? Use
     # leadership to wait for them.
+    # Helpers: await leadership.is_on_majority(index) and await leadership.is_on_all(index).
     raise NotImplementedError("not implemented: acknowledge")

@@ -49,6 +49,7 @@ class Reads:
     async def eventual(self, key: str) -> Held:
         """Whatever this node has applied, no matter how old it is. Asks no other node."""
         # TODO(session 5): Return what this node has applied: self._key_values has it.
+        # Helpers: self._key_values.get(key) returns a Held.
         raise NotImplementedError("not implemented: weak-reads")
 
     async def session(self, key: str, token: int) -> Held | None:
@@ -57,7 +58,8 @@ class Reads:
         # older.
         # - This node serves the read if it has applied that much within self._settings.session_wait_ms.
         # - Otherwise, it returns None, which leaves the read to the leader.
-        # Helper: self._key_values.applied.reaches waits for an index, and returns whether it came in time.
+        # Helpers: await self._key_values.applied.reaches(index, timeout_ms) says whether an index came in
+        # time, and self._key_values.get(key) has the Held to return.
         raise NotImplementedError("not implemented: weak-reads")
 
     async def quorum(self, key: str) -> Held:
@@ -80,6 +82,7 @@ class Reads:
         # - A new leader might not know yet what earlier leaders acknowledged.
         # - A leader might have been replaced without noticing.
         # - A leader that can't rule out both raises no_quorum(message).
-        # Helpers: self._leadership() returns this node's leadership, or None if it doesn't lead. A leadership
-        # has the async methods confirm and is_ready, which return True or False.
+        # Helpers: self._leadership() returns this node's leadership, or None if it doesn't lead. await
+        # leadership.confirm() and await leadership.is_ready() return True or False. self._key_values.get(key)
+        # has the Held to return.
         raise NotImplementedError("not implemented: strong-read")
