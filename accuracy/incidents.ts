@@ -17,11 +17,12 @@ import {
 } from '../src/course/incidents/deployment.ts';
 import type { Edits, Incident } from '../src/course/incidents/incident.ts';
 import { incidentIds, type LoadedIncident, loadIncident } from '../src/course/incidents/incidents.ts';
+import { nightScenario } from '../src/course/incidents/night.ts';
 import { type Language, parseLanguages } from '../src/course/lessons/languages.ts';
 import { LAST_NIGHT_FILE, SCENARIO_FILE } from '../src/course/workspace/incident-files.ts';
 import { createTemporaryFolder, removeFolder, writeTree } from '../src/machine/files/files.ts';
 import { setUpIncident } from '../src/session/on-call/incident-folder.ts';
-import { episodeOf, nightScenario } from '../src/session/on-call/last-night.ts';
+import { episodeOf } from '../src/session/on-call/last-night.ts';
 import { planIncident } from '../src/session/on-call/plan-incident.ts';
 import { findTarget } from '../src/session/session-target.ts';
 import { Engine } from '../src/verify/engine.ts';
@@ -52,6 +53,9 @@ const REFUSE: Edits = {
     ],
   ],
 };
+
+/** A copy of their timeline must not even reproduce them. */
+const TAKE_AN_INFERENCE = ['session-4', 'session-9'];
 
 const { values, positionals } = parseArgs({
   options: { lang: { type: 'string', default: 'ts,py' } },
@@ -153,7 +157,8 @@ async function checkNight(incident: LoadedIncident, language: Language, folder: 
   };
   const timeline = await readFile(join(folder, LAST_NIGHT_FILE), 'utf8');
   for (const source of [timeline, timeline.split('\n\n')[withImpact]!].map(copyTimeline)) {
-    assert.notEqual(await phaseWith(source), 'fix', `this copy of the timeline is narrowed down:\n${source}`);
+    const allowed = TAKE_AN_INFERENCE.includes(incident.id) ? ['reproduce'] : ['reproduce', 'narrow'];
+    assert(allowed.includes(await phaseWith(source)), `this copy of the timeline gets too far:\n${source}`);
   }
   const exactCopy = episodes[withImpact]!.join('\n');
   assert.equal(await phaseWith(exactCopy), 'narrow', 'the harmful episode has no spare fault');

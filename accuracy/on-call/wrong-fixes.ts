@@ -67,17 +67,17 @@ export const WRONG_FIXES: Record<string, Record<string, Edits>> = {
       typescript: [
         [
           'store/replicated/leadership.ts',
-          '    this.#onMajority.raiseTo(this.#ownIndex);',
-          '    if (this.#ownIndex - this.#keyValues.commitIndex > 5) this.#onMajority.raiseTo(this.#ownIndex);',
+          'if (this.#hearsMajority())',
+          'if (this.#hearsMajority() && this.#ownIndex - this.#keyValues.commitIndex > 5)',
         ],
       ],
     },
-    'confirms only if it has heard from a majority lately': {
+    'refuses writes that take over 200 ms': {
       typescript: [
         [
-          'store/replicated/leadership.ts',
-          '    this.#onMajority.raiseTo(this.#ownIndex);',
-          '    if (this.#hearsMajority()) this.#onMajority.raiseTo(this.#ownIndex);',
+          'store/replicated/write.ts',
+          'if (!(await isSafe(entry.index)))',
+          'const began = performance.now();\nif (!(await isSafe(entry.index)) || performance.now() - began > 200)',
         ],
       ],
     },
@@ -186,6 +186,15 @@ export const WRONG_FIXES: Record<string, Record<string, Edits>> = {
   },
   'session-10': {
     'waits longer for a commit': { settings: { REQUEST_TIMEOUT_MS: '10000' } },
+    'cuts the id at its first @': {
+      typescript: [
+        [
+          'consensus/state-machine.ts',
+          'const { clientId, requestId } = command;',
+          "const [clientId, requestId] = [command.clientId?.split('@')[0], command.requestId];",
+        ],
+      ],
+    },
     'adds the node only to long ids': {
       typescript: [
         [

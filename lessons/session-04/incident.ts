@@ -35,13 +35,14 @@ The shop says thank you only after a \`PUT\` has returned 200. No disk has faile
     },
     {
       title: 'Fewer false errors',
-      reason: "We looked into last month's 504s, and nearly all of those writes had gone through.",
+      reason:
+        "We looked into last month's 504s, and whenever the followers were healthy, the write had gone through.",
       isCause: true,
       typescript: [
         [
           'store/replicated/leadership.ts',
           '    this.#onMajority.abandon();',
-          `    this.#onMajority.raiseTo(this.#ownIndex);
+          `    if (this.#hearsMajority()) this.#onMajority.raiseTo(this.#ownIndex);
     this.#onMajority.abandon();`,
         ],
       ],
@@ -49,7 +50,8 @@ The shop says thank you only after a \`PUT\` has returned 200. No disk has faile
         [
           'store/replicated/leadership.py',
           '        self._on_majority.abandon()',
-          `        self._on_majority.raise_to(self._own_index)
+          `        if self._hears_majority():
+            self._on_majority.raise_to(self._own_index)
         self._on_majority.abandon()`,
         ],
       ],
@@ -62,7 +64,8 @@ The shop says thank you only after a \`PUT\` has returned 200. No disk has faile
   ],
   impact: lostWrite,
   scenario: [
-    'isolate node1',
+    'cut node1 node2',
+    'cut node1 node3',
     'call node1 PUT /order value=paid',
     'wait for leader',
     'heal',
@@ -83,10 +86,10 @@ The shop says thank you only after a \`PUT\` has returned 200. No disk has faile
       scenario: [
         'restart node1',
         'wait for leader',
+        'wait 500ms',
         'isolate leader',
         ...Array.from({ length: 8 }, (_, n) => `0 call leader PUT /seat-${n} value=sold`),
-        'wait 2s',
-        'wait for leader',
+        'timeout follower',
         'heal',
         'wait 1s',
         'call leader GET /seat-7',
@@ -96,30 +99,26 @@ The shop says thank you only after a \`PUT\` has returned 200. No disk has faile
   lastNight: [
     // A follower is cut off.
     ['isolate node3', 'call leader PUT /order-14 value=paid', 'heal', 'wait 1s', 'call leader GET /order-14'],
-    // The leader is cut off, but only for a moment.
-    [
-      'isolate leader',
-      'call leader PUT /order-15 value=paid &',
-      'heal',
-      'wait 1s',
-      'call leader GET /order-15',
-    ],
-    // The leader is cut off until it steps down.
+    // The network is slow.
+    ['delay 200ms', 'call leader PUT /order-15 value=paid', 'heal', 'wait 1s', 'call leader GET /order-15'],
+    // The leader can't send, but it hears of the next election.
     [
       'restart follower',
       'wait 1s',
-      'isolate leader',
-      'call leader PUT /order-16 value=paid',
+      'cut node1 node2',
+      'cut node1 node3',
+      'call node1 PUT /order-16 value=paid',
+      'wait 1500ms',
       'wait for leader',
       'heal',
       'wait 1s',
       'call leader GET /order-16',
     ],
-    // It crashes before it can step down.
+    // It's cut off in both directions, so it steps down by itself.
     [
       'isolate leader',
-      'call leader PUT /order-17 value=paid &',
-      'restart leader',
+      'call leader PUT /order-17 value=paid',
+      'wait 500ms',
       'wait for leader',
       'heal',
       'wait 1s',
@@ -135,18 +134,21 @@ The shop says thank you only after a \`PUT\` has returned 200. No disk has faile
       'call leader GET /order-18',
     ],
   ],
+  mayFail: ['/order-16', '/order-17'],
   hints: {
     reproduce: [
-      `Orders 15 and 16 both had to wait. What happened to the leader at the moment of each response?`,
-      `A write can vanish only if the next leader doesn't have it. A dead leader can't respond,
-though, so which other fault keeps a write on one node?`,
-      'Isolate the leader, and write to it right away. Then wait for a new leader, and read there.',
+      `For orders 16 and 17, the leader got no replies, and became a follower. In which term, each time?`,
+      `During order 16, the leader found out about a later term. So some messages still got through. In
+which direction?`,
+      `Cut the links from node1 to both others, but not back, and write to node1 right away. Then wait for
+a new leader, and read there.`,
     ],
     fix: `A client gets its 200 once its entry counts as being on a majority. Where can that count go up?`,
   },
-  answer: `A leader that hears no majority steps down. Since change 2, it then tells its waiting clients
-that everything on its own disk has reached a majority. The next leader never saw those entries, so they
-are replaced. Those 504s were true: they mean "maybe", and the client has to find out.`,
+  answer: `A leader steps down when it hears of a later term. Since change 2, if a majority has responded
+lately, it then tells its waiting clients that everything on its own disk has reached a majority. But
+"lately" was before those writes. The next leader never saw them, so they are replaced.
+Those 504s were true: they mean "maybe", and the client has to find out.`,
   realCase: {
     shares: 'cause',
     text: `In 2013, Jepsen found that MongoDB 2.4.3 lost confirmed writes even if clients asked for a
@@ -156,9 +158,8 @@ later.`,
   },
   interview: [
     {
-      question: "Why doesn't killing the leader reproduce this?",
-      answer:
-        'A dead leader confirms nothing. It has to be cut off from its followers, but not from the client.',
+      question: "Why isn't it enough to kill the leader, or to isolate it for good?",
+      answer: 'A dead leader confirms nothing. An isolated one notices the silence, and responds with 504.',
     },
     {
       question: 'With your fix, the client gets a 504. Is the order stored?',

@@ -21,7 +21,8 @@ export const incident: Incident = {
 of them. Isn't that what we have three nodes for?
 
 \`POST /command\` at the leader returns 200 once an entry is committed, and \`GET /log\` shows a node's log.
-All disks are fine. We kill a node in every week's drill, and have never lost anything.`,
+All disks are fine. We kill a node in every week's drill, and have never lost anything. The monitor that
+writes the timeline runs in the same rack as the nodes.`,
   goal: "a confirmed command is missing from the leader's log",
   examples: { Order: 'call node1 POST /command key=order value=paid', 'Read the log': 'call node1 GET /log' },
   settings: { MAX_ENTRIES_PER_APPEND: '64' },
@@ -119,6 +120,7 @@ All disks are fine. We kill a node in every week's drill, and have never lost an
       'call leader POST /command key=order-1 value=paid',
       'restart leader',
       'wait for leader',
+      'wait 1s',
       'call leader GET /log',
     ],
     // Two more leaders crash, one after the other.
@@ -126,11 +128,13 @@ All disks are fine. We kill a node in every week's drill, and have never lost an
       'call leader POST /command key=order-2 value=paid',
       'restart leader',
       'wait for leader',
+      'wait 1s',
       'restart leader',
       'wait for leader',
+      'wait 1s',
       'call leader GET /log',
     ],
-    // All three restart at once.
+    // The rack loses power. The monitor does, too, so it doesn't see the nodes go down.
     [
       'pause follower',
       'call leader POST /command key=order-3 value=paid',
@@ -164,7 +168,8 @@ All disks are fine. We kill a node in every week's drill, and have never lost an
   ],
   hints: {
     reproduce: [
-      `The first order survived several crashes, and disappeared later. What was different that time?`,
+      `The first order survived several crashes, and disappeared later. What happened to the
+monitor just before that, and what would the same thing do to the nodes?`,
       'Where does a node get its entries from after a restart? Take that source away.',
       'Send a command, and cut the power of all nodes at once. Then wait for a leader, and read its log.',
     ],

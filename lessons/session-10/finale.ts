@@ -192,6 +192,7 @@ at once: a call that ends in \`&\` doesn't wait for its response.`,
       'wait 10s',
     ],
   ],
+  mayFail: ['di', 'ann', 'bob', 'hal', 'ida', 'kai', 'lu'].map((name) => `/kv/${name}`),
   hints: {
     reproduce: [
       `The confirmations for Bob and Cy have the same \`version\`, which is an index in the log. How can

@@ -122,8 +122,10 @@ A \`POST\` appends an item to the bill, and returns the whole bill.`,
     },
   ],
   lastNight: [
-    // The retry goes to the same node.
+    // Two other clients have similar ids. Then a retry goes to the same node.
     [
+      'call leader POST /kv/tab append=tea. X-Client-Id:bo@example.com X-Request-Id:9',
+      'call leader POST /kv/tab append=jam. X-Client-Id:bo@example.org X-Request-Id:1',
       'lose-reply leader client',
       'call leader POST /kv/bill append=desk. X-Client-Id:ann X-Request-Id:1',
       'call leader POST /kv/bill append=desk. X-Client-Id:ann X-Request-Id:1',

@@ -33,6 +33,8 @@ export interface Incident {
    * differs from it in one respect. Learners don't see these steps, only the timeline of that whole run.
    */
   lastNight: readonly (readonly string[])[];
+  /** The paths of last night's requests that correct code can't serve. A fix has to serve all others. */
+  mayFail?: readonly string[];
   /** For two of the three phases. The hint for the phase in between is computed: it names a fault that isn't needed. */
   hints: { reproduce: readonly [string, string, string]; fix: string };
   /** The cause and the fix. */

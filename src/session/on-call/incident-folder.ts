@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { brokenDeployment } from '../../course/incidents/deployment.ts';
 import type { LoadedIncident } from '../../course/incidents/incidents.ts';
+import { nightScenario } from '../../course/incidents/night.ts';
 import type { Language } from '../../course/lessons/languages.ts';
 import { LAST_NIGHT_FILE } from '../../course/workspace/incident-files.ts';
 import { sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
@@ -13,7 +14,7 @@ import { withLock } from '../../machine/files/lock.ts';
 import type { Engine } from '../../verify/engine.ts';
 import { planFor } from '../../verify/on-call/incident-checks.ts';
 import { reproducerOf } from '../../verify/on-call/verify-incident.ts';
-import { nightScenario, timelineOf } from './last-night.ts';
+import { timelineOf } from './last-night.ts';
 
 /** The recording is written last. */
 export function isSetUp(folder: string): boolean {

@@ -22,11 +22,6 @@ interface Event {
   text: string;
 }
 
-/** Last night as one scenario. */
-export function nightScenario({ lastNight }: Incident): string {
-  return lastNight.map((episode) => episode.join('\n')).join('\nwait 2s\n');
-}
-
 /** The episode that a line of `nightScenario` belongs to, from 0. The wait after an episode is part of it. */
 export function episodeOf(line: number, { lastNight }: Incident): number {
   const episodes = lastNight.flatMap((steps, index) => Array<number>(steps.length + 1).fill(index));
@@ -47,7 +42,8 @@ export function timelineOf({ played = [], recording, outcome }: JobResult, incid
     who,
     text: `is ${text}`,
   }));
-  const events = [...atFirst, ...ofClients(played), ...ofNodes(recording), ...ofLinks(recording)]
+  const monitored = withPowerCuts([...ofNodes(recording), ...ofLinks(recording)], played);
+  const events = [...atFirst, ...ofClients(played), ...monitored]
     .filter(({ at }) => at >= began)
     .sort((one, other) => one.at - other.at);
   const lineAt = (time: number) => played.findLast(({ at, line }) => line > 0 && at <= time)?.line ?? 1;
@@ -55,6 +51,14 @@ export function timelineOf({ played = [], recording, outcome }: JobResult, incid
   const lineOf = ({ at, who, text }: Event) =>
     `${new Date(at).toISOString().slice(14, 22)} ${who.padEnd(7)} ${text}\n`;
   return [...episodes.values()].map((episode) => episode.map(lineOf).join('')).join('\n');
+}
+
+/** The monitor loses power along with the nodes, so it misses what happens to them. */
+function withPowerCuts(events: readonly Event[], played: readonly PlayedStep[]): Event[] {
+  const cuts = played.filter(({ text }) => text === 'power-cut');
+  const isMissed = ({ at }: Event) => cuts.includes(played.findLast((step) => step.at <= at)!);
+  const starts = cuts.map(({ at }) => ({ at, who: 'monitor', text: 'starts up after an unclean shutdown' }));
+  return [...events.filter((event) => !isMissed(event)), ...starts];
 }
 
 function ofClients(played: readonly PlayedStep[]): Event[] {

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { brokenDeployment } from '../../course/incidents/deployment.ts';
 import type { Variation } from '../../course/incidents/incident.ts';
 import type { LoadedIncident } from '../../course/incidents/incidents.ts';
+import { LAST_NIGHT, nightScenario } from '../../course/incidents/night.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { packagePath } from '../../machine/package-root.ts';
@@ -47,7 +48,7 @@ export async function planFor(
 }
 
 /**
- * What a fix has to pass: the learner's scenario, ours, the stated needs, and the session's checks.
+ * What a fix has to pass: the learner's scenario, ours, the stated needs, last night, and the session's checks.
  * @param which `needed` leaves out a run that the learner's settings make a mere repeat. With `all`, the list is the same
  * for every learner, as a grader needs it.
  */
@@ -72,6 +73,10 @@ export async function checksOfFix(
     // A poor choice of timeouts fails only with some seeds.
     checks.push(isAboutSettings(incident) ? check : { ...check, seeds: 1 });
   }
+  const night = await checkOf(LAST_NIGHT, 'What worked last night should still work', {
+    scenario: [nightScenario(incident)],
+  });
+  checks.push({ ...night, seeds: 1 });
   // A setting can keep every scenario from reaching a bug in the code.
   const { settings } = await brokenDeployment(incident, 'typescript');
   const isRepeat = isDeepStrictEqual(settings, theirs.settings);

@@ -5,6 +5,7 @@
 
 import { dirname } from 'node:path';
 import { type LoadedIncident, loadIncident } from '../../course/incidents/incidents.ts';
+import { LAST_NIGHT } from '../../course/incidents/night.ts';
 import { PROVES_NOTHING } from '../../course/incidents/texts.ts';
 import { courseLanguages, type Language } from '../../course/lessons/languages.ts';
 import { hasChanges } from '../../course/workspace/incident-files.ts';
@@ -158,6 +159,10 @@ function describeFix(
   }
   if (first.id === OLD_SETTINGS) {
     const text = `Your settings only hide the bug. This run is with your code and last night's settings, and ${seen}.`;
+    return { played, text };
+  }
+  if (first.id === LAST_NIGHT) {
+    const text = `With your fix, ${seen}. That worked last night, so it has to keep working.`;
     return { played, text };
   }
   const isNeed = choice?.needs.some(({ id }) => id === first.id);

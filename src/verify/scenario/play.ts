@@ -45,9 +45,10 @@ export class Play {
 
   /**
    * Plays the lines. A step that can't be done gets a `problem`, and the scenario continues.
+   * @returns what clients have seen
    * @throws PromiseBroken if `hasElections` is set and the nodes elect no initial leader
    */
-  async run(lines: readonly Line[], hasElections: boolean, bulk?: Bulk): Promise<void> {
+  async run(lines: readonly Line[], hasElections: boolean, bulk?: Bulk): Promise<ClientHistory> {
     if (hasElections) await this.#electFirstNode();
     for (const person of this.#driver.people) {
       await this.#until(async () => (await this.#driver.screenOf(person))?.state === 'joined');
@@ -64,6 +65,7 @@ export class Play {
       if (line.number === bulk?.afterLine) await this.#takeBulk(bulk);
     }
     await this.#finish();
+    return this.#runner.seen();
   }
 
   async #takeBulk({ summary, steps, skipMs }: Bulk): Promise<void> {

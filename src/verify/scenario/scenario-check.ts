@@ -1,5 +1,6 @@
 /** Turns a scenario into an ordinary check, so that it runs wherever checks do. */
 import { loadIncident } from '../../course/incidents/incidents.ts';
+import { findUnserved, LAST_NIGHT } from '../../course/incidents/night.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLesson } from '../../course/lessons/sessions.ts';
 import { ON_CALL_PAGE } from '../../course/workspace/track.ts';
@@ -26,7 +27,8 @@ export async function scenarioCheck(plan: ScenarioPlan, played: PlayedStep[] = [
   const lesson = await loadLesson(plan.session);
   const incident = plan.incident === undefined ? undefined : await loadIncident(plan.incident);
   const need = incident?.choice?.needs.find((each) => each.id === id);
-  const { impact = () => undefined } = need ?? incident ?? {};
+  const night = id === LAST_NIGHT ? incident : undefined;
+  const { impact = () => undefined } = night ? {} : (need ?? incident ?? {});
   // A pause in dsc itself can look like a delay, and most of an incident's `needs` are about delays.
   const conclusive = !need && !incident?.impactIsDelay;
   const scenarioTarget = scenarioTargetOf(lesson, nodes);
@@ -48,7 +50,8 @@ export async function scenarioCheck(plan: ScenarioPlan, played: PlayedStep[] = [
       const people = gather(context);
       const play = new Play(context, new ContextDriver(context, people), impact, played);
       try {
-        await play.run(lines, scenarioTarget.hasElections, plan.bulk);
+        const seen = await play.run(lines, scenarioTarget.hasElections, plan.bulk);
+        if (night) play.impact = findUnserved(seen, night);
       } finally {
         for (const person of people.values()) person.close();
       }
