@@ -132,6 +132,9 @@ export function nextSteps(
   const commands = [...(here === '.' ? [] : [`cd ${shellWord(here)}`]), 'npx dsc'];
   return [
     ...read,
+    ...(here === '.'
+      ? []
+      : [paragraph('Edit:  ', `Open the folder ${unbroken(here)} in your editor.`, page.width)]),
     ...commands.map((command, at) => `${at === 0 ? 'Next:' : '     '}  ${paint.bold(command)}`),
   ];
 }
