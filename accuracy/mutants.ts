@@ -4,12 +4,14 @@
  *     [--runtime simulated|process|docker] [--by function|check] [--write]
  *   npm run accuracy -- mutants --from-scratch [--session n] [--lang ts|py] [--only id] [--every n] [--runtime ...]
  *   npm run accuracy -- mutants --show [--session n] [--lang ts|py] [--only id] [--every n] [--by function|check]
+ *   npm run accuracy -- mutants --hints [--session n] [--lang ts|py]
  *   npm run accuracy -- mutants --generate [--session n] [--lang ts|py] [--every n] [--write]
  * It begins with whatever caught the mutant last time. If that's no longer enough, it goes on like `dsc verify`,
  * and calls the functions first. With `--write`, every mutant goes through the functions and the checks, and the
  * results are written to results/mutants.json. Survivors go on to the deeper search, and then to local processes.
  * `--every 3` takes a third of the mutants (shard.ts says which). `--generate` verifies mutants that nobody chose
  * (generated/). `--show` prints each failure as a learner sees it, and `--by` chooses mutants by what catches them.
+ * `--hints` prints each hint with the mistakes that get it. Read them: a hint has to be true of every one.
  * `--from-scratch` counts what the cluster checks catch alone, with the deeper search. Some mistakes never show there.
  * Otherwise, exits with 1 if a mutant survives.
  */
@@ -19,6 +21,7 @@ import { FROM_SCRATCH, GUIDED, trackOf } from '../src/course/workspace/track.ts'
 import type { RuntimeName } from '../src/stack/runtime.ts';
 import { causeOf } from '../src/verify/outcome.ts';
 import type { VerifyResult } from '../src/verify/result.ts';
+import { firstHintOf, firstToExplain } from '../src/verify/result.ts';
 import { type Mutant, mutantsOf, nameOf, type Of } from './alteration.ts';
 import { sideBySide } from './batch.ts';
 import type { Catch } from './catches.ts';
@@ -34,6 +37,7 @@ const { values: args } = parseArgs({
     ...CHOICE,
     write: { type: 'boolean', default: false },
     show: { type: 'boolean', default: false },
+    hints: { type: 'boolean', default: false },
     by: { type: 'string' },
     generate: { type: 'boolean', default: false },
   },
@@ -48,8 +52,8 @@ if (args.generate) {
 const catches = await readCatches();
 const catcherOf = (mutant: Of<Mutant>) => (catches.get(nameOf(mutant))?.function ? 'function' : 'check');
 const chosen = (await choose(mutantsOf, args)).filter((mutant) => !args.by || catcherOf(mutant) === args.by);
-if (args.show) {
-  await sideBySide(chosen, showFailure);
+if (args.show || args.hints) {
+  await (args.hints ? showHints() : sideBySide(chosen, showFailure));
   await endSimulations();
   process.exit(0);
 }
@@ -100,15 +104,29 @@ async function catchMutant(mutant: Of<Mutant>): Promise<Catch> {
   return {};
 }
 
-async function showFailure(mutant: Of<Mutant>): Promise<void> {
+async function explain(mutant: Of<Mutant>): Promise<VerifyResult> {
   const before = catches.get(nameOf(mutant));
   const how = {
     runtime: 'simulated',
     explains: true,
     track: before?.isDeep ? FROM_SCRATCH : GUIDED,
   } as const;
-  let result = await verifyMutant(mutant, { ...how, only: before?.function ?? before?.check });
-  if (result.verdict !== 'fail') result = await verifyMutant(mutant, how);
+  const result = await verifyMutant(mutant, { ...how, only: before?.function ?? before?.check });
+  return result.verdict === 'fail' ? result : verifyMutant(mutant, how);
+}
+
+async function showHints(): Promise<void> {
+  const given: { hint: string; mutant: Of<Mutant> }[] = [];
+  await sideBySide(chosen, async (mutant) => {
+    const first = firstToExplain((await explain(mutant)).results);
+    if (first && firstHintOf(first)) given.push({ hint: first.hints.join('\n'), mutant });
+  });
+  for (const [hint, all] of Map.groupBy(given, ({ hint }) => hint))
+    console.log([hint, ...all.map(({ mutant }) => `  ${nameOf(mutant)}: ${mutant.mistake}`), ''].join('\n'));
+}
+
+async function showFailure(mutant: Of<Mutant>): Promise<void> {
+  const result = await explain(mutant);
   console.log(
     [`━━ session ${nameOf(mutant)}: ${mutant.mistake}`, ...(await reportOf(result)), ''].join('\n'),
   );

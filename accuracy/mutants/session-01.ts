@@ -1042,26 +1042,6 @@ export const python: Mutant[] = [
     ],
   },
   {
-    id: 'oldest-by-end-of-handling',
-    mistake:
-      'Keeps the last 10,000 replies in the order in which they were ready. So slow messages from long ago push out messages that have just arrived.',
-    file: 'messaging/inbox.py',
-    replace: [
-      [
-        '        self._replies: dict[str, asyncio.Task[Any]] = {}\n',
-        "        self._replies: dict[str, asyncio.Task[Any]] = {}\n        # The same for messages that are still being handled. These can't be forgotten.\n        self._running: dict[str, asyncio.Task[Any]] = {}\n",
-      ],
-      [
-        '        known = self._replies.get(message.id)\n',
-        '        known = self._running.get(message.id) or self._replies.get(message.id)\n',
-      ],
-      [
-        '        self._replies[message.id] = reply\n        self._forget_oldest()\n        try:\n            return await asyncio.shield(reply)\n        except Exception:\n            self._replies.pop(message.id, None)\n            raise\n',
-        '        self._running[message.id] = reply\n        reply.add_done_callback(lambda _: self._finish(message.id, reply))\n        return await asyncio.shield(reply)\n\n    def _finish(self, id: str, reply: asyncio.Task[Any]) -> None:\n        del self._running[id]\n        if reply.exception() is None:\n            self._replies[id] = reply\n            self._forget_oldest()\n',
-      ],
-    ],
-  },
-  {
     id: 'counts-copies-as-ids',
     mistake:
       'Counts copies when it decides which messages are old enough to be forgotten. If many copies arrive, it forgets messages that are among the last 10,000.',

@@ -7,15 +7,10 @@ const advance = (node: RaftNode): TestCase => ({
 const many = largeNode('leader', 5_000);
 
 const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, { calls: [call] }, [place]) => {
-  const [{ log, matchIndex, commitIndex, currentTerm, clusterSize: size }] = call!.args as [RaftNode];
+  const [{ log, matchIndex, commitIndex, clusterSize: size }] = call!.args as [RaftNode];
   const [index, should] = [ended, right].map((each) => each!.args[0].commitIndex);
   if (place !== 'node.commitIndex' || !Number.isInteger(index)) return undefined;
   const stored = [log.length, ...matchIndex.values()];
-  // Without a function that compares, this sorts them as text. Either order can be used to find the middle.
-  const asText = stored.toSorted()[Math.ceil(size / 2) - 1]!;
-  const asNumbers = stored.toSorted((a, b) => a - b)[Math.ceil(size / 2) - 1]!;
-  const fromText = log[asText - 1]?.term === currentTerm ? Math.max(commitIndex, asText) : commitIndex;
-  if (asText !== asNumbers && index === fromText) return '#sorted-as-text';
   if (index < commitIndex) return '#commit-undone';
   if (index > log.length) return undefined;
   const entry = Math.max(index, should);

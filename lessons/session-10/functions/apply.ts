@@ -92,7 +92,7 @@ export const apply: FunctionDescription = {
       if (calls.length < crowd.length || JSON.stringify(first) === JSON.stringify(last)) return undefined;
       return {
         expected: `a client that repeats its request after those of ${crowd.length} other clients should get the same outcome again`,
-        seen: "yours doesn't return it",
+        seen: "doesn't return it",
         hint: '#forgotten-client',
         about: calls.length - 3,
       };
@@ -105,10 +105,9 @@ export const apply: FunctionDescription = {
     const command = commands[Number(index)];
     if (!command) return undefined;
     if (!('clientId' in command)) return '#no-request-number';
-    // The example is as simple as it can be, so it has a pause only if that matters.
-    if (calls.slice(0, Number(index) + 1).some(({ at }) => at)) return '#forgotten-in-time';
     // The simplest example begins with request 8, so it has a request 0 only if that number matters.
     if (command.requestId === 0) return '#request-zero';
+    if (calls.slice(0, Number(index) + 1).some(({ at }) => at)) return '#forgotten-in-time';
     if (expected.calls[Number(index)]!.returned.result === 'stale_request') return '#stale-request';
     const { clientId, requestId = 0 } = command;
     const earlier = commands.slice(0, Number(index)).filter((each) => each?.requestId !== undefined);
