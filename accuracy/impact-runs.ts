@@ -36,7 +36,7 @@ await sideBySide(named.length > 0 ? named : await availableSessions(), async (se
   await workers.close();
   const file = join(lessonsPath(), sessionFolder(session), 'impact-runs.ts');
   const comment =
-    '/** The runs that "see it break" tries first for each function. Written by `npm run accuracy -- impact-runs`. */';
+    '/** The runs that the search for impact tries first for each function. Written by `npm run accuracy -- impact-runs`. */';
   await writeFile(file, `${comment}\nexport const impactRuns = ${JSON.stringify(found)};\n`);
   await execa('biome', ['format', '--write', file], { preferLocal: true });
 });

@@ -19,7 +19,7 @@ const TESTS: Readonly<Record<string, string>> = {
   repeats: 'the same bad day records the same bytes each time',
   page: 'a browser and the CLI reach the same verdicts',
   incidents: 'each incident takes a diagnosis, our fix passes, and wrong ones fail',
-  'impact-runs': 'finds the runs that "see it break" tries first, and saves them',
+  'impact-runs': 'finds the runs that the search for impact tries first, and saves them',
 };
 
 const USAGE = [

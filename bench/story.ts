@@ -1,4 +1,4 @@
-/** Measures how long "see it break" takes, compared with the session's phase in virtual time. Both start new threads. */
+/** Measures how long the search for impact takes, compared with the session's phase in virtual time. Both start new threads. */
 import { mutantsOf, nameOf } from '../accuracy/alteration.ts';
 import { readCatches } from '../accuracy/results.ts';
 import { withCode } from '../accuracy/solution.ts';

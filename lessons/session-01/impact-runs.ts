@@ -1,4 +1,4 @@
-/** The runs that "see it break" tries first for each function. Written by `npm run accuracy -- impact-runs`. */
+/** The runs that the search for impact tries first for each function. Written by `npm run accuracy -- impact-runs`. */
 export const impactRuns = {
   backoffMs: [{ id: 'growing-pauses', seed: 1 }],
   sendWithRetry: [

@@ -58,6 +58,8 @@ export interface NotStarted extends Mismatch {
 /** A function gave a wrong result when dsc called it directly. */
 export interface WrongFunction extends Mismatch {
   kind: 'wrong-function';
+  /** What `expected` and `seen` are about: `Wrong result from majorityIndex([3, 1, 2])`. */
+  title: string;
   account: CallReport;
   /** Set if the call crashed, never ended, or stopped at a breakpoint. */
   hasCrashed?: true;

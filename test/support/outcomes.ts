@@ -37,6 +37,7 @@ export const BROKEN: BrokenPromise = {
 
 export const WRONG_FUNCTION: WrongFunction = {
   kind: 'wrong-function',
+  title: 'Wrong result',
   ...MISMATCH,
   account: { facts: [], story: [] },
   blame: {

@@ -84,12 +84,12 @@ function refusedWith({ throws }: Answer): number | undefined {
 }
 
 /** Says what the call threw, if anything. */
-const thrownBy = ({ threw }: Ended) => threw && `yours throws ${threw.error}`;
+const thrownBy = ({ threw }: Ended) => threw && `throws ${threw.error}`;
 
 const wrongCount = (made: number, reported: unknown): Violation | false =>
   reported !== made && {
     expected: `sendWithRetry should report the number of attempts that it made, which is ${made}`,
-    seen: `yours reports ${reported}`,
+    seen: `reports ${reported}`,
     hint: '#wrong-count',
   };
 
@@ -97,13 +97,13 @@ const ALWAYS: Rules<[Sending]> = {
   'makes an attempt': ({ attempts, ended }) =>
     attempts.length === 0 && {
       expected: 'sendWithRetry should call attempt',
-      seen: thrownBy(ended) ?? 'yours never does',
+      seen: thrownBy(ended) ?? 'never does',
       hint: '#never-attempts',
     },
   "doesn't block the node": ({ blockedMs }) =>
     blockedMs > GRAIN_MS && {
       expected: 'while sendWithRetry waits, the node should be able to do other things',
-      seen: `yours blocks it for ${Math.round(blockedMs)} ms`,
+      seen: `blocks it for ${Math.round(blockedMs)} ms`,
       hint: '#blocks',
     },
 };
@@ -112,13 +112,13 @@ const WHEN_AN_ATTEMPT_BEGINS: Rules<[Attempt, Sending]> = {
   'is still running': ({ beganAt }, { ended }) =>
     beganAt > ended.at! && {
       expected: 'once sendWithRetry has ended, it should not call attempt again',
-      seen: `yours does, ${Math.round(beganAt - ended.at!)} ms later`,
+      seen: `does, ${Math.round(beganAt - ended.at!)} ms later`,
       hint: '#still-running',
     },
   'sends the same message': ({ number, message }, sending) =>
     Object.entries(plain(sending.message)).some(([field, value]) => message?.[field] !== value) && {
       expected: `attempt ${number} should send the same message, with the same id`,
-      seen: 'yours sends another one',
+      seen: 'sends another one',
       hint: '#changed-message',
     },
   'has paused for as long as backoffMs says': ({ number, pauseMs }, { timing }) => {
@@ -128,14 +128,14 @@ const WHEN_AN_ATTEMPT_BEGINS: Rules<[Attempt, Sending]> = {
     if (!(pauseMs < ceiling / 2 - GRAIN_MS || pauseMs > ceiling + GRAIN_MS)) return undefined;
     return {
       expected: `attempt ${number} should begin ${when}`,
-      seen: `yours begins after ${Math.round(pauseMs)} ms`,
+      seen: `begins after ${Math.round(pauseMs)} ms`,
       hint: isFirst ? '#waits-first' : { key: '#wrong-pause', values: { failures: number - 2 } },
     };
   },
   'has time left': ({ beganAt }, { deadlineMs, isClockSetBack }) =>
     beganAt > deadlineMs + GRAIN_MS && {
       expected: `no attempt should begin after the deadline of ${deadlineMs} ms`,
-      seen: `yours begins one after ${Math.round(beganAt)} ms`,
+      seen: `begins one after ${Math.round(beganAt)} ms`,
       hint: isClockSetBack ? '#wrong-clock' : '#past-the-deadline',
     },
   'waits as long as it may': ({ number, beganAt, timeoutMs }, { timing, deadlineMs, isClockSetBack }) => {
@@ -151,8 +151,8 @@ const WHEN_AN_ATTEMPT_BEGINS: Rules<[Attempt, Sending]> = {
     return {
       expected: `the timeout of attempt ${number} should be ${Math.round(rightMs)} ms (${isUsual ? 'attemptTimeoutMs' : 'the time until the deadline'})`,
       seen: Number.isFinite(timeoutMs)
-        ? `yours is ${timeoutMs < 1 ? Number(timeoutMs.toPrecision(2)) : Math.round(timeoutMs)} ms`
-        : "yours isn't a finite number",
+        ? `is ${timeoutMs < 1 ? Number(timeoutMs.toPrecision(2)) : Math.round(timeoutMs)} ms`
+        : "isn't a finite number",
       hint: Number.isFinite(timeoutMs) ? wrongLength : undefined,
     };
   },
@@ -165,7 +165,7 @@ const WHEN_AN_ATTEMPT_ENDS: Rules<[Attempt, Sending]> = {
     if (status === undefined || isPassedOn) return undefined;
     return {
       expected: `attempt ${number} was refused with a ${status}, so sendWithRetry should throw that error`,
-      seen: isLast ? (thrownBy(ended) ?? "yours doesn't") : 'yours tries again',
+      seen: isLast ? (thrownBy(ended) ?? "doesn't") : 'tries again',
       about: call,
       hint: '#retries-refusal',
     };
@@ -174,7 +174,7 @@ const WHEN_AN_ATTEMPT_ENDS: Rules<[Attempt, Sending]> = {
     !answer.throws &&
     !isLast && {
       expected: `attempt ${number} got a reply, so it should be the last`,
-      seen: 'yours tries again',
+      seen: 'tries again',
       about: call,
       hint: '#any-reply',
     },
@@ -185,8 +185,7 @@ const WHEN_AN_ATTEMPT_ENDS: Rules<[Attempt, Sending]> = {
       return wrongCount(number, attempts);
     return {
       expected: `sendWithRetry should return the reply to attempt ${number}, and the number of attempts`,
-      seen:
-        thrownBy(ended) ?? (ended.at === undefined ? 'yours waits forever' : 'yours returns something else'),
+      seen: thrownBy(ended) ?? (ended.at === undefined ? 'waits forever' : 'returns something else'),
       hint: ended.threw ? '#any-reply' : '#replied',
     };
   },
@@ -200,15 +199,15 @@ const WITHOUT_A_REPLY: Rules<[Attempt, Sending]> = {
     const expected = 'without a reply, sendWithRetry should keep trying, and finally throw DeadlinePassed';
     if (threw)
       return { expected, seen: thrownBy(ended)!, hint: threw.error === 'NoAnswer' ? '#uncaught' : undefined };
-    if (at === undefined) return { expected, seen: 'yours waits forever' };
-    return { expected, seen: 'yours returns', hint: '#made-up-reply' };
+    if (at === undefined) return { expected, seen: 'waits forever' };
+    return { expected, seen: 'returns', hint: '#made-up-reply' };
   },
   'ends by the deadline': ({ number, endedAt }, { ended, timing, deadlineMs }) => {
     if (ended.at! <= deadlineMs + 2 * GRAIN_MS) return undefined;
     const isPauseTooLong = ended.at! - endedAt > ceilingOf(number - 1, timing) + GRAIN_MS;
     return {
       expected: `sendWithRetry should end by its deadline of ${deadlineMs} ms`,
-      seen: `yours ends after ${Math.round(ended.at!)} ms`,
+      seen: `ends after ${Math.round(ended.at!)} ms`,
       hint: isPauseTooLong ? { key: '#wrong-pause', values: { failures: number - 1 } } : '#out-of-time',
     };
   },
@@ -216,13 +215,13 @@ const WITHOUT_A_REPLY: Rules<[Attempt, Sending]> = {
     endedAt + ceilingOf(number - 1, timing) / 2 > deadlineMs &&
     ended.at! > endedAt + 2 * GRAIN_MS && {
       expected: `after attempt ${number}, any pause would end past the deadline, so sendWithRetry should give up at once`,
-      seen: `yours waits for another ${Math.round(ended.at! - endedAt)} ms`,
+      seen: `waits for another ${Math.round(ended.at! - endedAt)} ms`,
       hint: '#out-of-time',
     },
   'uses the time that it has': ({ number, endedAt }, { timing, deadlineMs }) =>
     endedAt + ceilingOf(number - 1, timing) < deadlineMs - GRAIN_MS && {
       expected: `attempt ${number} failed with ${Math.round(deadlineMs - endedAt)} ms left, so sendWithRetry should try again`,
-      seen: 'yours gives up',
+      seen: 'gives up',
       hint: '#gives-up-early',
     },
 };

@@ -35,8 +35,8 @@ const returnsRandomPauses: Rule = ({ calls }, testCase) => {
     },
   });
   const odd = pauses.findIndex((pause) => !Number.isFinite(pause));
-  if (odd >= 0) return violation("yours doesn't return a finite number", undefined, odd);
-  const range = most > least ? `yours returns ${least} to ${most}` : `yours always returns ${most}`;
+  if (odd >= 0) return violation("doesn't return a finite number", undefined, odd);
+  const range = most > least ? `returns ${least} to ${most}` : `always returns ${most}`;
   if (pauses.some((pause) => pause < ceiling / 2 - ROUNDING_MS || pause > ceiling + ROUNDING_MS)) {
     if (most > timing.backoffMaxMs + ROUNDING_MS) return violation(range, '#above-the-maximum');
     const isTooWide = least > -1 && most > 2 * (least + ROUNDING_MS);
@@ -47,7 +47,7 @@ const returnsRandomPauses: Rule = ({ calls }, testCase) => {
     .map(Math.round)
     .find((pause, _, all) => all.filter((each) => each === pause).length > MAX_ALIKE);
   const hasFavorite = often !== undefined && ceiling >= 2 * MANY_PAUSES;
-  return hasFavorite && violation(`yours often returns exactly ${often}`, '#in-step');
+  return hasFavorite && violation(`often returns exactly ${often}`, '#in-step');
 };
 
 export const backoffMs: FunctionDescription = {

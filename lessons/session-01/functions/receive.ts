@@ -163,7 +163,7 @@ const FOR_EACH_ID: Rules<[Copies]> = {
     const since = `${newIds} new ids, and ${between.length - newIds} copies (${Math.max(0, copies.indexOf(other) - copies.indexOf(one) - 1)} of this one)`;
     return {
       expected: `${subject} should be handled only once${success > 0 ? ' more after it failed' : ''}`,
-      seen: 'yours also handles a later copy',
+      seen: 'also handles a later copy',
       about: other.index,
       facts: testCase === manyMessages ? { 'in between': since } : {},
       hint,
@@ -174,7 +174,7 @@ const FOR_EACH_ID: Rules<[Copies]> = {
     if (!hasWaited || testCase === manyMessages) return undefined;
     return {
       expected: `${subject} should be handled as soon as it arrives`,
-      seen: 'yours lets it wait',
+      seen: 'lets it wait',
       about: copies[0]!.index,
       hint: '#waits-its-turn',
     };
@@ -184,7 +184,7 @@ const FOR_EACH_ID: Rules<[Copies]> = {
     const isNew = handled.length === 0;
     return {
       expected: `${subject} should be handled${isNew ? '' : ' again, because handling it had failed'}`,
-      seen: isNew ? 'yours never handles it' : "yours doesn't",
+      seen: isNew ? 'never handles it' : "doesn't",
       about: copies[handled.length]!.index,
       hint: isNew ? '#false-copy' : '#remembered-failure',
     };
@@ -199,13 +199,14 @@ export const receive: FunctionDescription = {
   chapter: 'fundamentals/02-message-passing.md#duplicates',
   testCases: orRarely<TestCase>([sameId, refusedMeanwhile], withCopies),
   largest: manyMessages,
+  hasOpenResultType: true,
   rules: {
     'looks only at the id': ({ fakes }, testCase) =>
       testCase === sameId &&
       fakes.length > 1 &&
       fakes[1]!.begun > 2 && {
         expected: 'only the first message with the id "m1" should be handled',
-        seen: 'yours also handles one that has this id, but another sender or content',
+        seen: 'also handles one that has this id, but another sender or content',
         about: fakes[1],
         hint: '#more-than-the-id',
       },

@@ -130,7 +130,7 @@ export const sendWithRetry: FunctionDescription = {
     'decides by the pause that it drew': ({ fakes }) =>
       fakes.filter(({ args }) => args[0]?.to === 'node4').length === IN_A_HURRY && {
         expected: 'with 897 ms left and pauses of 500 to 1000 ms, most messages should get a second attempt',
-        seen: `none of your ${IN_A_HURRY} does`,
+        seen: `gives up on all ${IN_A_HURRY} after one attempt`,
         about: IN_VAIN,
         hint: '#longest-pause',
       },

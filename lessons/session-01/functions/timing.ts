@@ -33,7 +33,7 @@ export const leavesTimingAlone: Rule = ({ calls }, testCase) => {
   return (
     changed && {
       expected: `timing.${changed} should still be ${given[changed]} afterward`,
-      seen: `yours changes it to ${Math.round(now[changed])}`,
+      seen: `changes it to ${Math.round(now[changed])}`,
       about: index,
       hint: '#changed-timing',
     }

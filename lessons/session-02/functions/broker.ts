@@ -29,7 +29,7 @@ const rules: Rules = {
       if (last.at >= fullAt)
         return {
           expected: `${name} should pass on the error of sync if the disk is full`,
-          seen: 'yours returns as if all were well',
+          seen: 'returns as if all were well',
           about: index,
           hint: fakes.some(({ name, at }) => name === 'sync' && at >= last.at)
             ? '#full-disk'
@@ -38,7 +38,7 @@ const rules: Rules = {
       if (at! < last.at + syncMs - 0.1)
         return {
           expected: `${name} should return once the task is on disk, which takes ${syncMs} ms`,
-          seen: `yours returns after ${Math.round(at! - began!)} ms`,
+          seen: `returns after ${Math.round(at! - began!)} ms`,
           about: index,
           hint: at! - began! > 1 ? '#impatient' : '#not-on-disk',
         };
@@ -55,7 +55,7 @@ const rules: Rules = {
       if (excess > CLOCK_GRAIN_MS)
         return {
           expected: `lease should return the time when "${lease.id}" really ends`,
-          seen: `yours returns a time that's ${Math.round(excess)} ms later`,
+          seen: `returns a time that's ${Math.round(excess)} ms later`,
           about: index,
           hint: '#later-expiry',
         };

@@ -49,7 +49,7 @@ export const complete: FunctionDescription = {
       testCase === extendsAfterward &&
       calls[3]!.returned?.status === 'completed' && {
         expected: 'complete should end the lease "a:1"',
-        seen: 'in yours, it can still be extended',
+        seen: 'keeps it, so it can still be extended',
         about: 3,
         hint: '#lease-goes-on',
       },
@@ -57,7 +57,7 @@ export const complete: FunctionDescription = {
       testCase === repeatsLate &&
       calls[4]!.returned?.task?.id === 'a' && {
         expected: 'complete should end the lease "a:1"',
-        seen: 'in yours, it runs out, and the completed task is given out again',
+        seen: 'lets it run out, so the completed task is given out again',
         about: 4,
         hint: '#lease-goes-on',
       },
@@ -65,7 +65,7 @@ export const complete: FunctionDescription = {
       testCase === reportsTwice &&
       calls.at(-1)!.returned.at(-1).result === 'second' && {
         expected: 'a completed task should keep its result if complete is called again',
-        seen: 'yours replaces it',
+        seen: 'replaces it',
         hint: '#replaced-result',
       },
   },

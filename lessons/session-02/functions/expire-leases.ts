@@ -57,7 +57,7 @@ export const expireLeases: FunctionDescription = {
       if (testCase !== overtaken || !first || first === 'a:1') return undefined;
       return {
         expected: 'lease("w1") should return the lease that it granted, "a:1"',
-        seen: `yours returns "${first}"`,
+        seen: `returns "${first}"`,
         about: 1,
         hint: '#overtaken-lease',
       };

@@ -49,6 +49,7 @@ export const replay: FunctionDescription = {
   testCases: records.map((all) => ({
     calls: [{ of: 'workqueue/journal', name: 'replay', args: [possible(all), RESTARTED_AT] }],
   })),
+  hasOpenResultType: true,
   hintFor: (_seen, _expected, _testCase, path) => {
     if (path.at(-1) === 'leases') return '#every-lease-counts';
     if (path.at(-1) === 'retries') return '#crash-is-no-failure';

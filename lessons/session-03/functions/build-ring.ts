@@ -25,7 +25,7 @@ export const buildRing: FunctionDescription = {
       if (next < 0) return undefined;
       return {
         expected: 'buildRing should return the points in the order of their hashes',
-        seen: `in yours, ${hashes[next - 1]} comes before ${hashes[next]}`,
+        seen: `puts ${hashes[next - 1]} before ${hashes[next]}`,
         hint: '#unsorted',
       };
     },

@@ -39,7 +39,7 @@ export const ownersOf: FunctionDescription = {
       if (after === before) return undefined;
       return {
         expected: 'ownersOf should leave the ring as it is, because its caller still needs it',
-        seen: `yours changes the number of its points from ${before} to ${after}`,
+        seen: `changes the number of its points from ${before} to ${after}`,
         hint: '#changed-ring',
       };
     },

@@ -40,7 +40,7 @@ export const read: FunctionDescription = {
       if (returned?.value !== UNSYNCED || !isBefore(at!, DISK_MS)) return undefined;
       return {
         expected: "read shouldn't return a write that isn't on disk yet, because a crash can still undo it",
-        seen: 'yours does',
+        seen: 'does',
         hint: '#unsynced-read',
       };
     },

@@ -83,7 +83,7 @@ function writeOf(outcome: CallResults, testCase: TestCase): Write {
 }
 
 const describeHeld = ({ held, holdsNew }: Write) =>
-  held ? `yours holds ${holdsNew ? 'the new write' : 'a third entry'}` : 'yours holds nothing';
+  held ? `holds ${holdsNew ? 'the new write' : 'a third entry'}` : 'holds nothing';
 
 /**
  * A 503 promises that nothing happened. After a 504, the write may or may not have happened, but there must be no
@@ -95,13 +95,13 @@ const FOR_A_SINGLE_WRITE: Rules<[Write]> = {
     isSent && {
       expected:
         'a 503 promises that nothing happened, so write should throw it only before it tells any owner',
-      seen: 'yours throws it afterward',
+      seen: 'throws it afterward',
       hint: startsOver ? '#starts-over' : isRefusable ? '#ask-first' : '#which-status',
     },
   'waits for the owners that respond': ({ isHasty }) =>
     isHasty && {
       expected: 'in mode ap, write should wait until every owner that responds has confirmed it',
-      seen: 'yours returns earlier',
+      seen: 'returns earlier',
       hint: '#hasty-write',
     },
   'keeps the write after a 200': (write) =>
@@ -159,7 +159,7 @@ export const write: FunctionDescription = {
       if (new Set(versions).size === versions.length) return undefined;
       return {
         expected: 'two writes at the same time should get different versions',
-        seen: `both of yours get version ${versions[0]}`,
+        seen: `gives both version ${versions[0]}`,
         hint: '#same-version',
       };
     },

@@ -99,12 +99,12 @@ export const observeTerm: FunctionDescription = {
       if (observedAt === CANDIDATE_AT_MS)
         return {
           expected: `the node is a candidate when it hears of term ${calls[1]!.args[0]}, and without a leader, it should stand again`,
-          seen: 'yours never does',
+          seen: 'never does',
           hint: '#election-timer',
         };
       return {
         expected: `if its leader is silent, a follower should start an election by ${ELECTION_BY_MS - 1} ms, whatever terms it hears of`,
-        seen: "yours doesn't",
+        seen: "doesn't",
         hint: '#election-timer',
       };
     },

@@ -102,7 +102,7 @@ const rules: Rules = {
     if (left === sent.length) return undefined;
     return {
       expected: 'takeOver should leave part as it is, because its caller still needs it',
-      seen: `in yours, ${left} of ${sent.length} entries are left`,
+      seen: `leaves ${left} of its ${sent.length} entries`,
       about: 0,
       hint: '#changed-part',
     };
@@ -113,7 +113,7 @@ const rules: Rules = {
     if (calls[0]!.returned !== true || !isIncomplete || !fits(testCase)) return undefined;
     return {
       expected: `takeOver should return {true|True} only if the log reaches entry ${sent.at(-1)!.index}`,
-      seen: `in yours, it ends at entry ${kept}`,
+      seen: `returns {true|True} with a log that ends at entry ${kept}`,
       about: 0,
       hint: '#missing-entries',
     };
@@ -129,14 +129,14 @@ const rules: Rules = {
     if (throws)
       return {
         expected: "takeOver shouldn't return {true|True} if the disk is full",
-        seen: 'yours does',
+        seen: 'does',
         about: early,
         hint: '#full-disk',
       };
     const waitedMs = calls[early]!.at! - testCase.calls[early]!.at!;
     return {
       expected: 'takeOver should return {true|True} only once the entries are on disk',
-      seen: `yours returns after ${Math.round(waitedMs)} ms, before that`,
+      seen: `returns after ${Math.round(waitedMs)} ms, before that`,
       about: early,
       hint: waitedMs > 1 ? '#impatient' : early > 0 ? '#known-entries' : '#not-on-disk',
     };

@@ -15,6 +15,7 @@ import {
   resultsOf,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
+import { count } from '../../shared/count.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 import { change, isBefore } from '../../store/scenes.ts';
 import { ENTRY, GRACE_MS, MANY, WRITE } from './inputs.ts';
@@ -112,7 +113,7 @@ const FOR_EACH_WRITE: Rules<[Write]> = {
     // Writes can take turns on the disk.
     at! - index > count * takes.store + takes.isSafe + GRACE_MS && {
       expected: 'write should return once its own entry is safe, even if other writes are waiting',
-      seen: `yours returns ${Math.round(at! - index - takes.store - takes.isSafe)} ms later`,
+      seen: `returns ${Math.round(at! - index - takes.store - takes.isSafe)} ms later`,
       about: index,
       hint: count > 1 ? '#writes-wait' : undefined,
     },
@@ -125,9 +126,7 @@ const FOR_EACH_WRITE: Rules<[Write]> = {
     if (!returned || !skipped) return undefined;
     return {
       expected: `write should call ${skipped} and wait for it`,
-      seen: called.get(skipped)?.[index]
-        ? 'yours returns without waiting'
-        : 'yours returns without calling it',
+      seen: called.get(skipped)?.[index] ? 'returns without waiting' : 'returns without calling it',
       about: index,
       hint: STEPS[skipped],
     };
@@ -140,7 +139,7 @@ const rules: Rules = {
     if (appended === calls.length) return undefined;
     return {
       expected: 'each write should append an entry of its own',
-      seen: `in yours, there are ${calls.length} calls of write and ${appended} of append`,
+      seen: `appends ${count(appended, 'time')} for ${count(calls.length, 'write')}`,
       hint: appended > 0 && appended < calls.length ? '#shared-entry' : undefined,
     };
   },
@@ -150,7 +149,7 @@ const rules: Rules = {
     const lastAt = (step: string) => fakes.findLast(({ name }) => name === step)?.at ?? -1;
     const missing = Object.keys(STEPS).find((step) => lastAt(step) < lastAt('append'));
     return missing
-      ? { expected: `write should call ${missing}`, seen: "yours doesn't", hint: STEPS[missing] }
+      ? { expected: `write should call ${missing}`, seen: "doesn't", hint: STEPS[missing] }
       : undefined;
   },
 };

@@ -27,7 +27,7 @@ export const eventual: FunctionDescription = {
       return (
         call && {
           expected: "eventual shouldn't ask any other node",
-          seen: `yours calls ${call.name}`,
+          seen: `calls ${call.name}`,
           about: call,
           hint: '#own-copy',
         }

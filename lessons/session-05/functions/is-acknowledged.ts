@@ -20,7 +20,7 @@ const rules: Rules = {
     if (!other) return undefined;
     return {
       expected: `isAcknowledged should ask about entry ${index}`,
-      seen: `yours asks about ${other.args[0]}`,
+      seen: `asks about ${other.args[0]}`,
       hint: '#wrong-index',
     };
   },
@@ -31,7 +31,7 @@ const rules: Rules = {
     if (ack !== 'majority' || !isLate) return undefined;
     return {
       expected: 'for "majority", isAcknowledged should return as soon as isOnMajority does',
-      seen: 'yours waits longer',
+      seen: 'waits longer',
       hint: '#waits-for-more',
     };
   },
@@ -39,7 +39,7 @@ const rules: Rules = {
     if (calls[0]!.args[2] !== 'one' || ended!.at! < 1) return undefined;
     return {
       expected: 'for "one", isAcknowledged should return at once',
-      seen: 'yours waits for other nodes',
+      seen: 'waits for other nodes',
       hint: '#one-has-it',
     };
   },

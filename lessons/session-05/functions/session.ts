@@ -35,7 +35,7 @@ const rules: Rules = {
     if (!tardy) return undefined;
     return {
       expected: `session should return as soon as this node has applied entry ${tardy.args[1]}, its token`,
-      seen: 'yours waits longer',
+      seen: 'waits longer',
       about: testCase.calls.indexOf(tardy),
       hint: '#wrong-token',
     };
@@ -49,7 +49,7 @@ const rules: Rules = {
     if (!(longest > settings.sessionWaitMs + GRACE_MS)) return undefined;
     return {
       expected: `session should leave a read to the leader after ${settings.sessionWaitMs} ms`,
-      seen: `yours waits for ${Math.round(longest)} ms`,
+      seen: `waits for ${Math.round(longest)} ms`,
       about: waited.indexOf(longest),
       hint: hintForUnit(outcome) ?? '#waits-too-long',
     };

@@ -94,7 +94,7 @@ export const strong: FunctionDescription = {
       if (leadershipOf(testCase).length === 0)
         return {
           expected: "strong should return undefined on a node that doesn't lead",
-          seen: 'yours returns a value',
+          seen: 'returns a value',
           about,
           hint: '#not-the-leader',
         };
@@ -103,7 +103,7 @@ export const strong: FunctionDescription = {
       );
       return {
         expected: 'for each read, strong should call confirm and wait for its result',
-        seen: `yours returns a value without ${hasAsked ? 'waiting' : 'calling it for this read'}`,
+        seen: `returns a value without ${hasAsked ? 'waiting' : 'calling it for this read'}`,
         about,
         hint: hasAsked ? '#ignored-confirmation' : '#not-confirmed',
       };

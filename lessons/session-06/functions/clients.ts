@@ -50,7 +50,7 @@ export const staysSilent: Rule = ({ calls }, testCase) => {
   return (
     reset && {
       expected: `${reset.of}.silentMs() should keep counting, because no ping has arrived`,
-      seen: 'yours resets it',
+      seen: 'resets it',
       hint: '#silence-reset',
     }
   );

@@ -21,7 +21,7 @@ export const onPing: FunctionDescription = {
     'notes the ping': ({ calls }) => {
       const silentMs = Math.round(calls.at(-1)!.returned);
       const expected = '5 ms after onPing(bob1), bob1.silentMs() should be 5';
-      return silentMs !== 5 && { expected, seen: `yours is ${silentMs}`, hint: '#ping-not-noted' };
+      return silentMs !== 5 && { expected, seen: `is ${silentMs}`, hint: '#ping-not-noted' };
     },
   },
   view: ({ fakes }) => ({

@@ -110,7 +110,7 @@ const FOR_EACH_MEMBER: Rules<[ReturnType<typeof deliveriesIn>[number]]> = {
     waiting > LIMIT &&
     givenUpIn === undefined && {
       expected: `publish should give up on ${member}, which has ${waiting} bytes waiting (the limit is ${LIMIT})`,
-      seen: "yours doesn't",
+      seen: "doesn't",
       hint: isAfterSlow ? '#after-slow-reader' : '#slow-reader',
       ...where,
     },
@@ -118,7 +118,7 @@ const FOR_EACH_MEMBER: Rules<[ReturnType<typeof deliveriesIn>[number]]> = {
     waiting <= LIMIT &&
     givenUpIn! <= where.about && {
       expected: `publish should keep ${member}, which has ${waiting} bytes waiting (the limit is ${LIMIT})`,
-      seen: 'yours gives up on it',
+      seen: 'gives up on it',
       hint: '#keeps-up',
       ...where,
     },
@@ -127,7 +127,7 @@ const FOR_EACH_MEMBER: Rules<[ReturnType<typeof deliveriesIn>[number]]> = {
     waiting <= LIMIT &&
     sent !== 1 && {
       expected: `publish should send ${member} ${news}`,
-      seen: sent === 0 ? "yours doesn't" : `yours sends it ${sent} times`,
+      seen: sent === 0 ? "doesn't" : `sends it ${sent} times`,
       hint: sent > 0 ? undefined : isAfterSlow ? '#after-slow-reader' : '#member-left-out',
       ...where,
     },

@@ -57,7 +57,7 @@ const FOR_EACH_CONNECTION: Rules<[ReturnType<typeof looksIn>[number]]> = {
     !canWait &&
     !givenUp && {
       expected: `sweep should give up on ${silence}`,
-      seen: "yours doesn't",
+      seen: "doesn't",
       hint: '#dead-client',
       ...where,
     },
@@ -65,14 +65,14 @@ const FOR_EACH_CONNECTION: Rules<[ReturnType<typeof looksIn>[number]]> = {
     !isDead &&
     givenUp?.begun === where.about + 1 && {
       expected: `sweep should keep ${silence}`,
-      seen: 'yours gives up on it',
+      seen: 'gives up on it',
       hint: '#living-client',
       ...where,
     },
   'sends it nothing': ({ window, sent, where }) =>
     sent && {
       expected: 'sweep should send nothing',
-      seen: `yours sends ${window} ${sent.args[0]}`,
+      seen: `sends ${window} ${sent.args[0]}`,
       hint: '#sweep-sends',
       ...where,
     },

@@ -59,7 +59,7 @@ const releasesWhatIsDue: Rule = ({ calls }, testCase) => {
     if (!isDeepStrictEqual(released, due)) {
       return {
         expected: `when message ${sequenceNumber} arrives, accept should release ${inWords(due)}`,
-        seen: `yours releases ${inWords(released)}`,
+        seen: `releases ${inWords(released)}`,
         hint: hintFor(last, due, released),
         about,
       };

@@ -206,7 +206,7 @@ const FOR_EACH_JOIN: Rules<[ReturnType<typeof joinsIn>[number]]> = {
     const empty = isRead && !call && history!.messages.length === 0 ? ', even with no messages' : '';
     return {
       expected: `catchUp should call ${isRead ? 'sendHistory' : 'readHistory'} for ${window} right away${empty}`,
-      seen: call ? `yours waits for ${Math.round(call.at - dueAt)} ms` : 'yours never calls it',
+      seen: call ? `waits for ${Math.round(call.at - dueAt)} ms` : 'never calls it',
       hint: '#no-history',
       about,
     };
@@ -215,20 +215,20 @@ const FOR_EACH_JOIN: Rules<[ReturnType<typeof joinsIn>[number]]> = {
     !isMember &&
     !(registered && registered.at < begin + MOMENT_MS) && {
       expected: 'catchUp should call register before it waits for the history',
-      seen: registered ? 'yours calls it afterward' : "yours doesn't",
+      seen: registered ? 'calls it afterward' : "doesn't",
       hint: '#registers-late',
       about,
     },
   'sends the history as it was read, once': ({ history, sent: [sent, again] }) => {
     if (again)
-      return { expected: 'catchUp should send the history once', seen: 'yours sends it again', about: again };
+      return { expected: 'catchUp should send the history once', seen: 'sends it again', about: again };
     if (!history || isDeepStrictEqual(sent!.args[0], history)) return undefined;
     const [should, numbers] = [numbersIn(history), numbersIn(sent!.args[0])];
     const changed = history.messages.find((each, n) => !isDeepStrictEqual(each, sent!.args[0].messages[n]));
     const what = changed ? `message ${changed.sequenceNumber}` : 'its sequenceNumber';
     return {
       expected: `catchUp should send the history as it was read (messages: ${should})`,
-      seen: should === numbers ? `yours changes ${what}` : `yours sends ${numbers}`,
+      seen: should === numbers ? `changes ${what}` : `sends ${numbers}`,
       hint: '#history-changed',
       about: sent,
     };
@@ -238,7 +238,7 @@ const FOR_EACH_JOIN: Rules<[ReturnType<typeof joinsIn>[number]]> = {
     error &&
     !(threw && (threw.code === 'room_unavailable') === (error.$ === 'new')) && {
       expected: 'catchUp should pass on the error from readHistory',
-      seen: threw ? 'yours throws another one' : at === undefined ? 'yours waits forever' : 'yours returns',
+      seen: threw ? 'throws another one' : at === undefined ? 'waits forever' : 'returns',
       hint: '#error-not-passed-on',
       about,
     },
@@ -249,8 +249,8 @@ const FOR_EACH_JOIN: Rules<[ReturnType<typeof joinsIn>[number]]> = {
       expected: `catchUp should return once the history has been sent, after ${end - begin} ms`,
       seen:
         at === undefined
-          ? 'yours waits forever'
-          : `yours ${threw ? 'throws' : 'returns'} after ${Math.round(at - begin)} ms`,
+          ? 'waits forever'
+          : `${threw ? 'throws' : 'returns'} after ${Math.round(at - begin)} ms`,
       hint: at! < end - MOMENT_MS ? '#ends-early' : undefined,
       about,
     },
@@ -259,7 +259,7 @@ const FOR_EACH_JOIN: Rules<[ReturnType<typeof joinsIn>[number]]> = {
     return (
       early && {
         expected: `${early.text} should wait until ${window} has the history`,
-        seen: 'yours lets it through before that',
+        seen: 'lets it through before that',
         hint: hasFailed ? '#released-twice' : '#not-held',
         about: early.got,
       }
@@ -273,7 +273,7 @@ const FOR_EACH_JOIN: Rules<[ReturnType<typeof joinsIn>[number]]> = {
     return (
       wrong && {
         expected: `${reason}, so ${wrong.text} should ${wrong.got ? 'be dropped' : `reach ${window}`}`,
-        seen: wrong.got ? 'yours sends it' : 'yours never sends it',
+        seen: wrong.got ? 'sends it' : 'never sends it',
         hint: history ? '#wrong-release' : '#not-released',
         about: wrong.got,
       }

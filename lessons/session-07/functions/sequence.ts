@@ -142,7 +142,7 @@ const knowsEachDraft: Rule = ({ calls }, testCase) => {
     const [isRepeated, number] = [other.key === key, other.got.sequenceNumber];
     return {
       expected: `a ${isRepeated ? `repeated draft should get message ${number} again` : 'new draft should get a new message'}`,
-      seen: `yours ${isRepeated ? `creates another one, number ${got.sequenceNumber}` : "returns an earlier draft's"}`,
+      seen: `${isRepeated ? `creates another one, number ${got.sequenceNumber}` : "returns an earlier draft's"}`,
       facts: { earlier: other.draft },
       hint: isRepeated ? '#repeated-draft' : '#new-draft',
       about,
@@ -173,7 +173,7 @@ const rules: Rules = {
     if (!writeOf(testCase).throws || !refusal) return undefined;
     return {
       expected: 'if the disk is full, sequence should throw an error that clients see as "internal"',
-      seen: `yours throws "${refusal.code}"`,
+      seen: `throws "${refusal.code}"`,
       hint: '#error-changed',
     };
   },
@@ -184,11 +184,11 @@ const rules: Rules = {
     if (calls[about]!.at === undefined)
       return {
         expected,
-        seen: 'yours waits forever',
+        seen: 'waits forever',
         hint: about > 0 ? '#stuck-after-error' : undefined,
         about,
       };
-    return { expected, seen: 'yours returns', hint: '#not-on-disk', about };
+    return { expected, seen: 'returns', hint: '#not-on-disk', about };
   },
   'returns only what is on disk': (outcome, testCase) => {
     const written = timesOnDisk(outcome, Number(writeOf(testCase).after));
@@ -199,9 +199,10 @@ const rules: Rules = {
     if (about < 0) return undefined;
     const { returned, at } = outcome.calls[about]!;
     const earlyMs = Math.round(written.get(returned.id)! - at!);
+    const isRepeat = outcome.calls.slice(0, about).some((each) => each.returned?.id === returned.id);
     return {
-      expected: `sequence should return once message ${returned.sequenceNumber} is on disk`,
-      seen: `yours returns ${Number.isFinite(earlyMs) ? `${earlyMs} ms before that` : 'without syncing it'}`,
+      expected: `${isRepeat ? 'even for a repeated draft, ' : ''}sequence should return once message ${returned.sequenceNumber} is on disk`,
+      seen: `returns ${Number.isFinite(earlyMs) ? `${earlyMs} ms before that` : 'without syncing it'}`,
       hint: '#not-on-disk',
       about,
     };

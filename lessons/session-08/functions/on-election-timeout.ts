@@ -20,7 +20,7 @@ const rules: Rules = {
   'sends whole messages': ({ calls: [ended] }) =>
     ended!.args.at(-1).send.some((each: any) => !each?.to || !each.data) && {
       expected: 'each item in effects.send should be a message, with a term, a sender, a receiver, and data',
-      seen: 'yours has one without a receiver or without data',
+      seen: 'has one without a receiver or without data',
       about: 0,
     },
   "doesn't ask for pre-votes": ({ calls: [ended] }, testCase) => {
@@ -31,8 +31,8 @@ const rules: Rules = {
       (send.some(isPreVote) || (send.length > 0 && isInOldTerm)) && {
         expected: 'onElectionTimeout should enter the next term before it asks the others',
         seen: send.some(isPreVote)
-          ? 'yours asks for pre-votes, which belongs in a function of its own'
-          : 'yours asks while it is still in the old one',
+          ? 'asks for pre-votes, which belongs in a function of its own'
+          : 'asks while it is still in the old one',
         hint: send.some(isPreVote) ? '#pre-vote' : '#same-term',
         about: 0,
       }
@@ -52,7 +52,7 @@ const rules: Rules = {
       send.length === 0 ? 'sends nothing' : `sends ${count(send.length, 'request')} in term ${send[0].term}`;
     return {
       expected: `timeout ${about + 1} in a row should start an election in a new term, like the first`,
-      seen: `yours ${what}${resetElectionTimer ? '' : ", and doesn't restart the timer"}`,
+      seen: `${what}${resetElectionTimer ? '' : ", and doesn't restart the timer"}`,
       hint: '#no-election',
       about,
     };

@@ -43,7 +43,7 @@ export const onRequestVoteResponse: FunctionDescription = {
       const what = sent?.data?.entries ? 'becomes the leader' : 'asks for votes again';
       return {
         expected: 'a candidate that has only gotten refusals should go on waiting',
-        seen: `yours ${sent ? what : 'restarts its election timer'}`,
+        seen: `${sent ? what : 'restarts its election timer'}`,
         hint: sent?.data?.entries ? '#refusal-counted' : '#refusal-ends-election',
         about,
       };

@@ -65,7 +65,7 @@ export const onRequestVote: FunctionDescription = {
       calls.every(({ returned }) => returned?.voteGranted) && {
         expected:
           'a node should refuse a second candidate in the same term, no matter how much later it asks',
-        seen: 'yours votes for both',
+        seen: 'votes for both',
         hint: '#second-vote',
       },
   },

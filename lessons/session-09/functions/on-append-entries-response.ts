@@ -89,7 +89,7 @@ const sendsNoEcho: Rule = ({ calls: [ended] }, { calls: [call] }) => {
   if (!isCurrent || !hasNoNews || !effects.send.some(({ to }: any) => to === from)) return undefined;
   return {
     expected: `onAppendEntriesResponse should send nothing to ${from}, which already has every entry`,
-    seen: 'yours sends another heartbeat',
+    seen: 'sends another heartbeat',
     hint: '#endless-heartbeats',
   };
 };

@@ -126,7 +126,7 @@ const sentAgain = followerAndLeader.map(({ node, log }): TestCase => {
 const hasOnlyEntries: Rule = ({ calls: [ended] }) =>
   ended!.args[0].log.some(Array.isArray) && {
     expected: 'each item in node.log should be an entry',
-    seen: 'in yours, one is a list',
+    seen: 'has an item that is a list',
     facts: { 'your log': ended!.args[0].log },
     hint: '#list-in-log',
   };
@@ -143,7 +143,7 @@ const keepsWhatMatches: Rule = ({ calls: [ended] }, { given }) => {
   return (
     again && {
       expected: `entry ${again.index} of term ${again.term}, which is already in node.log, should stay there`,
-      seen: 'yours removes it and adds it again, so a crash in between could lose it',
+      seen: 'removes it and adds it again, so a crash in between could lose it',
       hint: '#added-again',
     }
   );

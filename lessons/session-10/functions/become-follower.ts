@@ -22,7 +22,7 @@ export const becomeFollower: FunctionDescription = {
       if (known.length >= (call!.args[0] as RaftNode).reads.length) return undefined;
       return {
         expected: 'becomeFollower should keep the reads in node.reads, so that confirmReads can refuse them',
-        seen: 'yours drops them, so nobody tells the clients',
+        seen: 'drops them, so nobody tells the clients',
         hint: '#reads-dropped',
       };
     },

@@ -29,7 +29,7 @@ const rules: Rules = {
       return undefined;
     return {
       expected: `the refusal of read ${earlier.id} should stay in effects.reads`,
-      seen: 'yours removes it',
+      seen: 'removes it',
       hint: '#effects-replaced',
     };
   },
@@ -49,7 +49,7 @@ const rules: Rules = {
       const isLost = should === 'keep' && !did.includes('confirm');
       return {
         expected: `confirmReads should ${should} read ${read.id}, because ${why}`,
-        seen: `yours ${did.map((fate) => `${fate}s it`).join(' and ') || 'drops it'}`,
+        seen: `${did.map((fate) => `${fate}s it`).join(' and ') || 'drops it'}`,
         hint: did.length > 1 ? '#read-stays' : isLost ? '#read-forgotten' : hint,
       };
     }

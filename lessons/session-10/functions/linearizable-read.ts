@@ -42,7 +42,7 @@ const ON_A_FOLLOWER: Rules<[Read]> = {
   'refuses the read': ({ isRefused }) =>
     !isRefused && {
       expected: 'a node that does not lead should add the read to effects.reads, as not confirmed',
-      seen: "yours doesn't",
+      seen: "doesn't",
       hint: '#read-not-refused',
     },
 };
@@ -54,7 +54,7 @@ const ON_A_LEADER: Rules<[Read]> = {
     if (receivers.size === 0 || !left) return undefined;
     return {
       expected: 'linearizableRead should ask all peers, because some of them may be down',
-      seen: `yours leaves out ${left}`,
+      seen: `leaves out ${left}`,
       hint: '#peer-left-out',
     };
   },
@@ -65,7 +65,7 @@ const FOR_AN_ACCEPTED_READ: Rules<[Read]> = {
   'lets it wait': ({ waiting, isConfirmed }) =>
     !waiting && {
       expected: 'on a leader, the read should wait in node.reads',
-      seen: isConfirmed ? 'yours confirms it at once' : "yours doesn't put it there",
+      seen: isConfirmed ? 'confirms it at once' : "doesn't put it there",
       hint: isConfirmed ? '#read-not-waiting' : undefined,
     },
   'keeps the other reads': ({ before, after, effects }) => {
@@ -74,20 +74,20 @@ const FOR_AN_ACCEPTED_READ: Rules<[Read]> = {
     if (!dropped) return undefined;
     return {
       expected: 'the reads that are already waiting should stay in node.reads',
-      seen: `yours drops read ${dropped.id}, and keeps ${after.reads.length} of ${before.reads.length + 1}`,
+      seen: `drops read ${dropped.id}, and keeps ${after.reads.length} of ${before.reads.length + 1}`,
       hint: '#other-read-dropped',
     };
   },
   'waits for everything that may be committed': ({ before: { commitIndex, firstIndexOfTerm }, waiting }) =>
     waiting!.readIndex < Math.max(commitIndex, firstIndexOfTerm - 1) && {
       expected: `the read's readIndex should be ${Math.max(commitIndex, firstIndexOfTerm)}`,
-      seen: `yours is ${waiting!.readIndex}`,
+      seen: `is ${waiting!.readIndex}`,
       hint: commitIndex < firstIndexOfTerm ? '#wrong-read-index' : '#committed-not-seen',
     },
   'waits for a new round': ({ before, after, waiting }) =>
     !(waiting!.round > before.round && after.round >= waiting!.round) && {
       expected: `the read should wait for round ${before.round + 1}, which is new`,
-      seen: `yours waits for round ${waiting!.round}, and node.round is ${after.round}`,
+      seen: `waits for round ${waiting!.round}, and node.round is ${after.round}`,
       hint: '#old-round',
     },
 };

@@ -17,6 +17,7 @@ import { startFailures } from '../session/start-failures.ts';
 import { ReplayScreen } from '../top/replay-screen.ts';
 import { fittedTimeline, historyBlock } from '../verify/broken-promise.ts';
 import { plainPage } from '../verify/verdict-text.ts';
+import { wrongFunction } from '../verify/wrong-function.ts';
 
 /** `dsc replay`: shows a check from a recorded run, step by step in a terminal and all at once elsewhere. */
 export async function run(options: OptionsOf<'replay'>, context: Context): Promise<ExitCode> {
@@ -126,7 +127,7 @@ function outcomeLines(outcome: Outcome, context: Context): string[] {
     case 'not-started':
       return startFailures(outcome.nodes, plainPage(context));
     case 'wrong-function':
-      return [row('Expected', outcome.expected, context), row('Seen', outcome.seen, context), ...evidence];
+      return wrongFunction(outcome, [], Infinity, context);
     case 'broken':
       return [
         row('Expected', outcome.expected, context),

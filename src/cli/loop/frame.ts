@@ -6,19 +6,16 @@ import { firstToExplain, subjectOf } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
 import { renderError } from '../output/error.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
-import { heightOf, stacked } from '../output/rows.ts';
+import { FOLD, heightOf, stacked } from '../output/rows.ts';
 import type { Activity } from './after-pass.ts';
 import { impactPage, impactSentence } from './impact-text.ts';
 import { keysOf } from './keys.ts';
 import { successLine, verdictLines } from './pages.ts';
-import type { Judged, LoopState } from './state.ts';
+import type { Judged, LoopState, View } from './state.ts';
 import type { Frame } from './terminal.ts';
 
-/** Reserve three lines for the bug's impact, so that the screen doesn't jump when it's found. */
-const IMPACT_LINES = 3;
-
 export function frameOf(state: LoopState, context: Context): Frame {
-  const { judged, previous, activity, page, error, busy } = state.view;
+  const { judged, previous, activity, page, error, busy, impact, link } = state.view;
   const shown = judged ?? previous;
   const place = [
     incidentOf(state.target.track) === FINALE ? 'Finale' : `Session ${state.target.lesson.number}`,
@@ -26,13 +23,15 @@ export function frameOf(state: LoopState, context: Context): Frame {
     activity && `step ${activity.at + 1} of ${activity.steps.length}`,
   ];
   const first = shown && firstToExplain(shown.result.results);
-  const endsWithVerdict = first?.outcome.kind === (first?.stage ? 'to-build' : 'broken');
+  const endsWithTimeline = first?.outcome.kind === 'broken' && !first.stage;
+  const sentence = !page && impact && impactSentence(impact, context);
   const title = state.target.track.kind === 'on-call' ? 'On call' : titleOf(state.target);
   return {
     title: `${place.filter(Boolean).join(', ')} · ${title}`,
     body: (room) => bodyOf(state, room, context),
-    fromEnd: page ? page.content.name === 'impact' : Boolean(error || activity || endsWithVerdict),
+    fromEnd: page ? page.content.name === 'impact' : Boolean(error || link || activity || endsWithTimeline),
     busy,
+    notice: sentence ? `${sentence} Press s to watch.` : undefined,
     keys: keysOf(state).map(({ name, does }) => [name, does]),
   };
 }
@@ -44,17 +43,21 @@ function bodyOf(state: LoopState, room: number, context: Context): string[] {
   const text = (sentence: string) => paragraph('', sentence, width);
   if (page) return page.content.name === 'impact' && impact ? impactPage(impact, room, context) : page.lines;
   const top = judged
-    ? verdictLines(judged, options, room - (impact ? IMPACT_LINES : 0), context)
+    ? verdictLines(judged, options, room, context)
     : linesWhileChecking(state, room, context);
   return stacked(
-    top,
-    impact ? impactSentence(impact, context) : [],
+    activity ? summaryOfPass(top, view) : top,
     activity ? [stepsLine(activity, context)] : [],
     activity ? [paint.bold(activity.title), ...activity.lines(context)] : [],
     ...[...new Set([...lastingNotes, ...notes])].map((note) => [paint.yellow(text(note))]),
     link ? [text(link)] : [],
     error ? [renderError(error, { paint, width, cwd, verbose, json: false })] : [],
   );
+}
+
+/** It's shown with one step only. Its first line stays in view. */
+function summaryOfPass([title = '', ...facts]: readonly string[], { hasMovedOn }: View): string[] {
+  return hasMovedOn ? [] : [title, FOLD, ...stacked(facts)];
 }
 
 /** All steps after a pass, with the current one in brackets. */

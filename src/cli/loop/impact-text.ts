@@ -4,15 +4,14 @@ import { NO_IMPACT_FOUND, NO_IMPACT_SEARCH, searchWords, TITLES } from '../../ve
 import type { Context } from '../context.ts';
 import { inline } from '../output/inline.ts';
 import { paragraph } from '../output/paragraph.ts';
-import { heightOf, stacked } from '../output/rows.ts';
 import { brokenPromise } from '../verify/broken-promise.ts';
 import { plainPage } from '../verify/verdict-text.ts';
 import type { BrokenRun, ImpactSearch } from './state.ts';
 
-/** The impact in one sentence. Empty until a promise has broken. */
-export function impactSentence(search: ImpactSearch, { paint, width }: Context): string[] {
+/** The impact in one sentence. Undefined until a promise has broken. */
+export function impactSentence(search: ImpactSearch, { paint }: Context): string | undefined {
   const sentence = bestRunOf(search)?.sentence;
-  return sentence ? [paragraph('', `${paint.bold(TITLES.impact)} ${inline(sentence, paint)}.`, width)] : [];
+  return sentence && `${paint.bold(TITLES.impact)} ${inline(sentence, paint)}.`;
 }
 
 /**
@@ -20,11 +19,15 @@ export function impactSentence(search: ImpactSearch, { paint, width }: Context):
  * @param room how many lines it should take; Infinity if there's no limit
  */
 export function impactPage(search: ImpactSearch, room: number, context: Context): string[] {
-  const end = [...impactSentence(search, context), ...statusLines(search, context)];
+  const status = statusLines(search, context);
   const check = bestRunOf(search)?.check;
-  if (check?.outcome.kind !== 'broken') return end;
-  const left = room - heightOf(end, context.width) - 1;
-  return stacked(brokenPromise(check.promise, check.outcome, left, plainPage(context)), end);
+  if (check?.outcome.kind !== 'broken') return status;
+  const help = [paragraph('', impactSentence(search, context)!, context.width), ...status];
+  // If output is only appended, what changes has to come last.
+  return brokenPromise(check.promise, check.outcome, help, room, {
+    ...plainPage(context),
+    hasKeys: context.isTTY,
+  });
 }
 
 function bestRunOf(search: ImpactSearch): BrokenRun | undefined {
@@ -40,6 +43,8 @@ function statusLines(search: ImpactSearch, { paint, width, isTTY }: Context): st
       const wait = search.first ? [] : ["You don't have to wait. If you go back, dsc keeps looking."];
       return [`${words} ...`, ...wait].map((text) => paint.dim(paragraph('', text, width)));
     }
+    case 'trying-recorded':
+    case 'not-in-recorded':
     case 'found':
       return [];
     case 'nothing-found':

@@ -9,7 +9,7 @@ import type { CheckResult } from '../../verify/result.ts';
 import { firstToExplain, subjectOf } from '../../verify/result.ts';
 import type { IncidentDocument } from '../on-call/documents.ts';
 import { isShortened } from '../on-call/played-lines.ts';
-import { requestRun } from './runs.ts';
+import { requestRun, searchForImpact } from './runs.ts';
 import type { Effect, Foreground, Judged, LoopState, PageContent } from './state.ts';
 
 export interface Key {
@@ -33,7 +33,7 @@ export function keysOf(state: LoopState): Key[] {
   if (page?.content.name !== 'read') keys.push(readKey(state, check));
   if (judged && !page) keys.push(...verdictKeys(state, judged, check));
   const stepThrough = page?.content.name === 'impact' && replayOfImpact(state);
-  if (stepThrough) keys.push({ name: 's', does: 'step by step', press: stepThrough });
+  if (stepThrough) keys.push({ name: 's', does: 'watch', press: stepThrough });
   if (page?.content.name !== 'list') {
     keys.push({ name: 'l', does: 'list', press: () => openPage(state, { name: 'list' }) });
   } else if (state.hasMenus) {
@@ -64,7 +64,7 @@ function onCallKeys(state: LoopState): Key[] {
     if (document.about === open?.about) return;
     keys.push({ name, does, press: () => openPage(state, { name: 'incident', ...document }) });
   };
-  if (page) keys.push({ name: 'b', does: 'your scenario', press: () => closePage(state) });
+  if (page) keys.push({ name: 'b', does: 'back', press: () => closePage(state) });
   if (judged?.result.passed) {
     add('a', 'our answer', { about: 'answer' });
     if (incidentOf(state.target.track) === FINALE) add('e', 'the end', { about: 'ending' });
@@ -110,10 +110,10 @@ function activityKeys(state: LoopState): Key[] {
     });
   }
   if (activity?.skip)
-    keys.push({ name: 's', does: 'skip', press: () => [{ type: 'skip-activity', activity }] });
+    keys.push({ name: '→', does: 'skip', press: () => [{ type: 'skip-activity', activity }] });
   if (activity && activity.at > 0) {
     const stepsBack = activity.stepsBack + 1;
-    keys.push({ name: 'p', does: 'previous step', press: () => [{ type: 'load-activity', stepsBack }] });
+    keys.push({ name: '←', does: 'previous step', press: () => [{ type: 'load-activity', stepsBack }] });
   }
   return keys;
 }
@@ -152,10 +152,10 @@ function verdictKeys(state: LoopState, judged: Judged, check: CheckResult | unde
   const { run, result } = judged;
   const keys: Key[] = [];
   if (state.view.impact) {
-    const press = replayOfImpact(state) ?? (() => openPage(state, { name: 'impact' }));
-    keys.push({ name: 's', does: 'see it break', press });
+    const press = replayOfImpact(state) ?? (() => openImpact(state, judged));
+    keys.push({ name: 's', does: 'watch', press });
   } else if (check?.outcome.kind === 'broken' && run && stepsOf(check).length > 0) {
-    keys.push({ name: 's', does: 'see it break', press: () => replay(state, run, check) });
+    keys.push({ name: 's', does: 'watch', press: () => replay(state, run, check) });
   }
   if (check?.outcome.kind === 'wrong-function') {
     keys.push({
@@ -170,6 +170,15 @@ function verdictKeys(state: LoopState, judged: Judged, check: CheckResult | unde
   return keys;
 }
 
+/** Shows the search for a function's impact. From now on, it tries all runs. */
+function openImpact(state: LoopState, { result }: Judged): Effect[] {
+  const { view } = state;
+  const open = openPage(state, { name: 'impact' });
+  if (view.impact?.state !== 'trying-recorded' && view.impact?.state !== 'not-in-recorded') return open;
+  view.impact = { state: 'searching' };
+  return [...open, { type: 'cancel-search' }, ...searchForImpact(result, 'all')];
+}
+
 /** What replays a function's impact. Undefined until there's a run to replay. */
 function replayOfImpact(state: LoopState): Key['press'] | undefined {
   const { impact } = state.view;
@@ -180,7 +189,7 @@ function replayOfImpact(state: LoopState): Key['press'] | undefined {
 
 function replay(state: LoopState, run: string, check: CheckResult): Effect[] {
   const book = state.view.judged?.book;
-  if (book) state.view.link = `To see it break beside the chapter: ${replayAddress(book, run, check)}`;
+  if (book) state.view.link = `To watch it beside the chapter: ${replayAddress(book, run, check)}`;
   return handOver(state, { name: 'replay', run, check: check.id });
 }
 
@@ -189,6 +198,7 @@ function handOver(state: LoopState, to: Foreground): Effect[] {
   // A run without a verdict would keep holding the folder's lock, so cancel it, and run it again afterward.
   const postponed = state.view.judged ? [] : requestRun(state, 'asked');
   // The search would slow down a debugger's start, so it starts over, too.
-  if (state.view.impact?.state === 'searching') postponed.push({ type: 'cancel-search' });
+  const search = state.view.impact?.state;
+  if (search === 'searching' || search === 'trying-recorded') postponed.push({ type: 'cancel-search' });
   return [...postponed, { type: 'leave', to }];
 }

@@ -52,7 +52,7 @@ import { watchFolders } from './watch-folders.ts';
 /** How long to wait for the folder's lock, ms. `dsc next` still holds it when its first new file triggers a run. */
 const WAIT_FOR_OTHERS_MS = 120_000;
 
-const KEY_NAMES: Readonly<Record<string, string>> = { return: 'Enter', escape: 'b' };
+const KEY_NAMES: Readonly<Record<string, string>> = { return: 'Enter', escape: 'b', left: '←', right: '→' };
 
 /**
  * Judges the learner's code now and after every save, shows the verdict with the keys that apply, and after a pass,
@@ -151,11 +151,7 @@ class Loop {
         return this.#runs.run(() => saveLastRun(target.workspace, effect.run));
       case 'find-impact':
         this.#cancelSearch = new AbortController();
-        return this.#findImpact(
-          effect.name,
-          effect.seed,
-          AbortSignal.any([signal, this.#cancelSearch.signal]),
-        );
+        return this.#findImpact(effect, AbortSignal.any([signal, this.#cancelSearch.signal]));
       case 'read-session':
         return this.#send({ type: 'session-read', target: (await this.#plan()).target });
       case 'load-activity':
@@ -335,18 +331,23 @@ class Loop {
     this.#send({ type: 'run-ended', result });
   }
 
-  async #findImpact(name: string, seed: number, signal: AbortSignal): Promise<void> {
+  async #findImpact(
+    { name, seed, runs }: Effect & { type: 'find-impact' },
+    signal: AbortSignal,
+  ): Promise<void> {
     const report = (search: ImpactSearch) => {
       if (!signal.aborted) this.#send({ type: 'impact', search });
     };
     const onProgress = (run: number, of: number) => report({ state: 'searching', progress: { run, of } });
     const onBroken = (first: BrokenRun) => report({ state: 'searching', first });
+    const listeners = runs === 'all' ? { onProgress, onBroken } : {};
     const { recordImpact } = await import('../../session/record-impact.ts');
     // If this search fails, the verdict is still valid, so only bugs in dsc are rethrown.
-    const impact = await recordImpact(this.#state.target, { name, seed, signal, onProgress, onBroken }).catch(
+    const impact = await recordImpact(this.#state.target, { name, seed, runs, signal, ...listeners }).catch(
       rethrowIfBug,
     );
     if (typeof impact === 'object') report({ state: 'found', ...impact });
+    else if (runs === 'recorded') report({ state: 'not-in-recorded' });
     else report({ state: impact === 'not-found' ? 'nothing-found' : 'impossible' });
   }
 

@@ -83,20 +83,22 @@ export function onResult({ run, view }: LoopState, delivered: Delivered): Effect
   // Someone who comes back to a solved incident doesn't need its ticket.
   if (result.incident?.phase === 'solved') view.page = undefined;
   view.busy = result.passed ? 'Saving your progress' : undefined;
-  const search = searchForImpact(result);
-  if (search.length > 0) view.impact = { state: 'searching' };
+  const search = searchForImpact(result, 'recorded');
+  if (search.length > 0) view.impact = { state: 'trying-recorded' };
   return search;
 }
 
 /** Restarts the search for the bug's impact, if it was canceled while another program had the terminal. */
 export function resumeSearch({ judged, impact }: View): Effect[] {
-  return judged && impact?.state === 'searching' ? searchForImpact(judged.result) : [];
+  if (judged && impact?.state === 'trying-recorded') return searchForImpact(judged.result, 'recorded');
+  return judged && impact?.state === 'searching' ? searchForImpact(judged.result, 'all') : [];
 }
 
-function searchForImpact({ results, seed }: VerifyResult): Effect[] {
+/** Empty unless the result blames a function that can run in a cluster. */
+export function searchForImpact({ results, seed }: VerifyResult, runs: 'recorded' | 'all'): Effect[] {
   const first = firstToExplain(results);
   const name = first && impactCulpritOf(first.outcome);
-  return name ? [{ type: 'find-impact', name, seed }] : [];
+  return name ? [{ type: 'find-impact', name, seed, runs }] : [];
 }
 
 export function onRunEnded(state: LoopState, result: VerifyResult | undefined): Effect[] {

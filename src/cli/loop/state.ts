@@ -64,6 +64,8 @@ export interface View {
   impact?: ImpactSearch;
   /** What to do next, after a pass. */
   activity?: Activity;
+  /** Whether the learner has gone to another step since that pass. */
+  hasMovedOn?: boolean;
   /** Text that's shown in place of the verdict. Its lines are empty until they're loaded. */
   page?: { content: PageContent; lines: string[] } | undefined;
   /** A sentence with the address of what the learner has just opened. */
@@ -86,6 +88,8 @@ export interface Delivered extends SessionResult {
 
 /** The search for a bug's impact: a simulated run in which the learner's faulty function breaks a promise. */
 export type ImpactSearch =
+  /** Only the recorded runs are tried, or were tried in vain. The learner can ask for more. */
+  | { state: 'trying-recorded' | 'not-in-recorded' }
   | { state: 'searching'; progress?: { run: number; of: number }; first?: BrokenRun }
   | ({ state: 'found'; run: string | undefined } & BrokenRun)
   | { state: 'nothing-found' }
@@ -140,7 +144,7 @@ export type Effect =
   | { type: 'cancel' }
   | { type: 'cancel-search' }
   | { type: 'save-last-run'; run: LastRun }
-  | { type: 'find-impact'; name: string; seed: number }
+  | { type: 'find-impact'; name: string; seed: number; runs: 'recorded' | 'all' }
   | { type: 'read-session' }
   | { type: 'load-activity'; stepsBack: number }
   | { type: 'skip-activity'; activity: Activity }

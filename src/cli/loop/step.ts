@@ -61,6 +61,7 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
       return [];
     case 'activity-loaded':
       if (!view.judged?.result.passed) return [];
+      if (view.activity && view.activity.at !== event.activity.at) view.hasMovedOn = true;
       view.activity = event.activity;
       view.busy = undefined;
       return [];

@@ -4,17 +4,23 @@ import { wrapAnsi } from 'fast-wrap-ansi';
 import type { Context } from '../context.ts';
 import { cut } from '../output/cut.ts';
 import { paragraph, unbroken, wrap } from '../output/paragraph.ts';
+import { FOLD, heightOf } from '../output/rows.ts';
 import { readKeys } from '../top/keys.ts';
-import { Screen, type Size } from '../top/screen.ts';
+import { Screen, type Size, TALL } from '../top/screen.ts';
 
 export interface Frame {
   title: string;
-  /** @param room how many lines fit; Infinity if there's no limit */
+  /**
+   * @param room how many lines fit; Infinity if there's no limit
+   * @returns paragraphs, perhaps with a `FOLD` among them
+   */
   body(room: number): string[];
   /** Whether to start scrolled to the end if the body doesn't fit. */
   fromEnd?: boolean;
   /** What dsc is doing right now. Undefined if it's waiting for the learner. */
   busy?: string | undefined;
+  /** A sentence that stays in view, above the keys. */
+  notice?: string | undefined;
   /** Each key's name, and what it does. */
   keys: [string, string][];
 }
@@ -29,6 +35,9 @@ export interface Terminal {
 /** Marks a row that continues a line that's too long for the screen. */
 const CONTINUED = '\0';
 
+/** At least this many lines are left for what scrolls. */
+const LEAST_SCROLLING = 2;
+
 const WAITING = 'dsc checks your code whenever you save it.';
 
 function keysLine({ keys }: Frame, { paint, width }: Context): string {
@@ -36,10 +45,48 @@ function keysLine({ keys }: Frame, { paint, width }: Context): string {
   return paragraph('', each.join(`${unbroken(' ·')} `), width);
 }
 
-/** Takes at least two lines, so that the body doesn't move whenever a long text follows a short one. */
-function statusLines(text: string, width: number): string[] {
-  const lines = wrap(text, width, { hard: true }).split('\n');
-  return lines.length > 1 ? lines : ['', ...lines];
+/** On a tall screen, it takes at least two lines, so that the body doesn't move when a long text follows a short one. */
+function statusLines({ busy, notice }: Frame, { width, height }: Size, { paint }: Context): string[] {
+  if (height < TALL && busy) return [paint.dim(cut(busy, width))];
+  const lines = wrap(notice ?? paint.dim(busy ?? WAITING), width, { hard: true }).split('\n');
+  return height < TALL || lines.length > 1 ? lines : ['', ...lines];
+}
+
+/** The screen's rows for these paragraphs. */
+function rowsOf(paragraphs: readonly string[], width: number): string[] {
+  const split = (line: string) => wrapAnsi(line, width, { hard: true, trim: false, wordWrap: false });
+  const lines = paragraphs.flatMap((each) => each.replace(FOLD, '').split('\n'));
+  return lines.flatMap((line) => split(line).replaceAll('\n', `\n${CONTINUED}`).split('\n'));
+}
+
+/** Joins long lines again, because a URL is clickable only if the terminal wraps it itself. */
+function joined(rows: readonly string[]): string[] {
+  if (rows.length === 0) return [];
+  return rows.join('\n').replaceAll(`\n${CONTINUED}`, '').replace(CONTINUED, '').split('\n');
+}
+
+/** Cuts lines off the longest paragraphs until all fit, or each has one line. The last one, a hint, is cut last. */
+function shortened(paragraphs: readonly string[], room: number, width: number): string[] {
+  if (heightOf(paragraphs, width) <= room) return [...paragraphs];
+  const all = paragraphs.filter((each) => each !== '').map((each) => each.split('\n'));
+  while (heightOf(all.flat(), width) > room) {
+    const longestFirst = all.slice(0, -1).sort((a, b) => b.length - a.length);
+    const lines = [...longestFirst, ...all].find(({ length }) => length > 1);
+    if (!lines) break;
+    const [kept] = wrapAnsi(lines.at(-2)!, width - ' ...'.length, { trim: false }).split('\n');
+    lines.splice(-2, 2, `${kept!.trimEnd()} ...`);
+  }
+  return all.flat();
+}
+
+/** Divides a body into the rows that stay in view, and those that scroll. If the first don't fit, all of them scroll. */
+function divided(body: readonly string[], room: number, { width, height }: Size): [string[], string[]] {
+  const fold = body.indexOf(FOLD);
+  const scrolling = rowsOf(body.slice(fold + 1), width);
+  if (fold < 0) return [[], scrolling];
+  const most = room - Math.min(LEAST_SCROLLING, scrolling.length);
+  const fixed = rowsOf(shortened(body.slice(0, height < TALL ? fold : fold + 1), most, width), width);
+  return fixed.length <= most ? [fixed, scrolling] : [[], rowsOf(body, width)];
 }
 
 /** Keeps the title at the top and the keys at the bottom. What's between them scrolls if it doesn't fit. */
@@ -48,24 +95,26 @@ export function wholeScreen(context: Context, current: () => Frame): Terminal {
   let top = 0;
   let room = 1;
   let firstLines = '';
-  const draw = ({ width, height }: Size) => {
+  const draw = (size: Size) => {
     const frame = current();
-    const keys = keysLine(frame, context).split('\n');
-    const busy = frame.busy ? statusLines(frame.busy, width) : undefined;
-    room = Math.max(1, height - keys.length - (busy?.length ?? 1) - 2);
-    const split = (line: string) => wrapAnsi(line, width, { hard: true, trim: false, wordWrap: false });
-    const lines = frame.body(room).join('\n').split('\n');
-    const body = lines.flatMap((line) => split(line).replaceAll('\n', `\n${CONTINUED}`).split('\n'));
-    const begins = frame.title + body.slice(0, 3).join();
+    const gap = size.height < TALL ? [] : [''];
+    const foot = [...statusLines(frame, size, context), ...keysLine(frame, context).split('\n')];
+    const between = Math.max(1, size.height - 1 - gap.length - foot.length);
+    const [fixed, body] = divided(frame.body(between), between, size);
+    room = between - fixed.length;
+    const begins = [frame.title, frame.fromEnd, ...[...fixed, ...body].slice(0, 3)].join();
     if (begins !== firstLines) top = frame.fromEnd ? Infinity : 0;
     firstLines = begins;
     top = Math.max(0, Math.min(top, body.length - room));
-    const rows = Array.from({ length: room }, (_, line) => body[top + line] ?? '').join('\n');
-    // Join long lines again, because a URL is clickable only if the terminal wraps it itself.
-    const shown = rows.replaceAll(`\n${CONTINUED}`, '').replace(CONTINUED, '').split('\n');
-    const more = `Lines ${top + 1} to ${top + room} of ${body.length}. The arrow keys and Space scroll.`;
-    const status = (busy ?? [cut(body.length > room ? more : WAITING, width)]).map((line) => paint.dim(line));
-    return [paint.bold(cut(frame.title, width)), '', ...shown, ...status, ...keys];
+    const visible = Array.from({ length: room }, (_, line) => body[top + line] ?? '');
+    const shown = [...joined(fixed), ...joined(visible)];
+    const more = body.length > room ? `  ↑↓ lines ${top + 1} to ${top + room} of ${body.length}` : '';
+    return [
+      paint.bold(cut(frame.title, size.width - more.length)) + paint.dim(more),
+      ...gap,
+      ...shown,
+      ...foot,
+    ];
   };
   const screen = new Screen(context, draw);
   const scrolls = (key: string) =>
@@ -90,7 +139,8 @@ export function appendedLines(context: Context, current: () => Frame): Terminal 
   const refresh = () => {
     if (!isOpen) return;
     const frame = current();
-    const lines = frame.body(Infinity);
+    const lines = frame.body(Infinity).map((line) => line.replace(FOLD, ''));
+    if (frame.notice) lines.push('', paragraph('', frame.notice, context.width));
     const firstNew = lines.findIndex((line, index) => line !== printed[index]);
     const title = frame.title === lastTitle ? [] : ['', frame.title];
     const added = [...title, ...(firstNew < 0 ? [] : lines.slice(firstNew))];

@@ -4,6 +4,9 @@ import { type Page, paragraph } from './paragraph.ts';
 
 const INDENT = '    ';
 
+/** Takes the place of a line on the loop's screen. What's above it stays in view, and what's below it scrolls. */
+export const FOLD = '\f';
+
 /** A label and its text. */
 export function row(label: string, text: string, { paint, width }: Page): string {
   return paragraph(`  ${paint.bold(label.padEnd(9))} `, text, width);

@@ -59,7 +59,7 @@ export function renderFrame(model: ClusterModel, options: FrameOptions): string[
   }
   if (room > LEAST_LINES) head.push(...happeningLines(model, room, options));
   while (head.length < height - foot.length) head.push('');
-  return [...head, ...foot];
+  return [...head.slice(0, height - foot.length), ...foot];
 }
 
 function part(title: string, lines: readonly string[], most: number, paint: ChalkInstance): string[] {

@@ -10,8 +10,11 @@ import { inline } from '../output/inline.ts';
 import { wrap } from '../output/paragraph.ts';
 import { renderTimeline } from '../output/timeline.ts';
 import { nodeLines } from './frame.ts';
-import { Screen, type Size } from './screen.ts';
+import { Screen, type Size, TALL } from './screen.ts';
 import { systemLines } from './system-lines.ts';
+
+/** The timeline gets at least this many lines, including the participants' names. */
+const LEAST_TIMELINE = 3;
 
 type BrokenCheck = CheckResult & { outcome: BrokenPromise };
 
@@ -49,15 +52,15 @@ export class ReplayScreen {
 
   /** @returns true to quit */
   #press(key: string): boolean {
-    if (key === 'q' || (key === 'escape' && !this.#isOpen)) return true;
+    if (key === 'q' || key === 'b' || (key === 'escape' && !this.#isOpen)) return true;
     if (key === 'return' || key === 'escape') this.#isOpen = !this.#isOpen;
     else if (this.#isOpen && key === 'down') this.#scrolled += 1;
     else if (this.#isOpen && key === 'up') this.#scrolled -= 1;
-    else if (['right', 'down', 'space', 'n'].includes(key)) this.#go(this.#step + 1);
-    else if (['left', 'up', 'b'].includes(key)) this.#go(this.#step - 1);
-    else if (key === 'home' || key === 'g') this.#go(0);
+    else if (['right', 'down', 'space'].includes(key)) this.#go(this.#step + 1);
+    else if (['left', 'up'].includes(key)) this.#go(this.#step - 1);
+    else if (key === 'home') this.#go(0);
     else if (key === 'end') this.#go(this.#steps.length - 1);
-    else if (key === 'w') this.#go(this.#decisive);
+    else if (key === 'x') this.#go(this.#decisive);
     return false;
   }
 
@@ -73,14 +76,14 @@ export class ReplayScreen {
     const head = [
       paint.red.bold(cut(`✖ ${inline(this.#check.promise)}`, width)),
       paint.dim(cut(`${where} · step ${this.#step + 1} of ${this.#steps.length}`, width)),
-      '',
+      ...(size.height < TALL ? [] : ['']),
     ];
     const rest = { width, height: size.height - head.length };
-    return [...head, ...(this.#isOpen ? this.#message(rest) : this.#situation(rest))];
+    return [...head, ...(this.#isOpen ? this.#message(rest) : this.#situation(rest, size.height < TALL))];
   }
 
-  /** The nodes and the timeline at the current step. */
-  #situation({ width, height }: Size): string[] {
+  /** The nodes and the timeline at the current step. @param isLow whether there's only room for the timeline */
+  #situation({ width, height }: Size, isLow: boolean): string[] {
     const { paint } = this.#context;
     const { model, tableAge = '' } = clusterAtStep(
       this.#events,
@@ -88,21 +91,22 @@ export class ReplayScreen {
       this.#step,
       this.#check.outcome.timeline.played,
     );
-    const head = [
+    const nodes = [
       ...nodeLines(model, { width, paint }),
       ...(model.view ? systemLines(model.view, width) : []).slice(0, Math.floor(height / 4)),
       paint.dim(cut(tableAge, width)),
     ];
     const foot = [
-      ...this.#caption(width),
-      paint.dim(cut('→ next  ← back  q quit  enter whole message  w where it broke  g first', width)),
+      ...this.#caption(width, isLow),
+      paint.dim(cut('→ next  ← previous  q quit  Enter whole message  x where it broke  Home first', width)),
     ];
-    const room = Math.max(3, height - head.length - foot.length);
+    const head = isLow ? [] : nodes.slice(0, height - foot.length - LEAST_TIMELINE);
+    const room = height - head.length - foot.length;
     return [...head, ...this.#timeline(width, room), ...foot];
   }
 
   /** The current step's whole label, and once the promise has broken, what was expected and seen. */
-  #caption(width: number): string[] {
+  #caption(width: number, isLow: boolean): string[] {
     const { expected, seen } = this.#check.outcome;
     const twoLines = (text: string) => {
       const [first = '', ...rest] = wrapped(text, width);
@@ -110,7 +114,9 @@ export class ReplayScreen {
     };
     const isBroken = this.#step >= this.#decisive;
     const texts = isBroken ? [`Expected: ${expected}`, `Seen: ${seen}`] : ['', ''];
-    return [this.#steps[this.#step]?.label ?? '', ...texts].flatMap(twoLines);
+    return [this.#steps[this.#step]?.label ?? '', ...texts].flatMap((text) =>
+      isLow ? cut(text, width) : twoLines(text),
+    );
   }
 
   /** Everything in the current step's message. */
@@ -127,7 +133,7 @@ export class ReplayScreen {
     this.#scrolled = Math.max(0, Math.min(this.#scrolled, lines.length - room));
     const shown = lines.slice(this.#scrolled, this.#scrolled + room);
     const padding = Array.from({ length: room - shown.length }, () => '');
-    const keys = 'enter close  ↓ ↑ scroll  q quit  → next  ← back';
+    const keys = 'Enter close  ↓ ↑ scroll  q quit  → next  ← previous';
     return [...shown, ...padding, '', paint.dim(cut(keys, width))];
   }
 

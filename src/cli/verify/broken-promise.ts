@@ -6,7 +6,7 @@ import type { Timeline } from '../../verify/report/timeline.ts';
 import { TITLES } from '../../verify/report/wording.ts';
 import { inline } from '../output/inline.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
-import { block, heightOf, row, section, stacked } from '../output/rows.ts';
+import { block, FOLD, heightOf, row, section, stacked } from '../output/rows.ts';
 import { laneNames, renderTimeline } from '../output/timeline.ts';
 
 /** The fewest and the most timeline events to show, whatever the terminal's size. */
@@ -14,20 +14,23 @@ const EVENTS = { least: 6, most: 40 };
 
 interface ReportPage extends Page {
   shownPath(path: string): string;
+  hasKeys?: boolean;
 }
 
 /**
  * What led to a broken promise, and then what was expected and what was seen.
+ * @param help where to look, and a hint
  * @param room how many lines it should take from the timeline on; Infinity if there's no limit
  */
 export function brokenPromise(
   promise: string,
   failure: BrokenPromise,
+  help: readonly string[],
   room: number,
   page: ReportPage,
 ): string[] {
   const title = page.paint.red.bold(paragraph('✖ ', inline(promise, page.paint), page.width));
-  return withStory([title, ...expectedAndSeen(failure, page)], failure, room, page);
+  return withStory([title, ...expectedAndSeen(failure, page), ...help], failure, room, page);
 }
 
 /** The rows that say what was expected and what was seen. */
@@ -35,7 +38,10 @@ export function expectedAndSeen({ expected, seen }: Mismatch, page: Page): strin
   return [row('Expected', spaced(expected), page), row('Seen', spaced(seen), page)];
 }
 
-/** Puts the settings, the timeline, and the evidence of a failure above these lines. For `room`, see `brokenPromise`. */
+/**
+ * Puts the settings, the timeline, and the evidence of a failure above these lines, or on the loop's screen, below them.
+ * For `room`, see `brokenPromise`.
+ */
 export function withStory(last: string[], failure: BrokenPromise, room: number, page: ReportPage): string[] {
   const { paint, width } = page;
   const { settings, timeline, output, evidence } = failure;
@@ -47,13 +53,13 @@ export function withStory(last: string[], failure: BrokenPromise, room: number, 
   // If the top scrolls off the screen, repeat the participants' names below the timeline.
   const isTooLong = heightOf([...drawing, ...verdict], width) > room;
   if (isTooLong) drawing.push(...laneNames(timeline, paint, width - 4));
-  return stacked(
+  const details = stacked(
     section(TITLES.settings, settings ? [settings] : [], page),
     block(TITLES.output, hasPrints ? [] : shown(output), page),
     block('Timeline', shown(drawing), page),
     proof,
-    last,
   );
+  return page.hasKeys ? [...last, FOLD, ...details] : stacked(details, last);
 }
 
 /** The operations that contradict each other, as bars that fit the page. Empty if there are none. */

@@ -25,6 +25,7 @@ import { forPython } from '../../verify/functions/python-library.ts';
 import { LOCAL } from '../../verify/local/platform.ts';
 import type { Code } from '../../verify/pool/platform.ts';
 import { prepareCode } from '../../verify/pool/prepare.ts';
+import { outcomeWords } from '../../verify/report/wording.ts';
 import type { VerifyResult } from '../../verify/result.ts';
 import { firstToExplain, subjectOf } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
@@ -80,13 +81,10 @@ export async function debug(
   const folder = await realpath(code[language]);
   const isInEditor = Boolean(language === 'python' ? context.env.DSC_CALL_FILE : inspector.url());
   const stop = isInEditor ? undefined : await firstLine(subjectOf(first), source, language, folder);
-  const ending = ['', ...wrongFunction(failure, Infinity, context)];
+  const ending = ['', ...wrongFunction(failure, [], Infinity, context)];
   if (isRight) ending.push('  Apart from that, dsc found nothing wrong with it.');
-  context.say(
-    isRight
-      ? `Running a call of ${first.id}.`
-      : `Repeating this failure: ${failure.expected}, ${failure.seen}.`,
-  );
+  if (isRight) context.say(`Running a call of ${first.id}.`);
+  else context.say('Repeating this failure:', ...outcomeWords(failure), '');
   if (isInEditor) context.say('To stop at a line, click to the left of its number, and start again.');
   else context.say(`It stops at ${stop ? `the first line of ${stop.name}` : 'your breakpoints'}.`, COMMANDS);
   context.print('');

@@ -6,7 +6,7 @@ import { bookCommand } from '../output/book-command.ts';
 import { inline } from '../output/inline.ts';
 import type { Page } from '../output/paragraph.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
-import { block, heightOf, row, stacked } from '../output/rows.ts';
+import { block, FOLD, heightOf, row, stacked } from '../output/rows.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
 import { expectedAndSeen, withStory } from './broken-promise.ts';
 
@@ -31,11 +31,12 @@ export function stageToBuild(
   check: StageResult,
   { cause }: ToBuild,
   room: number,
-  page: StartFailuresPage,
+  page: StartFailuresPage & { hasKeys?: boolean },
 ): string[] {
   const printed = cause.kind === 'broken' ? cause.output : (cause.nodes[0]?.printed ?? []);
   const card = { title: page.paint.bold(titleOf(check, '▸ ', page)), mismatch: cause, hint: [], footer: [] };
-  return stacked(block('Your program printed', printed, page), fittedCard(check, card, room, 0, page));
+  const groups = [block('Your program printed', printed, page), fittedCard(check, card, room, 0, page)];
+  return stacked(...(page.hasKeys ? groups.toReversed() : groups));
 }
 
 /**
@@ -58,7 +59,7 @@ export function failedStage(
     check,
     { title, mismatch: failure, hint, footer: footer ?? [] },
     room,
-    footer ? STORY_LINES : 0,
+    STORY_LINES,
     page,
   );
   if (failure.kind === 'not-started') {
@@ -66,9 +67,7 @@ export function failedStage(
     const isAboutStage = check.stage.number > 1 && !failure.nodes.some(({ isBuild }) => isBuild);
     return stacked(startFailures(failure.nodes, page), isAboutStage ? card : []);
   }
-  return footer
-    ? withStory(card, failure, room, page)
-    : stacked(card, withStory([], failure, Infinity, page));
+  return withStory(card, failure, footer ? room : Infinity, page);
 }
 
 function titleOf({ stage, promise }: StageResult, mark: string, { paint, width }: Page): string {
@@ -84,23 +83,23 @@ function fittedCard(
   card: Card,
   room: number,
   spare: number,
-  page: Page,
+  page: Page & { hasKeys?: boolean },
 ): string[] {
   const { paint, width } = page;
   const { task, example, comesFirst } = stage;
   const goBack = `This session builds on session ${comesFirst}, which you haven't passed here. Begin there: dsc start session-${comesFirst}`;
-  const groups = (hint: string[]) => [
-    [card.title],
+  const toBuild = [
     [paragraph('  ', inline(task, paint), width)],
     example.map((line) => `    ${paint.cyan(line)}`),
-    [
-      ...expectedAndSeen(card.mismatch, page),
-      ...hint,
-      row('Read', unbroken(`${bookCommand(chapter)} --terminal`), page),
-      ...(comesFirst ? [row('First', goBack, page)] : []),
-      ...card.footer,
-    ],
   ];
+  const mismatch = expectedAndSeen(card.mismatch, page);
+  const next = [
+    row('Read', unbroken(`${bookCommand(chapter)} --terminal`), page),
+    ...(comesFirst ? [row('First', goBack, page)] : []),
+    ...card.footer,
+  ];
+  if (page.hasKeys) return [card.title, ...mismatch, ...card.hint, FOLD, ...stacked(...toBuild, next)];
+  const groups = (hint: string[]) => [[card.title], ...toBuild, [...mismatch, ...hint, ...next]];
   const spacious = stacked(...groups(card.hint));
   if (heightOf(spacious, width) + spare <= room) return spacious;
   const compact = groups(card.hint).flat();

@@ -2,7 +2,7 @@
 import type { ToWrite } from '../../verify/outcome.ts';
 import { inline } from '../output/inline.ts';
 import type { Page } from '../output/paragraph.ts';
-import { heightOf, row, stacked } from '../output/rows.ts';
+import { FOLD, heightOf, row, stacked } from '../output/rows.ts';
 import type { TaskDetails } from './task-details.ts';
 
 const INDENT = '  ';
@@ -24,8 +24,9 @@ export function taskToWrite(
     row('Waiting', `Your ${name} can't be checked until you've written ${waitsFor}.`, page),
   );
   const task = textLines(details, page);
-  const groups = page.hasKeys ? [[title, ...rows, ...waiting], task] : [[title], task, [...waiting, ...rows]];
-  const spacious = stacked(...groups);
+  const spacious = page.hasKeys
+    ? [title, ...rows, ...waiting, FOLD, ...task]
+    : stacked([title], task, [...waiting, ...rows]);
   return heightOf(spacious, page.width) <= page.height ? spacious : spacious.filter((line) => line !== '');
 }
 

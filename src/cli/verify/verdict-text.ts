@@ -114,7 +114,8 @@ export function explainResult(result: VerifyResult, lesson: Lesson, options: Sum
   }
   lines.push(...nodesToStart(first.outcome, result, options));
   const notJudged = notJudgedIn(result).filter(({ reason }) => reason !== 'not-reached');
-  return stacked(notJudgedSection(notJudged, options), lines);
+  const open = notJudgedSection(notJudged, options);
+  return options.hasKeys ? stacked(lines, open) : stacked(open, lines);
 }
 
 function unconfirmedNote(
@@ -131,8 +132,7 @@ function unconfirmedNote(
 function explainOutcome(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
   const { outcome, stage } = check;
   const room = options.height - (options.hasKeys ? 0 : LAST_LINES);
-  const roomAbove = (footer: string[]) =>
-    room - heightOf([...footer, ...nodesToStart(outcome, result, options)], options.width);
+  const roomAboveNodes = room - heightOf(nodesToStart(outcome, result, options), options.width);
   const footer = footerOf(check, result, options);
   const stageFooter = options.hasKeys ? undefined : [stageAgainRow(check, result, options)];
   switch (outcome.kind) {
@@ -151,10 +151,10 @@ function explainOutcome(check: CheckResult, result: VerifyResult, options: Summa
       if (stage) return failedStage({ ...check, stage }, outcome, stageFooter, room, options);
       return startFailures(outcome.nodes, options);
     case 'wrong-function':
-      return stacked(wrongFunction(outcome, roomAbove(footer) - 1, options), footer);
+      return wrongFunction(outcome, footer, roomAboveNodes, options);
     case 'broken':
       if (stage) return failedStage({ ...check, stage }, outcome, stageFooter, room, options);
-      return [...brokenPromise(check.promise, outcome, roomAbove(footer), options), ...footer];
+      return brokenPromise(check.promise, outcome, footer, roomAboveNodes, options);
     case 'inconclusive':
       return inconclusive(check, outcome, result, options);
   }

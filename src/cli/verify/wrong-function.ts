@@ -1,9 +1,9 @@
-/** Lays out a function's failure, so that its sentence is still on the screen when the report ends. */
+/** Lays out a function's failure, so that its title is still on the screen when the report ends. */
 import widthOf from 'fast-string-width';
-import type { CallReport, Fact, Mismatch, StoryEvent } from '../../verify/outcome.ts';
-import { storyTimes, TITLES, violationWords } from '../../verify/report/wording.ts';
+import type { CallReport, Fact, StoryEvent, WrongFunction } from '../../verify/outcome.ts';
+import { storyTimes, TITLES } from '../../verify/report/wording.ts';
 import { type Page, paragraph, unbroken, wrap } from '../output/paragraph.ts';
-import { heightOf } from '../output/rows.ts';
+import { FOLD, heightOf, row, stacked } from '../output/rows.ts';
 
 /** Labels are padded to the longest one, within these limits. */
 const LABEL = { least: 9, most: 16 };
@@ -11,19 +11,39 @@ const LABEL = { least: 9, most: 16 };
 /** The list of events gets at least this many lines, however small the terminal is. */
 const LEAST_LINES = 4;
 
+/** Where the details scroll, they get at least this many, so that what the learner has printed is among them. */
+const SCROLLING_LINES = 14;
+
+type ReportPage = Page & { hasKeys?: boolean };
+
 /**
- * One sentence that says what's wrong, the values involved, and as many of the events that led to it as fit.
+ * What's wrong, the values involved, and as many of the events that led to it as fit.
+ * @param help where to look, and a hint. It comes last, or on the loop's screen, before the details.
  * @param room how many lines it may take; Infinity if there's no limit
  */
 export function wrongFunction(
-  failure: Mismatch & { account: CallReport },
+  { title, expected, seen, account }: WrongFunction,
+  help: string[],
   room: number,
-  page: Page & { hasKeys?: boolean },
+  page: ReportPage,
 ): string[] {
-  const { facts, story } = failure.account;
-  const top = [page.paint.red.bold(paragraph('✖ ', violationWords(failure), page.width))];
+  const top = [
+    page.paint.red.bold(paragraph('✖ ', title, page.width)),
+    row('Expected', expected.replaceAll(': ', unbroken), page),
+    row('Yours', seen.replaceAll(': ', unbroken), page),
+  ];
+  const left = room - heightOf([...top, '', ...help], page.width);
+  if (page.hasKeys)
+    return [...top, ...help, FOLD, ...detailLines(account, Math.max(left, SCROLLING_LINES), page)];
+  const details = detailLines(account, left, page);
+  // In a low terminal, the beginning scrolls away.
+  const inOrder = stacked([...top, ...details], help);
+  return heightOf(inOrder, page.width) <= room ? inOrder : stacked(details, [...top, ...help]);
+}
+
+function detailLines({ facts, story }: CallReport, room: number, page: ReportPage): string[] {
   const forStory = story.length === 0 ? 0 : LEAST_LINES + 1;
-  top.push(...rows(facts, room - heightOf(top, page.width) - forStory, page));
+  const top = rows(facts, room - forStory, page);
   if (story.length === 0) return top;
   const left = Math.max(LEAST_LINES, room - heightOf(top, page.width) - 1);
   const whole = storyLines(story, new Set(story), new Set(story), page);

@@ -6,6 +6,9 @@ import { readText, writeTree } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 
 const SETTINGS = `{
+  // The comments with your tasks are wider than a laptop's editor.
+  "editor.wordWrap": "on",
+
   // Inline AI completions are off in this folder, because they would write an exercise before you've read it.
   // Ordinary completion still works. To turn them on, delete these settings or this file. dsc won't bring it back.
   "editor.inlineSuggest.enabled": false,

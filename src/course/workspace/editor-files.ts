@@ -23,8 +23,6 @@ export async function editorFiles(track: Track, languages: readonly Language[]):
       : pyproject().replace(/^.*"python"\]\n/gm, '');
   }
   if (track.hasExercises) {
-    // The comments with the tasks are wider than a laptop's editor.
-    optional['.vscode/settings.json'] = json({ 'editor.wordWrap': 'on' });
     // These let VS Code debug `dsc verify --debug`.
     const configurations = languages.map((language) => LAUNCH[language]);
     optional['.vscode/launch.json'] = json({ version: '0.2.0', configurations });

@@ -320,7 +320,8 @@ function inValues(
   // An explicit empty `return` next to other returns is deliberate, so it isn't a forgotten return value.
   const isOnPurpose = returns.some(isEmpty) && returns.length > 1;
   if (isEmptyHanded && !endsWithOne && !isOnPurpose) return '#no-return';
-  return inValue([expected.calls, expected.fakes], [seen.calls, seen.fakes]);
+  const general = found.complaint?.kind === 'type' ? '#wrong-type' : undefined;
+  return inValue([expected.calls, expected.fakes], [seen.calls, seen.fakes]) ?? general;
 }
 
 /** Compares one of our values with the learner's value in the same place. */

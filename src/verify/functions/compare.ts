@@ -5,12 +5,13 @@ import {
   type FormatOptions,
   formatError,
   formatField,
+  formatType,
   formatValue,
   inFull,
   throwVerb,
 } from './format-value.ts';
 import { type FunctionDescription, firstViolation, type Hint, type Violation } from './function-check.ts';
-import { formatName } from './names.ts';
+import { formatName, sameName } from './names.ts';
 import { type CallContext, lastCallOf, titleOf } from './story.ts';
 import { type CallResults, type Ended, type FakeCall, mapFields, resultsOf } from './test-case.ts';
 
@@ -24,11 +25,8 @@ const DATE_TOLERANCE_MS = 3;
 /** If a call ends this much too early, the explanation says so, ms. */
 const NOTICEABLE_MS = 20;
 
-/** Two values with up to this many characters together are in the sentence. Longer ones get rows of their own. */
-const IN_SENTENCE = 64;
-
 /** Two results with up to this many characters each are shown whole, even if only a part of them differs. */
-const WHOLE = 32;
+const WHOLE = 64;
 
 interface Difference {
   path: string[];
@@ -43,7 +41,7 @@ export interface Pair extends CallContext {
 }
 
 /** The kinds of violations, in the order in which they're looked for. Each can hide those after it. */
-const KINDS = ['crash', 'never-awaited', 'rule', 'difference'] as const;
+const KINDS = ['crash', 'never-awaited', 'type', 'rule', 'difference'] as const;
 
 /** What a violation is about, without the values that show it. */
 export interface ViolationKey {
@@ -62,14 +60,17 @@ export function isResolved(before: ViolationKey, now: ViolationKey): boolean {
 export interface Finding extends Violation {
   /** Absent if the code didn't run to its end. */
   complaint?: ViolationKey;
-  /** The expected value and the learner's, already formatted, if they're too long for the sentence. */
+  /** What `expected` and `seen` are about, unless they say so themselves. */
+  title?: string;
+  /** More about the two, already formatted. */
   rows?: Fact[];
   /** Where the compared values differ. */
   path?: readonly string[];
 }
 
 /**
- * Says what's wrong with a result: a crash, a missing `await`, a broken rule, or a difference from our solution.
+ * Says what's wrong with a result: a crash, a missing `await`, a wrong type, a broken rule, or a difference from our
+ * solution.
  * @returns undefined if nothing is wrong
  */
 export function findViolation(pair: Pair): Finding | undefined {
@@ -80,9 +81,40 @@ export function findViolation(pair: Pair): Finding | undefined {
   const ours = expected.calls[crash]?.threw;
   if (threw && !(ours && ours.error in globalThis)) return describeCrash(crash, threw, pair);
   const finding = findWrongResult(pair);
+  if (!finding) return undefined;
   // Report a missing `await` first, because the wrong result might only be its consequence.
   const neverAwaited = seen.fakes.find(({ isNeverAwaited }) => isNeverAwaited);
-  return finding && neverAwaited ? describeNeverAwaited(neverAwaited, pair) : finding;
+  if (neverAwaited) return describeNeverAwaited(neverAwaited, pair);
+  return findWrongType(pair) ?? finding;
+}
+
+/** Looks for a result of the wrong type, whose fields it would be confusing to compare. */
+function findWrongType(pair: Pair): Finding | undefined {
+  const { check, testCase, expected, seen, language } = pair;
+  if (check.hasOpenResultType) return undefined;
+  for (const [about, { name, returnsTuple }] of testCase.calls.entries()) {
+    const ours = expected.calls[about]!.returned;
+    const yours = seen.calls[about]!.returned;
+    if (!sameName(name, check.id) || ours == null || yours == null) continue;
+    const isTuple = returnsTuple && language === 'python';
+    if (haveSameType(ours, yours) || (isTuple && Array.isArray(yours))) continue;
+    return {
+      about,
+      complaint: { kind: 'type', subject: name },
+      title: `Wrong type of result from ${titleOf(about, pair)}`,
+      expected: `returns ${isTuple ? `a tuple (${Object.keys(ours).join(', ')})` : formatType(ours, pair)}`,
+      seen: `returns ${typeof yours === 'object' ? formatType(yours, pair) : formatValue(yours, pair)}`,
+    };
+  }
+  return undefined;
+}
+
+/** A record is of another type if it lacks at least half of our fields. */
+function haveSameType(ours: any, yours: any): boolean {
+  if (typeof ours !== typeof yours || Array.isArray(ours) !== Array.isArray(yours)) return false;
+  if (typeof ours !== 'object' || Array.isArray(ours)) return true;
+  const fields = Object.keys(ours);
+  return fields.filter((field) => field in yours).length > fields.length / 2;
 }
 
 /** Tries the rules, and then compares with our solution. */
@@ -194,29 +226,16 @@ function describe({ path }: Difference, views: readonly unknown[], pair: Pair): 
   const end = isInItem || list < 0 ? path.length : list;
   const call = titleOf(about, pair);
   const outer = formatPlace(path.slice(start, list < 0 ? end : list), pair);
-  const whole = start === 0 ? outer : `${outer && `the field ${outer} in `}the result of ${call}`;
-  const place = isInItem ? `${formatPlace(path.slice(list + 1), pair)} in an item of ${whole}` : whole;
+  const item = isInItem && `${formatPlace(path.slice(list + 1), pair)} in an item`;
+  const place = [item, outer].filter(Boolean).join(' of ');
   const isOnly = testCase.calls.filter(({ probe }) => !probe).length === 1;
-  const moment = isOnly ? `after ${call}, ` : 'in the end, ';
-  const when = start > 0 ? '' : moment;
-  const values = valuesAt(end);
-  const [right, wrong] = formatBoth(values, pair, holderAt(path.slice(0, end)));
-  const found = { about: start > 0 ? about : undefined };
-  if (right.length + wrong.length <= IN_SENTENCE) {
-    const rows = isInItem ? rowsOf(formatBoth(valuesAt(list + 1), pair)) : [];
-    return { ...found, expected: `${when}${place} should be ${right}`, seen: `yours is ${wrong}`, rows };
-  }
-  const rows = rowsOf([right, wrong]);
-  const [count, yours] = values.map((value) => (Array.isArray(value) ? value.length : undefined));
-  if (count === yours || count === undefined || yours === undefined)
-    return {
-      ...found,
-      expected: `${when}${place} should be as shown below`,
-      seen: wrong.length <= WHOLE ? `yours is ${wrong}` : 'yours differs',
-      rows,
-    };
-  const items = `${count} item${count === 1 ? '' : 's'}`;
-  return { ...found, expected: `${when}${place} should have ${items}`, seen: `yours has ${yours}`, rows };
+  const moment = isOnly ? `after ${call}` : 'in the end';
+  const title = [start > 0 ? `Wrong result from ${call}` : `Wrong ${moment}`, place]
+    .filter(Boolean)
+    .join(': ');
+  const [expected, seen] = formatBoth(valuesAt(end), pair, holderAt(path.slice(0, end)));
+  const rows = isInItem ? [{ label: 'Your item', text: formatBoth(valuesAt(list + 1), pair)[1] }] : [];
+  return { about: start > 0 ? about : undefined, title, expected, seen, rows };
 }
 
 /** How many parts of a path lead to a call's result, as in `calls.0.returned`. It's 0 if the path leads elsewhere. */
@@ -247,26 +266,26 @@ function holderAt(path: readonly string[]): string | undefined {
 
 function formatBoth([right, wrong]: readonly unknown[], pair: Pair, holder?: string): [string, string] {
   const options = { ...inFull(pair), holder };
-  return [formatValue(right, options, wrong), formatValue(wrong, options, right)];
+  return [formatBeside(right, wrong, options), formatBeside(wrong, right, options)];
 }
 
-function rowsOf([right, wrong]: readonly [string, string]): Fact[] {
-  return [
-    { label: 'Expected', text: right },
-    { label: 'Yours', text: wrong },
-  ];
+/** Formats one of two values that differ. Long lists are counted, if their lengths differ. */
+function formatBeside(value: unknown, other: unknown, options: FormatOptions): string {
+  const text = formatValue(value, options, other);
+  if (!Array.isArray(value) || !Array.isArray(other) || value.length === other.length || text.length <= WHOLE)
+    return text;
+  return `${value.length} ${value.length === 1 ? 'item' : 'items'}: ${text}`;
 }
 
 function describeCrash(about: number, threw: NonNullable<Ended['threw']>, pair: Pair): Finding {
   const error = formatError(threw, pair);
-  const isShort = error.length <= IN_SENTENCE;
   const line = pair.seen.calls[about]!.frames?.[0]?.line;
   return {
     about,
     complaint: { kind: 'crash', subject: `${error} ${line}` },
-    expected: `${titleOf(about, pair)} shouldn't crash`,
-    seen: `yours ${throwVerb(pair)}s ${isShort ? error : threw.error}`,
-    rows: isShort ? [] : [{ label: 'Error', text: error }],
+    title: `Crash in ${titleOf(about, pair)}`,
+    expected: "doesn't crash",
+    seen: `${throwVerb(pair)}s ${error}`,
   };
 }
 
@@ -275,7 +294,7 @@ function describeNeverAwaited(call: FakeCall, { check, language }: Pair): Findin
     about: call,
     complaint: { kind: 'never-awaited', subject: call.name },
     expected: `${check.id} should await its call of ${formatName(call.name, language)}`,
-    seen: "yours doesn't, so that call never begins",
+    seen: "doesn't, so that call never begins",
   };
 }
 
@@ -289,31 +308,17 @@ function describeCall(about: number, pair: Pair): Finding {
   const isEarly = wrong.at !== undefined && right.at !== undefined && wrong.at < right.at - NOTICEABLE_MS;
   const when = ({ at = began }: Ended) => (isEarly ? ` after ${Math.round(at - began)} ms` : '');
   const options = { ...inFull(pair), holder: name };
-  const one = formatEnd(right, wrong, options);
-  const other = formatEnd(wrong, right, options);
-  const fits = one.text.length + other.text.length <= IN_SENTENCE;
-  const isAlike = one.verb === other.verb && one.inShort === other.inShort;
-  const shorten = ({ text, inShort }: typeof one, ifAlike: string) => {
-    if (fits) return text;
-    return isAlike ? ifAlike : inShort;
-  };
-  const what = shorten(one, 'what is shown below');
-  const yours = shorten(other, 'something else');
   return {
     about,
-    expected: `${probe ? 'afterward, ' : ''}${titleOf(about, pair)} should ${one.verb} ${what}${when(right)}`,
-    seen: `yours ${other.verb}s ${yours}${when(wrong)}`,
-    rows: fits ? [] : rowsOf([one.text, other.text]).filter(({ text }) => text !== what && text !== yours),
+    title: `Wrong result from ${titleOf(about, pair)}${probe ? ' afterward' : ''}`,
+    expected: formatEnd(right, wrong, options) + when(right),
+    seen: formatEnd(wrong, right, options) + when(wrong),
   };
 }
 
-/** How a call ended: the verb, what follows it, and a shorter way to say that. */
-function formatEnd({ returned, threw, at }: Ended, other: Ended, options: FormatOptions) {
-  if (at === undefined) return { verb: 'wait', text: 'forever', inShort: 'forever' };
-  if (threw) return { verb: throwVerb(options), text: formatError(threw, options), inShort: threw.error };
-  const text = formatValue(returned, options, other.returned);
-  const count =
-    [returned, other.returned].every(Array.isArray) &&
-    `${returned.length} item${returned.length === 1 ? '' : 's'}`;
-  return { verb: 'return', text, inShort: text.length <= WHOLE ? text : count || 'a value' };
+/** How a call ended: `returns 3`. */
+function formatEnd({ returned, threw, at }: Ended, other: Ended, options: FormatOptions): string {
+  if (at === undefined) return 'waits forever';
+  if (threw) return `${throwVerb(options)}s ${formatError(threw, options)}`;
+  return `returns ${formatBeside(returned, other.returned, options)}`;
 }

@@ -29,12 +29,22 @@ export function explainCounterexample(
   language: Language,
   { code }: Setup,
 ): Explained {
-  const { expected, seen, hint, testCase, account, place, unwritten } = found;
+  const {
+    title = `${id} doesn't work yet`,
+    expected,
+    seen,
+    hint,
+    testCase,
+    account,
+    place,
+    unwritten,
+  } = found;
   const where = place ? `${place.file}:${place.line}` : exerciseFile(file, language);
   const outcome: WrongFunction = {
     kind: 'wrong-function',
+    title,
     expected: unwritten ? `${id} is written` : expected,
-    seen: unwritten ? `it throws "not implemented: ${unwritten}"` : seen,
+    seen: unwritten ? `throws "not implemented: ${unwritten}"` : seen,
     account,
     blame: { place: join(code[language], where) },
   };

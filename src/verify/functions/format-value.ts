@@ -109,6 +109,17 @@ function dataclassOf(keys: readonly string[], { types }: FormatOptions) {
   return closest?.name === 'dict' ? undefined : closest;
 }
 
+/** Names a value's type: `a list`, `a Grant`, or `an object with id and worker`. */
+export function formatType(value: unknown, options: FormatOptions): string {
+  const isPython = options.language === 'python';
+  if (typeof value !== 'object' || value === null) return `a ${typeof value}`;
+  if (Array.isArray(value)) return isPython ? 'a list' : 'an array';
+  const name = dataclassOf(Object.keys(value), options)?.name;
+  if (name) return `${/^[AEIOU]/.test(name) ? 'an' : 'a'} ${name}`;
+  const fields = Object.keys(value).map((field) => formatField(field, options.language));
+  return `an object with ${new Intl.ListFormat('en').format(fields) || 'no fields'}`;
+}
+
 /** Formats a value with all its fields if it's short, and otherwise with those that matter. */
 export function formatBriefly(value: unknown, options: FormatOptions): string {
   const whole = formatValue(value, inFull(options));

@@ -26,10 +26,12 @@ export interface FunctionDescription extends Omit<Property, 'hints'> {
   /**
    * The parts of an outcome to compare, without anything that the contract, the task, and the docstring leave
    * open. By default, what each call returns or throws, or nothing if there are `rules`. Learners read its keys,
-   * so each is a name from their code, or words that fit "... should be": `the messages that it sent`.
+   * so each is a name from their code, or a few words: `the messages that it sent`.
    */
   view?: (outcome: CallResults, testCase: TestCase) => unknown;
   hintFor?: HintFor;
+  /** Set if its result has no fixed type or fields, like any JSON or a map. */
+  hasOpenResultType?: true;
   /**
    * What learners have to know about the state before the calls. By default, they see the data from which the given
    * objects were created. They always see the arguments.
@@ -53,18 +55,18 @@ export interface FunctionCheck extends FunctionDescription, Property {
   hintTexts: HintTexts;
 }
 
-/** What's wrong, as a short sentence in two parts. */
+/** What's wrong, for the rows "Expected" and "Yours". */
 export interface Violation {
   /** "majorityIndex([3, 1]) should return 1" */
   expected: string;
-  /** "yours returns 3" */
+  /** "returns 3" */
   seen: string;
   /**
    * Where the violation shows: the index of one of the test case's calls, or one of the outcome's `fakes`. The report
    * shows the events around it. By default, it's the last call of the function.
    */
   about?: number | FakeCall | undefined;
-  /** The values that explain the violation, if they don't fit in the sentence. */
+  /** The values that explain the violation, if they don't fit in those rows. */
   facts?: Facts;
   /**
    * Set it only if all that the hint assumes is true in this case. By default, the function's general hint is shown.

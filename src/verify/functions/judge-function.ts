@@ -255,7 +255,7 @@ async function firstFailing(
       const { call, place } = seen.leftover;
       const finding = {
         expected: `${check.id} should run without stopping`,
-        seen: `yours has a leftover ${call} (${place.file}:${place.line})`,
+        seen: `has a leftover ${call} (${place.file}:${place.line})`,
       };
       return { input, pair, finding, isFinal: true };
     }
@@ -265,7 +265,7 @@ async function firstFailing(
     if (endless) {
       const where = endless === true ? '' : ` (${endless.file}:${endless.line})`;
       const what = pair.testCase === check.largest ? 'takes too long' : 'is stuck in a loop';
-      const finding = { expected: `${check.id} should finish`, seen: `yours ${what}${where}` };
+      const finding = { expected: `${check.id} should finish`, seen: what + where };
       return { input, pair, finding, isFinal: true };
     }
     const finding = findViolation(pair);

@@ -153,8 +153,11 @@ function holdsData(value: unknown): boolean {
     : Object.values(mapFields(value)).some(holdsData);
 }
 
-/** Everything that's shown below the sentence that says what's wrong. */
-export function accountOf({ expected, about, facts = {} }: Violation, context: CallContext): CallReport {
+/** Everything that's shown below the rows "Expected" and "Yours". */
+export function accountOf(
+  { title, expected, about, facts = {} }: Violation & { title?: string },
+  context: CallContext,
+): CallReport {
   const { check, testCase } = context;
   const shownBy = typeof about === 'object' ? about.begun - 1 : (about ?? lastCallOf(context));
   const own = new Set(ownCalls(testCase));
@@ -164,8 +167,10 @@ export function accountOf({ expected, about, facts = {} }: Violation, context: C
   const given = short.length > 1 ? short.map(({ label, text }) => `${label}: ${text}`).join(', ') : '';
   const moved = call < 0 ? [] : callOf(call, context).moved;
   const story = storyOf({ about, shownBy, call }, { ...context, moved, answers: answersIn(testCase) });
-  const isInSentence =
-    story.length === 1 && story.every(({ at }) => at < 1) && expected.includes(titleOf(shownBy, context));
+  const isToldAbove =
+    story.length === 1 &&
+    story.every(({ at }) => at < 1) &&
+    (title ?? expected).includes(titleOf(shownBy, context));
   return {
     facts: [
       ...factsOf(facts, context),
@@ -175,7 +180,7 @@ export function accountOf({ expected, about, facts = {} }: Violation, context: C
         : before),
       ...(check.facts ? [] : createdFrom(context)),
     ],
-    story: isInSentence ? [] : story,
+    story: isToldAbove ? [] : story,
   };
 }
 

@@ -46,7 +46,9 @@ function testCase({ promise, ms, outcome }: CheckResult, session: number): strin
   const tag = junitTag(outcome);
   if (tag === 'passed') return `${open}/>`;
   const words = outcomeWords(outcome);
-  const message = escapeXml(isFailure(outcome) ? outcome.seen : words.join(' '));
+  const message = escapeXml(
+    isFailure(outcome) && outcome.kind !== 'wrong-function' ? outcome.seen : words.join(' '),
+  );
   if (tag === 'skipped') return `${open}><skipped message="${message}"/></testcase>`;
   const text = escapeXml([...words, ...evidenceOf(outcome)].join('\n'));
   return `${open}>\n    <${tag} type="${statusOf(outcome)}" message="${message}">${text}</${tag}>\n  </testcase>`;

@@ -1,7 +1,7 @@
 /** The sentences of a verdict, which the terminal and the web page each lay out in their own way. */
 
 import { drawHistory } from '../linearizability/draw.ts';
-import type { CheckStatus, Inconclusive, Mismatch, Outcome, StoryEvent } from '../outcome.ts';
+import type { CheckStatus, Inconclusive, Outcome, StoryEvent } from '../outcome.ts';
 import { causeOf, statusOf } from '../outcome.ts';
 import { type CheckResult, factsOf, notJudgedIn, type VerifyResult } from '../result.ts';
 import type { Timeline } from './timeline.ts';
@@ -14,7 +14,7 @@ export const TITLES = {
   story: 'What happened',
   settings: 'The check started the nodes with',
   output: 'The nodes printed',
-  impact: "Here's what that does:",
+  impact: 'In a cluster,',
 };
 
 /** How every list shows a promise. Counts come in this order. */
@@ -52,11 +52,6 @@ const listed = (names: readonly string[]) => new Intl.ListFormat('en').format(na
 /** Says that these functions are right. */
 export function worksWords(functions: readonly { id: string }[]): string {
   return `${listed(functions.map(({ id }) => id))} ${functions.length === 1 ? 'works' : 'work'}.`;
-}
-
-/** What's wrong with a function, in one sentence. */
-export function violationWords({ expected, seen }: Mismatch): string {
-  return `${expected}, ${seen}`;
 }
 
 /** The time of each event. They're all empty if the story takes no time. */
@@ -153,6 +148,7 @@ export function outcomeWords(outcome: Outcome): string[] {
     case 'not-started':
       return [`Seen: ${outcome.seen}`];
     case 'wrong-function':
+      return [outcome.title, `Expected: ${outcome.expected}`, `Yours: ${outcome.seen}`];
     case 'broken':
       return [`Expected: ${outcome.expected}`, `Seen: ${outcome.seen}`];
     case 'inconclusive':

@@ -21,6 +21,9 @@ import { copyWithOurVersions } from './patched-copy.ts';
 import { shrink } from './shrink.ts';
 import { unlessAborted, verifySimulated } from './virtual-phase.ts';
 
+/** How many recorded runs are tried without the learner asking for it. */
+const FIRST_RECORDED = 3;
+
 /** How many bad days are tried. Every other check is tried once. */
 const BAD_DAYS = 12;
 /** How many more are tried after those, with deep seeds. They take longer to explain, so they come last. */
@@ -40,6 +43,8 @@ export interface ImpactOptions extends Code {
   name: string;
   /** With the same code, the same seed gives the same result. */
   seed: number;
+  /** `recorded` tries only the first few from `loadImpactRuns`, and doesn't shrink them. Default: `all`. */
+  runs?: 'recorded' | 'all';
   signal: AbortSignal;
   /** Called before each run, with its number from 1, and the most runs that the search will try. */
   onProgress?: (run: number, of: number) => void;
@@ -144,10 +149,9 @@ async function impactOf(
   control.setUp(without);
   const checks = await loadChecks(lesson.number);
   const known = (await loadImpactRuns(lesson.number))[nameIn(own.id, 'typescript')] ?? [];
-  const jobs = [
-    ...known.filter((job) => checks.some(({ id }) => id === job.id)),
-    ...jobsFor(own, checks, seed),
-  ];
+  const recorded = known.filter((job) => checks.some(({ id }) => id === job.id));
+  const isBrief = search.runs === 'recorded';
+  const jobs = isBrief ? recorded.slice(0, FIRST_RECORDED) : [...recorded, ...jobsFor(own, checks, seed)];
   const blame = {
     place: fixed.placeOf(own),
     proof: `With our version of \`${own.id}\`, the same run passes.`,
@@ -175,7 +179,8 @@ async function impactOf(
   const found = await unlessAborted(bestRun(jobs, search, onFirst), signal);
   if (typeof found === 'string') return found;
   const impact = await describe(found);
-  if (!showsImpact(found.result)) impact.sentence += ', although dsc found no run in which a client notices';
+  if (!isBrief && !showsImpact(found.result))
+    impact.sentence += ', although dsc found no run in which a client notices';
   return impact;
 }
 
@@ -203,7 +208,7 @@ export function jobsFor({ chapter }: FunctionCheck, checks: readonly Check[], se
  */
 async function bestRun(
   jobs: readonly Job[],
-  { workers, control, onProgress }: Search,
+  { workers, control, runs, onProgress }: Search,
   onFirst: (run: FinishedJob) => Promise<void>,
 ): Promise<FinishedJob | NoImpact> {
   const isOwn = async ({ job }: FinishedJob) => (await control.judge(job)).outcome.kind === 'kept';
@@ -226,6 +231,7 @@ async function bestRun(
     if (showsImpact(result)) break;
   }
   if (!best) return 'not-found';
+  if (runs === 'recorded') return best;
   const shorter = await shrink(
     best,
     (job) => workers.judge(job),

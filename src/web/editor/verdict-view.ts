@@ -132,7 +132,7 @@ export function mistakeIn({ results }: VerifyResult): Mistake | undefined {
       return error?.place && mistakeAt(`${error.place.file}:${error.place.line}`, error.message);
     }
     case 'wrong-function':
-      return mistakeAt(outcome.blame.place, words.violationWords(outcome));
+      return mistakeAt(outcome.blame.place, words.outcomeWords(outcome).join('\n'));
     case 'broken':
       return outcome.blame && mistakeAt(outcome.blame.place, promise);
     default:

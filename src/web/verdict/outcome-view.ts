@@ -14,13 +14,7 @@ import type {
 } from '../../verify/outcome.ts';
 import { blameOf } from '../../verify/outcome.ts';
 import type { Timeline } from '../../verify/report/timeline.ts';
-import {
-  inconclusiveWords,
-  sameProblemWords,
-  storyTimes,
-  TITLES,
-  violationWords,
-} from '../../verify/report/wording.ts';
+import { inconclusiveWords, sameProblemWords, storyTimes, TITLES } from '../../verify/report/wording.ts';
 import type { CheckResult } from '../../verify/result.ts';
 import { firstHintOf } from '../../verify/result.ts';
 import { element } from '../widgets/dom.ts';
@@ -111,8 +105,10 @@ function wrongFunction(failure: WrongFunction, host: OutcomeHost): Part[] {
     event(times[n] === times[n - 1] ? '' : times[n]!, text + result, isMarked),
   ]);
   return [
-    headline('fail', violationWords(failure)),
+    headline('fail', failure.title),
     rows([
+      ['Expected', host.shorten(failure.expected)],
+      ['Yours', host.shorten(failure.seen)],
       ...facts.map(({ label, text }): Row => [label, element('samp', {}, host.shorten(text))]),
       [TITLES.story, story.length > 0 && element('ol', { class: 'work-story' }, ...events)],
     ]),

@@ -2,10 +2,14 @@ import { readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import { replaceIn } from '../../support/checkout.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { commit, git } from '../../support/learner.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
+
+const RIGHT = '\x1b[C';
+const LEFT = '\x1b[D';
 
 const STUB = "throw new Error('not implemented: backoff');";
 
@@ -44,9 +48,9 @@ test('the loop says what to write, judges every save, has help on its keys, and 
   await shown('Math.random()');
   type('r');
   await shown('exponential backoff');
-  await shown('Lines 1 to 20 of');
+  await shown('lines 1 to 19 of');
   type('\x1b[B');
-  await shown('Lines 2 to 21 of');
+  await shown('lines 2 to 20 of');
   type('l');
   await shown('✖ backoffMs');
   type('b');
@@ -71,6 +75,23 @@ test('the loop says what to write, judges every save, has help on its keys, and 
   expect((await ended).exitCode).toBe(0);
 });
 
+test('in 13 lines, a failure stays in view while its details scroll, and the cluster shows up by itself', async () => {
+  const { workspace } = await startedCourse();
+  await writeSolution(workspace, 1);
+  await replaceIn(
+    join(workspace, 'typescript/messaging/inbox.ts'),
+    'if (known !== undefined) return known;',
+    '',
+  );
+  const { type, shown } = dscInTerminal([], workspace, 90, { LINES: '13' });
+  await shown('Press s to watch.');
+  type('\x1b[B');
+  await shown('lines 2 to');
+  expect(await shown('q quit')).toMatch(/✖ receive.*Expected.*Yours.*Look at.*Hint.*In a cluster, /s);
+  type('s');
+  expect(await shown('x where it broke')).toMatch(/▸.*Expected.*Seen.*q quit/s);
+});
+
 test('Ctrl-C ends only what has the terminal, a pass is reused, and nodes that the loop started end with it', async () => {
   const { workspace } = await startedCourse();
   await dsc(['stop'], workspace);
@@ -78,8 +99,9 @@ test('Ctrl-C ends only what has the terminal, a pass is reused, and nodes that t
   const first = dscInTerminal([], workspace);
   await first.shown('passed, step 1 of 5');
   for (const step of [2, 3]) {
-    first.type('s');
+    first.type(RIGHT);
     await first.shown(`step ${step} of 5`);
+    expect(await first.shown('q quit')).not.toContain('promises kept');
   }
   first.type('\r');
   await first.shown('❯');
@@ -94,7 +116,7 @@ test('Ctrl-C ends only what has the terminal, a pass is reused, and nodes that t
 
   const second = dscInTerminal([], workspace);
   await second.shown('passed, step 3 of 5');
-  second.type('s');
+  second.type(RIGHT);
   await second.shown('Enter take the ticket');
   second.type('\r');
   await second.shown('n last night');
@@ -102,9 +124,9 @@ test('Ctrl-C ends only what has the terminal, a pass is reused, and nodes that t
   await second.shown('Press Enter to continue');
   second.type('\r');
   await second.shown('step 4 of 5');
-  second.type('p');
+  second.type(LEFT);
   await second.shown('[quiz]');
-  second.type('s');
+  second.type(RIGHT);
   await second.shown('[on call]');
   second.type('q');
   await second.ended;
@@ -117,7 +139,7 @@ test('with TERM=dumb, the loop only appends lines, and without a terminal, dsc v
   await shown('Keys: h hint');
   await write('return 1;');
   await shown('retry.ts changed.');
-  await shown('✖ backoffMs(');
+  await shown('Expected  backoffMs(');
   type('m');
   await shown('--only backoffMs --seed');
   type('q');
@@ -125,7 +147,7 @@ test('with TERM=dumb, the loop only appends lines, and without a terminal, dsc v
 
   expect(await dsc([], workspace)).toMatchObject({
     exitCode: 1,
-    stdout: expect.stringContaining('✖ backoffMs('),
+    stdout: expect.stringContaining('Expected  backoffMs('),
   });
 });
 

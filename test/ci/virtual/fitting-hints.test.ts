@@ -2,7 +2,7 @@ import { afterAll, expect, test } from 'vitest';
 import { type Alteration, mutantsOf } from '../../../accuracy/alteration.ts';
 import { endSimulations, verifySolution } from '../../../accuracy/verify-solution.ts';
 import { languageOfFile } from '../../../src/course/lessons/languages.ts';
-import { evidenceOf, violationWords } from '../../../src/verify/report/wording.ts';
+import { evidenceOf, outcomeWords } from '../../../src/verify/report/wording.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 
 afterAll(endSimulations);
@@ -141,11 +141,30 @@ test('with several mistakes, each failure is about one of them, and fixing that 
   for (const [fixed, { says, shows, hint }] of mistakes.entries()) {
     const left = mistakes.slice(fixed).map(({ replace }) => replace);
     const failure = await failureOf(1, 'send_with_retry', 'messaging/retry.py', left);
-    expect(violationWords(failure)).toContain(says);
+    expect(outcomeWords(failure).join('\n')).toContain(says);
     expect(evidenceOf(failure).join('\n')).toContain(shows);
     expect(failure.hints![0]).toContain(hint);
   }
 });
+
+test.each([
+  ['workqueue/broker.py', 'returns a Grant', 'returns a Lease'],
+  [
+    'workqueue/broker.ts',
+    'returns an object with task, leaseId, and expiresAt',
+    'returns an object with id, worker, and expiresAt',
+  ],
+])(
+  'a result of the wrong type is named before its fields are compared (%s)',
+  async (file, expected, seen) => {
+    const failure = await failureOf(2, 'lease', file, [['return grant', 'return lease']]);
+    expect(failure).toMatchObject({
+      expected,
+      seen,
+      hints: [expect.stringContaining('signature'), expect.any(String)],
+    });
+  },
+);
 
 test("a merge that can't compare two copies of one write fails its own check", async () => {
   const body = '    if a.timestamp != b.timestamp:\n';

@@ -5,7 +5,7 @@ import { reportOf, SCREEN } from '../../../accuracy/screen.ts';
 import { endSimulations, verifySolution } from '../../../accuracy/verify-solution.ts';
 import { solutionOf } from '../../../src/course/derive/derive-tree.ts';
 import type { Language } from '../../../src/course/lessons/languages.ts';
-import { evidenceOf, violationWords } from '../../../src/verify/report/wording.ts';
+import { evidenceOf, outcomeWords } from '../../../src/verify/report/wording.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 
 afterAll(endSimulations);
@@ -205,7 +205,7 @@ test.each([
     'store/replicated/reads.py',
     'get(key)\n\n    async def session',
     'get(key).value\n\n    async def session',
-    'Held(value=None, exists=False, version=0), yours returns None',
+    'Held(value=None, exists=False, version=0)\nYours: returns None',
   ],
   [
     5,
@@ -221,7 +221,7 @@ test.each([
     'consensus/election.py',
     '{node.id}',
     'set()',
-    'should be {"node1"}, yours is set()',
+    'Expected: {"node1"}\nYours: set()',
   ],
   [
     9,
@@ -233,7 +233,7 @@ test.each([
   ],
 ])("in session %i, the values of %s look like Python's", async (session, only, file, text, by, shown) => {
   const { failure } = await screenOf(session, 'python', only, change(file, [text, by]));
-  expect([violationWords(failure), ...evidenceOf(failure)].join('\n')).toContain(shown);
+  expect([outcomeWords(failure).join('\n'), ...evidenceOf(failure)].join('\n')).toContain(shown);
 });
 
 test("an error that nobody catches is a crash, and isn't mistaken for a long wait", async () => {
@@ -244,7 +244,7 @@ test("an error that nobody catches is a crash, and isn't mistaken for a long wai
     'receive',
     change('messaging/inbox.ts', ['const known =', by]),
   );
-  expect(failure.seen).toBe('yours throws an uncaught RangeError: late');
+  expect(failure.seen).toBe('throws an uncaught RangeError: late');
 });
 
 test("in Python, a fake that isn't awaited doesn't seem to have answered", async () => {

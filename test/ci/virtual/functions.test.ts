@@ -60,7 +60,7 @@ test.each([
   const name = language === 'python' ? 'send_with_retry' : 'sendWithRetry';
   expect([expected, seen]).toEqual([
     `${name} should report the number of attempts that it made, which is 2`,
-    'yours reports 1',
+    'reports 1',
   ]);
   expect(place).toMatch(new RegExp(`${change.file}:\\d+$`));
 });
@@ -96,7 +96,7 @@ test.each([
       'wrong-function',
       results.find(({ id }) => id === 'receive'),
     ).seen,
-  ).toMatch(/^yours is stuck in a loop \(messaging\/inbox\.(ts|py):\d+\)$/);
+  ).toMatch(/^is stuck in a loop \(messaging\/inbox\.(ts|py):\d+\)$/);
 });
 
 test("if Node can't parse a function's file, the verdict names the line", async () => {
@@ -162,7 +162,9 @@ test.each([
       { id, verdict: 'fail' },
     ]);
     const shown = await dsc(['verify', 'backoff'], workspace);
-    expect(shown.stdout).toMatch(new RegExp(`✖ ${id}\\(\\d+, timing\\) should return a random pause from`));
+    expect(shown.stdout).toMatch(
+      new RegExp(`Expected +${id}\\(\\d+, timing\\) should return a random pause from`),
+    );
     expect(shown.exitCode).toBe(1);
     const hint = await dsc(['hint'], workspace);
     expect(hint.stdout).toContain('wait');

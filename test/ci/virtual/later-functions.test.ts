@@ -33,7 +33,7 @@ const MISTAKES: Mistake[] = [
     only: 'advanceCommitIndex',
     file: 'consensus/commit.ts',
     replace: commitMiddle('sort().reverse()', 'Math.floor(node.clusterSize / 2)'),
-    sentence: /node.commitIndex should be \d+, yours is \d+/,
+    sentence: /node.commitIndex Expected: \d+ Yours: \d+/,
     nudge: /sort the indexes as text/,
   },
   {
@@ -42,7 +42,7 @@ const MISTAKES: Mistake[] = [
     only: 'advanceCommitIndex',
     file: 'consensus/commit.ts',
     replace: commitMiddle('sort((a, b) => a - b)', 'Math.floor(node.clusterSize / 2)'),
-    sentence: /node.commitIndex should be \d+, yours is \d+/,
+    sentence: /node.commitIndex Expected: \d+ Yours: \d+/,
     nudge: /is on only \d of \d nodes/,
   },
   {
@@ -57,7 +57,7 @@ const MISTAKES: Mistake[] = [
         '    if room_id in connection.room_ids:\n        return\n    connection.hold()\n',
       ],
     ],
-    sentence: /should call read_history for bob1 right away, yours never calls it/,
+    sentence: /should call read_history for bob1 right away Yours: never calls it/,
     nudge: /Every client that joins/,
   },
   {
@@ -66,7 +66,7 @@ const MISTAKES: Mistake[] = [
     only: 'onElectionTimeout',
     file: 'consensus/election.ts',
     replace: [["'candidate';\n  node.leader = null;\n", "'candidate';\n"]],
-    sentence: /node.leader should be null, yours is "node\d"/,
+    sentence: /node.leader Expected: null Yours: "node\d"/,
     nudge: /Who leads in this term/,
   },
   {
@@ -99,8 +99,8 @@ test.each(MISTAKES)('the sentence and the hint fit $id', async (mistake) => {
     only,
     alteration: { ...mistake, language },
   });
-  const { expected, seen, hints, account } = outcomeAs('wrong-function', results[0]);
-  expect(`${expected}, ${seen}`).toMatch(mistake.sentence);
+  const { title, expected, seen, hints, account } = outcomeAs('wrong-function', results[0]);
+  expect(`${title} Expected: ${expected} Yours: ${seen}`).toMatch(mistake.sentence);
   expect(hints?.[0]).toMatch(mistake.nudge);
   // Neither the check's own looks nor an argument without a name.
   expect(JSON.stringify(account)).not.toMatch(/silent_?ms|\barg\d/i);

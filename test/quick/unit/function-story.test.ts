@@ -14,6 +14,7 @@ import {
   systemError,
   type TestCase,
 } from '../../../src/verify/functions/test-case.ts';
+import { WRONG_FUNCTION } from '../../support/outcomes.ts';
 
 const send = (...args: unknown[]) => ({ of: 'messaging/retry', name: 'sendIt', args });
 
@@ -36,7 +37,7 @@ function context(testCase: TestCase, seen: Partial<CallResults>): CallContext {
 function calling(testCase: TestCase, fakes: FakeCall[], about?: Violation['about']) {
   const steps: Step[] = [['begin', 0, 0], ...fakes.map(({ at }, n): Step => ['fake', n, at])];
   return accountOf(
-    { expected: 'it should work', seen: "yours doesn't", about },
+    { expected: 'it should work', seen: "doesn't", about },
     context(testCase, { fakes, steps }),
   );
 }
@@ -77,15 +78,15 @@ test('among many calls, those about the same key are told', () => {
   expect(lines.slice(0, 2)).toEqual(['send_it("x")', expect.stringMatching(/k4\d\d/)]);
 });
 
-test.each([6, 9, 14, 30])('in %i lines, a long story still has its call and its violation', (room) => {
+test.each([9, 11, 14, 30])('in %i lines, a long story still has its call and its violation', (room) => {
   const attempt = fake('attempt', { throws: create('shared/rpc-client#NoAnswer', 'silence'), after: 1 });
   const fakes = Array.from({ length: 50_000 }, (_, n) => callOf(attempt, 10 * n));
   const account = calling({ calls: [send(attempt)] }, fakes, fakes[300]);
-  const failure = { expected: 'it should work', seen: "yours doesn't", account };
-  const lines = wrongFunction(failure, room, { width: 80, paint: new Chalk({ level: 0 }) });
+  const failure = { ...WRONG_FUNCTION, account };
+  const lines = wrongFunction(failure, [], room, { width: 80, paint: new Chalk({ level: 0 }) });
   expect(lines.length).toBeLessThanOrEqual(room);
-  expect(lines[1]).toContain('| more');
-  expect(lines[2]).toMatch(/ 0 ms {2}send_it\(attempt\) {2}\.\.\. \d+ more$/);
+  expect(lines[3]).toContain('| more');
+  expect(lines[4]).toMatch(/ 0 ms {2}send_it\(attempt\) {2}\.\.\. \d+ more$/);
   expect(lines.filter((line) => line.includes('>'))).toEqual([
     expect.stringMatching(/> 3000 ms .* raises NoAnswer/),
   ]);

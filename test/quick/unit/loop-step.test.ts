@@ -68,7 +68,10 @@ async function openLoop(track = GUIDED, options = {}) {
     return [...send({ type: 'result', delivered }), ...send({ type: 'run-ended', result })];
   };
   const press = (name: string) => send({ type: 'key', name });
-  const screen = () => frameOf(state, context).body(20).join('\n');
+  const screen = () => {
+    const { body, notice } = frameOf(state, context);
+    return [...body(20), notice].join('\n');
+  };
   expect(send({ type: 'shown' })).toEqual([{ type: 'plan' }]);
   return { state, suite, send, plan, save, finish, press, screen };
 }
@@ -158,7 +161,7 @@ test('a save waits while the debugger has the terminal', async () => {
   expect(loop.send({ type: 'shown' })).toEqual([{ type: 'plan' }]);
 });
 
-const SEARCH: Effect = { type: 'find-impact', name: 'receive', seed: 1 };
+const SEARCH: Effect = { type: 'find-impact', name: 'receive', seed: 1, runs: 'recorded' };
 
 test('the search for damage makes way for the debugger', async () => {
   const loop = await openLoop();
@@ -175,16 +178,17 @@ test('a crash starts no search for damage', async () => {
   const loop = await openLoop();
   loop.plan();
   expect(loop.finish({ receive: { ...WRONG_FUNCTION, hasCrashed: true } })).not.toContainEqual(SEARCH);
-  expect(keysOf(loop.state).map(({ does }) => does)).not.toContain('see it break');
+  expect(keysOf(loop.state).map(({ does }) => does)).not.toContain('watch');
 });
 
-test('"see it break" shows the first broken promise while the search goes on, and its progress only on request', async () => {
+test('only s goes beyond the recorded runs, and it shows the first broken promise while the search goes on', async () => {
   const loop = await openLoop();
   loop.plan();
   loop.finish({ receive: WRONG_FUNCTION });
+  loop.send({ type: 'impact', search: { state: 'not-in-recorded' } });
+  expect(loop.screen()).not.toContain('cluster');
+  expect(loop.press('s')).toContainEqual({ ...SEARCH, runs: 'all' });
   loop.send({ type: 'impact', search: { state: 'searching', progress: { run: 3, of: 50 } } });
-  expect(loop.screen()).not.toContain('Looking for');
-  loop.press('s');
   expect(loop.screen()).toContain('run 3 of at most 50');
 
   const first = { sentence: 'it breaks a promise', check: resultOf(loop.suite.checks[0]!, BROKEN, []) };

@@ -127,6 +127,7 @@ async function assistantFilesIn(folder: string) {
 test('a new folder turns off AI completions and asks for a tutor, unless the learner has such a file', async () => {
   const { workspace } = await course();
   const ours = await assistantFilesIn(workspace);
+  expect(ours['.vscode/settings.json']).toContain('"editor.wordWrap": "on"');
   expect(ours['.vscode/settings.json']).toContain('"editor.inlineSuggest.enabled": false');
   expect(ours['AGENTS.md']).toContain('npx dsc hint');
   const own = await temporaryFolder();
