@@ -16,6 +16,12 @@ const SEQUENCING = `  let message = room.find(draft);
 
 export const typescript: Variant[] = [
   {
+    id: 'exits-if-a-sync-fails',
+    style: 'exits if a sync fails, as databases do',
+    file: 'shared/storage.ts',
+    replace: [['this.#file.datasync();', 'this.#file.datasync().catch(() => process.exit(1));']],
+  },
+  {
     id: 'one-at-a-time',
     style: 'numbers and writes one message after another, with a queue for each room',
     file: SEQUENCE,

@@ -2,6 +2,7 @@
 
 import _thread
 import asyncio
+import errno
 import itertools
 import os
 import threading
@@ -60,6 +61,7 @@ class BlockingCalls:
         self._channel = channel
         self._guard = guard
         self._syncs = itertools.count(1)
+        self.is_disk_failing = False
         # The job whose code is running.
         self._job: Job | None = None
 
@@ -102,6 +104,8 @@ class BlockingCalls:
             self._channel.block(until=self._clock.now + seconds)
 
     def _sync_file(self, fd: Any) -> None:
+        if self.is_disk_failing:
+            raise OSError(errno.EIO, os.strerror(errno.EIO))
         status = os.fstat(fd if isinstance(fd, int) else fd.fileno())
         synced = str(status.st_ino), status.st_size
         if self._job is not None:

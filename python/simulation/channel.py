@@ -21,6 +21,7 @@ positive ones if the node opened them, and negative ones if it accepted them.
     ["room", connection, bytes]                  the network can take this many more bytes; the node never exceeds that
     ["closed", connection, error]                the connection is gone; the error is null or a name like "ECONNRESET"
     ["synced", number]                           the result of "sync"
+    ["failing"]                                  the disk is broken, so syncs fail until the process ends
     ["jumped", ms]                               `now` has jumped ahead by this much, but the wall clock hasn't
 
     action                                       meaning

@@ -135,6 +135,9 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
     def _on_jumped(self, ms: float) -> None:
         self._clock.epoch -= ms / 1000
 
+    def _on_failing(self) -> None:
+        self._blocking.is_disk_failing = True
+
     def _on_synced(self, number: int) -> None:
         self.call_soon(self._syncing.pop(number))
 

@@ -323,6 +323,8 @@ export interface VirtualFaults {
   skip(ms: number): void;
   /** Each of the node's syncs takes up to this many ms longer, even after a restart or `heal`. 0 undoes it. */
   slowDisk(node: string, ms: number): void;
+  /** The node's syncs fail with EIO. Kill the node before you undo that. */
+  failDisk(node: string, fails: boolean): void;
   /** If the node syncs while it next starts, the power may fail right then. It starts again by itself. */
   interruptStart(node: string): void;
   /** The node's monotonic clock jumps ahead, so that it times out before the others. */

@@ -4,6 +4,9 @@ import { NODES, without } from '../../store/nodes.ts';
 import { SessionClient } from '../../store/session-client.ts';
 import { withElections } from '../../store/settings.ts';
 
+/** Elections are random, so it can take several until each node has won one. */
+const MAX_ELECTIONS = 10;
+
 export const check: Check = {
   id: 'new-leader-looks-first',
   promise: 'strong: a new leader responds only once it knows everything the old one acknowledged',
@@ -17,6 +20,7 @@ export const check: Check = {
   async run(context: CheckContext) {
     const cluster = new StoreCluster(context);
     const client = new SessionClient(context);
+    if (context.virtual) await letEachLead(context, cluster, client);
     const old = await cluster.leader();
     const [one, other] = without(old.node) as [string, string];
     const key = context.unique('promised');
@@ -45,6 +49,26 @@ export const check: Check = {
     );
   },
 };
+
+/** Each node serves a read as the leader. What it found out in that term proves nothing in a later one. */
+async function letEachLead(
+  context: CheckContext,
+  cluster: StoreCluster,
+  client: SessionClient,
+): Promise<void> {
+  const key = context.unique('earlier');
+  const haveLed = new Set<string>();
+  for (let elections = 0; elections < MAX_ELECTIONS; elections++) {
+    const leader = await cluster.leader();
+    await client.write(leader.node, key, 'same', { ack: 'all' });
+    if (without(leader.node).every((node) => haveLed.has(node))) return;
+    await client.expectValueOrNothing(leader.node, key, 'same', 'it was acknowledged', { level: 'strong' });
+    haveLed.add(leader.node);
+    await context.faults.pause(leader.node);
+    await cluster.successorOf(leader);
+    await context.faults.resume(leader.node);
+  }
+}
 
 /** Loses all messages of this type from now on. */
 function lose(context: CheckContext, type: string, from: string, to: string) {

@@ -8,6 +8,9 @@ import { brisk } from '../../chat/settings.ts';
 /** How long a server can take to get missing messages from the other server, ms. */
 const HEALED_WITHIN_MS = 15_000;
 
+/** In virtual time, a message is missing for this long, ms. It's still too early to go on without it. */
+const LONG_GAP_MS = 12_000;
+
 export const check: Check = {
   id: 'overtaken-deliveries',
   promise:
@@ -46,6 +49,10 @@ export const check: Check = {
     await say('overtakes it');
     await say('and this, too');
     await deliverByHand(context, alice, room, number);
+    if (context.virtual) {
+      await context.elapse(LONG_GAP_MS);
+      await deliverByHand(context, alice, room, number);
+    }
     await askedInVain.remove();
     await late.release();
     await say('after the late one');

@@ -6,12 +6,15 @@ import { SERVERS } from '../../chat/servers.ts';
 import { longTimeouts } from '../../chat/settings.ts';
 import { failAfterEachMessage, type Operation } from '../../shared/power-failure.ts';
 
+/** How long the servers get to respond while their disks fail, ms. */
+const FAILING_MS = 1_000;
+
 export const check: Check = {
   id: 'power-failure',
   promise: 'At whatever moment the power fails, every message that anyone has seen keeps its number',
   hints: [
     'When a message appears on a screen, what is on disk at that moment?',
-    'sequence must not return before room.sync is done, even for a message that it has already numbered.',
+    'sequence must not return before room.sync has succeeded, even for a message that it has already numbered.',
   ],
   chapter: 'real-time/10-chat-system.md#on-disk',
   canRun: 'virtual-only',
@@ -24,8 +27,22 @@ export const check: Check = {
     const room = context.unique('den');
     const count = await failAfterEachMessage(context, SERVERS, () => talkAtOnce(context, room));
     context.fact(`the power failed at ${count} different moments`);
+    await withFailingDisks(context, room);
   },
 };
+
+/** A server whose sync fails can send an error, try again, or exit. But nobody may see that message. */
+async function withFailingDisks(context: CheckContext, room: string): Promise<void> {
+  const { run, expectKept } = await talkAtOnce(context, room);
+  for (const server of SERVERS) context.virtual!.failDisk(server, true);
+  const over = run();
+  await context.elapse(FAILING_MS);
+  await Promise.all(SERVERS.map((server) => context.faults.kill(server)));
+  await over;
+  for (const server of SERVERS) context.virtual!.failDisk(server, false);
+  await Promise.all(SERVERS.map((server) => context.faults.restart(server)));
+  await expectKept();
+}
 
 /** A user at each server sends a message at about the same time, and one of them sends it twice. */
 async function talkAtOnce(context: CheckContext, room: string): Promise<Operation> {

@@ -22,6 +22,7 @@ export const check: Check = {
     const store = new KeyValues(context);
     await new Cluster(context, NODES).leader();
     await oneAfterTheOther(context, store);
+    await withMinusZero(context, store);
     for (let round = 1; round <= ROUNDS; round++) await race(context, store, round);
     context.fact(`${ROUNDS} races of ${CLIENTS} clients, and never two winners`);
   },
@@ -66,6 +67,21 @@ async function oneAfterTheOther(context: CheckContext, store: KeyValues): Promis
     const current = `the current value in the response to ${what}`;
     context.expectEqual(response.body?.value ?? undefined, holding ?? undefined, current);
   }
+}
+
+/** The leader reads -0, but may pass it on as 0. Whether or not that equals 0, all nodes have to decide alike. */
+async function withMinusZero(context: CheckContext, store: KeyValues): Promise<void> {
+  const key = context.unique('zero');
+  const { node } = await new Cluster(context, NODES).leader();
+  if ((await store.compareAndSet(node, key, null, 0)).status !== 200) return;
+  const raw = '{"value": 1, "expected": -0}';
+  const headers = { 'content-type': 'application/json' };
+  const { status } = await context.node(node).call('PUT', `/kv/${key}`, undefined, { raw, headers });
+  const later = context.unique('later');
+  if (![200, 409].includes(status) || (await store.compareAndSet(node, later, null, 1)).status !== 200)
+    return;
+  await store.expectLocal(NODES, later, 1, 'it was acknowledged');
+  await store.expectLocal(NODES, key, status === 200 ? 1 : 0, `it held 0, and ${raw} got a ${status}`);
 }
 
 /** Many clients want to be the first to write a key. */

@@ -123,6 +123,7 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
     if (!this.isAlive) return;
     const { scheduler } = this;
     const events = [...this.#jumps.splice(0), ...this.#events];
+    if (this.#world.disk.failing.has(this.name)) events.unshift(['failing']);
     this.#events = [];
     const turn = this.#child!.exchange([scheduler.now + this.aheadMs, events]) as Turn | undefined;
     if (!turn) return void this.end(null, 'SIGKILL');

@@ -30,6 +30,8 @@ export class Disk {
   readonly files = new Map<string, StoredFile>();
   /** By node: up to how much longer each of its syncs takes, ms. */
   readonly slowMs = new Map<string, number>();
+  /** The nodes whose syncs fail. */
+  readonly failing = new Set<string>();
   /** The nodes whose next start a power failure may interrupt. */
   readonly interrupts = new Set<string>();
   /** By node: called when it asks for a sync. `isBlocking` means that its code goes on before any event can run. */

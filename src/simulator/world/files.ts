@@ -80,7 +80,11 @@ export function filesOf(
   };
   const promises: Record<string, Operation> = {};
   const fs: Record<string, unknown> = { promises };
-  for (const [name, run] of Object.entries<Operation>(operations)) {
+  for (const [name, operation] of Object.entries<Operation>(operations)) {
+    const run: Operation = (...args) => {
+      if (disk.failing.has(process.name) && waitsForDisk(name, args)) throw systemError('EIO', name);
+      return operation(...args);
+    };
     promises[name] = later(name, run);
     fs[name] = (...args: unknown[]) => {
       const callback = args.pop() as (error: unknown, ...results: unknown[]) => void;

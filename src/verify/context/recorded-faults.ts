@@ -57,6 +57,10 @@ export function recordedVirtualFaults(faults: VirtualFaults, record: CheckRecord
       record.fault(`${node}'s disk ${ms > 0 ? `takes up to ${Math.round(ms)} ms` : 'is fast again'}`, node);
       faults.slowDisk(node, ms);
     },
+    failDisk(node, fails) {
+      record.fault(`${node}'s disk ${fails ? 'fails' : 'works again'}`, node);
+      faults.failDisk(node, fails);
+    },
     fireElectionTimer(node) {
       record.fault(`${node}'s election timer fires`, node);
       faults.fireElectionTimer(node);

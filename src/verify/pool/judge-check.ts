@@ -45,6 +45,7 @@ export async function judgeCheck(
       world.scheduler.skip(ms);
     },
     slowDisk: (node, ms) => world.disk.slowMs.set(node, ms),
+    failDisk: (node, fails) => (fails ? world.disk.failing.add(node) : world.disk.failing.delete(node)),
     fireElectionTimer: (node) => cluster.fireElectionTimer(node),
     interruptStart: (node) => world.disk.interrupts.add(node),
   };
