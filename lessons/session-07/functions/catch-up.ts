@@ -205,7 +205,7 @@ const FOR_EACH_JOIN: Rules<[ReturnType<typeof joinsIn>[number]]> = {
     if (isRead && call && ended.at! < call.at) return undefined;
     const empty = isRead && !call && history!.messages.length === 0 ? ', even with no messages' : '';
     return {
-      expected: `catchUp should call ${isRead ? 'sendHistory' : 'readHistory'} for ${window} right away${empty}`,
+      expected: `catchUp should call its parameter ${isRead ? 'sendHistory' : 'readHistory'} for ${window} right away${empty}`,
       seen: call ? `waits for ${Math.round(call.at - dueAt)} ms` : 'never calls it',
       hint: '#no-history',
       about,

@@ -4,9 +4,9 @@ import { wrapAnsi } from 'fast-wrap-ansi';
 import type { Context } from '../context.ts';
 import { cut } from '../output/cut.ts';
 import { paragraph, unbroken, wrap } from '../output/paragraph.ts';
-import { FOLD, heightOf } from '../output/rows.ts';
+import { FOLD, heightOf, TALL } from '../output/rows.ts';
 import { readKeys } from '../top/keys.ts';
-import { Screen, type Size, TALL } from '../top/screen.ts';
+import { Screen, type Size } from '../top/screen.ts';
 
 export interface Frame {
   title: string;

@@ -4,6 +4,9 @@ import { type Page, paragraph } from './paragraph.ts';
 
 const INDENT = '    ';
 
+/** A terminal with fewer lines, such as VS Code's, has none to spare. */
+export const TALL = 20;
+
 /** Takes the place of a line on the loop's screen. What's above it stays in view, and what's below it scrolls. */
 export const FOLD = '\f';
 

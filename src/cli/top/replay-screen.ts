@@ -8,9 +8,10 @@ import type { Context } from '../context.ts';
 import { cut } from '../output/cut.ts';
 import { inline } from '../output/inline.ts';
 import { wrap } from '../output/paragraph.ts';
+import { TALL } from '../output/rows.ts';
 import { renderTimeline } from '../output/timeline.ts';
 import { nodeLines } from './frame.ts';
-import { Screen, type Size, TALL } from './screen.ts';
+import { Screen, type Size } from './screen.ts';
 import { systemLines } from './system-lines.ts';
 
 /** The timeline gets at least this many lines, including the participants' names. */

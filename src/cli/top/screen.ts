@@ -10,9 +10,6 @@ const DRAW_EVERY_MS = 100;
 const ENTER = '\x1b[?1049h\x1b[?25l\x1b[?7l';
 const LEAVE = '\x1b[?7h\x1b[?25h\x1b[?1049l';
 
-/** A terminal with fewer lines, such as VS Code's, has none to spare for spacing. */
-export const TALL = 20;
-
 export interface Size {
   /** In columns. */
   width: number;

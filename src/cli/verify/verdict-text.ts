@@ -29,7 +29,7 @@ import { inline } from '../output/inline.ts';
 import { notJudgedSection } from '../output/not-judged.ts';
 import type { Page } from '../output/paragraph.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
-import { heightOf, row, seconds, section, stacked } from '../output/rows.ts';
+import { heightOf, row, seconds, section, stacked, TALL } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
@@ -236,7 +236,8 @@ function functionRows(
   { session, seed }: VerifyResult,
   options: SummaryOptions,
 ): string[] {
-  if (!options.own) return [];
+  // In a low terminal, they would push out what's wrong.
+  if (!options.own || options.height < TALL) return [];
   const typed = { session: String(session), lang: options.flags?.lang, seed };
   const debug = row('Debug', commandLine('verify', { ...typed, check: [id], debug: true }), options);
   const culprit = impactCulpritOf(outcome);

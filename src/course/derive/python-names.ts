@@ -21,7 +21,12 @@ export async function loadPythonNames(): Promise<PythonNames> {
   const [files, texts] = await Promise.all([solutionFiles('python'), loadExerciseTexts()]);
   const modules = [...files].filter(([path]) => path.endsWith('.py'));
   const words = new Set(modules.flatMap(([, source]) => wordsOf(source, 'python')));
-  const inTasks = new Set([...texts.values()].join().match(CODE)?.join().match(CAMEL_CASE));
+  // Helpers name many fields that the book only shows in JSON.
+  const tasks = [...texts.values()]
+    .flat()
+    .join('\n')
+    .replace(/^Helpers: .*/gm, '');
+  const inTasks = new Set(tasks.match(CODE)?.join().match(CAMEL_CASE));
   const names = new Map<string, string>();
   for (const word of words) {
     const publicName = word.replace(/^_/, '');

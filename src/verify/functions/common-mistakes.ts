@@ -282,7 +282,8 @@ function signsInSource(
     [
       '#sorted-as-text',
       /(?<!\dArray.*)\.(sort|toSorted)\(\)/,
-      () => has(our, '\\(a, b\\) => [ab] - [ab]\\b'),
+      // Only in a task that compares numbers.
+      () => has(our, '\\(a, b\\) => [ab] - [ab]\\b|matchIndex'),
     ],
     ['#assignment', /^if \([\w.#]+ =(?![=>])/],
     ...signs,

@@ -25,7 +25,8 @@ export function onAppendEntries(
   // - If they don't fit, the log and commitIndex stay as they are, and the refusal says where to try next.
   // If they fit:
   // - The log has all of them, even after a crash.
-  // - The log loses entries only from the first conflict on, because the message might be an old one.
+  // - The log loses entries only from the first conflict on (cutFrom), because the message might be an old
+  //   one.
   // - The response's matchIndex is where the message ends, even if this log is longer.
   // - commitIndex catches up with leaderCommit, but only as far as that matchIndex.
   // - commitIndex never goes down.

@@ -92,7 +92,7 @@ test.each<[session: number, id: string, file: string, text: string, by: string, 
     'cut_from(node.log, entry.index - 1)',
     'must stay',
   ],
-  [9, 'on_append_entries_response', REPLICATION, '!= "leader"', '!= "Leader"', 'return too early'],
+  [9, 'on_append_entries_response', REPLICATION, '!= "leader"', '!= "Leader"', 'are as before'],
   [
     5,
     'strong',
@@ -157,7 +157,10 @@ test.each([
 ])(
   'a result of the wrong type is named before its fields are compared (%s)',
   async (file, expected, seen) => {
-    const failure = await failureOf(2, 'lease', file, [['return grant', 'return lease']]);
+    const indent = ' '.repeat(file.endsWith('.py') ? 8 : 4);
+    const failure = await failureOf(2, 'lease', file, [
+      [`\n${indent}return grant`, `\n${indent}return lease`],
+    ]);
     expect(failure).toMatchObject({
       expected,
       seen,

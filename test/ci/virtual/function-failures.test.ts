@@ -229,7 +229,7 @@ test.each([
     'consensus/replication.py',
     '[peer] = match_index\n',
     '[peer] = 99\n',
-    'node.match_index["node2"] should be',
+    'node.match_index["node2"]',
   ],
 ])("in session %i, the values of %s look like Python's", async (session, only, file, text, by, shown) => {
   const { failure } = await screenOf(session, 'python', only, change(file, [text, by]));

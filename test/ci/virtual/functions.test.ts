@@ -132,7 +132,7 @@ test.each([
 test.each([
   ['typescript', replace('messaging/retry.ts', 'export function backoffMs', 'function backoffMs')],
   ['python', replace('messaging/retry.py', 'def backoff_ms(', 'def pause_ms(')],
-  ['python', replace('messaging/retry.py', 'timing: Timing) -> float', 'timing)')],
+  ['python', replace('messaging/retry.py', 'timing: Timing) -> float', 'timing, jitter)')],
 ] as const)(
   'a function in %s that the learner has changed too much is left to the checks',
   async (language, change) => {

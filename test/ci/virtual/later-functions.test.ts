@@ -34,7 +34,7 @@ const MISTAKES: Mistake[] = [
     file: 'consensus/commit.ts',
     replace: commitMiddle('sort().reverse()', 'Math.floor(node.clusterSize / 2)'),
     sentence: /node.commitIndex Expected: \d+ Yours: \d+/,
-    nudge: /sort the indexes as text/,
+    nudge: /compares numbers as text/,
   },
   {
     id: 'indexes sorted as numbers, but the wrong one taken',
@@ -57,7 +57,7 @@ const MISTAKES: Mistake[] = [
         '    if room_id in connection.room_ids:\n        return\n    connection.hold()\n',
       ],
     ],
-    sentence: /should call read_history for bob1 right away Yours: never calls it/,
+    sentence: /should call its parameter read_history for bob1 right away Yours: never calls it/,
     nudge: /Every client that joins/,
   },
   {
@@ -84,7 +84,7 @@ const MISTAKES: Mistake[] = [
     only: 'publish',
     file: 'chat/publish.ts',
     replace: [['giveUp(member);', 'return giveUp(member);']],
-    sentence: /^publish should (send|give up on) \w+\d/,
+    sentence: /publish should (send|give up on) \w+\d/,
     nudge: /Does your loop go on/,
   },
 ];

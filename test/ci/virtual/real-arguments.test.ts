@@ -39,7 +39,9 @@ function reading(value: string, type: string, file: string, sources: Sources): s
   if (isList) return reading(`${value}[0]`, name!, file, sources);
   const declared = visibleIn(file, sources, 'typescript').find((each) => each.name === name);
   if (!declared) return '';
-  const required = declared.members.filter(({ signature }) => !/^(async )?(#|constructor|\w+\?)/.test(signature));
+  const required = declared.members.filter(
+    ({ signature }) => !/^(async )?(#|constructor|\w+\?)/.test(signature),
+  );
   const members = required.map(({ name, signature }) => {
     const isThere = `'${name}' in ${value} || '${name}' in ${value}.constructor`;
     const own = signature.replace(`${name}: `, '').replace(/^Data$/, argument!);

@@ -27,7 +27,8 @@ def on_append_entries(
     #   next.
     # If they fit:
     # - The log has all of them, even after a crash.
-    # - The log loses entries only from the first conflict on, because the message might be an old one.
+    # - The log loses entries only from the first conflict on (cut_from), because the message might be an
+    #   old one.
     # - The response's match_index is where the message ends, even if this log is longer.
     # - commit_index catches up with leader_commit, but only as far as that match_index.
     # - commit_index never goes down.

@@ -28,9 +28,9 @@ def confirm_reads(node: RaftNode, effects: Effects) -> None:
     # TODO(session 10): If this node no longer leads, every waiting read is refused. Otherwise, a read waits
     # until both of these are true, and then it's confirmed:
     # - A majority of all nodes have followed this leader since the read arrived.
-    # - The state machine has applied everything that the read must see.
-    # Helpers: has_majority(count, node.cluster_size). node.answered_round has each peer's latest round, and
-    # node.last_applied says how much is applied. effects.reads takes a ReadAnswer, with the fields id and
-    # confirmed.
+    # - The state machine has applied everything that the read must see. node.last_applied says how far it
+    #   is.
+    # Helpers: has_majority(count, node.cluster_size). node.answered_round has each peer's latest round.
+    # effects.reads takes a ReadAnswer, with the fields id and confirmed.
     if node.reads:
         raise NotImplementedError("not implemented: confirm-reads")
