@@ -29,7 +29,6 @@ export class Trace {
     if (this.#format === 'text') console.log(`${this.#node} ${text}`);
   }
 
-  // @since 4
   /** Reports that this node has a new role, term, or leader. */
   role(role: string, term: number, leader: string | null): void {
     this.event('state', { role, term, leader });
@@ -39,7 +38,6 @@ export class Trace {
     else this.say(`follows ${leader} in term ${term}`);
   }
 
-  // @end
   message(event: 'send' | 'recv' | 'timeout', message: TracedMessage): void {
     this.#write(event, { msg: message });
   }

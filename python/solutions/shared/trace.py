@@ -36,7 +36,6 @@ class Trace:
             printable = text.encode("ascii", "backslashreplace").decode()
             print(f"{self._node} {printable}", flush=True)
 
-    # @since 4
     def role(self, role: str, term: int, leader: str | None) -> None:
         """Reports that this node has a new role, term, or leader."""
         self.event("state", {"role": role, "term": term, "leader": leader})
@@ -49,7 +48,6 @@ class Trace:
         else:
             self.say(f"follows {leader} in term {term}")
 
-    # @end
     def message(self, event: Literal["send", "recv", "timeout"], message: TracedMessage) -> None:
         fields = {name.rstrip("_"): value for name, value in asdict(message).items() if value is not None}
         self._write(event, {"msg": fields})

@@ -294,6 +294,7 @@ test(
 test.each<[string, number, Language, Step[]]>([
   ['a note in provided files, and reset', 8, 'typescript', [pass, edit('comment', 1), move(1), startOver]],
   ['Prettier, and going back', 8, 'typescript', [format, move(1), pass, move(-1), move(1)]],
+  ['going back to the first store', 4, 'typescript', [move(-1)]],
   ['Ruff', 6, 'python', [format, move(1)]],
   ['laptops that go opposite ways', 9, 'python', [move(-1), pass, switchLaptop, move(1), pull('theirs')]],
 ])('the same is true after %s', (_, session, language, steps) => walk(session, language, steps));
