@@ -56,7 +56,10 @@ const CAUSES: readonly [RegExp, Explain][] = [
   [/^Module "(file:.+\.json)" needs an import attribute/, importedJson],
   [/^The requested module '(.+)' does not provide an export named '(.+)'$/, missingExport],
   [/^TypeScript (.+) is not supported in strip-only mode$/, notOnlyTypes],
-  [/^Named export '(.+)' not found. The requested module '(.+)' is a CommonJS/, commonJsExport],
+  [
+    /^Named export '(.+)' not found. The requested module '(.+)' is a CommonJS/,
+    ({ groups: [name = '', module = ''] }) => notImportedByName(name, module),
+  ],
   [/^Invalid or unexpected token$/, unexpectedToken],
   [/^f-string/, badFString],
   [/^Expected .*, got .*$/, notInPairs],
@@ -159,7 +162,8 @@ async function importedJson({ groups: [target = ''], code }: Found): Promise<Cau
 }
 
 async function missingExport({ groups: [module = '', name = ''], code, place }: Found): Promise<Cause> {
-  if (!place || !module.startsWith('.')) return {};
+  if (!place || module.startsWith('node:')) return {};
+  if (!module.startsWith('.') || module.endsWith('.cjs')) return notImportedByName(name, module);
   const empty = await emptyFile(join(dirname(place.file), module), code);
   if (empty) return empty;
   const declared = await code.search([join(dirname(place.file), module)], (source) =>
@@ -183,10 +187,10 @@ function notOnlyTypes({ groups: [syntax = ''] }: Found): Cause {
   };
 }
 
-function commonJsExport({ groups: [name, module] }: Found): Cause {
+function notImportedByName(name: string, module: string): Cause {
+  const whole = `import pkg from '${module}'; const { ${name} } = pkg;`;
   return {
-    message: `'${module}' is a CommonJS package, so ${name} can't be imported by name`,
-    fix: `Import the whole package: import pkg from '${module}'; const { ${name} } = pkg;`,
+    fix: `If the name is right, it's a type, or the package is CommonJS. For CommonJS, write: ${whole}`,
   };
 }
 

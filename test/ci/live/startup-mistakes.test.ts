@@ -45,9 +45,9 @@ const MISTAKES: Record<'ts' | 'py', Record<string, Mistake>> = {
     },
     'a name from a CommonJS package': {
       first: "import { shuffle } from '../old.cjs';",
-      message: 'is a CommonJS package',
+      message: 'SyntaxError',
       underlined: 'shuffle',
-      fix: 'Import the whole package',
+      fix: 'CommonJS',
     },
     'name declared twice': {
       last: 'const twice = 1; let twice = 2;',
