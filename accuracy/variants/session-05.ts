@@ -162,7 +162,7 @@ export const python: Variant[] = [
   },
   {
     id: 'held-as-plain-class',
-    style: 'declares Held as a plain class',
+    style: 'declares Held as a plain class, with a field of its own',
     file: 'store/replicated/key_values.py',
     replace: [
       [
@@ -170,6 +170,7 @@ export const python: Variant[] = [
         `class Held:
     def __init__(self, value, exists, version):
         self.value, self.exists, self.version = value, exists, version
+        self.is_first = version == 1
 `,
       ],
     ],

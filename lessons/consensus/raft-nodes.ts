@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { type CallResults, create, data, given, overlay, type TestCase } from '../../src/verify/authoring.ts';
-import { int, mostly } from '../shared/inputs.ts';
+import { int, mostly, withOnly } from '../shared/inputs.ts';
 
 export type Role = 'follower' | 'candidate' | 'leader';
 
@@ -206,9 +206,6 @@ export function alsoInNewTerm(testCases: fc.Arbitrary<TestCase>): fc.Arbitrary<T
   });
 }
 
-const onlyFieldsOf = (ours: object, theirs: object) =>
-  Object.fromEntries(Object.entries(theirs).filter(([field]) => field in ours));
-
 /**
  * What to compare after a call: its result, the node, and the effects. Fields that mean nothing in the node's
  * new role are left out.
@@ -228,7 +225,7 @@ export function raftView({ calls: [ended] }: CallResults, { calls: [call] }: Tes
   } = node;
   const known = call!.args[0] as RaftNode;
   // Learners can add fields, and a leader can count itself among its peers.
-  const rest = onlyFieldsOf(known, others);
+  const rest = withOnly(others, Object.keys(known));
   const ofPeers = (numbers: Record<string, number>) =>
     Object.fromEntries(known.peers.map((peer) => [peer, numbers[peer]]));
   const durable = ({ currentTerm, votedFor, log }: RaftNode) =>
@@ -243,7 +240,7 @@ export function raftView({ calls: [ended] }: CallResults, { calls: [call] }: Tes
     returned: ended!.returned,
     node: { ...rest, ...(node.state === 'candidate' && { votes }), ...(node.state === 'leader' && leading) },
     effects: {
-      ...onlyFieldsOf(noEffects, effects),
+      ...withOnly(effects, Object.keys(noEffects)),
       // Writing to disk unnecessarily is slow, but not wrong.
       persist: isChanged || wasChanged ? effects.persist : 'as you like',
       send: inAnyOrder(effects.send),

@@ -115,6 +115,12 @@ export function named(returned: any, ...names: string[]): any {
   return Object.fromEntries(names.map((name, index) => [name, returned[index]]));
 }
 
+/** A record without the fields that a learner has added to it. Any other value stays as it is. */
+export function withOnly(record: any, fields: readonly string[]): any {
+  if (typeof record !== 'object' || record === null) return record;
+  return Object.fromEntries(Object.entries(record).filter(([field]) => fields.includes(field)));
+}
+
 /** Mostly the usual inputs, but each special one comes up several times in a run. */
 export function orRarely<T>(special: readonly T[], usual: fc.Arbitrary<T>): fc.Arbitrary<T> {
   return fc.oneof(

@@ -10,7 +10,7 @@ import {
   resultsOf,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
-import { named } from '../../shared/inputs.ts';
+import { named, withOnly } from '../../shared/inputs.ts';
 import { BRISK, diskOf, factsOf } from './broker-test-cases.ts';
 
 /** Clocks count in whole ms. */
@@ -72,9 +72,7 @@ const TASK_FIELDS = 'id payload retries status createdAt availableAt worker resu
  */
 function determined(all: any, syncMs: number): unknown {
   if (!all) return all;
-  const task = Object.fromEntries(
-    TASK_FIELDS.filter((field) => field in all).map((field) => [field, all[field]]),
-  );
+  const task = withOnly(all, TASK_FIELDS);
   if (task.status === 'completed') return { ...task, error: 'open' };
   return {
     ...task,
@@ -104,7 +102,7 @@ function view(outcome: CallResults, testCase: TestCase): { calls: any[]; [record
     if (!returned.task) return { returned: determined(returned, syncMs) };
     // A lease can begin before or after the disk write.
     const expiresAt = syncMs === BRISK.syncMs && returned.expiresAt;
-    return { returned: { ...returned, expiresAt, task: determined(task, syncMs) } };
+    return { returned: { task: determined(task, syncMs), added, leaseId, expiresAt } };
   });
   const records = outcome.fakes
     .filter(({ name, at }) => name === 'append' && at < fullAt)

@@ -15,6 +15,7 @@ import {
 } from '../../../src/verify/authoring.ts';
 import { settings } from '../../session-04/functions/inputs.ts';
 import { leadership, nodeState, withKeys } from '../../session-04/functions/objects.ts';
+import { withOnly } from '../../shared/inputs.ts';
 
 export const READS = 'store/replicated/reads';
 
@@ -78,6 +79,7 @@ export function viewOfReads(outcome: CallResults, { calls }: TestCase, mayRefuse
   return {
     calls: resultsOf(outcome).map((result: any, index) => {
       if (calls[index]!.of !== 'reads') return {};
+      if (result.returned) return { returned: withOnly(result.returned, ['value', 'exists', 'version']) };
       return mayRefuse && result.threw?.status === 503 ? { returned: undefined } : result;
     }),
   };

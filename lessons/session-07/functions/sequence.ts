@@ -13,7 +13,7 @@ import {
   systemError,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
-import { int, LONGEST_WAIT_MS, MONTH_MS, marked, similarNames } from '../../shared/inputs.ts';
+import { int, LONGEST_WAIT_MS, MONTH_MS, marked, similarNames, withOnly } from '../../shared/inputs.ts';
 import { storage } from '../../shared/objects.ts';
 import { message, NOW } from './messages.ts';
 
@@ -117,11 +117,13 @@ const manyMessages = ((): TestCase => {
 const writeOf = ({ given }: TestCase): Answer => (given!.storage as any).sync.answers[0];
 
 /** Ids are random, so the rules judge them. */
+const COMPARED = ['roomId', 'userId', 'content', 'timestamp', 'sequenceNumber'];
+
 function viewOfSequence(outcome: CallResults, testCase: TestCase): unknown {
   // The rules say enough about a full disk.
   if (writeOf(testCase).throws) return {};
   const calls = resultsOf(outcome).map((result: any) =>
-    result.returned?.id ? { returned: { ...result.returned, id: undefined } } : result,
+    result.returned?.id ? { returned: withOnly(result.returned, COMPARED) } : result,
   );
   const appended = outcome.fakes.filter(({ name }) => name === 'append').length;
   return { calls, 'the number of messages that it appended': appended };

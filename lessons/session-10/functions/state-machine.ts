@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check';
 import { type Call, type CallResults, create, resultsOf } from '../../../src/verify/authoring.ts';
-import { json, mostly } from '../../shared/inputs.ts';
+import { json, mostly, withOnly } from '../../shared/inputs.ts';
 
 export const MACHINE = 'consensus/state-machine';
 
@@ -47,7 +47,7 @@ export function lookUpAll(commands: readonly { key: string }[]): Call[] {
 export function viewOfMachine(outcome: CallResults, deleted: readonly number[] = []): { calls: unknown[] } {
   const calls = resultsOf(outcome).map((result: any, index) => {
     const { returned } = result;
-    let held = returned?.held ?? returned;
+    let held = withOnly(returned?.held ?? returned, ['value', 'exists', 'version']);
     if (held?.exists === false && !deleted.includes(index)) held = { ...held, version: undefined };
     // The response to a stale request doesn't have to say what the key holds.
     if (returned?.result === 'stale_request') return { returned: { result: 'stale_request' } };

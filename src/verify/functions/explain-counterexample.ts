@@ -29,20 +29,11 @@ export function explainCounterexample(
   language: Language,
   { code }: Setup,
 ): Explained {
-  const {
-    title = `${id} doesn't work yet`,
-    expected,
-    seen,
-    hint,
-    testCase,
-    account,
-    place,
-    unwritten,
-  } = found;
+  const { title, expected, seen, hint, testCase, account, place, unwritten } = found;
   const where = place ? `${place.file}:${place.line}` : exerciseFile(file, language);
   const outcome: WrongFunction = {
     kind: 'wrong-function',
-    title,
+    title: title ?? `${id} doesn't work yet`,
     expected: unwritten ? `${id} is written` : expected,
     seen: unwritten ? `throws "not implemented: ${unwritten}"` : seen,
     account,

@@ -73,12 +73,8 @@ function formatRecord(value: object, options: FormatOptions, other: any): string
   const isMap = value instanceof Map;
   const entries: [string, unknown][] = isMap ? [...value] : Object.entries(mapFields(value));
   const isDict = isMap || collectionIn(options.holder, options) === 'dict';
-  const dataclass = isDict
-    ? undefined
-    : dataclassOf(
-        entries.map(([key]) => key),
-        options,
-      );
+  const keys = entries.map(([key]) => key);
+  const dataclass = isDict ? undefined : dataclassOf(keys, options);
   // TypeScript's records can have fields that Python's don't, such as a message's type.
   const all = entries.filter(([key]) => dataclass?.fields.includes(key) ?? true);
   const matter = all.filter(([key]) => options.fields?.has(key));

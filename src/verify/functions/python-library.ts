@@ -61,6 +61,9 @@ export function forPython(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(forPython);
   if (value instanceof Set) return { $: 'set', items: [...value] };
   const copy = value instanceof Map ? Object.fromEntries(value) : { ...value };
-  for (const key of Object.keys(copy)) copy[key] = forPython(copy[key]) ?? (copy.$class ? null : copy[key]);
+  for (const key of Object.keys(copy)) {
+    copy[key] = forPython(copy[key]);
+    if (copy.$class) copy[key] ??= null;
+  }
   return copy;
 }

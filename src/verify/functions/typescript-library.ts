@@ -369,6 +369,7 @@ class TestCaseRun {
     const args = value.args.map((arg) => this.#make(arg));
     if (creator.length > args.length) this.outcome.lacking ??= `a value for the new parameter of ${name}`;
     try {
+      // With `new`, a plain function still returns its own object. An arrow function has no prototype.
       return creator.prototype ? new creator(...args) : creator(...args);
     } catch (error) {
       throw new NotCallable(`${name} throws ${error}`);

@@ -62,7 +62,7 @@ test('a reader gets a function wrong, keeps the promises, and continues on their
   const task = await begin(page, MESSAGES, 'return (1;');
   // This chooses the first seed. After the reload, only the storage knows it.
   await page.evaluate('Math.random = () => 0.5');
-  expect(await verify(task)).toContain('typescript/messaging/retry.ts:42');
+  expect(await verify(task)).toContain('typescript/messaging/retry.ts:43');
   expect(await task.locator('.cm-lintRange').allTextContents()).toEqual(['return (1;']);
 
   await replaceAll(task, 'export function backoffMs() {\n  return 60_000;\n}');
@@ -229,7 +229,7 @@ test("the landing page's answer can move to another browser, and doesn't block s
 
   await page.goto(`${site.url}consensus/14-log-replication.html`);
   await replaceAll(task, 'export function onAppendEntries() {}');
-  expect(await verify(task)).toMatch(/result of onAppendEntries.*Our code stands in for becomeFollower/s);
+  expect(await verify(task)).toMatch(/result from onAppendEntries.*Our code stands in for becomeFollower/s);
 });
 
 test("a task with an editor doesn't give the terminal's instructions", async () => {

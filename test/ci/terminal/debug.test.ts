@@ -43,7 +43,7 @@ test("a breakpoint() stops in the failing call, and is named if no one's there t
   terminal.type('p attempts + 41\n');
   await terminal.shown('42');
   terminal.type('c\n');
-  await terminal.shown('✖ attempt 2 should begin');
+  await terminal.shown('Expected  attempt 2 should begin');
   expect((await terminal.ended).exitCode).toBe(1);
 });
 
@@ -67,7 +67,7 @@ test("without a breakpoint, TypeScript stops at the function's first line, in vi
   terminal.type('p Math.round(deadline - deadlineMs) + 42\n');
   expect(await terminal.shown('(debug) ')).toMatch(/^42\r$/m);
   terminal.type('q\n');
-  await terminal.shown('✖ attempt 2 should begin');
+  await terminal.shown('Expected  attempt 2 should begin');
 });
 
 test('a debugger statement stops the failing call, and is harmless once everything works', async () => {
@@ -114,7 +114,7 @@ test("an editor's breakpoint in the learner's file is hit through the inspector"
   const frame = await hit;
   socket.close();
   expect(frame).toMatchObject({ functionName: 'sendWithRetry', location: { lineNumber } });
-  expect((await running).stdout).toContain('✖ attempt 2 should begin');
+  expect((await running).stdout).toContain('Expected  attempt 2 should begin');
 });
 
 test("an older course folder gets the launch configuration, but a learner's own stays", async () => {

@@ -34,7 +34,7 @@ test('the loop says what to write, judges every save, has help on its keys, and 
   expect(await shown('q quit')).not.toMatch(/dsc book|debug/);
 
   await write('return (;');
-  await shown('retry.ts:42');
+  await shown('retry.ts:43');
   await write("throw new Error('first mistake');");
   await write("throw new Error('second mistake');");
   await shown('second');
@@ -166,7 +166,7 @@ test('the loop changes no tracked file, waits while there is a conflict, and tak
 
   await commit(workspace);
   await expect(git(workspace, 'stash', 'pop')).rejects.toThrow('CONFLICT');
-  await shown('retry.ts:42 has a merge conflict');
+  await shown('retry.ts:43 has a merge conflict');
   await git(workspace, 'reset', '--hard');
   await shown('d debug');
   await writeFile(join(workspace, 'dsc.json'), '<<<<<<< HEAD\n');

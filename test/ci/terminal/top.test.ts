@@ -185,14 +185,14 @@ test('in a terminal, keys break and heal nodes, the screen adapts to its size, a
 test('in a terminal, a failed check is replayed step by step until Ctrl-C', async () => {
   const { shows, press } = await terminal('replay');
   await shows(/virtual time, seed \d+ · step \d+ of \d+[\s\S]*Seen: /);
-  await press('g');
+  await press('Home');
   await shows(/step 1 of \d+/);
   await press('Right');
   await shows(/step 2 of \d+[\s\S]*▸ +\d+/);
   await press('Enter');
   await shows(/POST \/send\n\{\n {2}"to": "node2"/);
   await press('Enter');
-  await press('w');
+  await press('x');
   await shows(/▸ +\d+[\s\S]*Seen: /);
   await press('C-c');
   await shows(/before\nended with 0/);
