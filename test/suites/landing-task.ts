@@ -49,7 +49,7 @@ export function landingTask(browser: BrowserName, language: Language): void {
     await tab.type(`${guard}no such syntax`);
     expect(await verify()).toContain('SyntaxError');
     await replaceLine(wrong);
-    expect(await verify()).toContain('should be');
+    expect(await verify()).toContain('Wrong after');
     // In Python, the search for the bug's impact takes too long to wait for, so the next run has to end it.
     if (language === 'typescript')
       await expect.poll(() => textOf('.work-verdict')).not.toContain('Looking for');

@@ -47,8 +47,8 @@ test('the loop says what to write, judges every save, has help on its keys, and 
   type('v');
   await shown('Math.random()');
   type('r');
-  await shown('exponential backoff');
   await shown('lines 1 to 19 of');
+  await shown('exponential backoff');
   type('\x1b[B');
   await shown('lines 2 to 20 of');
   type('l');

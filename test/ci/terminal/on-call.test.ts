@@ -50,7 +50,7 @@ test("the loop leads from a ticket to its postmortem, and leaves the learner's c
   await expect.poll(incidents).toMatchObject([{ id: 'session-4', hints: { reproduce: 3 } }]);
 
   await save('delay 10ms', ...(await loadIncident('4')).scenario);
-  await shown('at least one of your 2 faults');
+  await shown('at least one of your 3 faults');
   type('h');
   await shown('without line 1');
   expect(existsSync(join(folder, 'changes.md'))).toBe(false);

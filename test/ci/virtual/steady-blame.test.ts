@@ -80,6 +80,9 @@ const SEEN_BY_LEARNERS = [
 /** Its mistake is in two of the learner's functions and in a provided one, so no single swap repairs it. */
 const SPREAD_OUT = mutants.filter((each) => nameOf(each) === '6 typescript rooms-in-lower-case');
 
+/** Two of its functions are wrong by themselves, so the one that was saved last rightly comes first. */
+const TWO_MISTAKES = 'quorum-of-the-setting';
+
 const cases = [...SEEN_BY_LEARNERS, ...SPREAD_OUT, ...sample].map((alteration, index) => {
   const styles = Object.values(STYLES).filter(({ language }) => language === alteration.language);
   return { ...alteration, style: styles[index % styles.length]! };
@@ -90,7 +93,8 @@ test.each(cases)('$session $language $id, after $style.name', ({ style, ...alter
     const plain = await diagnosis(code, alteration);
     expect(plain.verdict).toBe('fail');
     await restyle(code.code[alteration.language], alteration.file, style);
-    expect(await diagnosis(code, alteration, 'reversed')).toEqual(plain);
+    const order = alteration.id === TWO_MISTAKES ? 'usual' : 'reversed';
+    expect(await diagnosis(code, alteration, order)).toEqual(plain);
   }),
 );
 
