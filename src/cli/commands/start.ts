@@ -55,7 +55,7 @@ import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
 import { describeChangedFiles, withEdits } from '../session/changed-files.ts';
 import { mayWriteFiles } from '../session/upgrade.ts';
-import { type BookBeside, nextSteps, welcome } from '../session/welcome.ts';
+import { type BookBeside, nextCommands, welcome, whereToEdit, whereToRead } from '../session/welcome.ts';
 
 type StartOptions = OptionsOf<'start'> & { brought?: BroughtWork };
 
@@ -225,7 +225,8 @@ async function startInWorkspace(
     context.print(JSON.stringify({ ...describe(target, stack), files, warnings, book: book?.url }));
   else {
     const goesOn = Boolean(context.env.DSC_IN_LOOP) && (await findWorkspace(context.cwd)) === workspace;
-    context.print(...nextSteps(track.firstPage(lesson), goesOn ? undefined : here, book, context));
+    context.print(...whereToRead(track.firstPage(lesson), book, context), ...whereToEdit(here, context));
+    if (!goesOn) context.print(...nextCommands(here, context));
   }
   return ExitCode.ok;
 }
@@ -245,7 +246,8 @@ async function solutionCode({ workspace, lesson, languages }: SessionTarget): Pr
 
 async function chooseDirectory(options: OptionsOf<'start'>, context: Context): Promise<string> {
   if (options.dir) return resolve(context.cwd, options.dir);
-  const empty = (await readdir(context.cwd)).length === 0;
+  // A new repository, such as the one that the dev container opens, counts as empty.
+  const empty = (await readdir(context.cwd)).every((name) => name === '.git');
   const proposal = empty
     ? context.cwd
     : join(context.cwd, DEFAULT_FOLDER, options.fromScratch ? FROM_SCRATCH_FOLDER : '');

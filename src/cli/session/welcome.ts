@@ -116,30 +116,25 @@ async function languageNotes({ lesson, languages, before, here, written }: Start
   });
 }
 
-/**
- * Where to read, and the command that comes next.
- * @param here the course folder's path; undefined to leave out the next command
- */
-export function nextSteps(
-  firstPage: string,
-  here: string | undefined,
-  book: BookBeside | undefined,
-  page: Page,
-): string[] {
-  const { paint } = page;
-  const read = whereToRead(firstPage, book, page);
-  if (here === undefined) return read;
-  const commands = [...(here === '.' ? [] : [`cd ${shellWord(here)}`]), 'npx dsc'];
-  return [
-    ...read,
-    ...(here === '.'
-      ? []
-      : [paragraph('Edit:  ', `Open the folder ${unbroken(here)} in your editor.`, page.width)]),
-    ...commands.map((command, at) => `${at === 0 ? 'Next:' : '     '}  ${paint.bold(command)}`),
-  ];
+/** Which folder to open, unless the learner is already in it. `here` is the course folder's path. */
+export function whereToEdit(here: string, { width }: Page): string[] {
+  return here === '.'
+    ? []
+    : [paragraph('Edit:  ', `Open the folder ${unbroken(here)} in your editor.`, width)];
 }
 
-function whereToRead(firstPage: string, book: BookBeside | undefined, { paint, width }: Page): string[] {
+/** What to type next. `here` is the course folder's path. */
+export function nextCommands(here: string, { paint }: Page): string[] {
+  const commands = [...(here === '.' ? [] : [`cd ${shellWord(here)}`]), 'npx dsc'];
+  return commands.map((command, at) => `${at === 0 ? 'Next:' : '     '}  ${paint.bold(command)}`);
+}
+
+/** The chapter's address, or the command that shows it. */
+export function whereToRead(
+  firstPage: string,
+  book: BookBeside | undefined,
+  { paint, width }: Page,
+): string[] {
   const chapter = `npx ${bookCommand(firstPage)}`;
   const note = (text: string) => paint.dim(paragraph('       ', text, width));
   if (!book) return [`Read:  ${chapter}   ${paint.dim('(--terminal: here)')}`];

@@ -107,3 +107,10 @@ test('without git, a course folder is an ordinary one', async () => {
   onTestFinished(() => void vi.unstubAllEnvs());
   expect(isRepository(await create(clone, 'dsc-course'))).toBe(false);
 });
+
+test('an empty repository becomes the course folder itself', async () => {
+  const folder = await temporaryFolder();
+  await git(folder, 'init');
+  await dsc(['start', 'session-1', '--from-scratch', '--yes'], folder);
+  expect(existsSync(join(folder, 'dsc.json'))).toBe(true);
+});
