@@ -488,7 +488,7 @@ export const typescript: Mutant[] = [
     id: 'expiry-not-counted',
     mistake: "doesn't count an expired lease as a failed delivery",
     ignores:
-      'For each of expiredEntries, count a failure and set the error to a text with the word "expired".',
+      'For each of expiredEntries, count a failure and set the error to a string with the word "expired".',
     file: BROKER,
     replace: [
       [

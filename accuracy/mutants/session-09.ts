@@ -181,7 +181,7 @@ export const typescript: Mutant[] = [
   {
     id: 'counts-old-responses',
     mistake: 'treats responses from an earlier term as responses from this one',
-    ignores: 'Drop the response if the node no longer leads, or if the response is from another term.',
+    ignores: 'Drop the response if the node no longer leads, or if the request is from another term.',
     file: REPLICATION,
     replace: [
       [
@@ -602,7 +602,7 @@ export const python: Mutant[] = [
     id: 'counts-old-responses',
     mistake: 'treats responses from an earlier term as responses from this one',
     file: PY_REPLICATION,
-    replace: [['or message.term != node.current_term:', 'or message.term > node.current_term:']],
+    replace: [['or sent.term != node.current_term:', 'or sent.term > node.current_term:']],
   },
   {
     id: 'matches-to-the-end',
@@ -747,8 +747,8 @@ export const python: Mutant[] = [
     file: 'consensus/replication.py',
     replace: [
       [
-        '    if node.state != "leader" or message.term != node.current_term:\n',
-        '    if node.state == "follower" or message.term != node.current_term:\n',
+        '    if node.state != "leader" or sent.term != node.current_term:\n',
+        '    if node.state == "follower" or sent.term != node.current_term:\n',
       ],
     ],
   },

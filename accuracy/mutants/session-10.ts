@@ -177,7 +177,7 @@ export const typescript: Mutant[] = [
   {
     id: 'append-needs-a-key',
     mistake: "refuses to append to a key that doesn't exist",
-    ignores: "append adds to a text, starting with an empty one if the key doesn't exist.",
+    ignores: "append adds to a string, starting with an empty one if the key doesn't exist.",
     file: MACHINE,
     replace: [["const text = held.exists ? held.value : '';", 'const text = held.value;']],
   },

@@ -113,18 +113,14 @@ export const typescript: Variant[] = [
     ],
   },
   {
-    id: 'compares-the-request',
-    style: 'recognizes a late response by the term of the request',
+    id: 'compares-the-response',
+    style: 'recognizes a late response by its own term',
     file: 'consensus/replication.ts',
     replace: [
-      ['  { data: sent }: Message<AppendEntries>,', '  { term: asked, data: sent }: Message<AppendEntries>,'],
+      ['  { term, data: sent }: Message<AppendEntries>,', '  { data: sent }: Message<AppendEntries>,'],
       [
-        '  { from, term, data }: Message<AppendEntriesResponse>,',
         '  { from, data }: Message<AppendEntriesResponse>,',
-      ],
-      [
-        "if (node.state !== 'leader' || term !== node.currentTerm) return;",
-        "if (node.state !== 'leader' || asked !== node.currentTerm) return;",
+        '  { from, term, data }: Message<AppendEntriesResponse>,',
       ],
     ],
   },
@@ -441,13 +437,13 @@ export const python: Variant[] = [
   },
   preVoteInPython,
   {
-    id: 'compares-the-request',
-    style: 'recognizes a late response by the term of the request',
+    id: 'compares-the-response',
+    style: 'recognizes a late response by its own term',
     file: 'consensus/replication.py',
     replace: [
       [
-        'if node.state != "leader" or message.term != node.current_term:',
         'if node.state != "leader" or sent.term != node.current_term:',
+        'if node.state != "leader" or message.term != node.current_term:',
       ],
     ],
   },

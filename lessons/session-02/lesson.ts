@@ -19,7 +19,7 @@ export const lesson: Lesson = {
   exercises: [
     {
       id: 'enqueue',
-      title: 'Take a task, and promise to keep it',
+      title: 'Save a task, and acknowledge it',
       file: 'workqueue/broker',
       symbol: 'enqueue',
     },

@@ -8,9 +8,9 @@ export const lesson: Lesson = {
   chapters: ['data-store/04-data-partitioning.md', 'data-store/05-cap-theorem.md'],
   steps: {
     review: 'In pairs: Why can two workers run the same task? Then the hardest questions of the last quiz.',
-    concept: 'Who owns a key; what you have to give up while the network is cut',
+    concept: 'Who owns a key; what you have to give up during a network partition',
     diagram:
-      '[The ring](../data-store/04-data-partitioning.md#the-ring): have the class place a key, and add a node. Then [the cut](../data-store/05-cap-theorem.md#architecture-diagram): what can each side promise?',
+      '[The ring](../data-store/04-data-partitioning.md#the-ring): have the class place a key, and add a node. Then [the partition](../data-store/05-cap-theorem.md#architecture-diagram): what can each side promise?',
     demo: 'Write `canServe` so that one owner is always enough.',
     exercise: '`buildRing`, `ownersOf`, `merge`, `canServe`, `read`, `write`',
     run: '`dsc verify`, and then the prediction below',

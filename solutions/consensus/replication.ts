@@ -47,8 +47,8 @@ export function onAppendEntries(
  */
 export function onAppendEntriesResponse(
   node: RaftNode,
-  { data: sent }: Message<AppendEntries>,
-  { from, term, data }: Message<AppendEntriesResponse>,
+  { term, data: sent }: Message<AppendEntries>,
+  { from, data }: Message<AppendEntriesResponse>,
   effects: Effects,
 ): void {
   // @exercise 9 append-entries-response

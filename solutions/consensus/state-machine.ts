@@ -60,7 +60,7 @@ export class StateMachine {
 
   // ANCHOR: raft-execute
   /**
-   * Carries out a command. `sameJson` decides whether two values are equal, and only a text can be appended to.
+   * Carries out a command. `sameJson` decides whether two values are equal, and only a string can be appended to.
    *
    * @param version the index of its log entry
    */

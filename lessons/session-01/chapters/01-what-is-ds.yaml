@@ -118,15 +118,17 @@ quiz:
 
   - id: ch01-crashed-or-cut
     objective: silence
-    ask: node1 hears nothing from node2. Which of these would show that node2's process is gone, and not just cut off?
+    ask: node1 sends node2 a message and gets no reply. Which of these would show that the message wasn't handled?
     options:
-      - text: A "connection refused" from its computer.
+      - text: A "connection refused" on its only attempt.
         right: true
-        why: Then the computer is reachable, and nobody is listening. But that's luck. Silence alone never tells you.
+        why: >-
+          Without a connection, the message never left. That doesn't prove that node2 is dead, because a firewall can refuse
+          a connection, too.
       - text: A timeout on ten attempts in a row.
-        why: A broken link loses ten attempts as easily as one.
+        why: node2 may have handled the message, while all of its replies got lost.
       - text: A report that node3 can't reach it either.
-        why: node2 may be cut off from both of them.
+        why: node2 may have handled the message just before it went silent.
 
   - id: ch01-longer-timeout
     objective: timeout

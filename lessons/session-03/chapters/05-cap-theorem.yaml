@@ -2,7 +2,7 @@ page: data-store/05-cap-theorem.md
 minutes: { concept: 13, diagram: 1, demo: 7, exercise: 14, run: 9, quiz: 4, summary: 1 }
 
 objectives:
-  choice: say what happens to a request while the network is cut, and what each choice costs afterward
+  choice: say what happens to a request during a network partition, and what each choice costs afterward
   majority: explain why it takes a majority of all owners, and how many of them can be missing
   lww: explain how last write wins loses acknowledged writes
   cap: explain what the CAP theorem says, and what it doesn't
@@ -12,7 +12,7 @@ annotation:
   region: quorum-write
   intro: >-
     This is a complete write. There are three owners, and `MODE=cp`. Imagine that between any two of these lines, the network can
-    be cut or this node can be killed. At each numbered line, ask yourself what the others know by now.
+    split or this node can be killed. At each numbered line, ask yourself what the others know by now.
   notes:
     - typescript: "const replies = await this.#askOwners(key);"
       python: "replies = await self._ask_owners(key)"
@@ -82,7 +82,7 @@ quiz:
   - id: ch05-two-copies
     objective: majority
     ask: >-
-      Predict: `REPLICAS=2`, and `MODE=cp`. `apple` is stored on `node2` and `node1`. After the cut `node1|node2,node3`, which
+      Predict: `REPLICAS=2`, and `MODE=cp`. `apple` is stored on `node2` and `node1`. If `node1` is cut off, which
       side can write `apple`?
     options:
       - text: The side with more nodes.
@@ -100,14 +100,14 @@ quiz:
   - id: ch05-slow-clock
     objective: lww
     ask: >-
-      Predict: `MODE=ap`, and nothing is cut. `node2`'s clock is five seconds slow. A client writes `first` to `node1` and, right
+      Predict: `MODE=ap`, and the network is fine. `node2`'s clock is five seconds slow. A client writes `first` to `node1` and, right
       after that, `second` to `node2`. Both writes get a 200. What does a read return?
     options:
       - text: "`first`, from every node."
         right: true
         why: >-
           "Last write wins" keeps the write with the largest timestamp. The later write was acknowledged, and now it's gone,
-          without any cut or crash.
+          without any partition or crash.
       - text: "`second`, from every node."
         why: It was written last, but the rule sees only two timestamps, and the one on `second` is smaller.
       - text: "`first` or `second`, depending on the node."
@@ -143,23 +143,23 @@ quiz:
         why: It can't know what the others have written. That's exactly what the theorem rules out.
       - text: It will have to give up one of the two.
         right: true
-        why: It refuses, or it takes the risk. Nobody can choose to have no cuts, and the label hides what happens during one.
+        why: It refuses, or it takes the risk. Nobody can choose to have no partitions, and the label hides what happens during one.
       - text: It will stay current if its clock is right.
-        why: A clock can't tell it what was written on the other side of the cut.
+        why: A clock can't tell it what was written on the other side of the partition.
 
   - id: ch05-uncut
     objective: cap
-    ask: Nothing is cut, and all nodes are healthy. What does the CAP theorem force you to give up?
+    ask: The network and all nodes are healthy. What does the CAP theorem force you to give up?
     options:
       - text: Either consistency or availability.
-        why: You face that choice when there's a cut. Without one, a system can have both.
+        why: You face that choice during a partition. Without one, a system can have both.
       - text: Either consistency or performance.
         why: The third letter stands for partition tolerance. CAP says nothing about speed.
       - text: Neither consistency nor availability.
         right: true
         why: >-
-          The theorem is only about what happens during a cut. Without one, what's left is the choice between latency and
-          freshness.
+          The theorem is only about what happens during a partition. Without one, what's left is the choice between latency
+          and freshness.
 
   - id: apply-usernames
     objective: decide

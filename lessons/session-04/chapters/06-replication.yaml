@@ -144,11 +144,11 @@ quiz:
   - id: ch06-maybe
     objective: maybe
     ask: >-
-      Predict: `node1` is the leader and gets cut off. A client writes `straw` to it and gets a 504. Then the others elect
+      Predict: `node1` is the leader, and is cut off during a client's write of `straw`. The client gets a 504. The others elect
       `node2`, and the network heals. What do you know about `straw`?
     options:
       - text: It can't end up on any of the nodes.
-        why: If the entry had reached a follower before the cut, it could have survived. A 504 promises neither outcome.
+        why: The entry might have reached `node2` just in time, and then it survives. A 504 promises neither outcome.
       - text: It ends up either everywhere or nowhere.
         right: true
         why: In our run, it's gone, because no other node had it. It must never stay on just some of them.

@@ -3,7 +3,7 @@ minutes: { review: 5, concept: 13, diagram: 1, demo: 8, exercise: 22, run: 6, qu
 
 objectives:
   stale: explain where a stale read comes from, and when it's a bug
-  levels: say what eventual, session, quorum, and strong promise, and which of them still answer while the network is cut
+  levels: say what eventual, session, quorum, and strong promise, and which of them still answer during a network partition
   session: explain how a token lets a client see its own writes and never go back in time
   linearizable: decide whether a small history is linearizable
   strong: name what a leader has to know before it answers a strong read
@@ -140,12 +140,12 @@ quiz:
   - id: ch07-ack-one
     objective: cost
     ask: >-
-      Predict: `node1` is the leader and gets cut off. A client writes to it with `ack=one` and gets a 200. The others elect
-      `node2`, and the network heals. What's left of the write?
+      Predict: `node1` is the leader and gets cut off. After that, a client writes to it with `ack=one` and gets a 200. The others
+      elect `node2`, and the network heals. What's left of the write?
     options:
       - text: The value is gone from all three nodes.
         right: true
-        why: The client asked for the promise of a single node, and that's what it got.
+        why: The client asked for a single node's acknowledgment, and that's what it got.
       - text: The value is on all three nodes.
         why: Only one node acknowledged it. `node2` never heard of it, and all the logs become copies of the one on `node2`.
       - text: The value is only on `node1`.

@@ -68,11 +68,11 @@ quiz:
   - id: apply-missed-price
     objective: nothing-kept
     ask: >-
-      Your web servers cache prices, and hear about changes through pub/sub. One server is disconnected for two seconds,
+      Your web servers cache prices, and hear about changes through Redis Pub/Sub. One server is disconnected for two seconds,
       just as a price changes. Which price does it show after it reconnects?
     options:
       - text: The new one, once the topic replays the change.
-        why: That would take a board. A megaphone keeps nothing.
+        why: Some products keep messages for that, but Redis Pub/Sub keeps nothing.
       - text: The new one, once the publisher tries again.
         why: The publisher doesn't know who should be listening, so it sees no reason to try again.
       - text: The old one, until something refreshes it.

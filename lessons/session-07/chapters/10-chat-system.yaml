@@ -72,7 +72,7 @@ quiz:
         why: So can a sequencer's, and an ordering buffer takes care of that.
       - text: Two senders' numbers couldn't be compared.
         right: true
-        why: Numbers from different counters have no order among themselves. One server has to count for everyone.
+        why: Numbers from different counters have no order among themselves. The simplest fix is one server that counts for everyone.
       - text: A sender's counter couldn't survive a restart.
         why: It could write the counter to disk. The counters of two clients still wouldn't know about each other.
 

@@ -118,7 +118,7 @@ quiz:
         why: Every heartbeat says who the leader is, but nobody can remind the node of its vote.
       - text: The term, the vote, and the log.
         right: true
-        why: Each of them is a promise that another node relies on.
+        why: Another node relies on each of them.
 
   - id: ch12-two-leaders
     objective: terms

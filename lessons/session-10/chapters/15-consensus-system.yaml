@@ -146,9 +146,9 @@ quiz:
     objective: choose
     ask: An online shop shows how many people are looking at each product right now. What do you use?
     options:
-      - text: The store from session 5, with `eventual` reads.
+      - text: The store from session 3, in its `ap` mode.
         right: true
-        why: An old number does no harm. Consensus is for the few things where two different answers cost money.
+        why: A wrong number does no harm, and any node can take a write. Consensus is for the few things where two different answers cost money.
       - text: The store from this session, with confirmed reads.
         why: That's the most expensive way to count something that's wrong a second later anyway, and it stops without a majority.
       - text: The queue from session 2, with a task per visitor.

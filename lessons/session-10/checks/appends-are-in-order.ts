@@ -15,7 +15,7 @@ export const check: Check = {
     "When many clients append at all nodes, every acknowledged append is there once, and each client's are in order",
   hints: [
     'Two clients append at the same time. Can one of them undo what the other one wrote?',
-    'Add exactly the new text to what the key holds when the command is applied. If there is no such key, start with an empty text.',
+    'Add exactly the new text to what the key holds when the command is applied. If there is no such key, start with an empty string.',
   ],
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
   services: NODES,

@@ -55,7 +55,7 @@ def on_append_entries_response(
         sent: The request that the peer has responded to; this log may have grown since then.
     """
     # @exercise 9 append-entries-response
-    if node.state != "leader" or message.term != node.current_term:
+    if node.state != "leader" or sent.term != node.current_term:
         return
     peer, data = message.from_, message.data
     known = node.match_index[peer]

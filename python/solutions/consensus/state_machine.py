@@ -73,7 +73,7 @@ class StateMachine:
     # ANCHOR: raft-execute
     def execute(self, command: Command, version: int) -> Outcome:
         """Carries out a command, which is a put if it has no "op". `same_json` decides whether two values are equal,
-        and only a text can be appended to. `version` is the index of its log entry.
+        and only a string can be appended to. `version` is the index of its log entry.
         """
         # @exercise 10 execute
         key, value, expected = command["key"], command.get("value"), command.get("expected")
