@@ -2,7 +2,7 @@ import type { Lesson } from '../../src/verify/authoring.ts';
 
 export const lesson: Lesson = {
   number: 1,
-  title: 'Nobody answers',
+  title: 'Timeouts, retries, and idempotency',
   system: 'messaging',
   stack: '00-messages',
   chapters: ['fundamentals/01-what-is-ds.md', 'fundamentals/02-message-passing.md'],

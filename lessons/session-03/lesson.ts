@@ -2,7 +2,7 @@ import type { Lesson } from '../../src/verify/authoring.ts';
 
 export const lesson: Lesson = {
   number: 3,
-  title: "Whose key is it, and what if we're cut in two?",
+  title: 'Sharding and CAP',
   system: 'store',
   stack: '02-store',
   chapters: ['data-store/04-data-partitioning.md', 'data-store/05-cap-theorem.md'],

@@ -2,7 +2,7 @@ import type { Lesson } from '../../src/verify/authoring.ts';
 
 export const lesson: Lesson = {
   number: 4,
-  title: 'Copies that agree',
+  title: 'Replication and failover',
   system: 'store',
   stack: '02-store',
   chapters: ['data-store/06-replication.md'],

@@ -2,7 +2,7 @@ import type { Lesson } from '../../src/verify/authoring.ts';
 
 export const lesson: Lesson = {
   number: 5,
-  title: 'What may a read return?',
+  title: 'Consistency levels',
   system: 'store',
   stack: '02-store',
   chapters: ['data-store/07-consistency.md'],

@@ -2,7 +2,7 @@ import type { Lesson } from '../../src/verify/authoring.ts';
 
 export const lesson: Lesson = {
   number: 6,
-  title: 'The line stays open',
+  title: 'WebSockets and pub/sub',
   system: 'chat',
   stack: '03-chat',
   chapters: ['real-time/08-websockets.md', 'real-time/09-pub-sub.md'],

@@ -2,7 +2,7 @@ import type { Lesson } from '../../src/verify/authoring.ts';
 
 export const lesson: Lesson = {
   number: 7,
-  title: 'One order, nothing missed',
+  title: 'Chat: ordering and catching up',
   system: 'chat',
   stack: '03-chat',
   chapters: ['real-time/10-chat-system.md'],

@@ -2,7 +2,7 @@ import type { Lesson } from '../../src/verify/authoring.ts';
 
 export const lesson: Lesson = {
   number: 10,
-  title: 'A store you can trust',
+  title: 'A linearizable store on Raft',
   system: 'consensus',
   stack: '04-consensus',
   chapters: ['consensus/15-consensus-system.md'],

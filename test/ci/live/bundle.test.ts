@@ -19,7 +19,7 @@ beforeAll(async () => {
 // The mark shows whether the bundle runs.
 beforeEach(async () => {
   await execa({ cwd: clone })`${process.execPath} scripts/build.ts`;
-  await replaceIn(join(clone, 'dist/bundle/dsc.script.js'), /"Nobody answers"/g, '"Bundled course"');
+  await replaceIn(join(clone, 'dist/bundle/dsc.script.js'), /"Timeouts, retries, and idempotency"/g, '"Bundled course"');
 });
 
 const list = async () => (await dscIn(clone, ['list'], clone)).stdout;
@@ -30,7 +30,7 @@ test('after an edit, a clone runs its sources, and leaves the bundle alone', asy
   const built = await stat(bundle);
   const edited = join(clone, 'src/cli/session/course-entries.ts');
   onTestFinished(await replaceIn(edited, 'Next: dsc start', 'Then: dsc start'));
-  expect(await list()).toMatch(/Nobody answers.*Then: dsc start/s);
+  expect(await list()).toMatch(/Timeouts, retries, and idempotency.*Then: dsc start/s);
   // A file that's restored from a backup can be older than the bundle.
   await utimes(edited, 1, 1);
   expect(await list()).toContain('Then: dsc start');
@@ -41,7 +41,7 @@ test('a new session counts as an edit', async () => {
   const added = join(clone, 'lessons/session-11');
   onTestFinished(() => rm(added, { recursive: true }));
   await cp(join(clone, 'lessons/session-01'), added, { recursive: true });
-  expect((await list()).match(/Nobody answers/g)).toHaveLength(2);
+  expect((await list()).match(/Timeouts, retries, and idempotency/g)).toHaveLength(2);
 });
 
 test('--verbose shows where an error came from in the sources', async () => {

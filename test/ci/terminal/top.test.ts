@@ -175,7 +175,7 @@ test('in a terminal, keys break and heal nodes, the screen adapts to its size, a
   await press('h');
   await shows('Undone: node2 isolated');
   await tmux('resize-window', '-x', '40', '-y', '12');
-  await shows(/^Session 1: Nobody answers · process\n[\s\S]*q quit|▸2/);
+  await shows(/^Session 1: Timeouts, retries, and idempotency · process\n[\s\S]*q quit|▸2/);
   expect((await screen()).split('\n').every((line) => line.length <= 40)).toBe(true);
   await press('q');
   await shows(/before\nended with 0/);

@@ -17,8 +17,8 @@ const workspaceOfSession1 = async () => courseIn(await temporaryFolder(), '1');
 test('list shows all sessions, and the first thing to type', async () => {
   const { stdout, exitCode } = await dsc(['list'], await temporaryFolder());
   expect(exitCode).toBe(0);
-  expect(stdout).toMatch(/ 1 {2}Nobody answers +ch\. 1-2\n/);
-  expect(stdout).toMatch(/10 {2}A store you can trust +ch\. 15\n/);
+  expect(stdout).toMatch(/ 1 {2}Timeouts, retries, and idempotency +ch\. 1-2\n/);
+  expect(stdout).toMatch(/10 {2}A linearizable store on Raft +ch\. 15\n/);
   expect(stdout).toMatch(/Next: dsc start session-1$/);
 });
 
