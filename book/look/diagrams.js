@@ -71,6 +71,19 @@
     errorTextColor: text,
     classText: text,
     fontFamily: 'inherit',
+    xyChart: {
+      backgroundColor: 'transparent',
+      plotColorPalette: `${text}, ${border}`,
+      legendTextColor: text,
+      xAxisLabelColor: text,
+      xAxisTitleColor: text,
+      xAxisTickColor: line,
+      xAxisLineColor: line,
+      yAxisLabelColor: text,
+      yAxisTitleColor: text,
+      yAxisTickColor: line,
+      yAxisLineColor: line,
+    },
   };
 
   /** How far from the view a diagram has to be for Mermaid to be loaded. It's most of a chapter's download. */
@@ -109,6 +122,7 @@
       securityLevel: 'strict',
       flowchart: { htmlLabels: false },
       state: { nodeSpacing: 90 },
+      xyChart: { width: 640, height: 320 },
       // Narrow enough for five participants on a page.
       sequence: { width: 100, actorMargin: 30 },
     });

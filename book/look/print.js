@@ -28,14 +28,12 @@
     <ol>${entries.join('')}</ol>`;
   main.prepend(make('section', title, 'title-page'));
 
-  for (const quiz of document.querySelectorAll('form.quiz')) {
-    const next = openings.find(
-      (opening) => quiz.compareDocumentPosition(opening) & Node.DOCUMENT_POSITION_FOLLOWING,
-    );
-    const before = openings[openings.indexOf(/** @type {Element} */ (next)) - 1] ?? openings.at(-1);
-    const answers = [...quiz.querySelectorAll('[data-right="true"]')].map(
-      ({ innerHTML }) => `<li>${innerHTML}</li>`,
-    );
+  for (const [index, before] of openings.entries()) {
+    const next = openings[index + 1];
+    const answers = [...document.querySelectorAll('form.quiz [data-right="true"]')]
+      .filter((answer) => isBetween(answer, before, next))
+      .map(({ innerHTML }) => `<li>${innerHTML}</li>`);
+    if (answers.length === 0) continue;
     const notes = [...document.querySelectorAll('ol.annotation details > p')]
       .filter((note) => isBetween(note, before, next))
       .map(({ innerHTML }) => `<li>${innerHTML}</li>`);

@@ -2,7 +2,7 @@ import type { Lesson } from '../../src/verify/authoring.ts';
 
 export const lesson: Lesson = {
   number: 7,
-  title: 'Chat: ordering and catching up',
+  title: 'Chat ordering and catch-up',
   system: 'chat',
   stack: '03-chat',
   chapters: ['real-time/10-chat-system.md'],

@@ -2,7 +2,7 @@ import type { Lesson } from '../../src/verify/authoring.ts';
 
 export const lesson: Lesson = {
   number: 8,
-  title: 'Raft: leader election',
+  title: 'Leader election in Raft',
   system: 'consensus',
   stack: '04-consensus',
   chapters: [

@@ -2,7 +2,7 @@ import type { Lesson } from '../../src/verify/authoring.ts';
 
 export const lesson: Lesson = {
   number: 9,
-  title: 'Raft: log replication',
+  title: 'Log replication in Raft',
   system: 'consensus',
   stack: '04-consensus',
   chapters: ['consensus/14-log-replication.md'],

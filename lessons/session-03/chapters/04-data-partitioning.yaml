@@ -1,12 +1,12 @@
 page: data-store/04-data-partitioning.md
-minutes: { review: 5, concept: 13, diagram: 1, demo: 2, exercise: 10, run: 5, quiz: 4, summary: 1 }
+minutes: { review: 5, concept: 7, diagram: 1, demo: 2, exercise: 10, run: 3, quiz: 2, summary: 1 }
 
 objectives:
   words: tell partitioning from a network partition, and consistent hashing from consistency
   rule: work out which node owns a key, from nothing but the key and the names of the nodes
   moves: predict which keys move when a node joins or leaves, and which rule moves the most
   points: explain why each node gets many points
-  limits: name what a ring doesn't do for you
+  limits: name what a ring doesn't do for you (going further)
 
 annotation:
   region: owners
@@ -78,6 +78,31 @@ quiz:
       transcript: coats
       shows: '"moved": 36'
 
+  - id: ch04-leaves
+    objective: points
+    ask: Four nodes with 64 points each are on the ring. One of them leaves. Where do its keys go?
+    options:
+      - text: They go to the next node clockwise, and no other key moves.
+        why: That would happen with one point for each node. That neighbor would then have about twice as many keys.
+      - text: They go to the other three nodes, and other keys move, too.
+        why: The other three nodes' points stay where they are. A key that met one of them first still does.
+      - text: They go to the other three nodes, and no other key moves.
+        right: true
+        why: Its 64 small arcs were scattered around the ring, so each of the others takes over some of them.
+
+  - id: ch04-prefix
+    objective: rule
+    ask: All your keys start with `user:`. Where on the ring do they end up?
+    options:
+      - text: Next to each other, on a single node.
+        why: That would happen if each node got a few letters of the alphabet. A hash scatters similar keys.
+      - text: On one point each, until none is left.
+        why: The points divide the ring into arcs, and an arc can take any number of keys.
+      - text: Far from each other, on every node.
+        right: true
+        why: Change a single character, and you get a completely different number.
+
+goingFurther:
   - id: apply-fifth-cache
     objective: moves
     ask: >-
@@ -94,18 +119,6 @@ quiz:
       - text: About one half.
         why: "It's worse. Try the hashes 0 to 19: only 0, 1, 2, and 3 keep their server."
 
-  - id: ch04-leaves
-    objective: points
-    ask: Four nodes with 64 points each are on the ring. One of them leaves. Where do its keys go?
-    options:
-      - text: They go to the next node clockwise, and no other key moves.
-        why: That would happen with one point for each node. That neighbor would then have about twice as many keys.
-      - text: They go to the other three nodes, and other keys move, too.
-        why: The other three nodes' points stay where they are. A key that met one of them first still does.
-      - text: They go to the other three nodes, and no other key moves.
-        right: true
-        why: Its 64 small arcs were scattered around the ring, so each of the others takes over some of them.
-
   - id: apply-bigger-machine
     objective: points
     ask: >-
@@ -121,18 +134,6 @@ quiz:
         why: That makes the shares more even, so the big machine holds as much as a small one.
       - text: Send the new machine twice as many requests.
         why: It forwards them to the owners. Where a request arrives has no effect on where its key is stored.
-
-  - id: ch04-prefix
-    objective: rule
-    ask: All your keys start with `user:`. Where on the ring do they end up?
-    options:
-      - text: Next to each other, on a single node.
-        why: That would happen if each node got a few letters of the alphabet. A hash scatters similar keys.
-      - text: On one point each, until none is left.
-        why: The points divide the ring into arcs, and an arc can take any number of keys.
-      - text: Far from each other, on every node.
-        right: true
-        why: Change a single character, and you get a completely different number.
 
   - id: apply-orders-of-march
     objective: rule

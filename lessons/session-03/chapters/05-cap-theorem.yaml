@@ -1,5 +1,5 @@
 page: data-store/05-cap-theorem.md
-minutes: { concept: 13, diagram: 1, demo: 7, exercise: 14, run: 9, quiz: 4, summary: 1 }
+minutes: { concept: 11, diagram: 1, demo: 5, exercise: 14, run: 7, quiz: 3, summary: 1 }
 
 objectives:
   choice: say what happens to a request during a network partition, and what each choice costs afterward
@@ -79,6 +79,53 @@ quiz:
       - text: "7 in both places."
         why: The rule doesn't look at the values, and the 7 has the smaller timestamp.
 
+  - id: ch05-ties
+    objective: lww
+    ask: >-
+      A `merge(a, b)` returns `a` if its timestamp is larger, and `b` otherwise. Two entries have the same timestamp. What can
+      happen?
+    options:
+      - text: The owners agree, but a little later.
+        why: Waiting doesn't help. Each owner's choice depends on which entry it passes first, every time.
+      - text: The owners throw away the two writes.
+        why: The function always returns one of the two.
+      - text: The owners keep different values forever.
+        right: true
+        why: >-
+          An owner that has one entry and receives the other merges them in the opposite order. You need a tiebreaker that doesn't
+          depend on the order, such as the names of the writers.
+
+  - id: ch05-ca
+    objective: cap
+    ask: >-
+      A vendor says, "Our replicated database is CA. We chose consistency and availability." What does that tell you
+      about a node that gets cut off?
+    options:
+      - text: It will keep serving the newest values.
+        why: It can't know what the others have written. That's exactly what the theorem rules out.
+      - text: It will have to give up one of the two.
+        right: true
+        why: It refuses, or it takes the risk. Nobody can choose to have no partitions, and the label hides what happens during one.
+      - text: It will stay current if its clock is right.
+        why: A clock can't tell it what was written on the other side of the partition.
+
+  - id: apply-usernames
+    objective: decide
+    ask: >-
+      Your app runs in two regions, and the link between them is down. Which request should the region without a
+      majority refuse?
+    options:
+      - text: Adding a song to a playlist.
+        why: If both regions add songs, you can keep all of them. Refusing only annoys the listener.
+      - text: Registering a username.
+        right: true
+        why: >-
+          If both regions give the same name to different people, no merge can satisfy both. A person who is refused can
+          try again.
+      - text: Marking a message as read.
+        why: At worst, the message looks unread in the other region for a while.
+
+goingFurther:
   - id: ch05-two-copies
     objective: majority
     ask: >-
@@ -117,36 +164,6 @@ quiz:
       transcript: slow-clock
       shows: '"value": "first",'
 
-  - id: ch05-ties
-    objective: lww
-    ask: >-
-      A `merge(a, b)` returns `a` if its timestamp is larger, and `b` otherwise. Two entries have the same timestamp. What can
-      happen?
-    options:
-      - text: The owners agree, but a little later.
-        why: Waiting doesn't help. Each owner's choice depends on which entry it passes first, every time.
-      - text: The owners throw away the two writes.
-        why: The function always returns one of the two.
-      - text: The owners keep different values forever.
-        right: true
-        why: >-
-          An owner that has one entry and receives the other merges them in the opposite order. You need a tiebreaker that doesn't
-          depend on the order, such as the names of the writers.
-
-  - id: ch05-ca
-    objective: cap
-    ask: >-
-      A vendor says, "Our replicated database is CA. We chose consistency and availability." What does that tell you
-      about a node that gets cut off?
-    options:
-      - text: It will keep serving the newest values.
-        why: It can't know what the others have written. That's exactly what the theorem rules out.
-      - text: It will have to give up one of the two.
-        right: true
-        why: It refuses, or it takes the risk. Nobody can choose to have no partitions, and the label hides what happens during one.
-      - text: It will stay current if its clock is right.
-        why: A clock can't tell it what was written on the other side of the partition.
-
   - id: ch05-uncut
     objective: cap
     ask: The network and all nodes are healthy. What does the CAP theorem force you to give up?
@@ -160,19 +177,3 @@ quiz:
         why: >-
           The theorem is only about what happens during a partition. Without one, what's left is the choice between latency
           and freshness.
-
-  - id: apply-usernames
-    objective: decide
-    ask: >-
-      Your app runs in two regions, and the link between them is down. Which request should the region without a
-      majority refuse?
-    options:
-      - text: Adding a song to a playlist.
-        why: If both regions add songs, you can keep all of them. Refusing only annoys the listener.
-      - text: Registering a username.
-        right: true
-        why: >-
-          If both regions give the same name to different people, no merge can satisfy both. A person who is refused can
-          try again.
-      - text: Marking a message as read.
-        why: At worst, the message looks unread in the other region for a while.

@@ -1,12 +1,12 @@
 page: consensus/11-what-is-consensus.md
-minutes: { review: 5, concept: 9, diagram: 1, demo: 2, exercise: 3, run: 1, quiz: 4 }
+minutes: { review: 5, concept: 7, diagram: 1, demo: 2, exercise: 3, run: 1, quiz: 2 }
 
 objectives:
   consensus: say what consensus is, and what it doesn't require
   safety: tell safety from liveness, and say which comes first
   majority: explain why a majority of all nodes is enough to decide, and how many nodes can fail
   model: list the failures that the next three sessions are prepared for, and the ones they aren't
-  limits: say what the FLP result says, and what it doesn't
+  limits: say what the FLP result says, and what it doesn't (going further)
 
 annotation:
   region: raft-majority
@@ -58,20 +58,6 @@ quiz:
       - text: A timing property.
         why: It sets no deadline. The write has to be there however long the crash lasts.
 
-  - id: apply-standby-scheduler
-    objective: safety
-    ask: >-
-      Only one scheduler may send out invoices at a time. A colleague adds a standby that takes over, without asking
-      anyone, once the first one has been silent for 30 seconds. What does that change?
-    options:
-      - text: It improves safety, and puts liveness at risk.
-        why: It's the other way around. Invoices now go out after a crash, but two schedulers may be sending them.
-      - text: It improves liveness, and leaves safety intact.
-        why: That assumes that 30 seconds of silence prove a crash. The first scheduler may only be paused or cut off.
-      - text: It improves liveness, and puts safety at risk.
-        right: true
-        why: The work goes on after a crash. But a scheduler that was only cut off keeps working, too, and then there are two.
-
   - id: apply-data-centers
     objective: majority
     ask: Your cluster has to keep deciding when any one data center loses power. Which layout does that?
@@ -86,18 +72,6 @@ quiz:
       - text: Six nodes, split evenly over two data centers.
         why: Three of six are only half, so losing either data center stops the cluster.
 
-  - id: ch11-odd
-    objective: majority
-    ask: Why do people use three or five nodes, and rarely four?
-    options:
-      - text: Four nodes can tie, and then never get a leader.
-        why: Votes can be split among three nodes, too. Then the nodes just try again.
-      - text: Four nodes survive no more failures than three do.
-        right: true
-        why: A majority of four is three. Four can spare one node, and so can three.
-      - text: Four nodes can elect two leaders in one term.
-        why: A leader needs three of the four votes. Any two majorities of four have a node in common as well.
-
   - id: ch11-model
     objective: model
     ask: Which of these can break the promises in this part of the course?
@@ -109,6 +83,33 @@ quiz:
       - text: A node that lost its disk and comes back under its old name.
         right: true
         why: It has broken its word. Everyone who counted on it was misled, and it makes no difference that it meant no harm.
+
+goingFurther:
+  - id: apply-standby-scheduler
+    objective: safety
+    ask: >-
+      Only one scheduler may send out invoices at a time. A colleague adds a standby that takes over, without asking
+      anyone, once the first one has been silent for 30 seconds. What does that change?
+    options:
+      - text: It improves safety, and puts liveness at risk.
+        why: It's the other way around. Invoices now go out after a crash, but two schedulers may be sending them.
+      - text: It improves liveness, and leaves safety intact.
+        why: That assumes that 30 seconds of silence prove a crash. The first scheduler may only be paused or cut off.
+      - text: It improves liveness, and puts safety at risk.
+        right: true
+        why: The work goes on after a crash. But a scheduler that was only cut off keeps working, too, and then there are two.
+
+  - id: ch11-odd
+    objective: majority
+    ask: Why do people use three or five nodes, and rarely four?
+    options:
+      - text: Four nodes can tie, and then never get a leader.
+        why: Votes can be split among three nodes, too. Then the nodes just try again.
+      - text: Four nodes survive no more failures than three do.
+        right: true
+        why: A majority of four is three. Four can spare one node, and so can three.
+      - text: Four nodes can elect two leaders in one term.
+        why: A leader needs three of the four votes. Any two majorities of four have a node in common as well.
 
   - id: ch11-flp
     objective: limits

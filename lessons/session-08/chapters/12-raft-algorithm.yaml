@@ -1,5 +1,5 @@
 page: consensus/12-raft-algorithm.md
-minutes: { concept: 11, diagram: 1, demo: 4, exercise: 4, run: 1, quiz: 4 }
+minutes: { concept: 11, diagram: 1, demo: 3, exercise: 4, run: 1, quiz: 2 }
 
 objectives:
   terms: explain what a term is, what a node does when it hears of an earlier or a later one, and what a high term doesn't mean
@@ -42,44 +42,6 @@ annotation:
         it would apply some entries twice.
 
 quiz:
-  - id: apply-term-on-dashboard
-    objective: terms
-    ask: >-
-      Your dashboard shows three Raft nodes like ours. Two nodes have been in term 12 all week, and one of them leads.
-      The third is in term 9,400, and counting. What do you look into first?
-    options:
-      - text: Whether a firewall has cut the third node off.
-        right: true
-        why: >-
-          It hears no leader, so it keeps calling elections. If its requests got through, the others would be in its
-          term.
-      - text: Whether the other two have missed many writes.
-        why: A term counts elections, not writes. The third node can't have committed anything alone.
-      - text: Whether the third node has the wrong date.
-        why: >-
-          A term doesn't come from the date. And whatever raised it, the others would have entered it if they had heard
-          of it.
-
-  - id: ch12-cut-off
-    objective: terms
-    ask: >-
-      Predict: `node3` is cut off for a while. It keeps asking for votes and reaches term 6. All that time, the others have a
-      leader in term 1. Then the network heals. What happens?
-    options:
-      - text: The leader carries on, and `node3` follows it in term 1.
-        why: No node ever goes back to an earlier term. `node3` refuses the leader of term 1.
-      - text: The leader steps down, and `node3` leads without a vote.
-        why: A term alone doesn't make a leader. `node3` needs votes, and it gets them only if its log is up to date.
-      - text: The leader steps down, and there's a new election.
-        right: true
-        why: >-
-          The election is unnecessary, but harmless. The winner depends on the logs and on whose timer fires first, not on who has
-          the highest term.
-    try:
-      command: npx dsc chaos isolate node3
-      transcript: cut-off-and-back
-      shows: '"currentTerm":6'
-
   - id: ch12-in-an-answer
     objective: terms
     ask: A leader of term 3 gets a *response* that says "no", with term 5. What does it do?
@@ -120,6 +82,57 @@ quiz:
         right: true
         why: Another node relies on each of them.
 
+  - id: ch12-clocks
+    objective: time
+    ask: One node's clock runs ten times too fast. What can that cause?
+    options:
+      - text: Two votes in the same term.
+        why: It votes once in each term, however quickly the terms go by.
+      - text: Frequent, needless elections.
+        right: true
+        why: Clocks only affect when a node tries something. Terms, votes, and logs decide what's allowed.
+      - text: Entries in the wrong order.
+        why: The leader numbers the entries, and that's their order. It doesn't look at a clock.
+
+goingFurther:
+  - id: apply-term-on-dashboard
+    objective: terms
+    ask: >-
+      Your dashboard shows three Raft nodes like ours. Two nodes have been in term 12 all week, and one of them leads.
+      The third is in term 9,400, and counting. What do you look into first?
+    options:
+      - text: Whether a firewall has cut the third node off.
+        right: true
+        why: >-
+          It hears no leader, so it keeps calling elections. If its requests got through, the others would be in its
+          term.
+      - text: Whether the other two have missed many writes.
+        why: A term counts elections, not writes. The third node can't have committed anything alone.
+      - text: Whether the third node has the wrong date.
+        why: >-
+          A term doesn't come from the date. And whatever raised it, the others would have entered it if they had heard
+          of it.
+
+  - id: ch12-cut-off
+    objective: terms
+    ask: >-
+      Predict: `node3` is cut off for a while. It keeps asking for votes and reaches term 6. All that time, the others have a
+      leader in term 1. Then the network heals. What happens?
+    options:
+      - text: The leader carries on, and `node3` follows it in term 1.
+        why: No node ever goes back to an earlier term. `node3` refuses the leader of term 1.
+      - text: The leader steps down, and `node3` leads without a vote.
+        why: A term alone doesn't make a leader. `node3` needs votes, and it gets them only if its log is up to date.
+      - text: The leader steps down, and there's a new election.
+        right: true
+        why: >-
+          The election is unnecessary, but harmless. The winner depends on the logs and on whose timer fires first, not on who has
+          the highest term.
+    try:
+      command: npx dsc chaos isolate node3
+      transcript: cut-off-and-back
+      shows: '"currentTerm":6'
+
   - id: ch12-two-leaders
     objective: terms
     ask: "`npx dsc status` shows two nodes that claim to be the leader. Does that break one of Raft's promises?"
@@ -133,18 +146,6 @@ quiz:
         why: 'There''s at most one leader *in each term*. None of the promises says "at any time".'
       - text: It does if clients send writes to both.
         why: Clients can send writes to an old leader. It just can't commit them.
-
-  - id: ch12-clocks
-    objective: time
-    ask: One node's clock runs ten times too fast. What can that cause?
-    options:
-      - text: Two votes in the same term.
-        why: It votes once in each term, however quickly the terms go by.
-      - text: Frequent, needless elections.
-        right: true
-        why: Clocks only affect when a node tries something. Terms, votes, and logs decide what's allowed.
-      - text: Entries in the wrong order.
-        why: The leader numbers the entries, and that's their order. It doesn't look at a clock.
 
   - id: apply-restored-image
     objective: durable

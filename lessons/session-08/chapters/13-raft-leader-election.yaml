@@ -1,5 +1,5 @@
 page: consensus/13-raft-leader-election.md
-minutes: { concept: 10, diagram: 1, demo: 5, exercise: 16, run: 7, quiz: 4, summary: 1 }
+minutes: { concept: 10, diagram: 1, demo: 5, exercise: 16, run: 7, quiz: 3, summary: 1 }
 
 objectives:
   election: describe an election from the first silence to the first heartbeat, and count the votes correctly
@@ -89,20 +89,6 @@ quiz:
       - text: It refuses, and then it has to vote for B.
         why: The later term only gives it a new vote. Whether B gets that vote depends on B's log.
 
-  - id: apply-no-volume
-    objective: vote
-    ask: >-
-      Your Raft nodes run in containers without volumes, so a node that crashes is back within a second, with its old
-      name and an empty disk. One of them crashes during an election. What's the worst that can happen?
-    options:
-      - text: The election has to be repeated.
-        why: That would only cost time. But the node may have voted before it crashed, and that vote still counts.
-      - text: The others shut that node out.
-        why: It has its old name, so they can't tell that it has forgotten anything.
-      - text: Two nodes win the same term.
-        right: true
-        why: The node can vote once before the crash and once after it, and each vote can complete a majority.
-
   - id: ch13-logs
     objective: up-to-date
     ask: >-
@@ -131,6 +117,33 @@ quiz:
       - text: A `RequestVote` from a later term that it refuses.
         why: It makes the node a follower. It doesn't say that there's a leader.
 
+  - id: ch13-candidate
+    objective: give-way
+    ask: A candidate in term 6 receives an `AppendEntries` from the leader of term 6. What does it do?
+    options:
+      - text: It becomes the sender's follower in term 6.
+        right: true
+        why: The leader of term 6 has the votes of a majority. The election is over.
+      - text: It keeps asking for votes in term 6.
+        why: It can't win anymore. There's only one majority to be had.
+      - text: It starts an election in term 7.
+        why: That would depose a leader that was just elected, for no reason.
+
+goingFurther:
+  - id: apply-no-volume
+    objective: vote
+    ask: >-
+      Your Raft nodes run in containers without volumes, so a node that crashes is back within a second, with its old
+      name and an empty disk. One of them crashes during an election. What's the worst that can happen?
+    options:
+      - text: The election has to be repeated.
+        why: That would only cost time. But the node may have voted before it crashed, and that vote still counts.
+      - text: The others shut that node out.
+        why: It has its old name, so they can't tell that it has forgotten anything.
+      - text: Two nodes win the same term.
+        right: true
+        why: The node can vote once before the crash and once after it, and each vote can complete a majority.
+
   - id: apply-leader-sends-mail
     objective: give-way
     ask: >-
@@ -146,15 +159,3 @@ quiz:
           about terms.
       - text: Yes. The others elect a second leader in its term.
         why: They do elect another leader, but in a later term. No term has two.
-
-  - id: ch13-candidate
-    objective: give-way
-    ask: A candidate in term 6 receives an `AppendEntries` from the leader of term 6. What does it do?
-    options:
-      - text: It becomes the sender's follower in term 6.
-        right: true
-        why: The leader of term 6 has the votes of a majority. The election is over.
-      - text: It keeps asking for votes in term 6.
-        why: It can't win anymore. There's only one majority to be had.
-      - text: It starts an election in term 7.
-        why: That would depose a leader that was just elected, for no reason.

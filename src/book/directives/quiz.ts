@@ -1,27 +1,48 @@
-import { chapterNumber, type Option, type Question } from '../../course/lessons/chapter.ts';
-import { optionLetter } from '../../course/lessons/quiz.ts';
+import { type Chapter, chapterNumber, type Option, type Question } from '../../course/lessons/chapter.ts';
+import { allQuestions, optionLetter } from '../../course/lessons/quiz.ts';
 import { escapeHtml } from '../../web/drawing/escape-html.ts';
 import { inlineHtml } from '../../web/drawing/figure.ts';
+import { folded } from './code.ts';
 import { chapterOf, type Directive, type Use } from './directive.ts';
 import { fileOf } from './transcript.ts';
 
 /**
- * The chapter's questions. Without JavaScript, a click shows all answers. With it, each choice is explained
- * right away.
+ * The chapter's questions, followed by its optional ones. Without JavaScript, a click shows all answers. With it, each
+ * choice is explained right away.
  */
 export const quiz: Directive = {
   html: (use) => {
     const chapter = chapterOf(use);
     if (!chapter) return '';
-    for (const question of chapter.quiz) checkExperiment(question, use);
-    const questions = chapter.quiz.map((question, index) => questionHtml(question, index + 1));
-    return [`<form class="quiz" data-quiz="${chapter.name}">`, ...questions, '</form>'].join('\n');
+    for (const question of allQuestions(chapter)) checkExperiment(question, use);
+    return withGoingFurther(chapter, formHtml);
+  },
+  markdown: (use) => {
+    const chapter = chapterOf(use);
+    if (!chapter) return '';
+    return withGoingFurther(chapter, (questions, first) =>
+      questions.map((question, index) => questionMarkdown(question, first + index)).join('\n\n'),
+    );
   },
   terminal: (use) => {
     const chapter = chapterOf(use);
-    return chapter ? `This chapter's questions: \`dsc quiz ${chapterNumber(chapter)}\`` : '';
+    if (!chapter) return '';
+    const more = chapter.goingFurther.length > 0 ? ' (In the browser, there are optional ones, too.)' : '';
+    return `This chapter's questions: \`dsc quiz ${chapterNumber(chapter)}\`${more}`;
   },
 };
+
+/** @param render called with a list of questions, and the number of its first one */
+function withGoingFurther(
+  { quiz, goingFurther }: Chapter,
+  render: (questions: readonly Question[], first: number) => string,
+): string {
+  if (goingFurther.length === 0) return render(quiz, 1);
+  return [
+    render(quiz, 1),
+    folded('Going further: more questions', render(goingFurther, quiz.length + 1)),
+  ].join('\n\n');
+}
 
 /** The recorded run must show what the question's right answer predicts. */
 function checkExperiment({ try: experiment, line }: Question, { sources, report }: Use): void {
@@ -33,6 +54,11 @@ function checkExperiment({ try: experiment, line }: Question, { sources, report 
   } else if (!recorded.steps.some(({ command }) => command.includes(experiment.command))) {
     report(`${fileOf(experiment.transcript)} does not run "${experiment.command}"`, line);
   }
+}
+
+function formHtml(questions: readonly Question[], first: number): string {
+  const fieldsets = questions.map((question, index) => questionHtml(question, first + index));
+  return ['<form class="quiz">', ...fieldsets, '</form>'].join('\n');
 }
 
 function questionHtml(question: Question, number: number): string {
@@ -56,6 +82,16 @@ function optionHtml(id: string, { text }: Option, index: number): string {
 
 function whyHtml({ right, why }: Option, index: number): string {
   const letter = optionLetter(index);
-  const word = right ? 'is right.' : 'is not.';
-  return `<p data-option="${letter}" data-right="${right}"><strong>${letter}) ${word}</strong> ${inlineHtml(why)}</p>`;
+  return `<p data-option="${letter}" data-right="${right}"><strong>${verdictOf(right, index)}</strong> ${inlineHtml(why)}</p>`;
+}
+
+function questionMarkdown({ ask, options }: Question, number: number): string {
+  const choices = options.map(({ text }, index) => `- ${optionLetter(index)}) ${text}`);
+  const reasons = options.map(({ right, why }, index) => `- **${verdictOf(right, index)}** ${why}`);
+  return [`**${number}.** ${ask}`, choices.join('\n'), folded('Answer', reasons.join('\n'))].join('\n\n');
+}
+
+/** `b) is right.` */
+function verdictOf(isRight: boolean, index: number): string {
+  return `${optionLetter(index)}) ${isRight ? 'is right.' : 'is not.'}`;
 }

@@ -14,6 +14,8 @@ export interface Chapter {
   objectives: Objective[];
   annotation: Annotation;
   quiz: Question[];
+  /** Optional questions. Only the book shows them, and they don't count toward the learner's progress. */
+  goingFurther: Question[];
 }
 
 export interface Objective {

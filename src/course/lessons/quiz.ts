@@ -6,6 +6,11 @@ export function optionLetter(index: number): string {
   return String.fromCharCode('a'.charCodeAt(0) + index);
 }
 
+/** A chapter's quiz, followed by its optional questions. */
+export function allQuestions({ quiz, goingFurther }: Chapter): Question[] {
+  return [...quiz, ...goingFurther];
+}
+
 export function rightLetter({ options }: Question): string {
   return optionLetter(options.findIndex(({ right }) => right));
 }

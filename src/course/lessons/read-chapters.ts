@@ -1,16 +1,19 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { lessonsPath } from '../../machine/package-root.ts';
-import type { Chapter, Question } from './chapter.ts';
+import type { Chapter, Option, Question } from './chapter.ts';
 import { ACTIVITIES, type Activity } from './lesson.ts';
 import { readLocatedYaml } from './located-yaml.ts';
 import { describeProblem, type Problem } from './problem.ts';
-import { shuffledOptions } from './quiz.ts';
+import { allQuestions, shuffledOptions } from './quiz.ts';
 import { availableSessions, sessionFolder } from './sessions.ts';
 
 /** Fewer questions wouldn't cover a chapter, and people skip longer quizzes. */
-const QUESTIONS = { least: 5, most: 8 };
+const QUESTIONS = { least: 4, most: 8 };
 const OPTIONS = { least: 3, most: 4 };
+
+const QUESTION_LISTS = ['quiz', 'goingFurther'] as const;
+type QuestionList = (typeof QUESTION_LISTS)[number];
 
 /**
  * The chapters of every available session, in the book's order.
@@ -52,6 +55,8 @@ export function parseChapter(
   const report = (path: readonly (string | number)[], message: string) =>
     void problems.push({ file, line: yaml.lineOf(path), message });
   const reader = new Reader(yaml.value, report);
+  const questionsIn = (list: QuestionList) =>
+    reader.indexes(list).map((index) => questionOf(reader, [list, index], yaml.lineOf([list, index])));
   const chapter: Chapter = {
     session,
     file,
@@ -73,10 +78,11 @@ export function parseChapter(
         };
       }),
     },
-    quiz: reader.indexes('quiz').map((index) => questionOf(reader, index, yaml.lineOf(['quiz', index]))),
+    quiz: questionsIn('quiz'),
+    goingFurther: reader.value('goingFurther') === undefined ? [] : questionsIn('goingFurther'),
   };
   checkQuiz(chapter, report);
-  for (const question of chapter.quiz) question.options = shuffledOptions(question);
+  for (const question of allQuestions(chapter)) question.options = shuffledOptions(question);
   return { chapter: problems.length === 0 ? chapter : undefined, problems };
 }
 
@@ -92,8 +98,7 @@ function minutesOf(reader: Reader): Record<Activity, number> {
   ) as Record<Activity, number>;
 }
 
-function questionOf(reader: Reader, index: number, line: number): Question {
-  const at = ['quiz', index] as const;
+function questionOf(reader: Reader, at: readonly [QuestionList, number], line: number): Question {
   const options = reader.indexes(...at, 'options').map((option) => ({
     text: reader.text(...at, 'options', option, 'text'),
     right: reader.value(...at, 'options', option, 'right') === true,
@@ -118,37 +123,43 @@ function questionOf(reader: Reader, index: number, line: number): Question {
 
 type Report = (path: readonly (string | number)[], message: string) => void;
 
-function checkQuiz({ quiz, objectives }: Chapter, report: Report): void {
+function checkQuiz(chapter: Chapter, report: Report): void {
+  const { quiz, objectives } = chapter;
   if (quiz.length < QUESTIONS.least || quiz.length > QUESTIONS.most) {
     report(
       ['quiz'],
       `a quiz needs ${QUESTIONS.least} to ${QUESTIONS.most} questions, and this one has ${quiz.length}`,
     );
   }
-  for (const [index, { options, objective }] of quiz.entries()) {
-    const at = ['quiz', index, 'options'];
-    const right = options.filter((option) => option.right).length;
-    if (right !== 1) report(at, `exactly one option must have "right: true", not ${right}`);
-    if (options.length < OPTIONS.least || options.length > OPTIONS.most) {
-      report(
-        at,
-        `a question needs ${OPTIONS.least} or ${OPTIONS.most} options, and this one has ${options.length}`,
-      );
-    }
-    if (new Set(options.map(({ text }) => text)).size < options.length)
-      report(at, 'two options are the same');
-    for (const [option, { text }] of options.entries()) {
-      if (/\b(all|none|both) of (the|these)\b/i.test(text)) {
-        report([...at, option], 'an option must not refer to other options');
+  for (const list of QUESTION_LISTS) {
+    for (const [index, { options, objective }] of chapter[list].entries()) {
+      checkOptions(options, [list, index, 'options'], report);
+      if (!objectives.some(({ id }) => id === objective)) {
+        report([list, index, 'objective'], `there is no objective "${objective}"`);
       }
-    }
-    if (!objectives.some(({ id }) => id === objective)) {
-      report(['quiz', index, 'objective'], `there is no objective "${objective}"`);
     }
   }
   for (const { id } of objectives) {
-    if (!quiz.some(({ objective }) => objective === id)) {
+    if (!allQuestions(chapter).some(({ objective }) => objective === id)) {
       report(['objectives', id], `no question tests the objective "${id}"`);
+    }
+  }
+}
+
+/** @param at the options' path in the file */
+function checkOptions(options: readonly Option[], at: readonly (string | number)[], report: Report): void {
+  const right = options.filter((option) => option.right).length;
+  if (right !== 1) report(at, `exactly one option must have "right: true", not ${right}`);
+  if (options.length < OPTIONS.least || options.length > OPTIONS.most) {
+    report(
+      at,
+      `a question needs ${OPTIONS.least} or ${OPTIONS.most} options, and this one has ${options.length}`,
+    );
+  }
+  if (new Set(options.map(({ text }) => text)).size < options.length) report(at, 'two options are the same');
+  for (const [option, { text }] of options.entries()) {
+    if (/\b(all|none|both) of (the|these)\b/i.test(text)) {
+      report([...at, option], 'an option must not refer to other options');
     }
   }
 }
@@ -157,8 +168,9 @@ function checkQuiz({ quiz, objectives }: Chapter, report: Report): void {
 function acrossChapters(chapters: readonly Chapter[]): Problem[] {
   const problems: Problem[] = [];
   const ids = new Set<string>();
-  for (const { file, quiz } of chapters) {
-    for (const { id, line } of quiz) {
+  for (const chapter of chapters) {
+    const { file } = chapter;
+    for (const { id, line } of allQuestions(chapter)) {
       if (ids.has(id)) problems.push({ file, line, message: `another question also has the id "${id}"` });
       ids.add(id);
     }

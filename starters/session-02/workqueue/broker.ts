@@ -112,7 +112,7 @@ export class Broker {
    */
   expireLeases(now: number): void {
     // TODO(session 2):
-    // - For each of expiredEntries, count a failure and set the error to a text with the word "expired".
+    // - For each of expiredEntries, count a failure and set the error to a string with the word "expired".
     // - Then make the task pending from now on, or bury it if it has failed more than maxRetries times.
     // - In both cases, call changed.
     // Helpers: expiredEntries(this.#tasks.unfinished(), now), makePending(entry, availableAt), bury(entry),

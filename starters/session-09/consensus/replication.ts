@@ -45,12 +45,12 @@ export function onAppendEntries(
  */
 export function onAppendEntriesResponse(
   node: RaftNode,
-  { data: sent }: Message<AppendEntries>,
-  { from, term, data }: Message<AppendEntriesResponse>,
+  { term, data: sent }: Message<AppendEntries>,
+  { from, data }: Message<AppendEntriesResponse>,
   effects: Effects,
 ): void {
   // TODO(session 9): Responses can arrive late, twice, or out of order. Ignore a response unless this node
-  // leads in its term.
+  // still leads in the request's term.
   // After a success:
   // - The peer's matchIndex is the highest index that it has confirmed in this term.
   // - Its nextIndex is the index right after that.

@@ -54,7 +54,7 @@ export class StateMachine {
   }
 
   /**
-   * Carries out a command. `sameJson` decides whether two values are equal, and only a text can be appended to.
+   * Carries out a command. `sameJson` decides whether two values are equal, and only a string can be appended to.
    *
    * @param version the index of its log entry
    */
@@ -63,7 +63,7 @@ export class StateMachine {
     // - put and delete write no matter what the key holds.
     // - cas writes only if the key holds the expected value, and an expected null means that the key must
     //   not exist.
-    // - append adds to a text, starting with an empty one if the key doesn't exist.
+    // - append adds to a string, starting with an empty one if the key doesn't exist.
     // - If a command doesn't fit, change nothing: the result is "mismatch", with what the key holds.
     // Helpers: this.get(key), sameJson(a, b), and this.#write(key, held), which returns the outcome of a
     // write. A Held has the fields value, exists, and version. Return an Outcome, with the fields result and

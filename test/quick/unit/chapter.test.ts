@@ -39,6 +39,12 @@ test('a good data file is read', () => {
   expect(score(chapter!, [right, right, wrong, undefined, right])).toEqual({ right: 3, of: 5 });
 });
 
+test("optional questions don't count toward the score", () => {
+  const { chapter } = parseChapter(1, 'x.yaml', `${GOOD}\ngoingFurther:\n${question('q6')}`);
+  expect(chapter!.goingFurther).toMatchObject([{ id: 'q6' }]);
+  expect(score(chapter!, []).of).toBe(5);
+});
+
 test('the position of the right option gives nothing away', async () => {
   const letters = (await loadChapters()).flatMap(({ quiz }) => quiz.map(rightLetter));
   for (const letter of ['a', 'b', 'c']) {
@@ -70,7 +76,13 @@ test.each([
     16,
     'refer to other options',
   ],
-  ['too few questions', GOOD.replace(question('q5'), ''), 10, '5 to 8'],
+  ['too few questions', GOOD.replace(question('q4'), '').replace(question('q5'), ''), 10, '4 to 8'],
+  [
+    'a flawed optional question',
+    `${GOOD}\ngoingFurther:\n${question('q6', 'two')}`,
+    48,
+    'no objective "two"',
+  ],
   ['an unknown activity', GOOD.replace('demo', 'dance'), 2, "isn't an activity"],
   ['no annotation', GOOD.replace('annotation:', 'remarks:'), 1, '"region" is missing'],
 ])('%s is reported with its line', (_, text, line, message) => {

@@ -40,6 +40,8 @@ export class ChatClient extends EventTarget {
   #socket;
   /** @type {Set<ReturnType<typeof setTimeout>>} */
   #timers = new Set();
+  /** @type {ReturnType<typeof setInterval> | undefined} */
+  #heartbeat;
   #failures = 0;
   #ended = false;
   #joined = false;
@@ -110,7 +112,16 @@ export class ChatClient extends EventTarget {
     socket.addEventListener('message', ({ data }) => isCurrent() && this.#receive(JSON.parse(data)));
     socket.addEventListener('close', ({ code, reason }) => isCurrent() && this.#onClose(code, reason));
     socket.addEventListener('error', () => {});
-    this.#every(this.#heartbeatMs, () => this.#beat());
+    this.#restartHeartbeat();
+  }
+
+  /**
+   * Called for every pong, too. In a hidden tab, Chrome runs a timer that has repeated a few times only once a minute,
+   * and the server would give up on this client.
+   */
+  #restartHeartbeat() {
+    clearInterval(this.#heartbeat);
+    this.#heartbeat = setInterval(() => this.#beat(), this.#heartbeatMs);
   }
 
   /** A dead connection looks just like a quiet one. Only the heartbeat tells them apart. */
@@ -172,6 +183,7 @@ export class ChatClient extends EventTarget {
     else if (frame.type === 'ack') this.#onAck(frame);
     else if (frame.type === 'presence') this.#onPresence(frame);
     else if (frame.type === 'error') this.#onError(frame);
+    else if (frame.type === 'pong' && !this.#ended) this.#restartHeartbeat();
   }
 
   /** @param {Joined} frame */
@@ -305,15 +317,8 @@ export class ChatClient extends EventTarget {
     this.#timers.add(timer);
   }
 
-  /**
-   * @param {number} ms
-   * @param {() => void} work
-   */
-  #every(ms, work) {
-    this.#timers.add(setInterval(work, ms));
-  }
-
   #cancelTimers() {
+    clearInterval(this.#heartbeat);
     for (const timer of this.#timers) clearTimeout(timer);
     this.#timers.clear();
   }

@@ -115,7 +115,7 @@ class Broker:
             now: Epoch ms.
         """
         # TODO(session 2):
-        # - For each of expired_entries, count a failure and set the error to a text with the word
+        # - For each of expired_entries, count a failure and set the error to a string with the word
         #   "expired".
         # - Then make the task pending from now on, or bury it if it has failed more than max_retries times.
         # - In both cases, call changed.

@@ -52,7 +52,7 @@ def on_append_entries_response(
         sent: The request that the peer has responded to; this log may have grown since then.
     """
     # TODO(session 9): Responses can arrive late, twice, or out of order. Ignore a response unless this node
-    # leads in its term.
+    # still leads in the request's term.
     # After a success:
     # - The peer's match_index is the highest index that it has confirmed in this term.
     # - Its next_index is the index right after that.

@@ -63,13 +63,13 @@ class StateMachine:
 
     def execute(self, command: Command, version: int) -> Outcome:
         """Carries out a command, which is a put if it has no "op". `same_json` decides whether two values are equal,
-        and only a text can be appended to. `version` is the index of its log entry.
+        and only a string can be appended to. `version` is the index of its log entry.
         """
         # TODO(session 10):
         # - put and delete write no matter what the key holds.
         # - cas writes only if the key holds the expected value, and an expected None means that the key
         #   must not exist.
-        # - append adds to a text, starting with an empty one if the key doesn't exist.
+        # - append adds to a string, starting with an empty one if the key doesn't exist.
         # - If a command doesn't fit, change nothing: the result is "mismatch", with what the key holds.
         # Helpers: self.get(key), same_json(a, b), and self._write(key, held), which returns the outcome of a
         # write. A Held has the fields value, exists, and version. Return an Outcome, with the fields result
