@@ -179,7 +179,7 @@ class Panel {
 
   /** Connects only while the panel is visible, so that it doesn't slow down the cluster for nothing. */
   #connect(): void {
-    const open = this.#decided ? !this.#root.hidden : wide.matches && remembered() !== false;
+    const open = this.#decided ? !this.#root.hidden : opensByItself();
     const isVisible = !document.hidden && open;
     if (!this.#live || isVisible === Boolean(this.#disconnect)) return;
     this.#disconnect?.();
@@ -322,6 +322,12 @@ function toggleButton(onclick: () => void): HTMLElement {
     '<svg viewBox="0 0 18 18" aria-hidden="true"><path d="M9 4 3.5 14M9 4l5.5 10M4 14h10" fill="none" stroke-width="1.5"/><circle cx="9" cy="4" r="2.6"/><circle cx="3.6" cy="14" r="2.6"/><circle cx="14.4" cy="14" r="2.6"/></svg>',
   );
   return toggle;
+}
+
+/** The first page has a cluster of its own, and two buttons that say "Kill the leader" would be confusing. */
+function opensByItself(): boolean {
+  const isFirstPage = document.querySelector('#landing') !== null;
+  return wide.matches && !isFirstPage && remembered() !== false;
 }
 
 function remember(open: boolean): void {

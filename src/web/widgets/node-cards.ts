@@ -54,7 +54,12 @@ export class NodeCards {
         element('strong', {}, name),
         ' ',
         element('span', { class: 'ui-state' }),
-        element('div', { class: 'ui-faint ui-details' }),
+        element(
+          'div',
+          { class: 'ui-faint ui-details' },
+          element('span', { class: 'ui-role' }),
+          element('span', { class: 'ui-more' }),
+        ),
         element('div', { class: 'ui-fault' }),
       ),
       element('div', { class: 'ui-row' }, ...buttons),
@@ -68,16 +73,18 @@ function update(card: HTMLElement, node: NodeView, model: ClusterModel): void {
   const next = model.nodes[model.nodes.indexOf(node) + 1];
   card.classList.toggle('broken', next !== undefined && isBroken(node, next, model.faults));
   const own = model.faults.filter((fault) => fault.nodes.includes(node.name) && !showsInState(fault));
-  const texts = [stateWords(node), details(node), own.map(({ what }) => what).join('; ')];
-  for (const [index, part] of ['.ui-state', '.ui-details', '.ui-fault'].entries()) {
-    write(partOf(card, part), texts[index]!);
-  }
+  write(partOf(card, '.ui-state'), stateWords(node));
+  const details = detailsOf(node);
+  write(partOf(card, '.ui-role'), details.role);
+  write(partOf(card, '.ui-more'), details.more);
+  write(partOf(card, '.ui-fault'), own.map(({ what }) => what).join('; '));
   const possible: string[] = possibleFaults(model, node);
   showButtons(card, ({ dataset }) => possible.includes(dataset.fault!));
 }
 
-/** `leader · term 5`: what the node says about itself. */
-function details({ status, role, term, more }: NodeView): string {
-  if (status !== 'running') return '';
-  return [role, term !== undefined && `term ${term}`, ...(more ?? [])].filter(Boolean).join(' · ');
+/** What the node says about itself, in two parts: `leader · term 5 · `, and `commitIndex 7`. */
+function detailsOf({ status, role, term, more = [] }: NodeView): { role: string; more: string } {
+  if (status !== 'running') return { role: '', more: '' };
+  const words = [role, term !== undefined && `term ${term}`].filter(Boolean).join(' · ');
+  return { role: words && more.length > 0 ? `${words} · ` : words, more: more.join(' · ') };
 }
