@@ -39,11 +39,17 @@ jobs:
       - run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
       - run: npm pack
       - run: npx publint run --strict ./*.tgz
+      - name: The book as Markdown
+        run: |
+          npm run build:markdown
+          mv dist/markdown dsc-book
+          zip -qr dsc-book-markdown.zip dsc-book
       - uses: actions/upload-artifact@v6
         with:
           name: release
           path: |
             *.tgz
+            dsc-book-markdown.zip
             notes.md
 
   github:
@@ -61,7 +67,7 @@ jobs:
       - uses: actions/attest-build-provenance@v3
         with:
           subject-path: "*.tgz"
-      - run: gh release create "$GITHUB_REF_NAME" ./*.tgz --verify-tag --notes-file notes.md
+      - run: gh release create "$GITHUB_REF_NAME" ./*.tgz dsc-book-markdown.zip --verify-tag --notes-file notes.md
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}

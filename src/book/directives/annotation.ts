@@ -1,4 +1,4 @@
-import type { Language } from '../../course/lessons/languages.ts';
+import { LANGUAGE_NAMES, LANGUAGES, type Language } from '../../course/lessons/languages.ts';
 import { inlineHtml } from '../../web/drawing/figure.ts';
 import { fence, folded, howToSeeSolution, languageTabs, regionIn } from './code.ts';
 import { codeBlock } from './code-block.ts';
@@ -25,6 +25,22 @@ export const annotation: Directive = {
       return isExercise ? folded('Our version, with numbered lines', block) : block;
     });
     return [intro, code, `<ol class="annotation">\n${questions.join('\n')}\n</ol>`].join('\n\n');
+  },
+  markdown: (use) => {
+    const chapter = chapterOf(use);
+    if (!chapter) return '';
+    const { intro, notes } = chapter.annotation;
+    const versions = LANGUAGES.map((language) =>
+      folded(
+        `${LANGUAGE_NAMES[language]}, with numbered lines`,
+        fence(language, numberedRegion(use, language)),
+      ),
+    );
+    const questions = notes.map(({ ask }, index) => `${index + 1}. ${ask}`);
+    const answers = notes.map(({ answer }, index) => `${index + 1}. ${answer}`);
+    return [intro, ...versions, questions.join('\n'), folded('Our annotation', answers.join('\n'))].join(
+      '\n\n',
+    );
   },
   terminal: (use, { language, withSolution }) => {
     const chapter = chapterOf(use);

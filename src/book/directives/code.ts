@@ -11,18 +11,8 @@ import type { Directive, Use } from './directive.ts';
  * caption begins with "Provided.".
  */
 export const code: Directive = {
-  html: (use) => {
-    const shown = regionsOf(use);
-    return languageTabs((language) =>
-      versionOf(language, shown, ({ name, caption }) => {
-        const { text, isExercise } = regionIn(use, name, language);
-        const block = codeBlock(language, text);
-        const summary = caption.replace(/:$/, '');
-        if (isExercise) return [folded(`Our version: ${summary}`, block)];
-        return isBackground(caption) ? [folded(summary, block)] : [caption, block];
-      }),
-    );
-  },
+  html: (use) => languageTabs((language) => foldedVersion(codeBlock, language, use)),
+  markdown: (use) => LANGUAGES.map((language) => foldedVersion(fence, language, use)).join('\n\n'),
   terminal: (use, { language, withSolution }) => {
     const shown = regionsOf(use).map((each) => ({ ...each, ...regionIn(use, each.name, language) }));
     const isLeftOut = ({ isExercise }: CodeRegion) => isExercise && !withSolution;
@@ -33,6 +23,17 @@ export const code: Directive = {
     return shown.some(isLeftOut) ? `${version}\n\n${howToSeeSolution(use)}` : version;
   },
 };
+
+/** @param format turns a region's code into a block */
+function foldedVersion(format: typeof fence, language: Language, use: Use): string {
+  return versionOf(language, regionsOf(use), ({ name, caption }) => {
+    const { text, isExercise } = regionIn(use, name, language);
+    const block = format(language, text);
+    const summary = caption.replace(/:$/, '');
+    if (isExercise) return [folded(`Our version: ${summary}`, block)];
+    return isBackground(caption) ? [folded(summary, block)] : [caption, block];
+  });
+}
 
 /** Whether a region with this caption is provided code that readers can skip. Such code is folded, too. */
 export function isBackground(caption: string): boolean {

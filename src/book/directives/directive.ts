@@ -27,6 +27,8 @@ export interface TerminalReader {
 export interface Directive<Text = string> {
   /** Markdown for mdBook, which can contain HTML. */
   html(use: Use): Text;
+  /** Markdown for renderers other than HTML, without our styles and scripts. By default, it's the terminal's. */
+  markdown?(use: Use): Text;
   /** Markdown for the terminal. */
   terminal(use: Use, reader: TerminalReader): Text;
 }

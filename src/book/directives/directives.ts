@@ -39,6 +39,7 @@ const objectives: Directive = {
  */
 const compose: Directive = {
   html: (use) => folded(`\`${composePath(use)}\``, codeBlock('yaml', composeFile(use))),
+  markdown: (use) => folded(`\`${composePath(use)}\``, fence('yaml', composeFile(use))),
   // A terminal can't fold it, and the learner has the file.
   terminal: (use) => `*The file is \`${composePath(use)}\` in your course folder.*`,
 };
@@ -53,14 +54,13 @@ function composeFile(use: Use): string {
   return text ?? '';
 }
 
-/** `{{#transcript paused-node}}`: commands and their recorded output. `npm run transcripts` records them. */
+/**
+ * `{{#transcript paused-node}}`: commands and their recorded output. `npm run transcripts` records them. If the text
+ * already shows the result, `{{#transcript old-message folded}}` folds them.
+ */
 const transcript: Directive = {
-  html(use) {
-    const recorded = recordOf(use);
-    if (!recorded) return '';
-    const summary = '<details class="folded">\n<summary>Repeat this yourself</summary>';
-    return [terminalBlock(shownText(recorded)), summary, howToRepeat(recorded), '</details>'].join('\n\n');
-  },
+  html: (use) => transcriptWith(terminalBlock, use),
+  markdown: (use) => transcriptWith((text) => fence('console', text), use),
   terminal(use) {
     const recorded = recordOf(use);
     if (!recorded) return '';
@@ -68,9 +68,18 @@ const transcript: Directive = {
   },
 };
 
+/** @param block formats the commands and their output */
+function transcriptWith(block: (text: string) => string, use: Use): string {
+  const recorded = recordOf(use);
+  if (!recorded) return '';
+  const whole = `${block(shownText(recorded))}\n\n${folded('Repeat this yourself', howToRepeat(recorded))}`;
+  return use.argument.endsWith(' folded') ? folded('The commands and their output', whole) : whole;
+}
+
 function recordOf({ argument, sources, report }: Use): Transcript | undefined {
-  const recorded = sources.transcripts.get(argument);
-  if (!recorded) report(`there is no ${fileOf(argument)}`);
+  const name = argument.replace(/ folded$/, '');
+  const recorded = sources.transcripts.get(name);
+  if (!recorded) report(`there is no ${fileOf(name)}`);
   return recorded;
 }
 

@@ -84,6 +84,9 @@ export function shownText({ steps }: Transcript): string {
   return lines.filter(Boolean).join('\n');
 }
 
+const WHY_WIPE =
+  'The first commands replace the whole cluster with a new, empty one, and set its timers so that we decide who leads.';
+
 /** Everything that a reader has to do to get the same output, as Markdown. */
 export function howToRepeat({ session, steps }: Transcript): string {
   const start = `npx dsc start session-${session} --solution`;
@@ -91,6 +94,7 @@ export function howToRepeat({ session, steps }: Transcript): string {
   const parts = [
     'Paste each block as a whole, because timers are running. `npx dsc status` shows the nodes and their roles.',
   ];
+  if (steps.some(({ mark, command }) => mark === '+' && command.includes('--wipe'))) parts.push(WHY_WIPE);
   let commands = [start];
   const endBlock = () => {
     if (commands.length > 0) parts.push(['```bash', ...commands, '```'].join('\n'));

@@ -2,8 +2,9 @@ import { inLanguage } from '../../course/derive/stub.ts';
 import type { Task } from '../../course/derive/tasks.ts';
 import { exerciseFile, type Language } from '../../course/lessons/languages.ts';
 import { taskAnchor } from '../../course/lessons/task-place.ts';
+import { anchorHtml } from '../pages/links.ts';
 import type { Piece } from '../pages/page.ts';
-import { languageTabs } from './code.ts';
+import { folded, languageTabs } from './code.ts';
 import type { Directive, Use } from './directive.ts';
 
 /**
@@ -31,10 +32,19 @@ export const write: Directive = {
       '</div>',
     ].join('\n\n');
   },
-  terminal: (use, { language }) => {
+  markdown: (use) => {
     const task = taskOf(use);
     if (!task) return '';
-    return `${inWords(task, language, use)}\n\n${placeOf(task, language, use)}`.replace(/^/gm, '> ');
+    const python = folded(
+      'The same task in Python',
+      `${quoted(task, 'python', use)}\n\n${foldedSteps(task, 'python')}`,
+    );
+    const typescript = [quoted(task, 'typescript', use), foldedSteps(task, 'typescript')];
+    return [anchorHtml(taskAnchor(task.name)), ...typescript, python].join('\n\n');
+  },
+  terminal: (use, { language }) => {
+    const task = taskOf(use);
+    return task ? quoted(task, language, use) : '';
   },
 };
 
@@ -69,6 +79,10 @@ function taskOf({ argument, sources, chapter, report }: Use): Task | undefined {
   );
   if (!task) report(`learners don't write a function "${name}" in this page's session`);
   return task;
+}
+
+function quoted(task: Task, language: Language, use: Use): string {
+  return `${inWords(task, language, use)}\n\n${placeOf(task, language, use)}`.replace(/^/gm, '> ');
 }
 
 function foldedSteps({ steps }: Task, language: Language): string {

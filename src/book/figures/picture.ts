@@ -22,6 +22,11 @@ export const picture: Directive = {
     );
     return figureHtml(images.join('\n'), caption);
   },
+  markdown({ argument }) {
+    const { caption, rows } = figureData(argument);
+    const [name, description] = rows[0] ?? [];
+    return `![${description}](pictures/${name}-light.png)\n\n*${caption}*`;
+  },
   terminal({ argument }) {
     const { rows } = figureData(argument);
     return `*${rows[0]?.[1] ?? ''}* (a picture in the browser: \`dsc book\`)`;

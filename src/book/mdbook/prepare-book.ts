@@ -53,7 +53,7 @@ const MERMAID_SCRIPT = 'assets/mermaid.tiny.js';
  * @throws Error `file:line: ...` if a solution's markers are wrong
  */
 export async function prepareBook(context: PreprocessorContext, book: Book): Promise<Problem[]> {
-  const folder = context.config.book?.src ?? 'src';
+  const folder = sourceFolder(context);
   const problems: Problem[] = [];
   const build: BuildContext = {
     cache: new BuildCache(
@@ -73,7 +73,7 @@ export async function prepareBook(context: PreprocessorContext, book: Book): Pro
     report: (problem) => void problems.push(problem),
   };
   const finish = async (path: string, content: string) => {
-    const page = { path, file: `${basename(context.root)}/${folder}/${path}`, content };
+    const page = { path, file: fileOf(path, context), content };
     const from = JSON.stringify([build.sourcesHash, page]);
     const finished = await build.cache.get(`page ${path}`, from, async () => {
       const { finishPage } = await import('./finish-page.ts');
@@ -94,6 +94,33 @@ export async function prepareBook(context: PreprocessorContext, book: Book): Pro
   await provideClusters(pages, build, join(context.root, folder, CLUSTER_SCRIPTS));
   if (problems.length === 0) build.cache.save();
   return problems;
+}
+
+/**
+ * Like `prepareBook`, but for renderers that have none of our styles and scripts, such as those for Markdown and EPUB.
+ * Only the HTML build checks links and diagrams.
+ */
+export async function prepareMarkdown(context: PreprocessorContext, book: Book): Promise<Problem[]> {
+  const { readSources } = await import('../pages/sources.ts');
+  const { markdownPage } = await import('../pages/markdown.ts');
+  const sources = await readSources();
+  const problems = [...sources.problems];
+  for (const page of pagesOf(book)) {
+    const file = fileOf(page.path, context);
+    page.content = await markdownPage(page, sources, (line, message) =>
+      problems.push({ file, line, message }),
+    );
+  }
+  return problems;
+}
+
+/** A page's path in this package. */
+function fileOf(path: string, context: PreprocessorContext): string {
+  return `${basename(context.root)}/${sourceFolder(context)}/${path}`;
+}
+
+function sourceFolder({ config }: PreprocessorContext): string {
+  return config.book?.src ?? 'src';
 }
 
 /** Takes finished pages, because links can point to headings that directives add. */

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { describeProblem, type Problem, problemIn } from '../../course/lessons/problem.ts';
-import { prepareBook } from './prepare-book.ts';
+import { prepareBook, prepareMarkdown } from './prepare-book.ts';
 import type { Book, PreprocessorContext } from './protocol.ts';
 
 const STDIN = 0;
@@ -10,13 +10,12 @@ const STDERR = 2;
 /**
  * `dsc preprocess`, which mdBook calls (see `book/book.toml`). It isn't a command of the CLI, because loading
  * the CLI would slow down each build.
- * @param words `preprocess`, or `preprocess supports <renderer>`
  * @returns the exit code
  */
-export async function main([, step, renderer]: readonly string[]): Promise<number> {
-  if (step === 'supports') return renderer === 'html' ? 0 : 1;
+export async function main(): Promise<number> {
   const [context, book] = JSON.parse(readFileSync(STDIN, 'utf8')) as [PreprocessorContext, Book];
-  const problems = await prepareBook(context, book).catch(asProblems);
+  const prepare = context.renderer === 'html' ? prepareBook : prepareMarkdown;
+  const problems = await prepare(context, book).catch(asProblems);
   writeFileSync(STDERR, problems.map((problem) => `${describeProblem(problem)}\n`).join(''));
   if (problems.length > 0) return 1;
   writeFileSync(STDOUT, JSON.stringify(book));

@@ -52,6 +52,16 @@ export function titleQuotes(text: string): string {
   );
 }
 
+/** Like `titleQuotes`, but folds help and answers, for renderers that can. */
+export function foldQuotes(text: string): string {
+  return text.replace(NAMED_QUOTE, (_, name: string, quoted: string) => {
+    if (name === 'HELP') return quoteHtml(name, quoted);
+    const [question = '', answer] = quoted.split(ANSWER);
+    const more = answer === undefined ? '' : `\n${measuredHtml(withoutMarks(answer))}`;
+    return `> **${QUOTES[name]}**\n>\n${question}${more}`;
+  });
+}
+
 /** The kind of callout that a section with this heading becomes; undefined for a normal section. */
 export function sectionKind(heading: string): (typeof SECTIONS)[number]['kind'] | undefined {
   return SECTIONS.find((section) => section.heading.test(heading))?.kind;
@@ -68,8 +78,12 @@ function quoteHtml(name: string, quoted: string): string {
   const title = QUOTES[name]!;
   const [text = '', answer] = quoted.split(ANSWER).map(withoutMarks);
   if (name === 'HELP') return folded('help', title, text);
-  const more = answer === undefined ? '' : `${folded('measured', 'What we measured', answer)}\n`;
+  const more = answer === undefined ? '' : `${measuredHtml(answer)}\n`;
   return `<aside class="callout ${name.toLowerCase()}">\n<p class="callout-title">${title}</p>\n\n${text}\n\n${more}</aside>\n`;
+}
+
+function measuredHtml(answer: string): string {
+  return folded('measured', 'What we measured', answer);
 }
 
 function folded(kind: string, title: string, text: string): string {

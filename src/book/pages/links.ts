@@ -65,6 +65,11 @@ export function anchorOf(title: string): string {
     .replace(/[^\p{L}\p{N}_-]/gu, '');
 }
 
+/** An invisible element that links can point to. */
+export function anchorHtml(anchor: string): string {
+  return `<a id="${anchor}"></a>`;
+}
+
 function unique(anchor: string, taken: ReadonlySet<string>): string {
   for (let count = 0; ; count++) {
     const candidate = count === 0 ? anchor : `${anchor}-${count}`;

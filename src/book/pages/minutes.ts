@@ -91,6 +91,7 @@ function minutesFor(piece: Exclude<Piece, { kind: 'text' }>, { regions, transcri
   const { name, argument } = piece;
   if (FIGURES.has(name)) return 1 / A_MINUTE.figures;
   if (name === 'transcript') {
+    // With "folded" in its argument, a transcript isn't found, and so takes no time.
     const recorded = transcripts.get(argument);
     return recorded ? linesIn(shownText(recorded)) / A_MINUTE.lines : 0;
   }

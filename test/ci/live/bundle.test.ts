@@ -19,7 +19,11 @@ beforeAll(async () => {
 // The mark shows whether the bundle runs.
 beforeEach(async () => {
   await execa({ cwd: clone })`${process.execPath} scripts/build.ts`;
-  await replaceIn(join(clone, 'dist/bundle/dsc.script.js'), /"Timeouts, retries, and idempotency"/g, '"Bundled course"');
+  await replaceIn(
+    join(clone, 'dist/bundle/dsc.script.js'),
+    /"Timeouts, retries, and idempotency"/g,
+    '"Bundled course"',
+  );
 });
 
 const list = async () => (await dscIn(clone, ['list'], clone)).stdout;

@@ -26,9 +26,14 @@ const given = (...items: unknown[]) => {
   ]);
 };
 
-test('it supports only the HTML renderer', async () => {
-  expect((await mdbook(['supports', 'html'])).exitCode).toBe(0);
-  expect((await mdbook(['supports', 'markdown'])).exitCode).toBe(1);
+test('other renderers get plain Markdown, with both languages, the quiz, and the Compose file', async () => {
+  expect((await mdbook(['supports', 'epub'])).exitCode).toBe(0);
+  const source = '# M { #m }\n\n{{#code\nbackoff How long:\n}}\n\n{{#quiz}}\n\n{{#compose 00-messages}}\n';
+  const input = given(page('fundamentals/02-message-passing.md', source)).replace('"html"', '"epub"');
+  const { content } = JSON.parse((await mdbook([], input)).stdout).items[0].Chapter;
+  expect(content).toMatch(/```typescript\n[\s\S]*backoffMs[\s\S]*```python\n[\s\S]*def backoff_ms/);
+  expect(content).toMatch(/\*\*8\.\*\* [\s\S]*\) is right\.[\s\S]*```yaml\n[\s\S]*services:/);
+  expect(content).not.toMatch(/\{\{#|\{ #|<(pre|form|div)/);
 });
 
 test('a book without directives is returned unchanged', async () => {
