@@ -73,11 +73,12 @@ function transcriptWith(block: (text: string) => string, use: Use): string {
   const recorded = recordOf(use);
   if (!recorded) return '';
   const whole = `${block(shownText(recorded))}\n\n${folded('Repeat this yourself', howToRepeat(recorded))}`;
-  return use.argument.endsWith(' folded') ? folded('The commands and their output', whole) : whole;
+  const [, option] = use.argument.split(' ');
+  return option === 'folded' ? folded('The commands and their output', whole) : whole;
 }
 
 function recordOf({ argument, sources, report }: Use): Transcript | undefined {
-  const name = argument.replace(/ folded$/, '');
+  const [name = ''] = argument.split(' ');
   const recorded = sources.transcripts.get(name);
   if (!recorded) report(`there is no ${fileOf(name)}`);
   return recorded;

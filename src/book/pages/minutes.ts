@@ -91,8 +91,8 @@ function minutesFor(piece: Exclude<Piece, { kind: 'text' }>, { regions, transcri
   const { name, argument } = piece;
   if (FIGURES.has(name)) return 1 / A_MINUTE.figures;
   if (name === 'transcript') {
-    // With "folded" in its argument, a transcript isn't found, and so takes no time.
-    const recorded = transcripts.get(argument);
+    const [file = '', option] = argument.split(' ');
+    const recorded = option === 'folded' ? undefined : transcripts.get(file);
     return recorded ? linesIn(shownText(recorded)) / A_MINUTE.lines : 0;
   }
   if (name !== 'code') return 0;

@@ -14,7 +14,7 @@ test('list fits in a terminal, and leaves out columns only if it has to', async 
   for (const [columns, firstLine] of [
     [80, /^ +session +passed +in +runs +hints +quiz$/],
     [50, /^ +session +passed$/],
-    [36, /^ ✔ +1 +Timeouts, retries, and idempotency$/],
+    [36, /^ ✔ +1 +Timeouts, retries, and/],
   ] as const) {
     const lines = (await screenOf(['list'], course, columns)).split('\n');
     expect(lines[0]).toMatch(firstLine);

@@ -11,7 +11,7 @@ test("list shows each session's progress, and counts its incident's hints", asyn
     /Timeouts, retries, and idempotency +2026-12-16 +2026-12-17 +ts and py +5 +5 +12 of 16 +ch\. 1-2\n/,
   );
   expect(stdout).toMatch(/The work queue +2026-12-16 +2026-12-17 +3 +0 +ch\. 3\n/);
-  expect(stdout).toMatch(/cut in two\? +2026-12-16 +not yet +0 +0 /);
+  expect(stdout).toMatch(/Sharding and CAP +2026-12-16 +not yet +0 +0 /);
   expect(stdout).toContain("You've passed 2 of 10 sessions.");
 
   const details = (await dsc(['list', '1'], course)).stdout;

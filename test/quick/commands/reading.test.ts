@@ -102,8 +102,8 @@ test('a chapter can be read in the terminal, in the requested language', async (
   // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences begin with one
   expect(python.stdout).not.toMatch(/\x1b/);
   const section = await dsc(['book', '2#duplicates', '--terminal'], await temporaryFolder());
-  expect(section.stdout).toMatch(/^Duplicates\n/);
-  expect(section.stdout).not.toContain('A finite memory');
+  expect(section.stdout).toMatch(/^Deduplication\n/);
+  expect(section.stdout).not.toContain('Exactly once, and its limits');
 });
 
 test('the command after a failed check opens the page that the check names', async () => {

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { howToRepeat, parseTranscript, writeTranscript } from '../../../src/book/directives/transcript.ts';
 import { readSources } from '../../../src/book/pages/sources.ts';
 import type { Option } from '../../../src/course/lessons/chapter.ts';
+import { allQuestions } from '../../../src/course/lessons/quiz.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 
 const { chapters, lessons, transcripts } = await readSources();
@@ -14,7 +15,7 @@ test.for<[string, (option: Option) => number]>([
   ['the shortest', ({ text }) => -text.length],
   ['the longest without a reason or a yes', ({ text }) => (/, because|^Yes/.test(text) ? 0 : text.length)],
 ])('choosing %s option is hardly better than guessing', ([, appeal]) => {
-  const questions = chapters.flatMap(({ quiz }) => quiz);
+  const questions = chapters.flatMap(allQuestions);
   const chances = questions.map(({ options }) => {
     const best = options.filter((option) => appeal(option) === Math.max(...options.map(appeal)));
     return best.filter(({ right }) => right).length / best.length;
@@ -22,8 +23,8 @@ test.for<[string, (option: Option) => number]>([
   expect(chances.reduce((sum, each) => sum + each) / questions.length).toBeLessThan(0.42);
 });
 
-test.for(chapters)('$name applies its idea to two new situations', ({ quiz }) => {
-  expect(quiz.filter(({ id }) => id.includes('apply-')).length).toBeGreaterThanOrEqual(2);
+test.for(chapters)('$name applies its idea to two new situations', (chapter) => {
+  expect(allQuestions(chapter).filter(({ id }) => id.includes('apply-')).length).toBeGreaterThanOrEqual(2);
 });
 
 test.for(lessons)('session $number ends with "At work"', async (lesson) => {

@@ -46,7 +46,7 @@ test.each<[string, (page: string) => string, string]>([
 test("in the terminal, a task follows what explains it, in the reader's language", async () => {
   const reader = { language: 'python', withSolution: false, anchor: 'write-write' } as const;
   const text = await terminalPage('data-store/05-cap-theorem.md', reader);
-  expect(text).toMatch(/^### Refuse\n/);
+  expect(text).toMatch(/^### CP: require a quorum\n/);
   expect(text.match(/Now write `\w+`/g)).toEqual(['Now write `write`']);
   expect(text).toMatch(/> - The error `_unconfirmed`.*`python\/store\/partitioned\/coordinator\.py`[^\n]*$/s);
 });
