@@ -4,7 +4,7 @@
 export const longTimeouts = { HEARTBEAT_MS: '1000', PRESENCE_TIMEOUT_MS: '60000' } as const;
 
 /** A bad day is long enough for a silent client to be dropped. */
-export const watchful = { ...longTimeouts, PRESENCE_TIMEOUT_MS: '8000' } as const;
+export const badDayTimeouts = { ...longTimeouts, PRESENCE_TIMEOUT_MS: '8000' } as const;
 
 /** Servers soon give up on a silent client. */
-export const attentive = { HEARTBEAT_MS: '100', PRESENCE_TIMEOUT_MS: '1000' } as const;
+export const shortPresenceTimeout = { HEARTBEAT_MS: '100', PRESENCE_TIMEOUT_MS: '1000' } as const;

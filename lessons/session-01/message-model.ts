@@ -2,11 +2,11 @@ import type { CheckContext, FakePeerResponse } from '../../src/verify/authoring.
 import { below, oneOf, type RandomSource, streamOf } from '../shared/rng.ts';
 import { padded, silence, timeoutOf } from '../shared/swarm.ts';
 import { type Envelope, Messages } from './messages.ts';
-import { brisk, NODES } from './settings.ts';
+import { NODES, shortTimeouts } from './settings.ts';
 
 const MAX_BYTES = 200_000;
 /** How long a failed attempt and its pause can take, ms. */
-const FAILURE_MS = Number(brisk.ATTEMPT_TIMEOUT_MS) + Number(brisk.BACKOFF_MAX_MS);
+const FAILURE_MS = Number(shortTimeouts.ATTEMPT_TIMEOUT_MS) + Number(shortTimeouts.BACKOFF_MAX_MS);
 /** More than the connection pools of popular HTTP clients allow. */
 export const CROWD = 130;
 const HOUR_MS = 3_600_000;
@@ -130,7 +130,7 @@ export class MessageModel {
     const data = { mark: context.unique('mark') };
     await context.proxy.intercept({ from, to, contains: `"${data.mark}"`, action: 'lose-request', times: 0 });
     const isCrowd = context.virtual && below(this.#rng, 4) === 0;
-    const deadlineMs = isCrowd ? Number(brisk.ATTEMPT_TIMEOUT_MS) : oneOf(this.#rng, [1, 30, 500]);
+    const deadlineMs = isCrowd ? Number(shortTimeouts.ATTEMPT_TIMEOUT_MS) : oneOf(this.#rng, [1, 30, 500]);
     let attempts = 0;
     const giveUp = async () => {
       const response = await this.#messages.send(from, to, 'echo', data, deadlineMs);

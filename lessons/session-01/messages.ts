@@ -1,7 +1,7 @@
 import type { CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import { tooBusy } from '../shared/too-busy.ts';
-import { brisk } from './settings.ts';
+import { shortTimeouts } from './settings.ts';
 
 /** A message without its `to`. */
 export interface Envelope {
@@ -81,7 +81,7 @@ export class Messages {
       about: { message: response },
     });
     // A slow machine only makes the response later. Timers can be a little early.
-    this.#context.expect(ms > deadlineMs - Number(brisk.BACKOFF_MAX_MS) - 20, {
+    this.#context.expect(ms > deadlineMs - Number(shortTimeouts.BACKOFF_MAX_MS) - 20, {
       expected: `the sender keeps trying until its next pause would last beyond the deadline of ${deadlineMs} ms`,
       seen: `it gave up after ${Math.round(ms)} ms`,
       impact: `a client is willing to wait ${deadlineMs} ms, but its node gives up after ${Math.round(ms)} ms`,

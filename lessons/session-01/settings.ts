@@ -1,5 +1,5 @@
 /** Shorter than in the Compose file, so that failures come sooner. The same for every check, so that no node has to restart. */
-export const brisk = {
+export const shortTimeouts = {
   ATTEMPT_TIMEOUT_MS: '200',
   BACKOFF_BASE_MS: '10',
   BACKOFF_MAX_MS: '160',

@@ -1,6 +1,12 @@
 /** Everything that a lesson can import from dsc. docs/CONTRIBUTING.md explains how to add a check or a function. */
 
-export type { Change, ClientCall, Edits, ImpactDetector, Incident } from '../course/incidents/incident.ts';
+export type {
+  ClientCall,
+  Edits,
+  ImpactDetector,
+  Incident,
+  RecentChange as Change,
+} from '../course/incidents/incident.ts';
 export type { Lesson } from '../course/lessons/lesson.ts';
 export { type RandomChoices, type RandomFault, randomFaultsOn } from '../stack/faults/fault.ts';
 export { chatClient } from '../systems/chat/client.ts';

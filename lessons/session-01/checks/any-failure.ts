@@ -1,7 +1,7 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { stageCheck } from '../../shared/stages.ts';
 import { Messages } from '../messages.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'any-failure',
@@ -11,7 +11,7 @@ export const check = stageCheck({
     "Try again after any status of 500 or higher. The attempt's time limit has to cover the whole body, too.",
   ],
   services: NODES,
-  settings: brisk,
+  settings: shortTimeouts,
   async run(context: CheckContext) {
     const messages = new Messages(context);
     const statuses = [500, 503];

@@ -5,7 +5,7 @@ import { oneOf } from '../../shared/rng.ts';
 import { timeoutOf } from '../../shared/swarm.ts';
 import { MessageModel } from '../message-model.ts';
 import { Messages } from '../messages.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 
 const STEPS = 60;
 const FAULTS = 12;
@@ -37,7 +37,7 @@ export const check: Check = {
   deepSeeds: 12,
   worthKeeping: 'It finds bugs that no other check looks for.',
   services: NODES,
-  settings: brisk,
+  settings: shortTimeouts,
   async run(context: CheckContext) {
     const messages = new Messages(context);
     if (context.isDeep) {

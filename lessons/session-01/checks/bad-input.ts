@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectExplained } from '../../shared/bad-requests.ts';
 import { Messages } from '../messages.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 import { check as badBodies } from './bad-bodies.ts';
 import { check as badRoutes } from './bad-routes.ts';
 
@@ -27,7 +27,7 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/02-message-passing.md#bad-input',
   services: NODES,
-  settings: brisk,
+  settings: shortTimeouts,
   async run(context: CheckContext) {
     const messages = new Messages(context);
     const before = (await messages.inbox('node2')).length;

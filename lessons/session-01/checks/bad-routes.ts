@@ -1,11 +1,11 @@
 import { expectRoutes } from '../../shared/bad-requests.ts';
 import { stageCheck } from '../../shared/stages.ts';
-import { brisk } from '../settings.ts';
+import { shortTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'bad-routes',
   promise: 'A node refuses unknown paths and methods',
   services: ['node2'],
-  settings: brisk,
+  settings: shortTimeouts,
   run: (context) => expectRoutes(context, 'node2', '/inbox'),
 });

@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { brief } from '../../shared/brief.ts';
 import { postAndHangUp } from '../../shared/hang-up.ts';
 import { Messages } from '../messages.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 
 const SLOW_MS = 500;
 
@@ -16,7 +16,7 @@ export const check: Check = {
   chapter: 'fundamentals/02-message-passing.md#duplicates',
   live: 'a real sender hangs up',
   services: NODES,
-  settings: brisk,
+  settings: shortTimeouts,
   async run(context: CheckContext) {
     const messages = new Messages(context);
     const mark = context.unique('in-progress');

@@ -1,10 +1,10 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 
 const DEADLINE_MS = 500;
 /** Longer than any deadline here, so only the deadline can end an attempt. */
-const PATIENT_ATTEMPTS = { ...brisk, ATTEMPT_TIMEOUT_MS: '60000' };
+const PATIENT_ATTEMPTS = { ...shortTimeouts, ATTEMPT_TIMEOUT_MS: '60000' };
 /** A single late response can be the fault of a busy machine. This many in a row are the node's fault. */
 const TRIES = 3;
 
@@ -17,7 +17,7 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/02-message-passing.md#deadlines',
   services: NODES,
-  settings: brisk,
+  settings: shortTimeouts,
   async run(context: CheckContext) {
     const messages = new Messages(context);
     await context.faults.pause('node2');

@@ -1,10 +1,10 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 
 const SENDS = 8;
-const BASE_MS = Number(brisk.BACKOFF_BASE_MS);
-const MAX_MS = Number(brisk.BACKOFF_MAX_MS);
+const BASE_MS = Number(shortTimeouts.BACKOFF_BASE_MS);
+const MAX_MS = Number(shortTimeouts.BACKOFF_MAX_MS);
 /** Long enough for a pause far beyond the maximum, in case the code doesn't have a maximum, ms. */
 const DEADLINE_MS = 1_400;
 /** The longest deadline, ms. Even on a busy machine, it's enough for the few pauses that the check needs. */
@@ -25,7 +25,7 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/02-message-passing.md#retry-with-backoff',
   services: NODES,
-  settings: brisk,
+  settings: shortTimeouts,
   async run(context: CheckContext) {
     const messages = new Messages(context);
     const deadlineMs = Math.min(context.scaleTimeout(DEADLINE_MS), MAX_DEADLINE_MS);

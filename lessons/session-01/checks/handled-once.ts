@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 
 const COPIES = 20;
 const ADDS = 5;
@@ -15,7 +15,7 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/02-message-passing.md#duplicates',
   services: NODES,
-  settings: brisk,
+  settings: shortTimeouts,
   async run(context: CheckContext) {
     const messages = new Messages(context);
     for (const [type, data] of [

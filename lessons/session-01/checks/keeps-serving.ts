@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 
 /**
  * How long the slow work takes on an idle machine, ms. The check is about order, not speed: all other requests must get
@@ -20,7 +20,7 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/02-message-passing.md#timeouts',
   services: NODES,
-  settings: brisk,
+  settings: shortTimeouts,
   async run(context: CheckContext) {
     const messages = new Messages(context);
     // These attempts fail at once, so node2 spends the time in its pauses.

@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'killed-peer',
@@ -12,7 +12,7 @@ export const check: Check = {
   chapter: 'fundamentals/02-message-passing.md#retry-with-backoff',
   live: 'a real process is killed and comes back',
   services: NODES,
-  settings: brisk,
+  settings: shortTimeouts,
   async run(context: CheckContext) {
     const messages = new Messages(context);
     const mark = context.unique('killed');

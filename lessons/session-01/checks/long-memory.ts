@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 
 /**
  * The contract says 10,000, and that's how many messages dsc tries `receive` with. Here, they go through the whole node,
@@ -17,7 +17,7 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/02-message-passing.md#a-finite-memory',
   services: NODES,
-  settings: brisk,
+  settings: shortTimeouts,
   async run(context: CheckContext) {
     const messages = new Messages(context);
     const mark = context.unique('early');

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { parseJson } from '../../shared/parse-json.ts';
 import { Messages } from '../messages.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'lost-response',
@@ -12,7 +12,7 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/02-message-passing.md#duplicates',
   services: NODES,
-  settings: brisk,
+  settings: shortTimeouts,
   async run(context: CheckContext) {
     const messages = new Messages(context);
     const mark = context.unique('lost-response');

@@ -2,7 +2,7 @@ import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { stageCheck } from '../../shared/stages.ts';
 import { CROWD } from '../message-model.ts';
 import { Messages } from '../messages.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 
 /** No attempt ends while the check runs, so its verdict doesn't depend on how fast a node is, ms. */
 const NEVER_MS = 600_000;
@@ -18,7 +18,7 @@ export const check = stageCheck({
     "Look for a pool with a limit: your HTTP client's connections, or your server's threads.",
   ],
   services: NODES,
-  settings: { ...brisk, ATTEMPT_TIMEOUT_MS: String(NEVER_MS) },
+  settings: { ...shortTimeouts, ATTEMPT_TIMEOUT_MS: String(NEVER_MS) },
   async run(context: CheckContext) {
     const messages = new Messages(context);
     const held = await context.proxy.intercept({

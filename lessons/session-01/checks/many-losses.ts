@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 
 const ADDS = 10;
 const LOSS = 0.3;
@@ -14,7 +14,7 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/02-message-passing.md#duplicates',
   services: NODES,
-  settings: brisk,
+  settings: shortTimeouts,
   worthKeeping:
     'lost requests and lost responses have checks of their own. This one shows both halves working together.',
   async run(context: CheckContext) {

@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 
 /**
  * The deadline on an idle machine, ms. Code that waits for the deadline always takes this long, and nothing
@@ -20,7 +20,7 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/02-message-passing.md#deadlines',
   services: NODES,
-  settings: brisk,
+  settings: shortTimeouts,
   async run(context: CheckContext) {
     const messages = new Messages(context);
     await context.faults.restart('node1', { settings: LONG_PAUSES });

@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'paused-peer',
@@ -11,7 +11,7 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/02-message-passing.md#retry-with-backoff',
   services: NODES,
-  settings: brisk,
+  settings: shortTimeouts,
   async run(context: CheckContext) {
     const messages = new Messages(context);
     const mark = context.unique('paused');

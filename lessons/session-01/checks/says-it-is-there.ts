@@ -1,5 +1,5 @@
 import type { Check, CheckContext, NodeResponse } from '../../../src/verify/authoring.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'says-it-is-there',
@@ -10,7 +10,7 @@ export const check: Check = {
   ],
   chapter: 'fundamentals/01-what-is-ds.md#partial-failure',
   services: NODES,
-  settings: brisk,
+  settings: shortTimeouts,
   worthKeeping:
     "/health is provided code; the check distinguishes a node that can't start from one that does something wrong.",
   async run(context: CheckContext) {

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectPoliteEnd } from '../../shared/polite-end.ts';
 import { Messages } from '../messages.ts';
-import { brisk, NODES } from '../settings.ts';
+import { NODES, shortTimeouts } from '../settings.ts';
 
 /** Shorter than the time that a node has to exit, ms. */
 const WORK_MS = 300;
@@ -16,7 +16,7 @@ export const check: Check = {
   chapter: 'promises/every-node.md#stopping',
   live: 'a real process gets a real signal',
   services: NODES,
-  settings: brisk,
+  settings: shortTimeouts,
   worthKeeping: "the code that stops a node is given; the check finds learners' code that keeps it alive.",
   async run(context: CheckContext) {
     const messages = new Messages(context);

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatModel } from '../../chat/chat-model.ts';
 import { Day } from '../../chat/day.ts';
-import { watchful } from '../../chat/heartbeats.ts';
+import { badDayTimeouts } from '../../chat/heartbeats.ts';
 import { slowDown } from '../../shared/swarm.ts';
 
 const ROUNDS = 10;
@@ -20,7 +20,7 @@ export const check: Check = {
   deepSeeds: 20,
   worthKeeping: 'It finds bugs that no other check looks for.',
   services: ['chat1'],
-  settings: watchful,
+  settings: badDayTimeouts,
   async run(context: CheckContext) {
     const chat = new ChatModel(context, false);
     const day = new Day(context, chat);

@@ -1,9 +1,9 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { attentive } from '../../chat/heartbeats.ts';
+import { shortPresenceTimeout } from '../../chat/heartbeats.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
 
-const TIMEOUT_MS = Number(attentive.PRESENCE_TIMEOUT_MS);
+const TIMEOUT_MS = Number(shortPresenceTimeout.PRESENCE_TIMEOUT_MS);
 
 export const check: Check = {
   id: 'half-open',
@@ -15,7 +15,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/08-websockets.md#when-a-line-dies',
   services: ['chat1'],
-  settings: attentive,
+  settings: shortPresenceTimeout,
   worthKeeping:
     "The given server doesn't wait for a client's close frame; the check shows learners who change that what broke.",
   async run(context: CheckContext) {

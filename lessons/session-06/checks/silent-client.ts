@@ -1,8 +1,8 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { BEAT_MS, ChatClient } from '../../chat/client.ts';
-import { attentive } from '../../chat/heartbeats.ts';
+import { shortPresenceTimeout } from '../../chat/heartbeats.ts';
 
-const TIMEOUT_MS = Number(attentive.PRESENCE_TIMEOUT_MS);
+const TIMEOUT_MS = Number(shortPresenceTimeout.PRESENCE_TIMEOUT_MS);
 /** On a busy machine, a server may give up on a healthy client, but not three times in a row. */
 const TRIES = 3;
 /** The clocks at both ends count whole milliseconds. */
@@ -18,7 +18,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/08-websockets.md#the-heartbeat',
   services: ['chat1'],
-  settings: attentive,
+  settings: shortPresenceTimeout,
   async run(context: CheckContext) {
     const room = context.unique('den');
     await idleStays(context, room);

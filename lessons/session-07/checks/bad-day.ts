@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatModel } from '../../chat/chat-model.ts';
 import { Day } from '../../chat/day.ts';
 import { SERVERS } from '../../chat/servers.ts';
-import { watchful } from '../../chat/settings.ts';
+import { badDayTimeouts } from '../../chat/settings.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
 
 const FAULTS = 10;
@@ -22,7 +22,7 @@ export const check: Check = {
   worthKeeping: 'It finds bugs that no other check looks for.',
   services: SERVERS,
   deepSizes: [2, 3, 2, 4, 1],
-  settings: watchful,
+  settings: badDayTimeouts,
   timeLimits: ['PUBLISH_TIMEOUT_MS'],
   async run(context: CheckContext) {
     const chat = new ChatModel(context, true);

@@ -3,7 +3,7 @@ import { ChatClient } from '../../chat/client.ts';
 import { expectHistory } from '../../chat/history.ts';
 import { roomOf } from '../../chat/sequencer.ts';
 import { otherThan, SERVERS, type Server } from '../../chat/servers.ts';
-import { brisk } from '../../chat/settings.ts';
+import { shortPublishTimeout } from '../../chat/settings.ts';
 
 const MISSED = 3;
 /** How soon after a heal both servers must have all messages, ms. */
@@ -29,7 +29,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/10-chat-system.md#when-a-server-dies',
   services: SERVERS,
-  settings: brisk,
+  settings: shortPublishTimeout,
   async run(context: CheckContext) {
     const sides: Side[] = [];
     for (const sequencer of SERVERS) {

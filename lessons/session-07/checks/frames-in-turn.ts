@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { roomOf } from '../../chat/sequencer.ts';
 import { SERVERS } from '../../chat/servers.ts';
-import { roomy } from '../../chat/settings.ts';
+import { highLimits } from '../../chat/settings.ts';
 
 /** Long enough for a message to be written to disk, ms. */
 const WRITTEN_MS = 200;
@@ -16,7 +16,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/08-websockets.md#the-heartbeat',
   services: SERVERS,
-  settings: roomy,
+  settings: highLimits,
   async run(context: CheckContext) {
     const { room: far } = await roomOf(context, 'chat2');
     const { room: near } = await roomOf(context, 'chat1');

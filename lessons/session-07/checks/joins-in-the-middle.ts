@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { roomOf } from '../../chat/sequencer.ts';
 import { SERVERS } from '../../chat/servers.ts';
-import { roomy } from '../../chat/settings.ts';
+import { highLimits } from '../../chat/settings.ts';
 
 /** A history that's too long for the buffers between two programs, so that it can't be sent all at once. */
 const LONG = { messages: 25, bytes: 64_000 };
@@ -22,7 +22,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/10-chat-system.md#what-did-i-miss',
   services: SERVERS,
-  settings: roomy,
+  settings: highLimits,
   async run(context: CheckContext) {
     await whileItIsRead(context);
     await whileItIsSent(context);

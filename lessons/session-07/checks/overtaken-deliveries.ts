@@ -3,7 +3,7 @@ import { ChatClient } from '../../chat/client.ts';
 import { readPage } from '../../chat/history.ts';
 import { roomOf } from '../../chat/sequencer.ts';
 import { SERVERS } from '../../chat/servers.ts';
-import { brisk } from '../../chat/settings.ts';
+import { shortPublishTimeout } from '../../chat/settings.ts';
 
 /** How long a server can take to get missing messages from the other server, ms. */
 const HEALED_WITHIN_MS = 15_000;
@@ -21,7 +21,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/10-chat-system.md#ordering-buffer',
   services: SERVERS,
-  settings: brisk,
+  settings: shortPublishTimeout,
   async run(context: CheckContext) {
     const { room, last } = await roomOf(context, 'chat2');
     const alice = await ChatClient.enter(context, 'chat1', 'alice', room);

@@ -2,9 +2,9 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectOnline } from '../../chat/presence.ts';
 import { SERVERS } from '../../chat/servers.ts';
-import { attentive } from '../../chat/settings.ts';
+import { shortPresenceTimeout } from '../../chat/settings.ts';
 
-const TIMEOUT_MS = Number(attentive.PRESENCE_TIMEOUT_MS);
+const TIMEOUT_MS = Number(shortPresenceTimeout.PRESENCE_TIMEOUT_MS);
 const WALKS = 60;
 /**
  * If a server has been told this many times that a user is online and still doesn't show it, more time won't
@@ -21,7 +21,7 @@ export const check: Check = {
   ],
   chapter: 'real-time/10-chat-system.md#two-servers-and-a-wire',
   services: SERVERS,
-  settings: attentive,
+  settings: shortPresenceTimeout,
   worthKeeping:
     'Exchanging presence between servers is given; the check shows learners who change it what broke.',
   async run(context: CheckContext) {
@@ -46,7 +46,7 @@ async function oneUserAtTwoServers(context: CheckContext, room: string, alice: C
   bob.socket.close();
   await context.eventually("bob's connection to chat2 is gone", () => bob.socket.ended);
   // Long enough for chat2 to have told chat1, and chat1 to have told alice.
-  await context.elapse(3 * Number(attentive.HEARTBEAT_MS));
+  await context.elapse(3 * Number(shortPresenceTimeout.HEARTBEAT_MS));
   await alice.sees('bob', room, 'online', 'he still has one of his two connections');
   await expectBothShow(context, room, ['alice', 'bob']);
   here.socket.cut();

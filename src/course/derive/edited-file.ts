@@ -71,7 +71,7 @@ export function mergeIfSafe(
 ): string | undefined {
   const theirs = sideOf(edited.starter, edited.text, language);
   const ours = sideOf(edited.starter, current, language);
-  const touch = (one: Change, other: Change) => one.from <= other.to && other.from <= one.to;
+  const touch = (one: LineEdit, other: LineEdit) => one.from <= other.to && other.from <= one.to;
   if (ours.changes.some((our) => theirs.changes.some((their) => touch(our, their)))) return undefined;
   if (ours.addedOrRemoved.some((word) => theirs.used.has(word))) return undefined;
   if (theirs.addedOrRemoved.some((word) => ours.used.has(word))) return undefined;
@@ -91,17 +91,17 @@ function sideOf(before: string, after: string, language: Language | undefined) {
 }
 
 /** Replaces the lines from `from` up to `to`, counted from 0. */
-interface Change {
+interface LineEdit {
   from: number;
   to: number;
   added: string[];
 }
 
-function collide(one: Change, other: Change): boolean {
+function collide(one: LineEdit, other: LineEdit): boolean {
   return (one.from < other.to && other.from < one.to) || JSON.stringify(one) === JSON.stringify(other);
 }
 
-function changes(before: string, after: string): Change[] {
+function changes(before: string, after: string): LineEdit[] {
   const { hunks } = structuredPatch('', '', `${before}\n`, `${after}\n`, '', '', { context: 0 });
   return hunks.map(({ oldStart, oldLines, lines }) => ({
     from: oldStart - 1,

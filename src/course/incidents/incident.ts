@@ -17,7 +17,7 @@ export interface Incident {
   /** How the colleague's code differed from our solution even before the recent changes. */
   before?: Edits;
   /** Oldest first. */
-  changes: readonly Change[];
+  changes: readonly RecentChange[];
   /** Set if the fix is a choice, so that undoing a change isn't enough. */
   choice?: Choice;
   /** Recognizes the customer's complaint. */
@@ -44,7 +44,7 @@ export interface Incident {
 }
 
 /** A recent commit. */
-export interface Change extends Edits {
+export interface RecentChange extends Edits {
   title: string;
   /** Why it looked like a good idea. For the cause, neither this nor the title names the fault that triggers the bug. */
   reason: string;

@@ -50,15 +50,15 @@ const LoggedProgressSchema = v.object({
   shipped: v.record(v.string(), v.string()),
 });
 
-export const ChangeSchema = v.object({ at: TimeSchema, ...v.partial(LoggedProgressSchema).entries });
+export const ProgressChangeSchema = v.object({ at: TimeSchema, ...v.partial(LoggedProgressSchema).entries });
 
 /** One line of the log. */
-export type Change = v.InferOutput<typeof ChangeSchema>;
+export type ProgressChange = v.InferOutput<typeof ProgressChangeSchema>;
 
 const TABLES = ['sessions', 'quizzes', 'setUpFor', 'shipped'] as const;
 
 /** Adds up the changes. What was achieved on any machine counts; for everything else, the latest change wins. */
-export function replay(log: readonly Change[]): LoggedProgress {
+export function replay(log: readonly ProgressChange[]): LoggedProgress {
   const progress: LoggedProgress = {
     languages: [],
     session: 0,
@@ -79,7 +79,10 @@ export function replay(log: readonly Change[]): LoggedProgress {
 }
 
 /** @returns the line that brings the log up to this progress, or undefined if it's already there */
-export function nextChange(log: readonly Change[], progress: LoggedProgress): Change | undefined {
+export function nextChange(
+  log: readonly ProgressChange[],
+  progress: LoggedProgress,
+): ProgressChange | undefined {
   const before = replay(log);
   const { languages, session } = progress;
   const change: Partial<LoggedProgress> = {};

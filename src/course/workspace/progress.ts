@@ -10,11 +10,11 @@ import { UserError } from '../../machine/user-error.ts';
 import { LANGUAGES } from '../lessons/languages.ts';
 import { refuseConflictMarkers } from './conflict-markers.ts';
 import {
-  type Change,
-  ChangeSchema,
   LOG_FILE,
   type LoggedProgress,
   nextChange,
+  type ProgressChange,
+  ProgressChangeSchema,
   replay,
   type SessionProgress,
 } from './progress-log.ts';
@@ -138,16 +138,16 @@ async function readManifest(workspace: string): Promise<Manifest | undefined> {
   refuseConflictMarkers(MANIFEST_FILE, text, 'Keep the newer side');
   const { format } = parse(text, v.object({ format: v.number() }), MANIFEST_FILE, RENAME_IT);
   if (format > FORMAT) throw newer(file, format);
-  const logged = format === 1 && parse(text, v.omit(ChangeSchema, ['at']), MANIFEST_FILE, RENAME_IT);
+  const logged = format === 1 && parse(text, v.omit(ProgressChangeSchema, ['at']), MANIFEST_FILE, RENAME_IT);
   return { ...parse(text, ManifestSchema, MANIFEST_FILE, RENAME_IT), ...logged };
 }
 
-async function readLog(workspace: string): Promise<Change[]> {
+async function readLog(workspace: string): Promise<ProgressChange[]> {
   const text = (await readText(join(workspace, LOG_FILE))) ?? '';
   refuseConflictMarkers(LOG_FILE, text, 'Keep both sides');
   return text.split('\n').flatMap((line, index) => {
     if (line.trim() === '') return [];
-    return parse(line, ChangeSchema, LOG_FILE, `delete line ${index + 1}`);
+    return parse(line, ProgressChangeSchema, LOG_FILE, `delete line ${index + 1}`);
   });
 }
 

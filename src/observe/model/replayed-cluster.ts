@@ -73,9 +73,9 @@ function learnersNodesAt(
 }
 
 /** `by` is set if the check caused the change. Otherwise, it was only observed. */
-type Change = NodeChange & { by?: 'check' | 'heal' };
+type ReplayedChange = NodeChange & { by?: 'check' | 'heal' };
 
-function changesIn(event: ClusterEvent, services: readonly string[]): Change[] {
+function changesIn(event: ClusterEvent, services: readonly string[]): ReplayedChange[] {
   const { at } = event;
   const running = (node: string, when = at) => statusChange({ at: when, node, status: 'running' });
   if (event.type === 'nodes') return event.nodes.map((now) => ({ at, node: now.name, now }));

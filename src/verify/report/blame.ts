@@ -33,12 +33,12 @@ interface Differing extends Swap {
   path: string;
   /** The learner's statements, without the prints that they added. */
   yours: Statement[];
-  changes: Change[];
+  changes: Hunk[];
   hasOwnPrints: boolean;
 }
 
 /** A diff hunk: consecutive statements of the learner's, and ours in the same place. Either can be empty. */
-interface Change {
+interface Hunk {
   /** Where it begins in `Differing.yours`. */
   index: number;
   yours: Statement[];
@@ -81,10 +81,7 @@ export async function hasChangedProvidedCode(code: Judged, functions: readonly N
   return (await differingFiles(code)).some((file) => changesToProvidedCode(file, functions).length > 0);
 }
 
-function changesToProvidedCode(
-  { file, language, changes }: Differing,
-  functions: readonly Named[],
-): Change[] {
+function changesToProvidedCode({ file, language, changes }: Differing, functions: readonly Named[]): Hunk[] {
   const judged = functions.filter((each) => exerciseFile(each.file, language) === file);
   const isJudged = (statement: Statement) => judged.some((each) => isPartOf(statement, each, language));
   return changes.filter(({ yours, ours }) => {
@@ -98,10 +95,10 @@ function changesToProvidedCode(
 /** Finds neighboring changes that fix the run together, and then the smallest part of them that's enough. */
 async function blameChange(
   file: Differing,
-  suspects: readonly Change[],
+  suspects: readonly Hunk[],
   helps: PassesWith,
 ): Promise<Blame | undefined> {
-  const fixes = (changes: readonly Change[]) => helps({ ...file, text: withChanges(file, changes) });
+  const fixes = (changes: readonly Hunk[]) => helps({ ...file, text: withChanges(file, changes) });
   // Every try leaves out the learner's prints, and one of those might be what crashes.
   if (suspects.length === 0 || (file.hasOwnPrints && (await fixes([])))) return undefined;
   // Imports come first, and are rarely the mistake.
@@ -117,7 +114,7 @@ async function blameChange(
 }
 
 /** Quotes a statement only if replacing that one was enough. */
-function describe({ path, yours }: Differing, changes: readonly Change[]): Blame {
+function describe({ path, yours }: Differing, changes: readonly Hunk[]): Blame {
   const [first, ...others] = changes.flatMap((change) => change.yours);
   if (!first) {
     const next = yours[changes[0]?.index ?? 0] ?? yours.at(-1);
@@ -139,15 +136,15 @@ function describe({ path, yours }: Differing, changes: readonly Change[]): Blame
   };
 }
 
-function withChanges({ yours, language }: Differing, changes: readonly Change[]): string {
+function withChanges({ yours, language }: Differing, changes: readonly Hunk[]): string {
   const statements = [...yours];
   for (const change of changes.toReversed())
     statements.splice(change.index, change.yours.length, ...change.ours);
   return writeStatements(statements, language);
 }
 
-function groupNearby(changes: readonly Change[]): Change[][] {
-  const groups: Change[][] = [];
+function groupNearby(changes: readonly Hunk[]): Hunk[][] {
+  const groups: Hunk[][] = [];
   let end = -Infinity;
   for (const change of changes) {
     if (change.index - end > NEARBY) groups.push([]);
@@ -158,18 +155,18 @@ function groupNearby(changes: readonly Change[]): Change[][] {
 }
 
 /** A change for each statement, if both sides have the same number of them. */
-function splitChange(change: Change): Change[] {
+function splitChange(change: Hunk): Hunk[] {
   const { index, yours, ours } = change;
   if (yours.length !== ours.length) return [change];
   return yours.map((statement, n) => ({ index: index + n, yours: [statement], ours: ours.slice(n, n + 1) }));
 }
 
-function changesBetween(yours: Statement[], ours: Statement[]): Change[] {
+function changesBetween(yours: Statement[], ours: Statement[]): Hunk[] {
   const comparator = (one: Statement, other: Statement) =>
     one.key === other.key && one.depth === other.depth && one.within[0] === other.within[0];
-  const changes: Change[] = [];
+  const changes: Hunk[] = [];
   let index = 0;
-  let open: Change | undefined;
+  let open: Hunk | undefined;
   for (const { added, removed, value } of diffArrays(yours, ours, { comparator })) {
     if (added || removed) {
       open ??= { index, yours: [], ours: [] };

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { recordOrigin } from '../../../src/course/workspace/dsc-origin.ts';
 import { readProgress, sessionProgress, updateProgress } from '../../../src/course/workspace/progress.ts';
 import {
-  type Change,
   nextChange,
+  type ProgressChange,
   replay,
   type SessionProgress,
 } from '../../../src/course/workspace/progress-log.ts';
@@ -102,7 +102,12 @@ test('a log with exercises, which an older dsc recorded, can be read and continu
 });
 
 test("two machines' logs add up to the best of both, in either order", () => {
-  const change = (at: string, session: number, own: Partial<SessionProgress>, right: number): Change => ({
+  const change = (
+    at: string,
+    session: number,
+    own: Partial<SessionProgress>,
+    right: number,
+  ): ProgressChange => ({
     at,
     session,
     sessions: { 1: { startedAt: at, passedAt: at, runs: 0, hints: {}, ...own } },

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { ChatClient } from '../../../../lessons/chat/client.ts';
 import { ROOM_BY_SEQUENCER, SERVERS } from '../../../../lessons/chat/servers.ts';
-import { brisk, longTimeouts } from '../../../../lessons/chat/settings.ts';
+import { longTimeouts, shortPublishTimeout } from '../../../../lessons/chat/settings.ts';
 import { type BadRequest, expectRefused } from '../../../../lessons/shared/bad-requests.ts';
 import type { CheckContext } from '../../../../src/verify/check.ts';
 import type { Case, CaseGroup } from './case.ts';
@@ -173,7 +173,7 @@ const twoServers: Case[] = [
   },
   {
     name: 'says that a room is unavailable while its sequencer is dead',
-    settings: brisk,
+    settings: shortPublishTimeout,
     async run(context) {
       const roomId = ROOM_BY_SEQUENCER.chat1;
       const far = await ChatClient.enter(context, 'chat2', 'far', roomId);
@@ -193,7 +193,7 @@ const twoServers: Case[] = [
   },
   {
     name: 'shows a message once if the response to its delivery is lost',
-    settings: brisk,
+    settings: shortPublishTimeout,
     async run(context) {
       const room = ROOM_BY_SEQUENCER.chat1;
       const near = await ChatClient.enter(context, 'chat1', 'near', room);
