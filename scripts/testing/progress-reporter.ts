@@ -24,7 +24,7 @@ export function msOf(file: TestModule): number {
   return setupDuration + collectDuration + duration;
 }
 
-/** For example, `  3.2 s  test/quick/unit/lock.test.ts`. */
+/** For example, `  3.2 s  test/quick/unit/machine/files/lock.test.ts`. */
 export function timeAndName(file: TestModule): string {
   return `${(msOf(file) / 1_000).toFixed(1).padStart(5)} s  ${file.relativeModuleId}`;
 }

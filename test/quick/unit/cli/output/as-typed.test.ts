@@ -1,0 +1,29 @@
+import { Chalk } from 'chalk';
+import { expect, test } from 'vitest';
+import { asTyped } from '../../../../../src/cli/output/as-typed.ts';
+import { unbroken } from '../../../../../src/cli/output/paragraph.ts';
+import { buildProgram } from '../../../../../src/cli/program/program.ts';
+
+const NPX = { npm_lifecycle_event: 'npx', npm_lifecycle_script: "'dsc'" };
+const commands = buildProgram(async () => {}).commands.map((command) => command.name());
+
+test.each([...commands, '--help'])('with npx, suggestions for "dsc %s" start with npx', (name) => {
+  const bold = new Chalk({ level: 1 }).bold(unbroken(`dsc ${name}`));
+  expect(asTyped(`Fix it, then: dsc ${name} 1 (or "dsc ${name}")\n${bold}`, NPX)).toBe(
+    `Fix it, then: npx dsc ${name} 1 (or "npx dsc ${name}")\n${bold.replace('dsc', 'npx dsc')}`,
+  );
+});
+
+test.each([
+  "dsc couldn't tell whether your code keeps this promise.",
+  'Run npx dsc verify, or node /opt/dsc start.js',
+])('"%s" stays unchanged', (text) => {
+  expect(asTyped(text, NPX)).toBe(text);
+});
+
+test.each([{}, { npm_lifecycle_event: 'npx', npm_lifecycle_script: 'vitest run' }])(
+  "if dsc is on PATH, suggestions don't start with npx",
+  (env) => {
+    expect(asTyped('Next: dsc verify', env)).toBe('Next: dsc verify');
+  },
+);

@@ -1,0 +1,322 @@
+import { stripVTControlCharacters } from 'node:util';
+import { Chalk } from 'chalk';
+import { expect, test } from 'vitest';
+import { happeningWords, renderFrame } from '../../../../../src/cli/top/frame.ts';
+import { validKeys } from '../../../../../src/cli/top/node-keys.ts';
+import { PlainLines } from '../../../../../src/cli/top/plain.ts';
+import { systemLines } from '../../../../../src/cli/top/system-lines.ts';
+import { ClusterModel } from '../../../../../src/observe/model/cluster-model.ts';
+import type { ClusterEvent } from '../../../../../src/observe/model/events.ts';
+import type { NodeView } from '../../../../../src/observe/model/node-view.ts';
+import type { MessageEvent } from '../../../../../src/systems/events.ts';
+import type { SystemView } from '../../../../../src/systems/systems.ts';
+import { madeUpFault } from '../../../../support/made-up-events.ts';
+
+const NAMES = ['node1', 'node2', 'node3', 'node4', 'node5'];
+
+function node(name: string, more: Partial<NodeView> = {}): NodeView {
+  const url = 'http://127.0.0.1:9001';
+  return { name, url, language: 'typescript', status: 'running', responds: true, more: [], ...more };
+}
+
+function message(seq: number, more: Partial<MessageEvent> = {}): MessageEvent {
+  return {
+    type: 'message',
+    at: 1_000 + seq,
+    seq,
+    from: 'node1',
+    to: 'node2',
+    method: 'POST',
+    path: '/raft',
+    label: 'RequestVote term=7',
+    sentAt: 1_000 + seq,
+    deliveredAt: null,
+    respondedAt: null,
+    returnedAt: null,
+    status: 200,
+    outcome: 'responded',
+    faults: [],
+    body: '',
+    response: '',
+    delayMs: 0,
+    topic: 'RequestVote',
+    summary: { request: 'vote?', response: 'yes' },
+    routine: false,
+    ...more,
+  };
+}
+
+const VIEWS: SystemView[] = [
+  {
+    kind: 'messages',
+    nodes: [{ name: 'node1', handled: 123_456, counter: 12, last: 'add from node2' }, { name: 'node2' }],
+  },
+  {
+    kind: 'queue',
+    responds: true,
+    stats: { pending: 120, processing: 3, completed: 98_765, failed: 1 },
+    tasks: NAMES.flatMap((name, at) => [
+      { id: `producer-0000-1234567${at}`, status: 'pending', retries: at },
+      { id: `producer-1000-1234567${at}`, status: 'processing', retries: 0, worker: name },
+    ]),
+  },
+  {
+    kind: 'ring',
+    mode: 'cp',
+    replicas: 3,
+    points: [
+      { hash: 2 ** 30, node: 'node1' },
+      { hash: 2 ** 31, node: 'node2' },
+    ],
+    nodes: [
+      { name: 'node1', share: 0.75, keys: 12 },
+      { name: 'node2', share: 0.25, keys: 3 },
+      { name: 'node3', share: 0 },
+    ],
+  },
+  {
+    kind: 'replicas',
+    nodes: [
+      {
+        name: 'node1',
+        role: 'leader',
+        term: 31,
+        lastLogIndex: 4242,
+        commitIndex: 4242,
+        behind: 0,
+        silentMs: 0,
+      },
+      {
+        name: 'node2',
+        role: 'follower',
+        term: 31,
+        lastLogIndex: 4000,
+        commitIndex: 3999,
+        behind: 243,
+        silentMs: 5200,
+      },
+      { name: 'node3' },
+    ],
+  },
+  {
+    kind: 'chat',
+    rooms: [
+      {
+        roomId: 'a-room-with-a-rather-long-name-that-goes-on-and-on',
+        sequencer: 'chat1',
+        sequenceNumber: 128,
+        present: NAMES.map((userId) => ({ userId, status: 'offline' })),
+      },
+    ],
+  },
+  {
+    kind: 'raft',
+    nodes: NAMES.map((name) => ({
+      name,
+      state: 'candidate',
+      currentTerm: 104,
+      votedFor: 'node2',
+      commitIndex: 1_238,
+      lastLogIndex: 1_240,
+      entries: Array.from({ length: 20 }, (_, at) => ({ index: 1_221 + at, term: 104 })),
+    })),
+  },
+];
+
+for (const view of VIEWS) {
+  for (const width of [40, 80]) {
+    test(`the view of ${view.kind} fits into ${width} columns and names its nodes`, () => {
+      const lines = systemLines(view, width);
+      expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(width);
+      if ('nodes' in view) for (const { name } of view.nodes) expect(lines.join('\n')).toContain(name);
+    });
+  }
+}
+
+test('the views show what matters: which copy is behind, how much each node owns, and what is committed', () => {
+  const text = (kind: SystemView['kind']) =>
+    systemLines(VIEWS.find((view) => view.kind === kind)!, 80).join('\n');
+  expect(text('replicas')).toMatch(/node2 +3999\/4000 +may miss 243 +5\.2 s ago/);
+  expect(text('replicas')).toMatch(/node1 .*up to date/);
+  expect(text('ring')).toMatch(/Node +Share of the ring +Keys\nnode1 +75% +12\nnode2 +25%/);
+  expect(text('queue')).toMatch(/processing +3 +\S+ at node5/);
+  expect(text('chat')).toMatch(/a-room.* chat1 +128/);
+  const raft: SystemView = {
+    kind: 'raft',
+    nodes: [
+      {
+        name: 'node1',
+        state: 'leader',
+        currentTerm: 3,
+        votedFor: 'node1',
+        commitIndex: 2,
+        lastLogIndex: 3,
+        entries: [
+          { index: 1, term: 1 },
+          { index: 2, term: 1 },
+          { index: 3, term: 3 },
+        ],
+      },
+    ],
+  };
+  expect(systemLines(raft, 80)).toEqual([
+    'Node   State   Term  Vote   Committed  Terms in the log',
+    'node1  leader  3     node1  2/3        1 1|3',
+  ]);
+});
+
+/** A Raft cluster in trouble: a dead node, one that's cut off, and a failed check. */
+function busyModel(): ClusterModel {
+  const model = new ClusterModel();
+  const events: ClusterEvent[] = [
+    {
+      type: 'cluster',
+      at: 1,
+      cluster: {
+        session: 10,
+        title: 'A store you can trust, with a title that is much longer than any terminal is wide by far',
+        system: 'consensus',
+        runtime: 'process',
+        project: 'p',
+        services: NAMES,
+        languages: ['typescript'],
+        proxied: true,
+      },
+    },
+    {
+      type: 'nodes',
+      at: 2,
+      nodes: NAMES.map((name, at) =>
+        at === 3
+          ? node(name, { status: 'exited', exitCode: null, responds: false })
+          : node(name, {
+              role: at === 0 ? 'leader' : 'follower',
+              term: 7,
+              leader: 'node1',
+              more: ['commitIndex 12', 'lastLogIndex 14', 'something that is long 12345678901234567890'],
+            }),
+      ),
+    },
+    {
+      type: 'faults',
+      at: 3,
+      faults: [
+        madeUpFault({ kind: 'kill', node: 'node4' }, 3),
+        madeUpFault({ kind: 'isolate', node: 'node5' }, 3),
+      ],
+    },
+    { type: 'system', at: 4, view: VIEWS.at(-1)! },
+    {
+      type: 'verify',
+      at: 5,
+      run: 'r',
+      event: {
+        type: 'started',
+        session: 10,
+        runtime: 'process',
+        seed: 1,
+        checks: NAMES.map((id) => ({
+          id,
+          promise: `The promise of ${id}, which is told in very many words, more than fit`,
+        })),
+      },
+    },
+    { type: 'verify', at: 6, run: 'r', event: { type: 'check-started', id: 'node1', promise: '' } },
+  ];
+  for (const event of events) model.handle(event);
+  for (let seq = 1; seq <= 5_000; seq++) {
+    model.handle(message(seq, seq % 2 ? { outcome: 'request-lost', faults: ['cut'], status: null } : {}));
+  }
+  return model;
+}
+
+for (const [width, height] of [
+  [80, 24],
+  [60, 16],
+  [120, 50],
+] as const) {
+  test(`a frame fits into ${width} by ${height}, and says the same without color`, () => {
+    const model = busyModel();
+    const keys = validKeys(model, 'node4');
+    const frame = (level: 0 | 1) =>
+      renderFrame(model, {
+        width,
+        height,
+        paint: new Chalk({ level }),
+        selected: 'node4',
+        keys,
+        notice: 'Done.',
+      });
+    const lines = frame(0);
+    expect(lines.length).toBeLessThanOrEqual(height);
+    expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(width);
+    expect(frame(1).map(stripVTControlCharacters)).toEqual(lines);
+    expect(frame(1).join('')).not.toBe(lines.join(''));
+    const text = lines.join('\n');
+    for (const words of [
+      '▸4 ✕ node4  dead',
+      'node1  running  leader',
+      'term 7',
+      'node5 isolated',
+      'r restart node4',
+      'Done.',
+    ])
+      expect(text).toContain(words);
+  });
+}
+
+test('a tall frame shows the checks and the last messages, including lost ones', () => {
+  const model = busyModel();
+  const text = renderFrame(model, { width: 80, height: 50, paint: new Chalk({ level: 0 }), keys: [] }).join(
+    '\n',
+  );
+  expect(text).toContain('Checks 0 of 5 kept · dsc verify is running');
+  expect(text).toContain('… The promise of node1');
+  expect(text).toMatch(/node1 -> node2 {2}cut {2}RequestVote term=7/);
+});
+
+test('the list of happenings is bounded, and a message is in it once, even if it was still waiting', () => {
+  const model = busyModel();
+  expect(model.happenings.length).toBeLessThanOrEqual(400);
+  model.handle({ type: 'cluster', at: 1, cluster: model.cluster! });
+  model.handle(message(1, { outcome: 'waiting', status: null }));
+  model.handle(message(1));
+  model.handle(message(2, { routine: true }));
+  expect(model.happenings.map(happeningWords)).toEqual(['node1 -> node2  200  RequestVote term=7']);
+  expect(model.routine).toBe(1);
+});
+
+test('only keys that make sense are offered', () => {
+  const model = busyModel();
+  const offered = (name: string) => validKeys(model, name).map(({ key }) => key);
+  expect(offered('node1')).toEqual(['q', 'k', 'p', 'i', 'h', '↑↓']);
+  expect(offered('node4')).toEqual(['q', 'r', 'h', '↑↓']);
+  expect(offered('node5')).toEqual(['q', 'k', 'p', 'h', '↑↓']);
+  model.handle({ type: 'nodes', at: 9, nodes: [node('node1', { status: 'paused' })] });
+  model.handle({ type: 'faults', at: 9, faults: [madeUpFault({ kind: 'kill', node: 'node2' }, 1)] });
+  expect(offered('node1')).toEqual(['q', 'u', 'k']);
+});
+
+test('as lines of text, only changes are printed', () => {
+  const lines = new PlainLines();
+  const emit = (event: ClusterEvent) => lines.handle(event).map((line) => line.replace(/^\S+ /, ''));
+  const nodes = (status: NodeView['status']): ClusterEvent => ({
+    type: 'nodes',
+    at: 1,
+    nodes: [
+      node('node1', { role: 'leader', term: 2 }),
+      node('node2', { status, responds: status === 'running' }),
+    ],
+  });
+  expect(emit(nodes('running'))).toEqual(['node1: running, leader, term 2', 'node2: running']);
+  expect(emit(nodes('running'))).toEqual([]);
+  expect(emit(nodes('exited'))).toEqual(['node2: dead']);
+  expect(emit({ type: 'faults', at: 1, faults: [madeUpFault({ kind: 'kill', node: 'node2' }, 1)] })).toEqual([
+    '⚡ node2 killed',
+  ]);
+  expect(emit({ type: 'faults', at: 1, faults: [] })).toEqual(['over: node2 killed']);
+  expect(emit(message(1, { outcome: 'waiting' }))).toEqual([]);
+  expect(emit(message(1, { routine: true }))).toEqual([]);
+  expect(emit(message(1))).toEqual(['node1 -> node2  200  RequestVote term=7']);
+  expect(emit({ type: 'cluster', at: 1, cluster: null })).toEqual(['No nodes are running here.']);
+});

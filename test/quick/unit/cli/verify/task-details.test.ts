@@ -1,0 +1,90 @@
+import { join } from 'node:path';
+import { Chalk } from 'chalk';
+import { expect, test } from 'vitest';
+import { apiLines } from '../../../../../src/cli/loop/api-text.ts';
+import { loadTaskDetails } from '../../../../../src/cli/verify/task-details.ts';
+import { explainResult, plainPage } from '../../../../../src/cli/verify/verdict-text.ts';
+import { deriveTree, solutionOf } from '../../../../../src/course/derive/derive-tree.ts';
+import { findFunction, nameIn } from '../../../../../src/course/derive/our-versions.ts';
+import { inLanguage } from '../../../../../src/course/derive/stub.ts';
+import { loadTasks } from '../../../../../src/course/derive/tasks.ts';
+import { exerciseFile, type Language } from '../../../../../src/course/lessons/languages.ts';
+import { loadLesson, loadLessons } from '../../../../../src/course/lessons/sessions.ts';
+import { GUIDED } from '../../../../../src/course/workspace/track.ts';
+import { writeTree } from '../../../../../src/machine/files/files.ts';
+import { sessionTarget } from '../../../../../src/session/session-target.ts';
+import { loadFunctions } from '../../../../../src/verify/functions/load-functions.ts';
+import { findToWrite } from '../../../../../src/verify/report/to-write.ts';
+import { madeUpResult } from '../../../../support/outcomes.ts';
+import { temporaryFolder } from '../../../../support/temporary-folder.ts';
+
+const page = { paint: new Chalk({ level: 0 }), width: 80, cwd: '/' };
+
+const lettersOf = (text: string) => text.replace(/[^a-z]/gi, '');
+
+/** A learner who has just started a session. */
+async function learner(session: number, language: Language) {
+  const lesson = await loadLesson(session);
+  const target = sessionTarget(await temporaryFolder(), lesson, [language], GUIDED);
+  const files = new Map(await deriveTree(language, { session, kind: 'starter' }));
+  const functions = await loadFunctions(session, language);
+  const named = (name: string) => functions.find(({ id }) => id === nameIn(name, language))!;
+  await writeTree(join(target.workspace, language), files);
+  return {
+    target,
+    named,
+    async write(name: string) {
+      const path = exerciseFile(named(name).file, language);
+      const ours = findFunction(await solutionOf(language, session), named(name), language)!;
+      const stub = findFunction(files, named(name), language)!;
+      files.set(path, files.get(path)!.split(stub.text).join(ours.text));
+      await writeTree(join(target.workspace, language), new Map([[path, files.get(path)!]]));
+    },
+    /** The report on a run in which these functions ran into the stub of the first one's exercise. */
+    async report(...names: string[]) {
+      const called = names.map(named);
+      const outcome = (await findToWrite([called[0]!.exercise!], target))!;
+      const result = madeUpResult(called, Object.fromEntries(called.map(({ id }) => [id, outcome])));
+      const task = await loadTaskDetails(result, target);
+      return explainResult(result, lesson, { ...plainPage(page), command: 'dsc verify', task }).join('\n');
+    },
+  };
+}
+
+test("every function has its own title and its own task, in the learner's language", async () => {
+  const language = 'python';
+  for (const lesson of await loadLessons()) {
+    const { report, write } = await learner(lesson.number, language);
+    for (const { name, text } of await loadTasks([lesson])) {
+      const shown = await report(name);
+      expect(shown).toContain(`To write  \`${nameIn(name, language)}\``);
+      expect(lettersOf(shown)).toContain(lettersOf(inLanguage(text, language)));
+      await write(name);
+    }
+  }
+});
+
+test.each([
+  ['python', 'asyncio.sleep(seconds)', 'self._forget_oldest()'],
+  ['typescript', 'sleep(ms)', 'this.#forgetOldest()'],
+] as const)('in %s, helpers are spelled as a learner calls them', async (language, error, method) => {
+  const { report } = await learner(1, language);
+  expect(await report('sendWithRetry')).toContain(error);
+  expect(await report('receive')).toContain(method);
+});
+
+test('a function is said to wait for another one only once it is written', async () => {
+  const { report, write } = await learner(9, 'python');
+  const both = ['advanceCommitIndex', 'onAppendEntriesResponse'];
+  expect(await report(...both)).not.toContain('Waiting');
+  await write('onAppendEntriesResponse');
+  expect(await report(...both)).toMatch(
+    /Waiting +Your on_append_entries_response [^.]*advance_commit_index\./,
+  );
+});
+
+test('the page of types begins with the helpers', async () => {
+  const { named, target } = await learner(9, 'python');
+  const lines = (await apiLines(named('onAppendEntries'), target, page)).join('\n').split('\n');
+  expect(lines.slice(0, 20).join()).toMatch(/follow_leader.*term_at.*conflict_index.*cut_from/);
+});

@@ -1,0 +1,62 @@
+import { expect, test } from 'vitest';
+import { expectFigure3 } from '../../../../../lessons/shared/figure-3.ts';
+import { MessageRecord } from '../../../../../src/stack/proxy/record.ts';
+import type { Stack } from '../../../../../src/stack/stack.ts';
+import type { CheckContext } from '../../../../../src/verify/check.ts';
+import { CheckProxy } from '../../../../../src/verify/context/check-proxy.ts';
+
+const ENTRIES = Array.from({ length: 200 }, (_, n) => ({ index: n + 1, term: 1, command: null }));
+
+/** The messages of a cluster that node1 leads. */
+class Messages {
+  readonly #record = new MessageRecord();
+
+  /** node2 confirms these entries. */
+  replicate(entries: readonly object[]): void {
+    const data = { success: true, matchIndex: entries.length };
+    const response = { type: 'AppendEntriesResponse', term: 1, from: 'node2', to: 'node1', data };
+    this.#record.recordResponse(this.#send(entries, 0), 200, Buffer.from(JSON.stringify(response)));
+  }
+
+  /** node1 says that this much is committed, and gets no response. */
+  announce(leaderCommit: number): void {
+    this.#send([], leaderCommit);
+  }
+
+  judge(): Promise<void> {
+    const stack = { proxy: { messages: async (seq: number) => this.#record.after(seq) } };
+    const context = {
+      services: ['node1', 'node2', 'node3'],
+      proxy: new CheckProxy(stack as unknown as Stack),
+      expect: (condition: boolean, how: () => { expected: string }) => {
+        if (!condition) throw new Error(how().expected);
+      },
+    };
+    return expectFigure3(context as unknown as CheckContext, '/raft');
+  }
+
+  #send(entries: readonly object[], leaderCommit: number) {
+    const link = { from: 'node1', to: 'node2' };
+    const data = { prevLogIndex: 0, prevLogTerm: 0, entries, leaderCommit };
+    const body = JSON.stringify({ type: 'AppendEntries', term: 1, ...link, data });
+    return this.#record.enter({ ...link, method: 'POST', path: '/raft' }, Buffer.from(body));
+  }
+}
+
+test.each([10, 200])('a leader can commit the %d entries that a majority has, but no more', async (count) => {
+  const messages = new Messages();
+  messages.replicate([]);
+  messages.replicate(ENTRIES.slice(0, count));
+  messages.announce(count);
+  await messages.judge();
+  messages.announce(count + 1);
+  await expect(messages.judge()).rejects.toThrow(`up to entry ${count}`);
+});
+
+test("a leader isn't blamed for confirmations that the proxy has forgotten", async () => {
+  const messages = new Messages();
+  messages.replicate(ENTRIES.slice(0, 10));
+  for (let n = 0; n < 10_000; n++) messages.announce(10);
+  messages.replicate([]);
+  await expect(messages.judge()).resolves.toBeUndefined();
+});

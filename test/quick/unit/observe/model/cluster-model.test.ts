@@ -1,0 +1,125 @@
+import { expect, test } from 'vitest';
+import {
+  ClusterModel,
+  MAX_HAPPENINGS,
+  MAX_LINES,
+  MAX_MARKS,
+  MAX_MESSAGES,
+} from '../../../../../src/observe/model/cluster-model.ts';
+import type { ClusterEvent, FaultView } from '../../../../../src/observe/model/events.ts';
+import { signOf } from '../../../../../src/observe/model/node-sign.ts';
+import type { NodeView } from '../../../../../src/observe/model/node-view.ts';
+import { madeUpEvents, madeUpFault, madeUpMessage } from '../../../../support/made-up-events.ts';
+
+const NAMES = ['node1', 'node2', 'node3'];
+
+function node(name: string, more: object = {}) {
+  return { name, url: '', language: 'typescript', status: 'running', responds: true, more: [], ...more };
+}
+
+function told(...events: object[]): { model: any; said: string[] } {
+  const said: string[] = [];
+  const model = new ClusterModel((text: string) => said.push(text));
+  for (const event of events) model.handle(event as ClusterEvent);
+  return { model, said };
+}
+
+const cluster = (session: number) => ({
+  type: 'cluster',
+  at: 0,
+  cluster: { session, project: `p${session}`, services: NAMES },
+});
+
+test("a node's death, its return, and a new leader are each announced once", () => {
+  const nodes = (...list: object[]) => ({ type: 'nodes', at: 1, nodes: list });
+  const [follower, leader, dead] = [
+    { role: 'follower', term: 1 },
+    { role: 'leader', term: 2 },
+    { status: 'exited' },
+  ];
+  const { said } = told(
+    cluster(8),
+    nodes(node('node1', follower), node('node2', follower)),
+    nodes(node('node1', follower), node('node2', leader)),
+    nodes(node('node1', dead), node('node2', leader)),
+    nodes(node('node1', dead), node('node2', leader)),
+    nodes(node('node1', follower), node('node2', leader)),
+  );
+  expect(said).toEqual([
+    'This cluster has 3 nodes',
+    'node2 leads in term 2',
+    'node1 is dead',
+    'node1 is running',
+  ]);
+});
+
+test('a fault that a check reports is announced once, and so is its end', () => {
+  const [isolated, killed] = [
+    madeUpFault({ kind: 'isolate', node: 'node3' }, 1),
+    madeUpFault({ kind: 'kill', node: 'node1' }, 1),
+  ];
+  const faults = (...list: object[]) => ({ type: 'faults', at: 1, faults: list });
+  const { said } = told(
+    cluster(8),
+    { type: 'note', at: 1, kind: 'fault', text: isolated.what, fault: isolated },
+    faults(isolated),
+    faults(isolated, killed),
+    faults(killed),
+  );
+  expect(said.slice(1)).toEqual(['node3 isolated', 'healed: node3 isolated']);
+});
+
+test("a message that's reported again is the same message", () => {
+  const message: any = madeUpMessage(NAMES, 1, 10);
+  const { model } = told({ ...message, outcome: 'waiting' }, madeUpMessage(NAMES, 2, 11), message);
+  expect(model.messages.map(({ seq, outcome }: any) => [seq, outcome])).toEqual([
+    [2, 'responded'],
+    [3, 'responded'],
+  ]);
+});
+
+test('nothing grows without limit', () => {
+  const { model } = told(cluster(8));
+  for (let at = 0; at < 20_000; at++) {
+    model.handle(madeUpMessage(NAMES, at, at));
+    model.handle({ type: 'log', at, node: 'node1', text: `${at}` });
+    model.handle({ type: 'note', at, kind: 'note', text: `${at}` });
+  }
+  expect(model.messages.length).toBeLessThanOrEqual(MAX_MESSAGES);
+  expect(model.lines.length).toBeLessThanOrEqual(MAX_LINES);
+  expect(model.marks.length).toBeLessThanOrEqual(MAX_MARKS);
+  expect(model.happenings.length).toBeLessThanOrEqual(MAX_HAPPENINGS);
+  expect(model.messages.at(-1).seq).toBe(20_000);
+});
+
+test('a new session starts without anything from the one before', () => {
+  const { model } = told(...madeUpEvents('raft', 1_000), cluster(2));
+  const { nodes, view, messages, marks, lines, happenings } = model;
+  expect({ nodes, view, messages, marks, lines, happenings }).toEqual({
+    nodes: [],
+    view: undefined,
+    messages: [],
+    marks: [],
+    lines: [],
+    happenings: [],
+  });
+});
+
+test("a node's sign shows its role, and whether it can be reached", () => {
+  const isolated = madeUpFault({ kind: 'isolate', node: 'node3' }, 0);
+  const sign = (name: string, more: object, ...faults: FaultView[]) =>
+    signOf(node(name, more) as NodeView, faults);
+  expect([
+    sign('node3', { role: 'leader' }),
+    sign('node3', { role: 'leader' }, isolated),
+    sign('node1', { role: 'candidate' }, isolated),
+    sign('broker', { role: 'broker', status: 'paused' }),
+    sign('node3', { status: 'exited' }, isolated),
+  ]).toEqual([
+    { role: 'leader', cut: false },
+    { role: 'leader', cut: true },
+    { role: 'candidate', cut: false },
+    { role: 'follower', cut: true },
+    { role: 'dead', cut: false },
+  ]);
+});

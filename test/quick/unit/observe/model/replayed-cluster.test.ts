@@ -1,0 +1,84 @@
+import { expect, test } from 'vitest';
+import { stateWords } from '../../../../../src/observe/model/cluster-model.ts';
+import type { Cluster, ClusterEvent } from '../../../../../src/observe/model/events.ts';
+import type { NodeView } from '../../../../../src/observe/model/node-view.ts';
+import { clusterAtStep } from '../../../../../src/observe/model/replayed-cluster.ts';
+import type { MessageEvent, NodeEvent, NoteEvent } from '../../../../../src/systems/events.ts';
+import type { SystemView } from '../../../../../src/systems/systems.ts';
+
+const services = ['node1', 'node2'];
+const cluster = { runtime: 'process', services, languages: ['typescript', 'typescript'] } as Cluster;
+
+function poll(at: number, ...states: NodeView['status'][]): ClusterEvent {
+  const nodes = states.map((status, index) => {
+    return {
+      name: services[index]!,
+      url: '',
+      language: '',
+      status,
+      responds: status === 'running',
+      more: [],
+    };
+  });
+  return { type: 'nodes', at, nodes };
+}
+
+function note(at: number, more: Partial<NoteEvent> = {}): NoteEvent {
+  return { type: 'note', at, kind: 'fault', text: 'a fault', ...more };
+}
+
+/** The cluster at a moment of a live check whose nodes were ready at 10 ms, after the first poll. */
+function at(moment: number, recorded: ClusterEvent[], onlyInTimeline: NodeEvent[] = []) {
+  const events: ClusterEvent[] = [
+    { type: 'cluster', at: 0, cluster },
+    poll(1, 'absent', 'absent'),
+    { type: 'verify', at: 10, run: 'one', event: { type: 'nodes-ready', services } },
+    ...recorded,
+  ];
+  const steps = [note(moment, { kind: 'note' }), ...onlyInTimeline].map((event) => {
+    return { at: event.at, kind: 'note' as const, label: '', event };
+  });
+  return clusterAtStep(events, steps, 0);
+}
+
+const KILL = note(20, { node: 'node2', fault: { id: 'a', kind: 'kill' } });
+const PAUSE = note(20, { node: 'node1', fault: { id: 'b', kind: 'pause' } });
+const RESTART = note(30, { node: 'node2', isRestart: true });
+
+test.each<[string, ClusterEvent[], number, string]>([
+  ['nodes that no poll has seen yet', [], 11, 'running running'],
+  ['a kill at its own step', [KILL], 20, 'running dead'],
+  ['a kill that a poll has just missed', [KILL, poll(21, 'running', 'running')], 25, 'running dead'],
+  ['a restart', [KILL, RESTART], 30, 'running running'],
+  ['a pause', [PAUSE], 20, 'paused running'],
+  ['a resume', [PAUSE, note(30, { node: 'node1' })], 30, 'running running'],
+  ['a heal, which revives no one', [PAUSE, KILL, note(30)], 30, 'running dead'],
+  ['a crash, which only a poll sees', [poll(20, 'exited', 'running')], 25, 'dead running'],
+])('a live replay shows %s', (_, events, moment, states) => {
+  expect(at(moment, events).model.nodes.map(stateWords).join(' ')).toBe(states);
+});
+
+test('a node that responds is running, whatever the last poll said', () => {
+  const response = { type: 'message', at: 40, from: 'client', to: 'node2', status: 200, respondedAt: 42 };
+  const stateAt = (moment: number) =>
+    at(moment, [KILL, RESTART, poll(31, 'running', 'exited')], [response as MessageEvent]).model.nodes[1]!
+      .status;
+  expect([stateAt(41), stateAt(42)]).toEqual(['exited', 'running']);
+});
+
+test('roles and faults change at their own steps, and a polled table says how old it is', () => {
+  const leads: NodeEvent = {
+    type: 'log',
+    at: 20,
+    node: 'node1',
+    text: '',
+    trace: 'state',
+    fields: { role: 'leader' },
+  };
+  expect(at(20, [], [leads]).model.nodes[0]!.role).toBe('leader');
+  const faults = [note(20, { node: 'node1', fault: { id: 'c', kind: 'isolate' } }), note(30)];
+  expect([19, 20, 30].map((moment) => at(moment, faults).model.faults.length)).toEqual([0, 1, 0]);
+  const table = (when: number): ClusterEvent[] => [{ type: 'system', at: when, view: {} as SystemView }];
+  expect(at(50, table(20)).tableAge).toContain('30 ms before');
+  expect(at(50, table(5)).model.view).toBeUndefined();
+});

@@ -1,0 +1,61 @@
+import { readFile } from 'node:fs/promises';
+import { expect, test } from 'vitest';
+import { UNBUNDLED_PACKAGES } from '../../../../src/machine/bundle/programs.ts';
+import { packagePath } from '../../../../src/machine/package-root.ts';
+
+interface Locked {
+  resolved?: string;
+  link?: boolean;
+  dev?: boolean;
+  inBundle?: boolean;
+  optional?: boolean;
+  os?: string | string[];
+  cpu?: string | string[];
+  bin?: Record<string, string>;
+  dependencies?: Record<string, string>;
+  devDependencies?: Record<string, string>;
+  optionalDependencies?: Record<string, string>;
+}
+
+const lockfile = JSON.parse(await readFile(packagePath('package-lock.json'), 'utf8'));
+const { '': root = {}, ...packages } = lockfile.packages as Record<string, Locked>;
+const locked = Object.entries(packages).map(([path, entry]) => ({ path, ...entry }));
+const EXACT = /^(\d+\.\d+\.\d+|file:.*)$/;
+
+test.each(['darwin arm64', 'darwin x64', 'linux arm64', 'linux x64', 'win32 x64'])(
+  'on %s, a clone gets its own Node and esbuild',
+  (platform) => {
+    const fitting = locked.filter(({ os, cpu }) => `${os} ${cpu}` === platform);
+    expect(fitting.filter(({ bin }) => bin?.node)).toMatchObject([{ optional: true, dev: true }]);
+    expect(fitting.map(({ path }) => path)).toContain(`node_modules/@esbuild/${platform.replace(' ', '-')}`);
+  },
+);
+
+test('everything that learners install is in the tarball, or has an exact version', () => {
+  const downloaded = [...UNBUNDLED_PACKAGES, ...Object.keys(root.optionalDependencies ?? {})]
+    .map((name) => packages[`node_modules/${name}`]!)
+    .filter(({ inBundle }) => !inBundle);
+  const ranges = [root, ...downloaded].flatMap((each) =>
+    Object.entries({ ...each.dependencies, ...each.optionalDependencies, ...each.devDependencies }),
+  );
+  expect(ranges.filter(([, range]) => !EXACT.test(range))).toEqual([]);
+});
+
+test('nothing in the tarball is for only one platform', () => {
+  expect(locked.filter(({ inBundle, os, cpu }) => inBundle && (os || cpu))).toEqual([]);
+});
+
+test('the lockfile works with any registry', () => {
+  expect(locked.filter(({ resolved, link }) => resolved && !link)).toEqual([]);
+});
+
+test("the changelog, the instructors' page, and Python's project name this version", async () => {
+  const read = (path: string) => readFile(packagePath(path), 'utf8');
+  const { version } = JSON.parse(await read('package.json'));
+  const [contract] = /version \d+ of the contract/.exec(await read('book/src/promises/every-node.md'))!;
+  const notes = (await read('CHANGELOG.md')).split('\n## ').find((section) => section.startsWith(version));
+  expect(notes).toContain(contract);
+  const tarballs = (await read('book/src/reference/teaching.md')).match(/dsc-[\d.]+tgz/g);
+  expect([...new Set(tarballs)]).toEqual([`dsc-${version}.tgz`]);
+  expect(await read('python/pyproject.toml')).toContain(`version = "${version}"`);
+});

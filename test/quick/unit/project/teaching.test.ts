@@ -1,0 +1,48 @@
+/** The learner does the thinking, and has all that it takes. */
+
+import { readFile } from 'node:fs/promises';
+import { expect, test } from 'vitest';
+import { howToRepeat, parseTranscript, writeTranscript } from '../../../../src/book/directives/transcript.ts';
+import { readSources } from '../../../../src/book/pages/sources.ts';
+import type { Option } from '../../../../src/course/lessons/chapter.ts';
+import { allQuestions } from '../../../../src/course/lessons/quiz.ts';
+import { packagePath } from '../../../../src/machine/package-root.ts';
+
+const { chapters, lessons, transcripts } = await readSources();
+
+test.for<[string, (option: Option) => number]>([
+  ['the longest', ({ text }) => text.length],
+  ['the shortest', ({ text }) => -text.length],
+  ['the longest without a reason or a yes', ({ text }) => (/, because|^Yes/.test(text) ? 0 : text.length)],
+])('choosing %s option is hardly better than guessing', ([, appeal]) => {
+  const questions = chapters.flatMap(allQuestions);
+  const chances = questions.map(({ options }) => {
+    const best = options.filter((option) => appeal(option) === Math.max(...options.map(appeal)));
+    return best.filter(({ right }) => right).length / best.length;
+  });
+  expect(chances.reduce((sum, each) => sum + each) / questions.length).toBeLessThan(0.42);
+});
+
+test.for(chapters)('$name applies its idea to two new situations', (chapter) => {
+  expect(allQuestions(chapter).filter(({ id }) => id.includes('apply-')).length).toBeGreaterThanOrEqual(2);
+});
+
+test.for(lessons)('session $number ends with "At work"', async (lesson) => {
+  const page = await readFile(packagePath('book/src', lesson.chapters.at(-1)!), 'utf8');
+  expect(page.match(/^##+ .*/gm)!.at(-1)).toContain('At work');
+});
+
+test('all that a transcript hides from its readers is waiting', () => {
+  const steps = [...transcripts.values()].flatMap((transcript) => transcript.steps);
+  const hidden = steps.filter(({ mark, caption, instruction }) => mark === '%' && !caption && !instruction);
+  expect(hidden.filter(({ command }) => !command.startsWith('until '))).toEqual([]);
+});
+
+test('the instructions for a transcript have its preparation, its waits, and its commands', () => {
+  const text = '# session 4\n+ prepare\n# Wait for it.\n% until it\n$ ask\nanswer\n';
+  const transcript = parseTranscript('x', text);
+  expect(howToRepeat(transcript)).toMatch(
+    /session-4 --solution\nprepare\n```\n\nWait for it\.\n\n```bash\nask\n```$/,
+  );
+  expect(writeTranscript(transcript)).toBe(text);
+});

@@ -1,0 +1,43 @@
+import { globSync } from 'node:fs';
+import { sep } from 'node:path';
+import { expect, test } from 'vitest';
+import {
+  BUDGET_MINUTES,
+  minutesOf,
+  PIECES,
+  type Piece,
+  touchedBy,
+} from '../../../../../scripts/testing/pieces.ts';
+import { packagePath } from '../../../../../src/machine/package-root.ts';
+
+const pathsLike = (pattern: string) =>
+  globSync(pattern, { cwd: packagePath() }).map((path) => path.replaceAll(sep, '/'));
+const namesOf = (pieces: readonly Piece[]) => pieces.map(({ name }) => name);
+
+test('every test is in a tier, and each one in the matrix is in exactly one piece', () => {
+  for (const file of pathsLike('test/**/*.test.ts')) {
+    expect(file).toMatch(/^test\/(quick|ci|matrix)\/\w+\//);
+    const pieces = PIECES.filter(({ command }) => file.startsWith(command.at(-1)!));
+    expect(pieces, file).toHaveLength(file.startsWith('test/matrix/') ? 1 : 0);
+  }
+});
+
+test('every path in the table matches a file', () => {
+  const starts = new Set(PIECES.flatMap(({ paths }) => paths));
+  expect([...starts].filter((start) => pathsLike(`${start}*`).length === 0)).toEqual([]);
+});
+
+test("a session's folder runs its mutants and variants, and a chapter runs nothing", () => {
+  expect(namesOf(touchedBy(['lessons/session-01/checks/deadline.ts']).chosen)).toEqual([
+    'mutants-1',
+    'variants-1',
+  ]);
+  expect(touchedBy(['book/src/introduction.md'])).toEqual({ chosen: [], overBudget: [] });
+});
+
+test("a changed test runs itself first, and what doesn't fit in the budget is named", () => {
+  const { chosen, overBudget } = touchedBy(['src/grade/points.ts', 'test/matrix/platforms/windows.test.ts']);
+  expect(namesOf(chosen)).toEqual(['platforms/windows']);
+  expect(minutesOf(chosen)).toBeLessThanOrEqual(BUDGET_MINUTES);
+  expect(namesOf(overBudget)).toContain('docker/grade-class');
+});

@@ -1,0 +1,63 @@
+import { once } from 'node:events';
+import type { AddressInfo } from 'node:net';
+import { expect, onTestFinished, test } from 'vitest';
+import { type WebSocket, WebSocketServer } from 'ws';
+import { packagePath } from '../../../../../../src/machine/package-root.ts';
+
+const { ChatClient } = await import(packagePath('solutions/chat/page/chat-client.js'));
+
+/** What can happen to the first attempt to send a message. */
+const MESSAGE_FAULTS: Record<string, (socket: WebSocket, clientMessageId: string) => void> = {
+  'the room is unavailable': (socket, clientMessageId) =>
+    socket.send(
+      JSON.stringify({ type: 'error', code: 'room_unavailable', clientMessageId, retryAfterMs: 20 }),
+    ),
+  'the connection breaks': (socket) => socket.terminate(),
+  'it is refused': (socket, clientMessageId) =>
+    socket.send(JSON.stringify({ type: 'error', code: 'bad_frame', clientMessageId })),
+};
+
+/** Sends three messages at once, and returns those that a server has numbered, in order. */
+async function numberedAfter(messageFault: string): Promise<string[]> {
+  const server = new WebSocketServer({ port: 0, host: '127.0.0.1' });
+  await once(server, 'listening');
+  const numbered: string[] = [];
+  let attempts = 0;
+  server.on('connection', (socket) => {
+    socket.on('message', (data) => {
+      const { type, content, clientMessageId } = JSON.parse(String(data));
+      const send = (frame: object) => socket.send(JSON.stringify(frame));
+      if (type === 'join') send({ type: 'joined', messages: [], sequenceNumber: 0, presence: [] });
+      if (type !== 'message') return;
+      if (++attempts === 1) return MESSAGE_FAULTS[messageFault]!(socket, clientMessageId);
+      if (!numbered.includes(content)) numbered.push(content);
+      send({
+        type: 'ack',
+        clientMessageId,
+        message: { content, sequenceNumber: numbered.indexOf(content) + 1 },
+      });
+    });
+  });
+  const { port } = server.address() as AddressInfo;
+  const client = new ChatClient({ server: `127.0.0.1:${port}`, userId: 'alice', roomId: 'den' });
+  onTestFinished(() => {
+    client.stop();
+    server.close();
+  });
+  client.start();
+  await expect.poll(() => client.isSettled).toBe(true);
+  for (const content of ['one', 'two', 'three']) client.send(content);
+  await expect.poll(() => client.isSettled).toBe(true);
+  return numbered;
+}
+
+test.each(['the room is unavailable', 'the connection breaks'])(
+  "a person's messages keep their order if %s",
+  async (messageFault) => {
+    expect(await numberedAfter(messageFault)).toEqual(['one', 'two', 'three']);
+  },
+);
+
+test("a refused message doesn't hold up the next ones", async () => {
+  expect(await numberedAfter('it is refused')).toEqual(['two', 'three']);
+});

@@ -1,0 +1,59 @@
+import { expect, test } from 'vitest';
+import { EPOCH } from '../../../../../src/simulator/index.ts';
+import { formatValue } from '../../../../../src/verify/functions/format-value.ts';
+import type { PythonTypes } from '../../../../../src/verify/functions/test-case.ts';
+
+const [typescript, python] = [{ language: 'typescript' }, { language: 'python' }] as const;
+
+const logOf = (...terms: number[]) => terms.map((term, n) => ({ index: n + 1, term, command: null }));
+
+test('values that are not the same never look the same', () => {
+  expect(formatValue({ a: -0 }, typescript)).toBe('{a: -0}');
+  expect(formatValue(['Zo\u00eb', 'Zoe\u0308'], python)).toBe('["Zoë", "Zoe\\u0308"]');
+  const [text, list] = ['a'.repeat(500), Array.from({ length: 500 }, (_, n) => n)];
+  const pairs = [
+    [text, `${text.slice(0, 250)}b${text.slice(251)}`],
+    [text, `${text.slice(1)}b`],
+    [list, list.with(250, 0)],
+    [{ ...list }, { ...list.with(250, 0) }],
+    [logOf(1, 2), logOf(1, 2).with(1, { index: 2, term: 2, command: 'x' as never })],
+  ];
+  for (const [one, other] of pairs) {
+    const [first, second] = [formatValue(one, typescript, other), formatValue(other, typescript, one)];
+    expect(first).not.toBe(second);
+    expect(first.length).toBeLessThan(80);
+  }
+});
+
+test("in Python, a dataclass's fields are respelled, but a dict's keys aren't", () => {
+  const types: PythonTypes = {
+    records: [
+      ['dict', ['clientId', 'votedFor']],
+      ['Vote', ['votedFor', 'from', 'rooms', 'pair']],
+    ],
+    collections: { pair: 'tuple' },
+  };
+  const format = (value: unknown) => formatValue(value, { ...python, types });
+  const rooms = new Map([['myRoom', { R1: true }]]);
+  expect(format({ type: 'vote', votedFor: null, from: 'node1', rooms, pair: [[1]] })).toBe(
+    'Vote(voted_for=None, from_="node1", rooms={"myRoom": {"R1": True}}, pair=([1],))',
+  );
+  expect(format({ clientId: 'c1', votedFor: 1 })).toBe('{"clientId": "c1", "votedFor": 1}');
+});
+
+test("a time in seconds doesn't look like 0", () => {
+  expect(formatValue([0.000314159, 12.3456], python)).toBe('[0.000314, 12.35]');
+});
+
+test('a log is a row of terms, unless more of its entries matters', () => {
+  const reading = (...fields: string[]) => ({ ...typescript, fields: new Set(fields) });
+  expect(formatValue(logOf(1, 1, 3), reading('term'))).toBe('[entries 1-3 with terms 1 1 3]');
+  expect(formatValue(logOf(...Array(90).fill(1), 2, 2), reading('term'))).toBe(
+    '[entries 1-90 with term 1, 91-92 with term 2]',
+  );
+  expect(formatValue(logOf(1), reading('term', 'command'))).toBe('[{term: 1, command: null, ...}]');
+});
+
+test('times are counted from the start', () => {
+  expect(formatValue([EPOCH + 110, EPOCH - 5], typescript)).toBe('[start+110ms, start-5ms]');
+});
