@@ -6,7 +6,7 @@ import { promisify } from 'node:util';
 import * as v from 'valibot';
 import { readCache } from '../../machine/files/json-file.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { type DscOrigin, FORMAT, MANIFEST_FILE, ManifestSchema, updateProgress } from './progress.ts';
+import { type DscOrigin, MANIFEST_FILE, ManifestSchema, updateProgress } from './progress.ts';
 
 export interface Versions {
   /** The version of dsc that set up the workspace. */
@@ -29,7 +29,7 @@ export async function otherVersion(workspace: string): Promise<Versions | undefi
 }
 
 /**
- * Writes into `dsc.json` which dsc this is, and how to get it again, and upgrades its format. Another copy of the
+ * Writes into `dsc.json` which dsc this is, and how to get it again. Another copy of the
  * same version changes nothing, or two machines would keep overwriting each other's entry.
  * @param root dsc's root folder
  */
@@ -40,10 +40,9 @@ export async function recordOrigin(workspace: string, root = packagePath()): Pro
     ? await cloneOrigin(root, workspace)
     : await packageOrigin(root, `${name}@${version}`);
   await updateProgress(workspace, (progress) => {
-    const { dsc, format } = progress;
-    const canBeFetched = dsc?.hash !== undefined && format === FORMAT;
+    const { dsc } = progress;
+    const canBeFetched = dsc?.hash !== undefined;
     if (dsc?.version !== version || (origin.hash && !canBeFetched)) progress.dsc = { version, ...origin };
-    progress.format = FORMAT;
   });
 }
 

@@ -37,9 +37,11 @@ const DscOriginSchema = v.object({
 /** The contents of `dsc.json`. Only an upgrade changes them. */
 type Manifest = v.InferOutput<typeof ManifestSchema>;
 
+/** The format of the course folders that this dsc reads and writes. */
+const FORMAT = 2;
+
 export const ManifestSchema = v.object({
-  /** In format 1, the progress is in this file, too. It stays there until an upgrade, so that the folder's own dsc can read it. */
-  format: v.picklist([1, 2]),
+  format: v.literal(FORMAT),
   /** Missing until a session's files have been written. */
   dsc: v.exactOptional(DscOriginSchema),
   /** In such a folder, the learner writes whole programs (`empty-programs.ts`). */
@@ -52,9 +54,6 @@ export const ManifestSchema = v.object({
 export type Progress = Manifest & LoggedProgress;
 
 export const MANIFEST_FILE = 'dsc.json';
-
-/** The format that this dsc upgrades folders to. */
-export const FORMAT = 2;
 
 /**
  * Writing progress takes a few milliseconds. If another dsc command takes longer than this, something is
@@ -71,9 +70,7 @@ const RENAME_IT = 'rename it, and run dsc start';
  */
 export async function readProgress(workspace: string): Promise<Progress> {
   const stored = (await readManifest(workspace)) ?? inferManifest(workspace);
-  const log = await readLog(workspace);
-  if (stored.format === 1) log.push({ ...stored, at: new Date().toISOString() });
-  const progress = { ...stored, ...replay(log) };
+  const progress = { ...stored, ...replay(await readLog(workspace)) };
   if (progress.languages.length === 0) progress.languages = languagesIn(workspace);
   if (progress.languages.length === 0) progress.languages = ['typescript'];
   return progress;
@@ -90,8 +87,7 @@ export function updateProgress(workspace: string, change: (progress: Progress) =
     const before = await readProgress(workspace);
     const progress = structuredClone(before);
     change(progress);
-    // The log comes first, so that a crash during an upgrade loses nothing.
-    if (progress.format === FORMAT) await appendToLog(workspace, progress);
+    await appendToLog(workspace, progress);
     const file = join(workspace, MANIFEST_FILE);
     if (!existsSync(file) || !isDeepStrictEqual(manifestOf(before), manifestOf(progress))) {
       await write(file, `${JSON.stringify(manifestOf(progress), null, 2)}\n`);
@@ -117,9 +113,8 @@ async function write(file: string, text: string): Promise<void> {
   await atomicWrite(file, text);
 }
 
-function manifestOf(progress: Progress): object {
-  const { format, dsc, fromScratch, incident } = progress;
-  return format === 1 ? progress : { format, dsc, fromScratch, incident };
+function manifestOf({ format, dsc, fromScratch, incident }: Progress): object {
+  return { format, dsc, fromScratch, incident };
 }
 
 async function appendToLog(workspace: string, progress: Progress): Promise<void> {
@@ -138,8 +133,7 @@ async function readManifest(workspace: string): Promise<Manifest | undefined> {
   refuseConflictMarkers(MANIFEST_FILE, text, 'Keep the newer side');
   const { format } = parse(text, v.object({ format: v.number() }), MANIFEST_FILE, RENAME_IT);
   if (format > FORMAT) throw newer(file, format);
-  const logged = format === 1 && parse(text, v.omit(ProgressChangeSchema, ['at']), MANIFEST_FILE, RENAME_IT);
-  return { ...parse(text, ManifestSchema, MANIFEST_FILE, RENAME_IT), ...logged };
+  return parse(text, ManifestSchema, MANIFEST_FILE, RENAME_IT);
 }
 
 async function readLog(workspace: string): Promise<ProgressChange[]> {

@@ -22,7 +22,7 @@ import { editorFiles, fillNodeModules } from './editor-files.ts';
 import { programLanguage, writeEmptyProgram } from './empty-programs.ts';
 import { isOnlyReformatted } from './formatting.ts';
 import { incidentFiles } from './incident-files.ts';
-import { FORMAT, type Progress, readProgress, updateProgress } from './progress.ts';
+import { type Progress, readProgress, updateProgress } from './progress.ts';
 import { readme } from './readme.ts';
 import { exercisePaths, type Track, trackOf } from './track.ts';
 import { codeFolder, stateFolder } from './workspace.ts';
@@ -67,7 +67,7 @@ export async function scaffold(
     progress.session = lesson.number;
   });
   const track = trackOf(progress);
-  const isUpgrade = progress.format !== FORMAT || (await otherVersion(workspace)) !== undefined;
+  const isUpgrade = (await otherVersion(workspace)) !== undefined;
   const parts = isUpgrade ? await presentParts(workspace, progress) : new Map<string, Part>();
   for (const language of languages) parts.set(`${language}/${lesson.system}`, { lesson, language });
   const used = await languagesIn(workspace, track, chosen);

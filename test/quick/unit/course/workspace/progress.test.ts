@@ -1,7 +1,6 @@
 import { readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { recordOrigin } from '../../../../../src/course/workspace/dsc-origin.ts';
 import {
   readProgress,
   sessionProgress,
@@ -70,27 +69,6 @@ test.each([
   await expect(readProgress(folder)).rejects.toMatchObject({ code });
   await expect(updateProgress(folder, () => {})).rejects.toMatchObject({ code });
   expect(await readTree(folder)).toEqual({ [name]: text });
-});
-
-test('format 1 stays until an upgrade, which keeps all of its progress', async () => {
-  const folder = await temporaryFolder();
-  const at = '2026-12-17T10:00:00.000Z';
-  const old = {
-    languages: ['python'],
-    sessions: {
-      1: { startedAt: at, passedAt: at, passedIn: ['py'], stepsDone: 2, runs: 7, hints: { a: 2 } },
-    },
-    quizzes: { one: { right: 2, of: 6 } },
-    shipped: { 'README.md': 'hash' },
-  };
-  const manifest = { format: 1, session: 1, exercises: { '1.1': at }, ...old };
-  await writeTree(folder, { 'dsc.json': JSON.stringify(manifest) });
-  await updateProgress(folder, (progress) => {
-    progress.session = 2;
-  });
-  expect(JSON.parse(await readFile(join(folder, 'dsc.json'), 'utf8'))).toMatchObject({ format: 1, ...old });
-  await recordOrigin(folder);
-  expect(await readProgress(folder)).toMatchObject({ format: 2, session: 2, ...old });
 });
 
 test('a log with exercises, which an older dsc recorded, can be read and continued', async () => {
