@@ -1,4 +1,4 @@
-# Builds the book and publishes it on GitHub Pages. docs/CONTRIBUTING.md says how to turn that on.
+# Builds the book and publishes it on GitHub Pages. docs/RELEASING.md says how to turn that on.
 name: Publish the book
 
 on:

@@ -1,4 +1,4 @@
-# Turns a tag into a tarball with provenance. Read "Making a release" in docs/CONTRIBUTING.md first.
+# Turns a tag into a tarball with provenance. Read "Making a release" in docs/RELEASING.md first.
 name: Release
 
 on:

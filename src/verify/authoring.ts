@@ -1,4 +1,4 @@
-/** Everything that a lesson can import from dsc. docs/CONTRIBUTING.md explains how to add a check or a function. */
+/** Everything that a lesson can import from dsc. docs/WRITING.md explains how to add a check or a function. */
 
 export type {
   ClientCall,
