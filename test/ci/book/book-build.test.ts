@@ -1,7 +1,7 @@
 import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { copyCheckout, replaceIn } from '../../support/checkout.ts';
 
 let checkout = '';
@@ -36,6 +36,17 @@ test('the book builds with every directive filled in, and says where to clone it
   expect(wholeBook.match(/\{\{#\w+/g)).toBeNull();
   const landingPage = await readFile(join(checkout, 'dist/book/index.html'), 'utf8');
   expect(landingPage).toContain('git clone https://github.com/someone/dsc dsc');
+});
+
+test('before npm ci, mdBook still calls the preprocessor, which says to run that', async () => {
+  const bare = await copyCheckout();
+  onTestFinished(() => rm(bare, { recursive: true }));
+  await rm(join(bare, 'node_modules'), { recursive: true });
+  const input = JSON.stringify([{ root: join(bare, 'book'), config: {}, renderer: 'html' }, { items: [] }]);
+  const preprocess = (...words: string[]) =>
+    execa(process.execPath, [join(bare, 'bin/dsc.js'), 'preprocess', ...words], { input, reject: false });
+  expect((await preprocess('supports', 'html')).exitCode).toBe(0);
+  expect(await preprocess()).toMatchObject({ exitCode: 3, stderr: expect.stringContaining('npm ci') });
 });
 
 const CHAPTER = 'book/src/fundamentals/02-message-passing.md';
