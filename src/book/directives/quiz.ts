@@ -91,7 +91,7 @@ function questionMarkdown({ ask, options }: Question, number: number): string {
   return [`**${number}.** ${ask}`, choices.join('\n'), folded('Answer', reasons.join('\n'))].join('\n\n');
 }
 
-/** `b) is right.` */
+/** Says whether the option with this index is the right one, and names it by its letter. */
 function verdictOf(isRight: boolean, index: number): string {
   return `${optionLetter(index)}) ${isRight ? 'is right.' : 'is not.'}`;
 }
