@@ -122,7 +122,7 @@
       securityLevel: 'strict',
       flowchart: { htmlLabels: false },
       state: { nodeSpacing: 90 },
-      xyChart: { width: 640, height: 320, yAxis: { titlePadding: 16 } },
+      xyChart: { width: 640, height: 320 },
       // Narrow enough for five participants on a page.
       sequence: { width: 100, actorMargin: 30 },
     });
