@@ -12,14 +12,14 @@ interface Need {
 
 const NEEDS: readonly Need[] = [
   {
-    files: /\/docker\//,
+    files: /^test\/\w+\/docker\//,
     async missing() {
       const engine = await findEngine(process.env);
       return engine.found ? undefined : `a Docker engine (${engine.why})`;
     },
   },
   {
-    files: /\/(browser\/|docker\/live-view\.|platforms\/other-laptops\.)/,
+    files: /^test\/\w+\/(browser\/|docker\/live-view\.|platforms\/other-laptops\.)/,
     missing: () => (findChromium() ? undefined : 'Chromium (on PATH, or in DSC_CHROMIUM)'),
   },
   {

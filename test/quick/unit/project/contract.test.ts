@@ -39,7 +39,7 @@ test.each(stacks)('the pages have every request that a node of %s responds to', 
   const { system, services } = await read(stack);
   const page = common + (await pageOf(system));
   for (const service of services) {
-    const { create } = await import(`../../../solutions/${system}/main.ts`);
+    const { create } = await import(`../../../../solutions/${system}/main.ts`);
     expect(missingIn(page, await routesOf(create(service.command.slice(1), alone(service))))).toEqual([]);
   }
 });
