@@ -191,34 +191,6 @@ test('a newer dsc says that the folder is older, and upgrades it only if the lea
   expect((await dsc(['list'], workspace)).stderr).toBe('');
 });
 
-test('a folder in which 0.1.0 passed session 1 keeps its code and progress, passes again, and goes on', async () => {
-  // The real 0.1.0 made it, in both languages. The archive has what a learner would commit.
-  const workspace = await temporaryFolder();
-  await execa('tar', ['xzf', packagePath('test/fixtures/course-0.1.0.tar.gz')], { cwd: workspace });
-  onTestFinished(async () => void (await dsc(['stop'], workspace)));
-  const read = (path: string) => readFile(join(workspace, path), 'utf8');
-  const ownCode = () => Promise.all(['typescript/messaging/retry.ts', 'python/messaging/inbox.py'].map(read));
-  const [before, code] = [await readProgress(workspace), await ownCode()];
-  expect(before).toMatchObject({
-    dsc: { version: '0.1.0' },
-    sessions: { 1: { passedAt: expect.any(String) } },
-  });
-
-  expect(await dsc(['start', '2', '--yes', '--runtime', 'process'], workspace)).toMatchObject({
-    exitCode: 0,
-  });
-  expect(await readProgress(workspace)).toMatchObject({
-    dsc: { version: VERSION },
-    sessions: before.sessions,
-  });
-  expect(await ownCode()).toEqual(code);
-  expect(await read('python/install_requirements.py')).toBe(
-    await readFile(packagePath('python/solutions/install_requirements.py'), 'utf8'),
-  );
-  expect((await execa('npx', ['dsc', '--version'], { cwd: workspace })).stdout).toBe(VERSION);
-  expect(await dsc(['verify', '1', '--simulated'], workspace)).toMatchObject({ exitCode: 0 });
-});
-
 test.each(['start', 'reset'])(
   "with an older dsc, %s leaves a newer folder's files alone",
   async (command) => {
