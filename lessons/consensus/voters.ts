@@ -1,6 +1,6 @@
 import { type CheckContext, isPreVote } from '../../src/verify/authoring.ts';
 import type { Message } from '../shared/cluster.ts';
-import { parseJson } from '../shared/parse-json.ts';
+import { playPeer } from '../shared/fake-peer.ts';
 import { NODE_UNDER_TEST } from '../shared/peer.ts';
 import { preVoteTerm } from '../shared/pre-vote.ts';
 import { RaftCluster } from './cluster.ts';
@@ -65,11 +65,7 @@ export class Voters {
           action: 'fake-peer',
           times: 0,
         });
-        context.proxy.respondAs(to, ({ body, sentAt }) => {
-          // Undefined if the message was too long for the proxy to record in full.
-          const message: Message | undefined = parseJson(body);
-          return message && voters.#respond({ message, sentAt });
-        });
+        playPeer(context, to, async (message, sentAt) => message && voters.#respond({ message, sentAt }));
       }),
     );
     return voters;

@@ -1,7 +1,7 @@
 /** A model of one node's term, vote, and election timer (Raft paper, figure 2), with random peers to try it against. */
 import { type CheckContext, type FakePeerResponse, isPreVote } from '../../src/verify/authoring.ts';
 import { Cluster, type Message } from './cluster.ts';
-import { parseJson } from './parse-json.ts';
+import { playPeer } from './fake-peer.ts';
 import { NODE_UNDER_TEST, type Peer } from './peer.ts';
 import { EMPTY_LOG } from './position.ts';
 import { below, oneOf, type RandomSource, shuffled, streamOf } from './rng.ts';
@@ -109,7 +109,7 @@ class ElectionModel {
         action: 'fake-peer',
         times: 0,
       });
-      proxy.respondAs(to, ({ body, sentAt }) => this.#receive(parseJson(body), sentAt));
+      playPeer(this.#context, to, (message, sentAt) => this.#receive(message, sentAt));
     }
     const term = this.#peer.term + 10;
     this.#winners.set(term, 'peers');

@@ -1,6 +1,6 @@
 import { type CheckContext, type FakePeerResponse, isPreVote } from '../../src/verify/authoring.ts';
 import type { Health, Message } from '../shared/cluster.ts';
-import { parseJson } from '../shared/parse-json.ts';
+import { playPeer } from '../shared/fake-peer.ts';
 import { NODE_UNDER_TEST } from '../shared/peer.ts';
 import { preVoteTerm } from '../shared/pre-vote.ts';
 import { type LogEntry, StoreCluster } from './cluster.ts';
@@ -44,7 +44,7 @@ export class Followers {
         action: 'fake-peer',
         times: 0,
       });
-      context.proxy.respondAs(to, ({ body }) => followers.#respond(parseJson(body)));
+      playPeer(context, to, (message) => followers.#respond(message));
     }
     return followers;
   }
@@ -71,7 +71,6 @@ export class Followers {
     );
   }
 
-  /** @param message undefined if it was too long for the proxy to record in full */
   async #respond(message: Message | undefined): Promise<FakePeerResponse | undefined> {
     if (!message) return undefined;
     const { type, term, from, to } = message;

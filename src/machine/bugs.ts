@@ -6,11 +6,15 @@
  */
 const BUGS = [TypeError, ReferenceError];
 
+export function isBug(error: unknown): boolean {
+  return BUGS.some((kind) => error instanceof kind);
+}
+
 /**
  * A handler for `catch`, for work that can fail in many expected ways: `await poll().catch(rethrowIfBug)`.
  * @throws the error if it's a bug in dsc
  */
 export function rethrowIfBug(error: unknown): undefined {
-  if (BUGS.some((kind) => error instanceof kind)) throw error;
+  if (isBug(error)) throw error;
   return undefined;
 }

@@ -144,7 +144,7 @@ export interface ProxyView {
   /**
    * Responds in place of `to` when a `'fake-peer'` interceptor has caught a message, until the check ends. The handler
    * can return a promise and take its time without delaying other responses. If it returns undefined, the
-   * caller gets no response.
+   * caller gets no response. A TypeError in the handler is reported as a bug in dsc, so it has to expect any body.
    */
   respondAs(to: string, handler: FakePeerHandler): void;
 }

@@ -43,9 +43,10 @@ export async function attemptCheck(check: Check, run: Run): Promise<Attempt> {
     await context.end();
     return attempt;
   } catch (error) {
-    // Whatever goes wrong on the machine while judging, explaining, or undoing says nothing about the nodes.
+    // If undoing fails, too, the first error is the one to report.
     await context.end().catch(() => {});
     signal.throwIfAborted();
+    // Whatever goes wrong on the machine while judging, explaining, or undoing says nothing about the nodes.
     const refusal = asUserError(error);
     if (refusal) return environment(refusal);
     throw error;

@@ -1,3 +1,4 @@
+import { isBug } from '../../machine/bugs.ts';
 import type { BareStack } from '../../stack/bare-stack.ts';
 import type { Interceptor, ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { FakePeerHandler, FakePeerResponse, ProxyView } from '../check.ts';
@@ -13,6 +14,8 @@ export class CheckProxy implements ProxyView {
   readonly #fakePeers: Promise<void>[] = [];
   #firstMessage = 0;
   #isOver = false;
+  /** The first mistake in a fake peer's code. */
+  #bug: unknown;
 
   constructor(stack: BareStack) {
     this.#stack = stack;
@@ -24,10 +27,14 @@ export class CheckProxy implements ProxyView {
     this.#firstMessage = record.at(-1)?.seq ?? 0;
   }
 
-  /** Stops the fake peers. */
+  /**
+   * Stops the fake peers.
+   * @throws the first bug in one of them, because a check whose peers don't respond proves nothing
+   */
   async end(): Promise<void> {
     this.#isOver = true;
-    await Promise.allSettled(this.#fakePeers);
+    await Promise.all(this.#fakePeers);
+    if (this.#bug) throw this.#bug;
   }
 
   async intercept(interceptor: Interceptor): ReturnType<ProxyView['intercept']> {
@@ -56,10 +63,7 @@ export class CheckProxy implements ProxyView {
   }
 
   respondAs(to: string, handler: FakePeerHandler): void {
-    const playing = this.#playFakePeer(to, handler);
-    // The check sees this failure, too. This just prevents an unhandled rejection.
-    playing.catch(() => {});
-    this.#fakePeers.push(playing);
+    this.#fakePeers.push(this.#playFakePeer(to, handler).catch(this.#noteIfBug));
   }
 
   async #playFakePeer(to: string, handler: FakePeerHandler): Promise<void> {
@@ -67,11 +71,16 @@ export class CheckProxy implements ProxyView {
       const message = await this.#stack.proxy.nextFakePeerCall(to, POLL_MS);
       if (!message) continue;
       const response = handler(message);
-      // The caller might be gone by the time a late response is ready.
-      if (response instanceof Promise) response.then((late) => this.#respond(message, late)).catch(() => {});
+      if (response instanceof Promise)
+        response.then((late) => this.#respond(message, late)).catch(this.#noteIfBug);
       else await this.#respond(message, response);
     }
   }
+
+  /** Other errors mean that the caller is gone, or that the check is ending, which it notices by itself. */
+  readonly #noteIfBug = (error: unknown): void => {
+    if (isBug(error)) this.#bug ??= error;
+  };
 
   async #respond({ seq }: ProxyMessage, response: FakePeerResponse | undefined): Promise<void> {
     if (response && !this.#isOver) await this.#stack.proxy.respondAsFakePeer(seq, response);

@@ -121,8 +121,7 @@ export class StackContext implements CheckContext {
   /** Stops the fake peers and undoes the faults. The next run of the stack starts killed nodes again. */
   async end(): Promise<void> {
     this.#ended.abort(new CheckEnded());
-    await this.proxy.end();
-    await this.stack.faults.heal();
+    await this.proxy.end().finally(() => this.stack.faults.heal());
   }
 
   node(name: string): NodeClient {

@@ -1,0 +1,72 @@
+import { setImmediate } from 'node:timers/promises';
+import { expect, test } from 'vitest';
+import { FollowerLog } from '../../../../../lessons/consensus/follower-log.ts';
+import { playPeer } from '../../../../../lessons/shared/fake-peer.ts';
+import type { BareStack } from '../../../../../src/stack/bare-stack.ts';
+import type { CheckContext, FakePeerHandler } from '../../../../../src/verify/check.ts';
+import { CheckProxy } from '../../../../../src/verify/context/check-proxy.ts';
+import { CheckEnded } from '../../../../../src/verify/context/endings.ts';
+
+/** Gives a fake peer these messages, and ends the check. @returns the indexes of those that got a response */
+async function deliver(messages: readonly unknown[], play: (proxy: CheckProxy) => void): Promise<number[]> {
+  const calls = messages.map((message, seq) => ({ seq, body: JSON.stringify(message) }));
+  const answered: number[] = [];
+  const allTaken = Promise.withResolvers<void>();
+  const nextFakePeerCall = async () => {
+    await setImmediate();
+    if (calls.length === 1) allTaken.resolve();
+    return calls.shift();
+  };
+  const respondAsFakePeer = async (seq: number) => answered.push(seq);
+  const proxy = new CheckProxy({ proxy: { nextFakePeerCall, respondAsFakePeer } } as unknown as BareStack);
+  play(proxy);
+  await allTaken.promise;
+  await setImmediate();
+  await proxy.end();
+  return answered;
+}
+
+const bug = new TypeError('a mistake in the check');
+const append = (data: unknown, to = 'node2') => ({ type: 'AppendEntries', term: 1, from: 'node1', to, data });
+const HEARTBEAT = append({ prevLogIndex: 0, prevLogTerm: 0, entries: [] });
+
+test.each<[string, FakePeerHandler]>([
+  [
+    'at once',
+    () => {
+      throw bug;
+    },
+  ],
+  ['later', () => Promise.reject(bug)],
+])('a fake peer with a bug that shows %s fails the check', async (_, handler) => {
+  await expect(deliver([HEARTBEAT], (proxy) => proxy.respondAs('node2', handler))).rejects.toBe(bug);
+});
+
+test("a fake peer that's still waiting when the check ends doesn't fail it", async () => {
+  const handler = () => Promise.reject(new CheckEnded());
+  expect(await deliver([HEARTBEAT], (proxy) => proxy.respondAs('node2', handler))).toEqual([]);
+});
+
+test("a learner's malformed message gets no response, and isn't a bug in dsc", async () => {
+  const logs = new Map([['node2', new FollowerLog()]]);
+  const follow = (proxy: CheckProxy) =>
+    playPeer({ proxy } as unknown as CheckContext, 'node2', async (message) => ({
+      status: 200,
+      body: logs.get(message!.to)!.handle(message!.data),
+    }));
+  const position = { prevLogIndex: 0, prevLogTerm: 0 };
+  const malformed = [
+    null,
+    append(undefined),
+    append(position),
+    append({ ...position, entries: [null] }),
+    append(HEARTBEAT.data, 'node9'),
+  ];
+  expect(await deliver([...malformed, HEARTBEAT], follow)).toEqual([malformed.length]);
+});
+
+test('a bug that shows with a well-formed message still fails the check', async () => {
+  const play = (proxy: CheckProxy) =>
+    playPeer({ proxy } as unknown as CheckContext, 'node2', () => Promise.reject(bug));
+  await expect(deliver([HEARTBEAT], play)).rejects.toBe(bug);
+});
