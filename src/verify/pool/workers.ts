@@ -31,7 +31,8 @@ export class Workers {
   readonly platform: Platform;
   readonly #idle: Thread[];
   readonly #all: Set<Thread>;
-  readonly #waiting: ((worker: Thread) => void)[] = [];
+  /** The jobs that are waiting for a free thread. */
+  readonly #waiting: PromiseWithResolvers<Thread>[] = [];
   readonly #blockedAfterMs: number;
   #setup: Setup | undefined;
   /** Set once a job of this code has blocked. The others would probably each take as long to find that out. */
@@ -46,13 +47,11 @@ export class Workers {
     this.#all = new Set(this.#idle);
   }
 
-  /**
-   * Sets the code and the session for all jobs that follow. Earlier jobs that haven't begun are dropped.
-   */
+  /** Sets the code and the session for all jobs that follow. Earlier jobs that haven't begun are rejected. */
   setUp(setup: Setup): void {
     this.#setup = setup;
     this.#blocked = {};
-    this.#waiting.length = 0;
+    this.#rejectWaiting('the workers got other code before this job began');
     for (const worker of this.#all) worker.postMessage({ type: 'setup', setup });
   }
 
@@ -65,6 +64,7 @@ export class Workers {
   /**
    * Runs a job on the next free thread.
    * @throws the signal's reason if it aborts before the job has begun
+   * @throws Error if `setUp` drops the job, or if its thread ends, as it does after `close`
    */
   async judge(job: Job, signal?: AbortSignal): Promise<JobResult> {
     const result = await this.#judge(job, signal);
@@ -80,7 +80,8 @@ export class Workers {
   }
 
   async #judge(job: Job, signal?: AbortSignal): Promise<JobResult> {
-    let worker = this.#idle.shift() ?? (await new Promise<Thread>((resolve) => this.#waiting.push(resolve)));
+    if (this.#isClosed) throw new Error(CLOSED);
+    let worker = this.#idle.shift() ?? (await this.#nextFree());
     if (signal?.aborted) {
       this.#release(worker);
       throw signal.reason;
@@ -110,12 +111,23 @@ export class Workers {
 
   async close(): Promise<void> {
     this.#isClosed = true;
+    this.#rejectWaiting(CLOSED);
     await Promise.all([...this.#all].map((worker) => worker.terminate()));
+  }
+
+  #nextFree(): Promise<Thread> {
+    const waiting = Promise.withResolvers<Thread>();
+    this.#waiting.push(waiting);
+    return waiting.promise;
+  }
+
+  #rejectWaiting(why: string): void {
+    for (const { reject } of this.#waiting.splice(0)) reject(new Error(why));
   }
 
   #release(worker: Thread): void {
     const next = this.#waiting.shift();
-    if (next) next(worker);
+    if (next) next.resolve(worker);
     else this.#idle.push(worker);
   }
 
@@ -132,7 +144,7 @@ export class Workers {
         clearInterval(pings);
         worker.off('message', handle);
         worker.off('error', fail);
-        worker.off('exit', settle);
+        worker.off('exit', exit);
       };
       const handle = (message: FromWorker) => {
         if (message.type === 'pong') silence = undefined;
@@ -150,6 +162,7 @@ export class Workers {
         if (Object(error).code === 'ERR_WORKER_OUT_OF_MEMORY') resolve({ node: CODE, what: TOO_LARGE });
         else reject(error);
       };
+      const exit = () => fail(new Error('a thread ended in the middle of a job'));
       const pings = setInterval(() => {
         if (!silence) worker.postMessage({ type: 'ping' });
         silence ??= { polls: 0, cpuMs: 0 };
@@ -160,6 +173,7 @@ export class Workers {
           since.firstCpuMs ??= ms;
           since.cpuMs = ms - since.firstCpuMs;
         };
+        // This fails if the thread has just ended, which `exit` reports.
         worker.cpuMs?.().then(noteCpu, () => {});
         if (since.cpuMs <= STUCK_AFTER_MS && !isBlocked) return;
         settle();
@@ -176,7 +190,7 @@ export class Workers {
       pings.unref?.();
       worker.on('message', handle);
       worker.on('error', fail);
-      worker.on('exit', settle);
+      worker.on('exit', exit);
       worker.postMessage({ type: 'judge', job, lane });
     });
   }
@@ -205,6 +219,8 @@ function takeLane(): number {
   busyLanes.add(lane);
   return lane;
 }
+
+const CLOSED = 'the workers are closed';
 
 /** The placeholder for a node's name if the node is unknown. */
 const CODE = 'A node';

@@ -114,6 +114,10 @@ export async function findImpact(options: ImpactOptions, platform: Platform): Pr
       if (outcomeOf(named).kind !== 'kept') return 'unclear';
     }
     return 'passes';
+  } catch (error) {
+    // An abort closes the threads, which makes their jobs fail.
+    signal.throwIfAborted();
+    throw error;
   } finally {
     signal.removeEventListener('abort', close);
     await close();
@@ -215,9 +219,12 @@ async function bestRun(
   const running: Promise<JobResult>[] = [];
   let best: FinishedJob | undefined;
   for (const [index, job] of jobs.entries()) {
-    for (const next of jobs.slice(running.length, index + THREADS)) running.push(workers.judge(next));
-    // A run that's no longer needed doesn't matter, even if it's an error.
-    running.at(-1)!.catch(() => {});
+    for (const next of jobs.slice(running.length, index + THREADS)) {
+      const run = workers.judge(next);
+      // A run that's no longer needed doesn't matter, even if it's an error.
+      run.catch(() => {});
+      running.push(run);
+    }
     if (best && job.seed >= FIRST_DEEP_SEED && best.job.seed < FIRST_DEEP_SEED) break;
     onProgress?.(index + 1, jobs.length);
     const result = await running[index]!;
