@@ -64,11 +64,11 @@ The shop says thank you only after a \`PUT\` has returned 200. No disk has faile
   ],
   impact: lostWrite,
   scenario: [
-    'cut node1 node2',
-    'cut node1 node3',
+    // Without pauses between the steps, so that on live nodes, too, the write comes before the next election.
+    '0 cut node1 node2',
+    '0 cut node1 node3',
     'call node1 PUT /order value=paid',
     'wait for leader',
-    'heal',
     'call leader GET /order',
   ],
   variations: [
