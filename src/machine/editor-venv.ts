@@ -2,10 +2,12 @@
  * A course folder's `.venv`, where editors and debuggers find the course's packages. It's a virtual environment of its
  * own that only reads from the one in dsc's cache, so pip and uv can do what they like with it. Nodes never use it.
  */
+
 import { existsSync } from 'node:fs';
-import { lstat, mkdir, readdir, readlink, unlink, writeFile } from 'node:fs/promises';
-import { basename, dirname, join } from 'node:path';
+import { lstat, mkdir, readdir, unlink, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import * as v from 'valibot';
+import { ifMissing } from './files/if-missing.ts';
 import { readCache } from './files/json-file.ts';
 import { interpreter, runPython } from './python.ts';
 import { isWindows } from './system.ts';
@@ -42,8 +44,7 @@ print(path)`;
 export async function provideEditorVenv(workspace: string, python: string): Promise<void> {
   const folder = join(workspace, '.venv');
   const receipt = join(folder, RECEIPT);
-  if (await isLinkIntoCache(folder)) await unlink(folder);
-  const present = await lstat(folder).catch(() => undefined);
+  const present = await lstat(folder).catch(ifMissing(undefined));
   if (present && !existsSync(receipt)) return;
   const found = await readCache(receipt, ReceiptSchema);
   const isCurrent =
@@ -60,12 +61,6 @@ export async function provideEditorVenv(workspace: string, python: string): Prom
   if (failed) return;
   await writePipCommands(programs);
   await writeFile(receipt, JSON.stringify({ folder, python, pathFile } satisfies Receipt));
-}
-
-/** Earlier versions of dsc made `.venv` a link to the shared environment. */
-async function isLinkIntoCache(folder: string): Promise<boolean> {
-  const target = await readlink(folder).catch(() => '');
-  return /^python-[\da-f]{12}(-[\da-f]{8})?$/.test(basename(target));
 }
 
 /** Python's `venv` would keep them, even if they lead to another Python. */

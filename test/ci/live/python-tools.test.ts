@@ -1,6 +1,6 @@
 /** What a learner's shell and package managers do to Python's environment, with the real tools. */
 import { existsSync, globSync } from 'node:fs';
-import { lstat, readFile, rename, rm, symlink } from 'node:fs/promises';
+import { lstat, readFile, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -85,10 +85,8 @@ test('uv changes only the .venv, and dsc leaves one alone that uv has made', asy
 });
 
 test("damage to the cache is repaired, and without a network, it's the machine's problem", async () => {
-  // In the folders of earlier versions, .venv is a link into the cache.
   await rm(join(course, '.venv'), { recursive: true });
-  await symlink(environments()[0]!, join(course, '.venv'));
-  await shell('uv pip uninstall idna');
+  await shell(`uv pip uninstall --python ${environments()[0]} idna`);
   const refused = await spawnDsc(VERIFY, course, offline);
   expect([refused.exitCode, JSON.parse(refused.stderr).error.code]).toEqual([3, 'python-setup']);
   expect(json(await spawnDsc(VERIFY, course, machine)).verdict).toBe('pass');
