@@ -29,7 +29,7 @@ export async function listeningSockets(pid: number): Promise<ListeningSocket[] |
   });
 }
 
-/** The inodes of the sockets that a process and its descendants have open. */
+/** The inodes of the sockets that a process and its descendants have open. Skips those that end, or aren't ours. */
 export async function openSockets(pid: number): Promise<Set<string>> {
   const folder = `/proc/${pid}/fd`;
   const files = await readdir(folder).catch(() => []);

@@ -6,6 +6,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { cacheFolder, cacheFolders } from './files/cache-folder.ts';
 import { createTemporaryFolder, removeFolder } from './files/files.ts';
+import { ifMissing } from './files/if-missing.ts';
 import { matchesInventory, writeInventory } from './files/inventory.ts';
 import { withLock } from './files/lock.ts';
 import { isPinned, markNeededBy, markUsed, pin } from './files/prune-cache.ts';
@@ -97,7 +98,7 @@ export async function pythonEnvironment(
   // `dsc grade` sets this for its judges, which can't install anything.
   if (process.env.DSC_READY_PYTHON) return process.env.DSC_READY_PYTHON;
   const list = code && join(code, 'requirements.txt');
-  const added = list ? addedRequirements(await readFile(list).catch(() => Buffer.alloc(0))) : [];
+  const added = list ? addedRequirements(await readFile(list).catch(ifMissing(Buffer.alloc(0)))) : [];
   const ownList = added.length > 0 ? list : undefined;
   const directory = await provide(
     { name: environmentName(added), list: ownList, folder: code },
@@ -384,6 +385,7 @@ async function askPython(
   const options = { cwd, env: { ...process.env, ...isolatingVariables(), PATH }, windowsHide: true };
   // Every `dsc verify` gets here, and loading execa would take longer than asking.
   const asking = promisify(execFile)(program, [...ISOLATED, '-c', PRINT_PATH_AND_VERSION], options);
+  // A program that can't answer, for whatever reason, isn't a Python that dsc can use.
   const [path, version] = (await asking.catch(() => undefined))?.stdout.split(/\r?\n/) ?? [];
   return path && version ? { path, version } : undefined;
 }

@@ -13,6 +13,7 @@ export function userName(): string {
   return known(() => userInfo().username) ?? `user-${process.getuid?.()}`;
 }
 
+/** Node throws if the user isn't in the system's list, as is common in a container. */
 function known(ask: () => string): string | undefined {
   try {
     return ask();

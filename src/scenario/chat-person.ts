@@ -2,6 +2,7 @@
 
 import { createRequire } from 'node:module';
 import type { Lesson } from '../course/lessons/lesson.ts';
+import { rethrowIfBug } from '../machine/bugs.ts';
 import { packagePath } from '../machine/package-root.ts';
 import type { Fault } from '../stack/faults/fault.ts';
 import { ROOM, type Screen, watchScreen } from './chat-screen.ts';
@@ -171,7 +172,7 @@ class Connection extends EventTarget {
     const connect = this.#connect;
     this.#connect = undefined;
     if (!connect) return;
-    this.#socket = await connect().catch(() => undefined);
+    this.#socket = await connect().catch(rethrowIfBug);
     if (this.readyState === WebSocket.CLOSED) return;
     if (this.#socket) this.readyState = WebSocket.OPEN;
     this.#emit(this.#socket ? 'open' : 'close', { reason: '' });

@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import { composeFile, type IgnoredLine } from '../course/workspace/compose-folder.ts';
+import { ifMissing } from '../machine/files/if-missing.ts';
 import { packagePath } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import { variablesIn } from '../stack/compose/interpolation.ts';
@@ -119,7 +120,7 @@ async function learnersLines(workspace: string, lesson: Lesson): Promise<Learner
 }
 
 async function linesOf(file: string): Promise<LearnersLine[]> {
-  const text = await readFile(file, 'utf8').catch(() => '');
+  const text = await readFile(file, 'utf8').catch(ifMissing(''));
   return text.split('\n').flatMap((line, index) => {
     const [, name] = /^\s*(?:-\s+)?["']?([A-Za-z_][\w.-]*)["']?\s*[:=]/.exec(line) ?? [];
     return name ? [{ place: `${file}:${index + 1}`, text: line.trim(), sets: [name] }] : [];

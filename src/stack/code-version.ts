@@ -40,7 +40,7 @@ export async function readSourceFiles(folder: string, encoding: BufferEncoding):
   return (await Promise.all(files)).flat();
 }
 
-/** The relative paths of those files, in a stable order. */
+/** The relative paths of those files, in a stable order. Leaves out what's gone or unreadable, which nodes can't load. */
 export function listSourceFiles(folder: string): Promise<string[]> {
   const list = async (path: string): Promise<string[]> => {
     const found = await stat(join(folder, path));

@@ -29,6 +29,7 @@ const RegisteredStackSchema = v.object({
 export async function registerStack(stack: Omit<RegisteredStack, 'folder'>): Promise<void> {
   const file = cacheFolder('stacks', `${stack.project}.json`);
   const text = `${JSON.stringify({ ...stack, folder: folderIdentity(stack.home) })}\n`;
+  // An entry that can't be read is replaced.
   if ((await readFile(file, 'utf8').catch(() => undefined)) === text) return;
   await mkdir(cacheFolder('stacks'), { recursive: true });
   await atomicWrite(file, text);
@@ -44,6 +45,7 @@ export async function unregisterStack(project: string): Promise<void> {
  */
 export async function registeredStacks(): Promise<RegisteredStack[]> {
   const folders = cacheFolders('stacks').map(async (folder) => {
+    // Most of the possible caches don't exist, and some belong to other users.
     const files = await readdir(folder).catch(() => []);
     return files.filter((name) => name.endsWith('.json')).map((name) => join(folder, name));
   });
@@ -55,6 +57,7 @@ export async function registeredStacks(): Promise<RegisteredStack[]> {
     const read = async () => (await readEntry(file)) ?? !existsSync(file);
     const stack = await until(read, corrected).catch(rethrowIfBug);
     if (stack === true) continue;
+    // In a read-only cache, a stale entry stays, and is skipped each time.
     if (stack && (stack.runtime === 'docker' || isInPlace(stack))) stacks.push(stack);
     else await rm(file, { force: true }).catch(() => {});
   }
@@ -76,6 +79,7 @@ export async function reservedPorts(): Promise<ReadonlySet<number>> {
   const machineStarted = Date.now() - uptime() * 1000;
   for (const { home } of await registeredStacks()) {
     const file = join(home, 'stack.json');
+    // Another course folder's problems mustn't stop this one.
     const written = await stat(file).catch(() => undefined);
     // No node outlives a restart of the machine.
     if (!written || written.mtimeMs < machineStarted) continue;

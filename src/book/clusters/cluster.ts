@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { ifMissing } from '../../machine/files/if-missing.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { inlineHtml } from '../../web/drawing/figure.ts';
 import { type FigureScript, parseFigureScript } from '../../web/player/figure-script.ts';
@@ -35,7 +36,7 @@ export const cluster: Directive<Promise<string>> = {
 
 async function scriptOf({ argument, report }: Use): Promise<FigureScript | undefined> {
   const file = `book/clusters/${argument}.yaml`;
-  const text = await readFile(packagePath(file), 'utf8').catch(() => undefined);
+  const text = await readFile(packagePath(file), 'utf8').catch(ifMissing(undefined));
   if (text === undefined) {
     report(`there is no ${file}`);
     return undefined;

@@ -60,6 +60,7 @@ export class BuildCache {
       const bytes = file.subarray(CHECKSUM_BYTES);
       return this.#checksum(name, from, bytes).equals(file.subarray(0, CHECKSUM_BYTES)) ? bytes : undefined;
     } catch {
+      // Whatever can't be read is computed again.
       return undefined;
     }
   }

@@ -9,6 +9,7 @@ import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Problem } from '../../course/lessons/problem.ts';
 import { readChapters } from '../../course/lessons/read-chapters.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
+import { ifMissing } from '../../machine/files/if-missing.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { parseTranscript, type Transcript } from '../directives/transcript.ts';
 import { listPages, type PageEntry } from './list-pages.ts';
@@ -64,7 +65,9 @@ async function readCompose(): Promise<Map<string, string>> {
 /** `book/transcripts/*.console`, by name. */
 export async function readTranscripts(): Promise<Map<string, Transcript>> {
   const folder = packagePath('book', 'transcripts');
-  const files = (await readdir(folder).catch(() => [])).filter((name) => name.endsWith('.console')).sort();
+  const files = (await readdir(folder).catch(ifMissing([])))
+    .filter((name) => name.endsWith('.console'))
+    .sort();
   const read = async (file: string) => {
     const name = file.replace(/\.console$/, '');
     return [name, parseTranscript(name, await readFile(join(folder, file), 'utf8'))] as const;

@@ -1,4 +1,5 @@
 import { createHash, createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { httpRequest } from '../../stack/http.ts';
 
 // Anyone on this machine can connect to the book's server, so its address starts with a secret:
@@ -35,7 +36,7 @@ export async function isServed(url: string): Promise<boolean> {
   const challenge = newSecret();
   const options = { timeoutMs: RESPONSE_WITHIN_MS };
   const response = await httpRequest('GET', `${origin}${PROOF_PATH}?challenge=${challenge}`, options).catch(
-    () => undefined,
+    rethrowIfBug,
   );
   return response?.body.toString() === proof(pathname.slice(1), challenge);
 }

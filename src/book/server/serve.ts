@@ -100,6 +100,7 @@ async function readPage(folder: string, pathname: string): Promise<string | unde
   try {
     return await readFile(join(folder, normalize(decodeURIComponent(path))), 'utf8');
   } catch {
+    // A request can name anything, even what isn't a valid path.
     return undefined;
   }
 }

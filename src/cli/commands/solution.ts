@@ -9,6 +9,7 @@ import { readProgress } from '../../course/workspace/progress.ts';
 import { trackOf } from '../../course/workspace/track.ts';
 import { codeFolder, requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { readText, writeTree } from '../../machine/files/files.ts';
+import { ifMissing } from '../../machine/files/if-missing.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
 import { printInPages } from '../output/pager.ts';
@@ -76,7 +77,7 @@ async function differences(
   const lines: string[] = [];
   for (const [path, content] of tree) {
     if (!path.startsWith(`${system}/`)) continue;
-    const theirs = await readFile(join(codeFolder(workspace, language), path), 'utf8').catch(() => '');
+    const theirs = await readFile(join(codeFolder(workspace, language), path), 'utf8').catch(ifMissing(''));
     lines.push(...(await renderDifference(`${language}/${path}`, theirs, content.toString(), context.paint)));
   }
   return lines.length > 0 ? lines : [`${language}/${system}: your files are the same as the solution's.`];
@@ -87,7 +88,7 @@ async function differences(
  * @throws UserError if the folder isn't empty
  */
 async function emptyFolder(folder: string): Promise<string> {
-  const present = await readdir(folder).catch(() => []);
+  const present = await readdir(folder).catch(ifMissing([]));
   if (present.length === 0) return folder;
   throw new UserError(`${folder} isn't empty.`, {
     code: 'folder-not-empty',

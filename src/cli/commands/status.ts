@@ -15,6 +15,7 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
   const [nodes, faults, proxied, changed] = await Promise.all([
     stack.status(),
     stack.faults.ledger(),
+    // Whatever is wrong with the proxy, this command has to show the nodes.
     stack.proxyResponds().catch(() => false),
     stack.withOldCode(),
   ]);

@@ -47,6 +47,7 @@ function isScript(file: string): boolean {
     readSync(descriptor, start);
     closeSync(descriptor);
   } catch {
+    // It's a folder, it's already gone, or nodes couldn't read it, either.
     return false;
   }
   return start.toString() === '#!';

@@ -24,6 +24,7 @@ export async function serveInBackground(workspace: string): Promise<ServedBook> 
   const args = [packagePath('bin', 'dsc.js'), ...commandWords('book', { open: false, untilStop: true })];
   const stdio = ['ignore', 'ignore', output.fd] as const;
   const child = spawn(process.execPath, args, { cwd: workspace, detached: true, stdio: [...stdio] });
+  // A server that can't be started is reported below, like one that doesn't respond.
   child.on('error', () => {});
   child.unref();
   await output.close();

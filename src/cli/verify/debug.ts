@@ -8,6 +8,7 @@ import { courseLanguages, exerciseFile, type Language, languageOf } from '../../
 import { readStatements } from '../../course/source/statements.ts';
 import { programFile } from '../../machine/bundle/programs.ts';
 import { createTemporaryFolder, removeFolder } from '../../machine/files/files.ts';
+import { ifMissing } from '../../machine/files/if-missing.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { printable } from '../../machine/printable.ts';
 import { isolatingVariables, pythonEnvironment } from '../../machine/python.ts';
@@ -135,7 +136,7 @@ async function firstLine(
   const functions = await loadFunctions(lesson.number, languageOf(languages, 0));
   const sources = new Map<string, string>();
   for (const path of functions.map(({ file }) => exerciseFile(file, language)))
-    sources.set(path, await readFile(join(folder, path), 'utf8').catch(() => ''));
+    sources.set(path, await readFile(join(folder, path), 'utf8').catch(ifMissing('')));
   const named = functions.find((each) => each.id === id)!;
   const found = findFunction(sources, named, language);
   const statements = [...sources.values()].flatMap((text) => readStatements(text, language));

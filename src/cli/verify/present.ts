@@ -3,6 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import { findServer } from '../../book/server/served-book.ts';
 import { atomicWrite, temporaryName } from '../../machine/files/atomic-write.ts';
 import { nameFile } from '../../machine/files/files.ts';
+import { ifMissing } from '../../machine/files/if-missing.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
@@ -98,7 +99,7 @@ export async function prepareReport(file: string): Promise<void> {
     throw nameFile(error, file);
   });
   await rm(probe);
-  const existing = await stat(file).catch(() => undefined);
+  const existing = await stat(file).catch(ifMissing(undefined));
   // Empty an older report, so that it isn't mistaken for this run's result if the run ends early.
   if (existing?.isFile()) await atomicWrite(file, '');
   if (!existing?.isDirectory()) return;
@@ -111,6 +112,6 @@ export async function prepareReport(file: string): Promise<void> {
 
 /** Replaces a file in one step. Something like /dev/stdout can't be replaced, so it's written to directly. */
 export async function writeReport(file: string, text: string): Promise<void> {
-  const existing = await stat(file).catch(() => undefined);
+  const existing = await stat(file).catch(ifMissing(undefined));
   await (existing?.isFile() === false ? writeFile(file, text) : atomicWrite(file, text));
 }

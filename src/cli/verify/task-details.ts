@@ -1,4 +1,5 @@
 /** Finds what a learner has to know to write the function that dsc asks for. */
+
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findDefinition, nameIn } from '../../course/derive/our-versions.ts';
@@ -6,6 +7,7 @@ import { inLanguage } from '../../course/derive/stub.ts';
 import { loadTasks, type Task } from '../../course/derive/tasks.ts';
 import { courseLanguages, exerciseFile, type Language } from '../../course/lessons/languages.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
+import { ifMissing } from '../../machine/files/if-missing.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
 import { NOT_IMPLEMENTED } from '../../verify/report/not-implemented.ts';
 import { firstToExplain, type VerifyResult } from '../../verify/result.ts';
@@ -52,7 +54,7 @@ export async function loadTaskDetails(
 }
 
 async function isWritten(path: string, name: string, language: Language): Promise<boolean> {
-  const source = await readFile(path, 'utf8').catch(() => '');
+  const source = await readFile(path, 'utf8').catch(ifMissing(''));
   const text = findDefinition(source, nameIn(name, language), language)?.text;
   return text !== undefined && !NOT_IMPLEMENTED.test(text);
 }

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { ifMissing } from '../../machine/files/if-missing.ts';
 import { lessonsPath } from '../../machine/package-root.ts';
 import { availableSessions, sessionFolder } from '../lessons/sessions.ts';
 
@@ -9,7 +10,7 @@ export type ExerciseTexts = ReadonlyMap<string, readonly string[]>;
 /** Reads every session's `exercises.md`. */
 export async function loadExerciseTexts(lessons = lessonsPath()): Promise<ExerciseTexts> {
   const files = (await availableSessions(lessons)).map((session) =>
-    readFile(join(lessons, sessionFolder(session), 'exercises.md'), 'utf8').catch(() => ''),
+    readFile(join(lessons, sessionFolder(session), 'exercises.md'), 'utf8').catch(ifMissing('')),
   );
   return new Map((await Promise.all(files)).flatMap((text) => [...readExerciseTexts(text)]));
 }

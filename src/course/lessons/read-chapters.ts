@@ -1,5 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { ifMissing } from '../../machine/files/if-missing.ts';
 import { lessonsPath } from '../../machine/package-root.ts';
 import type { Chapter, Option, Question } from './chapter.ts';
 import { ACTIVITIES, type Activity } from './lesson.ts';
@@ -31,7 +32,7 @@ export async function readChapters(): Promise<{ chapters: Chapter[]; problems: P
   const problems: Problem[] = [];
   for (const session of await availableSessions()) {
     const folder = lessonsPath(sessionFolder(session), 'chapters');
-    const names = await readdir(folder).catch(() => []);
+    const names = await readdir(folder).catch(ifMissing([]));
     for (const name of names.filter((each) => each.endsWith('.yaml')).sort()) {
       const file = `lessons/${sessionFolder(session)}/chapters/${name}`;
       const read = parseChapter(session, file, await readFile(join(folder, name), 'utf8'));

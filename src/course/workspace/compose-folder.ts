@@ -3,6 +3,7 @@ import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
+import { ifMissing } from '../../machine/files/if-missing.ts';
 import type { AnyLanguage } from '../lessons/languages.ts';
 import { languageOf } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
@@ -63,7 +64,7 @@ export async function writeComposeEnvironment(
   const file = join(folder, '.env');
   await mkdir(folder, { recursive: true });
   await removeLeftovers(file);
-  const present = (await readFile(file, 'utf8').catch(() => '')).split(/\r?\n/);
+  const present = (await readFile(file, 'utf8').catch(ifMissing(''))).split(/\r?\n/);
   const isNote = (line: string) => line.startsWith(NOTE);
   const setsOneOf = (names: object) => (line: string) => Object.hasOwn(names, nameOf(line));
   const ours = linesFor(variables);
@@ -95,7 +96,7 @@ export async function writeComposeEnvironment(
  */
 export async function hasOwnEnvironment(workspace: string, lesson: Lesson): Promise<boolean> {
   const file = join(workspace, 'compose', lesson.stack, '.env');
-  const lines = (await readFile(file, 'utf8').catch(() => '')).split(/\r?\n/);
+  const lines = (await readFile(file, 'utf8').catch(ifMissing(''))).split(/\r?\n/);
   return lines.includes(`COMPOSE_PROJECT_NAME=${projectName(workspace, lesson.system)}`);
 }
 

@@ -1,6 +1,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import { relative } from 'node:path';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
+import { ifMissing } from '../../machine/files/if-missing.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { stateFolder } from './workspace.ts';
 import type { GivenFile } from './write-files.ts';
@@ -42,5 +43,5 @@ export async function rememberInstallation(workspace: string, folder = packagePa
   const { uid: owner, ino: inode } = await stat(folder);
   const text = JSON.stringify({ folder, fromCourse: relative(workspace, folder), owner, inode });
   await removeLeftovers(file);
-  if (text !== (await readFile(file, 'utf8').catch(() => undefined))) await atomicWrite(file, text);
+  if (text !== (await readFile(file, 'utf8').catch(ifMissing(undefined)))) await atomicWrite(file, text);
 }

@@ -5,6 +5,7 @@ import { readFile, stat } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
 import { readText } from '../../machine/files/files.ts';
+import { ifMissing } from '../../machine/files/if-missing.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { deriveTree, solutionOf } from '../derive/derive-tree.ts';
 import { MAX_WORK_BYTES, type PageWork, parsePageWork, upToDate } from '../derive/edited-file.ts';
@@ -39,7 +40,7 @@ export async function readPageWork(file: string): Promise<BroughtWork> {
       fix,
       exitCode: ExitCode.usage,
     });
-  const found = await stat(file).catch(() => undefined);
+  const found = await stat(file).catch(ifMissing(undefined));
   if (!found?.isFile())
     throw refusal("There's no such file.", 'Move it here from your downloads, or give its whole path.');
   if (found.size > MAX_WORK_BYTES) throw refusal("It's too large to be from the book.");

@@ -10,6 +10,7 @@ await loadExeca();
 becomeUser(Number(user));
 // The image has a cache with Go's compiled standard library, but Go needs a copy that it can write to.
 const cache = join(home, 'go-cache');
+// Without one, the build only takes longer.
 if (process.env.GOCACHE) await cp(process.env.GOCACHE, cache, { recursive: true }).catch(() => {});
 Object.assign(process.env, { HOME: home, XDG_CACHE_HOME: home, GOCACHE: cache });
 const built = await buildCode(code, home, () => {}).then(

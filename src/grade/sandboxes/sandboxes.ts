@@ -147,6 +147,7 @@ function inContainer(engine: Engine, images: PackageImages, onHost: string): San
         hijack: true,
         abortSignal: signal,
       };
+      // If the connection breaks, the report is missing, which the caller notices.
       stream = ((await container.attach(attach)) as Duplex).on('error', () => {});
       await container.start();
       engine.docker.modem.demuxStream(stream, stdout, stderr);
@@ -211,6 +212,7 @@ function inProcess(program: string, python: string | undefined, folders: Package
     try {
       child.stdout.pipe(stdout);
       child.stderr.pipe(stderr);
+      // If the child has already ended, its report is missing, which the caller notices.
       child.stdin.on('error', () => {}).write(`\n${JSON.stringify(request)}\n`);
       await once(child, 'close', { signal });
     } finally {

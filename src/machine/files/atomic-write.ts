@@ -23,6 +23,7 @@ export async function atomicWrite(file: string, content: string | Uint8Array, mo
     }
     await move(aside, file);
   } catch (error) {
+    // The first error is the one to report.
     await rm(aside, { force: true }).catch(() => {});
     throw nameFile(error, file);
   }

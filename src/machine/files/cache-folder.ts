@@ -103,6 +103,7 @@ function isOwn(folder: string): boolean {
     const found = lstatSync(folder);
     return found.isDirectory() && found.uid === (process.getuid?.() ?? found.uid);
   } catch {
+    // A folder that can't be inspected isn't trusted.
     return false;
   }
 }

@@ -116,6 +116,7 @@ async function create(file: string, command: string): Promise<boolean> {
     if (code !== 'EPERM' && code !== 'ENOTSUP') throw nameFile(error, file);
     return await createWithoutLinks(file, JSON.stringify(holder));
   } finally {
+    // A leftover file does no harm, and mustn't cost the lock.
     await rm(aside, { force: true }).catch(() => {});
   }
 }

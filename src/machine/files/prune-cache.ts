@@ -1,4 +1,5 @@
 /** Keeps dsc's cache from growing forever. Whatever is removed here is made again when it's needed. */
+
 import { hash } from 'node:crypto';
 import { existsSync, lstatSync, rmSync } from 'node:fs';
 import { mkdir, readdir, realpath, rm, stat, utimes, writeFile } from 'node:fs/promises';
@@ -7,6 +8,7 @@ import * as v from 'valibot';
 import { temporaryName } from './atomic-write.ts';
 import { cacheFolders } from './cache-folder.ts';
 import { move, removeFolder } from './files.ts';
+import { ifMissing } from './if-missing.ts';
 import { filesIn } from './inventory.ts';
 import { readCache } from './json-file.ts';
 
@@ -100,7 +102,7 @@ export async function pruneCache(findInUse: () => Promise<readonly string[]>): P
 /** @returns false if the cache was pruned within the last hour; otherwise, records that it's being pruned now */
 async function takeTurn(cache: string): Promise<boolean> {
   const file = join(cache, PRUNED);
-  const last = await stat(file).catch(() => undefined);
+  const last = await stat(file).catch(ifMissing(undefined));
   if (last && Math.abs(Date.now() - last.mtimeMs) < HOUR_MS) return false;
   await writeFile(file, new Date().toISOString());
   return true;
@@ -138,7 +140,7 @@ async function pruneDownloads(cache: string, findInUse: () => Promise<readonly s
 /** The names of the environments that lists of packages need. Forgets the lists that no longer exist. */
 async function findNeeded(cache: string): Promise<string[]> {
   const needed: string[] = [];
-  for (const name of await readdir(join(cache, NEEDS)).catch(() => [])) {
+  for (const name of await readdir(join(cache, NEEDS)).catch(ifMissing([]))) {
     const file = join(cache, NEEDS, name);
     const need = await readCache(file, NeedSchema);
     if (need && existsSync(need.list)) needed.push(need.download);

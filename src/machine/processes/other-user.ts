@@ -55,6 +55,7 @@ function processesOf(id: number): number[] {
       const status = readFileSync(`/proc/${pid}/status`, 'utf8');
       return status.includes(`\nUid:\t${id}\t`) && !/\nState:\tZ.*\nThreads:\t1\n/s.test(status);
     } catch {
+      // It has ended.
       return false;
     }
   };

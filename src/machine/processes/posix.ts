@@ -48,6 +48,7 @@ function inspectProc(pid: number): ReturnType<ProcessControl['inspect']> {
     // If only the main thread is a zombie, the others are still dying, and the process still holds its ports.
     return { state: letter === 'Z' && threads > 1 ? 'running' : stateOf(letter), startedAt };
   } catch {
+    // There's no such process, or it's ending right now.
     return undefined;
   }
 }
@@ -65,6 +66,7 @@ function inspectPs(pid: number): ReturnType<ProcessControl['inspect']> {
       startedAt: line.slice(line.indexOf(' ')).trim().replace(/\W+/g, '-'),
     };
   } catch {
+    // `ps` fails if there's no such process.
     return undefined;
   }
 }

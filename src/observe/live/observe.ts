@@ -106,6 +106,7 @@ class StackWatch {
    */
   async #mayHaveChanged(): Promise<boolean> {
     const file = join(stateFolder(this.#options.workspace), 'stack.json');
+    // Another command might be replacing it, which the next call will see.
     const record = await readFile(file, 'utf8').catch(() => undefined);
     if (record !== this.#record) {
       this.#record = record;

@@ -1,6 +1,7 @@
 import { open, readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { stateFolder } from '../../course/workspace/workspace.ts';
+import { ifMissing } from '../../machine/files/if-missing.ts';
 import { checksummed } from '../../machine/files/json-file.ts';
 import { parseJson } from '../../machine/json.ts';
 import type { ClusterEvent } from '../model/events.ts';
@@ -16,7 +17,7 @@ export function runFile(workspace: string, id: string): string {
 
 /** The ids of the recorded runs, newest first. Each starts with the date and time. */
 export async function runIds(workspace: string): Promise<string[]> {
-  const files = await readdir(runsFolder(workspace)).catch(() => []);
+  const files = await readdir(runsFolder(workspace)).catch(ifMissing([]));
   const ids = files.filter((name) => name.endsWith('.jsonl')).map((name) => name.slice(0, -'.jsonl'.length));
   return ids.sort().reverse();
 }
@@ -26,7 +27,7 @@ export async function runIds(workspace: string): Promise<string[]> {
  * @returns undefined if there's no such file
  */
 export async function readRunFile(workspace: string, id: string): Promise<ClusterEvent[] | undefined> {
-  const text = await readFile(runFile(workspace, id), 'utf8').catch(() => undefined);
+  const text = await readFile(runFile(workspace, id), 'utf8').catch(ifMissing(undefined));
   return text === undefined ? undefined : eventsOf(text);
 }
 
@@ -41,6 +42,7 @@ export class GrowingRun {
   }
 
   async next(): Promise<ClusterEvent[]> {
+    // It might not exist yet, or be locked for a moment on Windows. The next call tries again.
     const file = await open(this.#file).catch(() => undefined);
     if (!file) return [];
     try {

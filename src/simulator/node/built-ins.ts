@@ -88,6 +88,7 @@ function outsideOf(folder: string) {
   };
 }
 
+/** To a simulated node, a file that dsc can't read doesn't exist. */
 function orUndefined<T>(read: () => T): T | undefined {
   try {
     return read();

@@ -62,6 +62,7 @@ export async function buildLibrary(
     });
     return bundle(file, lines.join('\n'), { footer: 'return require;', read });
   };
+  // This fails if a module has a top-level `await`. Any other error comes back in the second attempt.
   const lazy = await attempt([]).catch(() => undefined);
   // esbuild wraps a module in an async function if it, or one that it imports, has a top-level `await`.
   const awaited = modules.filter((name) => !lazy || lazy.code.includes(`async "${name}.ts"()`));

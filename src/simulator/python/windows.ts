@@ -58,6 +58,7 @@ export class WindowsPython implements PythonHost, Driver {
       // Otherwise, Windows would end it with dsc, before it has removed its folder.
       detached: true,
     });
+    // If Python doesn't start, its pipe never appears, which is reported below.
     python.on('error', () => {}).unref();
     for (;;) {
       try {

@@ -3,6 +3,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { usualEngineSockets } from '../../machine/engine-sockets.ts';
+import { ifMissing } from '../../machine/files/if-missing.ts';
 import { readCache } from '../../machine/files/json-file.ts';
 import { homeFolder } from '../../machine/this-user.ts';
 import { configFolder, type Environment, readClientConfig } from './client-config.ts';
@@ -94,6 +95,7 @@ function readMeta(
 }
 
 async function contextNames(contexts: string): Promise<string[]> {
+  // These names are only suggestions in an error message.
   const ids = await readdir(join(contexts, 'meta')).catch(() => []);
   const metas = await Promise.all(ids.map((id) => readMeta(contexts, id)));
   return ['default', ...metas.flatMap((meta) => meta?.Name ?? []).sort()];
@@ -102,7 +104,7 @@ async function contextNames(contexts: string): Promise<string[]> {
 async function readTls(directory: string): Promise<EngineTls> {
   const tls: EngineTls = {};
   for (const part of ['ca', 'cert', 'key'] as const) {
-    const content = await readFile(join(directory, `${part}.pem`)).catch(() => undefined);
+    const content = await readFile(join(directory, `${part}.pem`)).catch(ifMissing(undefined));
     if (content) tls[part] = content;
   }
   return tls;

@@ -68,6 +68,7 @@ export async function filesBelow(
       const path = relative ? `${relative}/${name}` : name;
       if (leaveOut(name, path)) continue;
       const from = join(directory, path);
+      // `stat` fails for a link that leads nowhere.
       const found = await stat(from).catch(() => lstat(from));
       if (found.isFile()) files.push({ path: into + path, from });
       if (!found.isDirectory()) continue;

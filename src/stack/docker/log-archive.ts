@@ -1,6 +1,7 @@
 import { appendFile, mkdir, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { removeFolder } from '../../machine/files/files.ts';
+import { ifMissing } from '../../machine/files/if-missing.ts';
 import { MAX_BYTES, newestLines } from '../../machine/files/newest-lines.ts';
 import type { StampedLine } from './logs.ts';
 
@@ -17,7 +18,7 @@ export class DockerLogArchive {
     if (lines.length === 0) return;
     const file = this.#file(service);
     await mkdir(this.#folder, { recursive: true });
-    const present = await stat(file).catch(() => undefined);
+    const present = await stat(file).catch(ifMissing(undefined));
     if (present && present.size > MAX_BYTES) await rm(file);
     await appendFile(file, lines.map(({ stamp, text }) => `${stamp} ${text}\n`).join(''));
   }

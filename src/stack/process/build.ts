@@ -120,5 +120,6 @@ async function removeOlder(builds: string): Promise<void> {
     existsSync(join(folder, DONE)) ? (await stat(folder)).mtimeMs : -1;
   const times = await Promise.all(folders.map(usedAt));
   const older = folders.filter((_, index) => times[index] !== Math.max(0, ...times));
+  // Windows keeps a build that a node is still running. The next call tries again.
   await Promise.allSettled(older.map((folder) => removeFolder(folder)));
 }

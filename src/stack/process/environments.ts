@@ -11,6 +11,7 @@ export async function recordEnvironment(home: string, environment: string): Prom
 
 /** The names of the environments of all stacks that haven't been stopped. A dead node needs its own to restart. */
 export async function environmentsInUse(): Promise<string[]> {
+  // A stack's folder can be gone, or on a drive that's no longer there.
   const lists = (await registeredStacks()).map(({ home }) => readdir(recordsFolder(home)).catch(() => []));
   return (await Promise.all(lists)).flat();
 }

@@ -58,6 +58,7 @@ export async function keep(project: string): Promise<never> {
     await Promise.all([capLogs(), registerStack({ project, home, runtime: 'process' })]).catch(() => {});
   }
   for (const node of running.values()) killOrphans(node);
+  // If this fails, the next command removes the entry.
   await unregisterStack(project).catch(() => {});
   process.exit(0);
 }

@@ -1,6 +1,7 @@
 import { mkdir, readdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { folderIdentity, move } from '../../machine/files/files.ts';
+import { ifMissing } from '../../machine/files/if-missing.ts';
 import type { ProcessIdentity } from '../../machine/processes/process-control.ts';
 
 export interface ProcessRecord extends ProcessIdentity {
@@ -13,7 +14,7 @@ export interface ProcessRecord extends ProcessIdentity {
  * @param home the stack's folder
  */
 export async function readProcessRecords(home: string): Promise<ProcessRecord[]> {
-  const names = await readdir(recordsFolder(home)).catch(() => []);
+  const names = await readdir(recordsFolder(home)).catch(ifMissing([]));
   return names.flatMap((name) => {
     const [, service, pid, startedAt] = /^(.+)@(\d+)@(.+)$/.exec(name) ?? [];
     return service && startedAt ? [{ service, pid: Number(pid), startedAt }] : [];

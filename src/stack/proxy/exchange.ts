@@ -70,6 +70,7 @@ export class Exchange {
       if (twice) this.#deliverCopy();
       await this.#returnResponse(await first);
     } catch {
+      // However the connection to the callee failed, the caller's fails, too, as it would without a proxy.
       this.#notCaught();
       if (this.#message.outcome !== 'request-lost') this.#breakCaller('unreachable');
     }

@@ -281,7 +281,7 @@ async function howToRestore(path: string, code: OwnCode): Promise<string | undef
   return missing && `${missing} is missing. If you have no copy, dsc start brings back the course's version.`;
 }
 
-/** A Dockerfile of the learner's own might never read the list of packages. */
+/** A Dockerfile of the learner's own might never read the list of packages. There's no note if it's unreadable. */
 async function dockerfileNote(code: OwnCode, manifest: string): Promise<string> {
   const dockerfile = await readFile(join(code.folder, 'Dockerfile'), 'utf8').catch(() => manifest);
   const isRead = dockerfile.replaceAll('*', '').includes(manifest);
@@ -300,7 +300,7 @@ function wrongSetting({ groups: [name = ''], place }: Found): Cause {
   };
 }
 
-/** Lists a folder's files of this kind, because the right one is probably among them. */
+/** Lists a folder's files of this kind, because the right one is probably among them. Never throws. */
 async function whatIsThere(folder: string, ending: string, code: OwnCode): Promise<string | undefined> {
   const names = await readdir(folder).catch(() => []);
   const files = names.filter((name) => name.endsWith(ending)).sort();

@@ -102,7 +102,7 @@ export class OwnCode {
     return text.split(/\r?\n/);
   }
 
-  /** All files with this extension, sorted. */
+  /** All files with this extension, sorted. Empty if the folder can't be read. */
   async files(ending: string): Promise<string[]> {
     const paths = await readdir(this.folder, { recursive: true }).catch(() => []);
     const own = paths.filter((path) => path.endsWith(ending) && !INSTALLED.test(path));

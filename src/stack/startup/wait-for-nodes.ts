@@ -38,6 +38,7 @@ export async function waitForNodes(
     const othersWithinMs = Math.max(OTHERS_WITHIN_MS, performance.now() - began);
     setTimeout(() => enough.abort(), othersWithinMs).unref();
   });
+  // An error is thrown only once nothing is waiting anymore.
   await Promise.allSettled(waiting);
   await Promise.all(waiting);
   failures.sort((a, b) => names.indexOf(a.node) - names.indexOf(b.node));

@@ -55,6 +55,7 @@ class RecordingSocket implements ClientSocket {
     });
     this.#webSocket.on('message', (data: Buffer) => this.#received(data.toString('utf8')));
     this.#webSocket.on('close', (code, reason) => this.#hasEnded(code, reason.toString('utf8')));
+    // Every error is followed by `close`.
     this.#webSocket.on('error', () => {});
     options.signal.addEventListener('abort', () => this.cut(), { once: true });
   }

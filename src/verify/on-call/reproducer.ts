@@ -120,6 +120,7 @@ export class Reproducer {
   }
 
   async close(): Promise<void> {
+    // `play` has reported their errors. They only have to be done with the copies.
     await Promise.allSettled(this.#setups.values());
     await this.#copies?.remove();
   }

@@ -98,6 +98,7 @@ async function prepare(
   earlier: Promise<Ready> | undefined,
 ): Promise<Ready> {
   await earlierJob;
+  // If the earlier setup failed, its own jobs have reported that.
   const before = await earlier?.catch(() => undefined);
   before?.python?.close();
   // If our solution is the same, keep the copy that V8 has already optimized.

@@ -6,6 +6,7 @@ import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
 import { taskPlace } from '../../course/lessons/task-place.ts';
 import { readStatements } from '../../course/source/statements.ts';
+import { ifMissing } from '../../machine/files/if-missing.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import type { ToWrite } from '../outcome.ts';
 import { NOT_IMPLEMENTED } from './not-implemented.ts';
@@ -28,7 +29,7 @@ export async function findToWrite(
   const { id, file, number } = exercise;
   for (const language of new Set(courseLanguages(languages))) {
     const path = join(code[language], exerciseFile(file, language));
-    const statements = readStatements(await readFile(path, 'utf8').catch(() => ''), language);
+    const statements = readStatements(await readFile(path, 'utf8').catch(ifMissing('')), language);
     const stub = statements.find(({ text }) => NOT_IMPLEMENTED.exec(text)?.[1] === id);
     if (!stub) continue;
     const functions = (await loadFunctions(number, language)).filter(({ exercise }) => exercise === id);

@@ -71,6 +71,7 @@ export class Verifier {
     latest = this;
     if (warm.has(this.#language)) return;
     warm.add(this.#language);
+    // If warming up fails, the first run fails in the same way, and says why.
     const onProgress = (event: Progress) => event.type === 'loading' && latest.#loading(event.share);
     await codeOf(this.#task.session, this.#language)
       .then((code) => judge.ask('warmUp', code, { onProgress }))

@@ -59,6 +59,7 @@ export async function linkLibrary(
   try {
     const entries = names.map((name) => `${name}.ts`);
     const modules = collect(folder, entries, texts);
+    // A module that doesn't load throws again if a function needs it.
     const awaited = [...modules].map(([name, { isAsync }]) =>
       isAsync ? `await __load('${name}').catch(() => {});` : '',
     );

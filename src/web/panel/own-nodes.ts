@@ -33,6 +33,7 @@ function followSaves(figure: Figure, connection: Connection): void {
   const choice = new CodeSwitch(figure, { read });
   setInterval(async () => {
     if (!choice.isOn || document.hidden) return;
+    // The panel itself says if dsc is gone.
     const code = await connection.code().catch(() => undefined);
     if (choice.isOn && code && version && code.version !== version) await choice.run();
   }, POLL_EVERY_MS);

@@ -344,6 +344,7 @@ function remembered(): boolean | undefined {
     const kept = localStorage.getItem(OPEN_KEY);
     return kept === null ? undefined : kept === 'yes';
   } catch {
+    // Cookies are disabled.
     return undefined;
   }
 }
