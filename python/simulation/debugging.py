@@ -2,7 +2,7 @@
 
     python -m simulation.debugging <file>
 
-The file has a `DebuggedCall` (src/verify/functions/debugged-call.ts), as JSON.
+The file has a `DebuggedCall` (src/verify/functions/calling/debugged-call.ts), as JSON.
 """
 
 import asyncio

@@ -43,7 +43,7 @@ export const SMALL_PROGRAMS = {
   proxy: 'src/stack/proxy/main.ts',
   background: 'src/stack/process/background.ts',
   'build-submission': 'src/grade/sandboxes/build.ts',
-  'debugged-call': 'src/verify/functions/debugged-call.ts',
+  'debugged-call': 'src/verify/functions/calling/debugged-call.ts',
   'sigterm-preload': 'src/machine/processes/sigterm-preload.ts',
 };
 

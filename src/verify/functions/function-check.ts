@@ -37,7 +37,7 @@ export interface FunctionDescription extends Omit<Property, 'hints'> {
    * objects were created. They always see the arguments.
    */
   facts?: (testCase: TestCase) => Facts;
-  /** The names of fakes whose calls are left out of a failure's story (see story.ts), because they explain nothing. */
+  /** The names of fakes whose calls are left out of a failure's story, because they explain nothing. */
   untold?: readonly string[];
   /** The parameter names to show. Only needed if the function destructures a parameter, which then has no name. */
   parameters?: readonly string[];

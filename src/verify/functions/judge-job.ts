@@ -3,13 +3,13 @@ import type { Callable } from '../../simulator/index.ts';
 import { LeftSimulation, realNow } from '../../simulator/index.ts';
 import { INPUTS, type Job, type JobResult, leftSimulation, type Setup } from '../pool/jobs.ts';
 import type { ThreadPlatform } from '../pool/platform.ts';
-import { explainCounterexample } from './explain-counterexample.ts';
+import { rebuild } from './calling/prepare-functions.ts';
+import { PythonLibrary } from './calling/python-library.ts';
+import { TypeScriptLibrary } from './calling/typescript-library.ts';
+import { findCounterexample } from './explaining/counterexample.ts';
+import { explainCounterexample } from './explaining/explain-counterexample.ts';
 import type { FunctionCheck } from './function-check.ts';
-import { judgeFunction } from './judge-function.ts';
-import { rebuild } from './prepare-functions.ts';
-import { PythonLibrary } from './python-library.ts';
 import { type Library, NotCallable } from './test-case.ts';
-import { TypeScriptLibrary } from './typescript-library.ts';
 
 /**
  * Judges one of the learner's functions, in each language that the nodes run.
@@ -44,7 +44,7 @@ export async function judgeFunctionJob(
         reference: new TypeScriptLibrary(reference),
         language,
       };
-      const found = await judgeFunction(check, judging).finally(() => library.reset());
+      const found = await findCounterexample(check, judging).finally(() => library.reset());
       if (!found) continue;
       if (found.unwritten || found.outcome.leftover) {
         const unwritten = found.unwritten ? [found.unwritten] : undefined;
@@ -55,7 +55,7 @@ export async function judgeFunctionJob(
           ? new PythonLibrary(python!, changed)
           : new TypeScriptLibrary(await rebuild(setup, changed, platform), counter, hanging);
       // Only a failure needs the parsers, which take a moment to load.
-      const { diagnose } = await import('./diagnose.ts');
+      const { diagnose } = await import('./explaining/diagnose.ts');
       return judged(await diagnose(check, found, { ...judging, functions, libraryWith }, setup));
     }
     return judged({ outcome: { kind: 'kept', facts: [] } });

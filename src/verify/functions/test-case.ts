@@ -33,7 +33,7 @@ export interface Call {
   at?: number;
   /** Set if Python's version returns a tuple. Otherwise, a named tuple counts as a record. */
   returnsTuple?: boolean;
-  /** Set if the call only inspects the state. A failure's story (see story.ts) omits it, unless it shows the bug. */
+  /** Set if the call only inspects the state. A failure's story (see explaining/story.ts) omits it, unless it shows the bug. */
   probe?: true;
   /** What a failure's story says instead of the call, if that isn't the learner's: `the broker restarts`. */
   description?: string;
@@ -63,6 +63,8 @@ export type Special =
    * the one that has the method: `keyValues.applied`.
    */
   | { $: 'spy'; of: string; name: string };
+
+export type SpecialOf<Kind extends Special['$']> = Extract<Special, { $: Kind }>;
 
 /** Says how a record becomes one of the learner's own objects. These keys are in the record, beside its fields. */
 export interface Recipe {

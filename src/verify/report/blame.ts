@@ -9,7 +9,7 @@ import type { Named } from '../../course/derive/our-versions.ts';
 import { exerciseFile } from '../../course/lessons/languages.ts';
 import type { Statement } from '../../course/source/statement.ts';
 import { readStatements, writeStatements } from '../../course/source/statements.ts';
-import { isPartOf } from '../functions/two-versions.ts';
+import { isPartOf } from '../functions/explaining/two-versions.ts';
 import type { Blame } from '../outcome.ts';
 import type { Setup } from '../pool/jobs.ts';
 import type { Swap } from '../pool/platform.ts';

@@ -5,7 +5,7 @@ import { solutionOf } from '../../course/derive/derive-tree.ts';
 import type { Named } from '../../course/derive/our-versions.ts';
 import { exerciseFile, languageOf } from '../../course/lessons/languages.ts';
 import type { CodePlace } from '../../stack/startup/own-code.ts';
-import { TwoVersions } from '../functions/two-versions.ts';
+import { TwoVersions } from '../functions/explaining/two-versions.ts';
 import type { Setup } from '../pool/jobs.ts';
 import type { Copies } from '../pool/platform.ts';
 import type { Code } from '../pool/prepare.ts';

@@ -14,7 +14,7 @@ import { findClaims } from '../../../src/grade/judging/guided.ts';
 import { GradeInconclusive, idsWith, Judge } from '../../../src/grade/judging/judge.ts';
 import { judgePhase } from '../../../src/grade/sandboxes/phase.ts';
 import { toProgram } from '../../../src/grade/uploads/copy.ts';
-import { TwoVersions } from '../../../src/verify/functions/two-versions.ts';
+import { TwoVersions } from '../../../src/verify/functions/explaining/two-versions.ts';
 import { functionRange } from '../../../src/web/editor/function-range.ts';
 import { STYLES } from '../../support/restyle.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';

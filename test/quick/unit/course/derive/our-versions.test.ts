@@ -12,9 +12,9 @@ import { LANGUAGES } from '../../../../../src/course/lessons/languages.ts';
 import { availableSessions } from '../../../../../src/course/lessons/sessions.ts';
 import { writeTree } from '../../../../../src/machine/files/files.ts';
 import { findPython } from '../../../../../src/machine/python.ts';
-import { findCulprit } from '../../../../../src/verify/functions/culprit.ts';
+import { findCulprit } from '../../../../../src/verify/functions/explaining/culprit.ts';
+import { TwoVersions } from '../../../../../src/verify/functions/explaining/two-versions.ts';
 import { loadFunctions } from '../../../../../src/verify/functions/load-functions.ts';
-import { TwoVersions } from '../../../../../src/verify/functions/two-versions.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
 const { path: python } = await findPython();

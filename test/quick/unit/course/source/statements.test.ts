@@ -5,8 +5,8 @@ import type { Language } from '../../../../../src/course/lessons/languages.ts';
 import { LANGUAGES } from '../../../../../src/course/lessons/languages.ts';
 import { availableSessions } from '../../../../../src/course/lessons/sessions.ts';
 import { readStatements, writeStatements } from '../../../../../src/course/source/statements.ts';
+import { TwoVersions } from '../../../../../src/verify/functions/explaining/two-versions.ts';
 import { loadFunctions } from '../../../../../src/verify/functions/load-functions.ts';
-import { TwoVersions } from '../../../../../src/verify/functions/two-versions.ts';
 import { reformatted, withNoise } from '../../../../support/restyle.ts';
 
 const keysOf = (source: string, language: Language) =>

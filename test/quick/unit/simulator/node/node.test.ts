@@ -10,8 +10,8 @@ import { HARMLESS_MODULES } from '../../../../../src/simulator/node/boundary.ts'
 import { whyNodeCannotLoad } from '../../../../../src/simulator/node/load-test.ts';
 import { buildLibrary } from '../../../../../src/simulator/node/program.ts';
 import { PARAMETERS } from '../../../../../src/simulator/world/program-process.ts';
+import { TypeScriptLibrary } from '../../../../../src/verify/functions/calling/typescript-library.ts';
 import { NotCallable } from '../../../../../src/verify/functions/test-case.ts';
-import { TypeScriptLibrary } from '../../../../../src/verify/functions/typescript-library.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
 const require = createRequire(import.meta.url);

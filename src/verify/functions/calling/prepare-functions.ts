@@ -1,10 +1,10 @@
-import { solutionOf } from '../../course/derive/derive-tree.ts';
-import { fileOfImport, importsAtTop } from '../../course/derive/imports.ts';
-import type { Sources } from '../../course/derive/our-versions.ts';
-import { packagePath } from '../../machine/package-root.ts';
-import type { Program } from '../../simulator/node/program.ts';
-import type { FunctionPrograms, Setup } from '../pool/jobs.ts';
-import type { Platform, ThreadPlatform, Tools } from '../pool/platform.ts';
+import { solutionOf } from '../../../course/derive/derive-tree.ts';
+import { fileOfImport, importsAtTop } from '../../../course/derive/imports.ts';
+import type { Sources } from '../../../course/derive/our-versions.ts';
+import { packagePath } from '../../../machine/package-root.ts';
+import type { Program } from '../../../simulator/node/program.ts';
+import type { FunctionPrograms, Setup } from '../../pool/jobs.ts';
+import type { Platform, ThreadPlatform, Tools } from '../../pool/platform.ts';
 
 /** Solutions by session. They can be reused, because they never change. */
 const references = new Map<number, Promise<Reference>>();

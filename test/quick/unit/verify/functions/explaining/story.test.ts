@@ -1,8 +1,9 @@
 import { Chalk } from 'chalk';
 import { expect, test } from 'vitest';
-import { wrongFunction } from '../../../../../src/cli/verify/wrong-function.ts';
-import type { Violation } from '../../../../../src/verify/functions/function-check.ts';
-import { accountOf, type CallContext, titleOf } from '../../../../../src/verify/functions/story.ts';
+import { wrongFunction } from '../../../../../../src/cli/verify/wrong-function.ts';
+import { accountOf } from '../../../../../../src/verify/functions/explaining/account.ts';
+import { type CallContext, titleOf } from '../../../../../../src/verify/functions/explaining/call-text.ts';
+import type { Violation } from '../../../../../../src/verify/functions/function-check.ts';
 import {
   type Call,
   type CallResults,
@@ -13,8 +14,8 @@ import {
   type Step,
   systemError,
   type TestCase,
-} from '../../../../../src/verify/functions/test-case.ts';
-import { WRONG_FUNCTION } from '../../../../support/outcomes.ts';
+} from '../../../../../../src/verify/functions/test-case.ts';
+import { WRONG_FUNCTION } from '../../../../../support/outcomes.ts';
 
 const send = (...args: unknown[]) => ({ of: 'messaging/retry', name: 'sendIt', args });
 

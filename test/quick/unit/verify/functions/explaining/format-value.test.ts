@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { EPOCH } from '../../../../../src/simulator/index.ts';
-import { formatValue } from '../../../../../src/verify/functions/format-value.ts';
-import type { PythonTypes } from '../../../../../src/verify/functions/test-case.ts';
+import { EPOCH } from '../../../../../../src/simulator/index.ts';
+import { formatValue } from '../../../../../../src/verify/functions/explaining/format-value.ts';
+import type { PythonTypes } from '../../../../../../src/verify/functions/test-case.ts';
 
 const [typescript, python] = [{ language: 'typescript' }, { language: 'python' }] as const;
 

@@ -1,4 +1,4 @@
-import type { Named, Sources } from '../../course/derive/our-versions.ts';
+import type { Named, Sources } from '../../../course/derive/our-versions.ts';
 import type { TwoVersions } from './two-versions.ts';
 
 /**

@@ -1,27 +1,26 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
-import { solutionOf } from '../../course/derive/derive-tree.ts';
-import { nameIn, type Sources } from '../../course/derive/our-versions.ts';
-import { exerciseFile } from '../../course/lessons/languages.ts';
-import { rethrowIfBug } from '../../machine/bugs.ts';
-import { lessonsPath } from '../../machine/package-root.ts';
-import type { Blame } from '../outcome.ts';
-import type { Setup } from '../pool/jobs.ts';
-import { INPUTS } from '../pool/jobs.ts';
-import type { Swap } from '../pool/platform.ts';
-import { blameProvidedCode, hasChangedProvidedCode } from '../report/blame.ts';
-import { helpWith } from '../report/help.ts';
+import { solutionOf } from '../../../course/derive/derive-tree.ts';
+import { nameIn, type Sources } from '../../../course/derive/our-versions.ts';
+import { exerciseFile } from '../../../course/lessons/languages.ts';
+import { rethrowIfBug } from '../../../machine/bugs.ts';
+import { lessonsPath } from '../../../machine/package-root.ts';
+import type { Blame } from '../../outcome.ts';
+import { INPUTS, type Setup } from '../../pool/jobs.ts';
+import type { Swap } from '../../pool/platform.ts';
+import { blameProvidedCode, hasChangedProvidedCode } from '../../report/blame.ts';
+import { helpWith } from '../../report/help.ts';
+import { ignoreIfNotCallable, type Judging } from '../comparing/search.ts';
+import type { FunctionCheck } from '../function-check.ts';
+import { lookUpHint, parseHints } from '../hints.ts';
+import type { Library } from '../test-case.ts';
 import { findCommonMistake } from './common-mistakes.ts';
-import { isResolved } from './compare.ts';
+import { type Counterexample, findCounterexample } from './counterexample.ts';
 import { findCulprit } from './culprit.ts';
-import type { Explained } from './explain-counterexample.ts';
-import { explainCounterexample } from './explain-counterexample.ts';
-import type { FunctionCheck } from './function-check.ts';
-import { lookUpHint, parseHints } from './hints.ts';
-import { type Counterexample, ignoreIfNotCallable, type Judging, judgeFunction } from './judge-function.ts';
+import { isResolved } from './describe-symptom.ts';
+import { type Explained, explainCounterexample } from './explain-counterexample.ts';
 import { findProvidedCrash, type ProvidedCrash } from './provided-crash.ts';
-import type { Library } from './test-case.ts';
 import { isPartOf, TwoVersions } from './two-versions.ts';
 
 export interface Diagnosing extends Judging {
@@ -72,7 +71,7 @@ async function ownFailure(
   check: FunctionCheck,
   inquiry: DiagnosisContext,
 ): Promise<Counterexample | undefined> {
-  const found = await judgeFunction(check, { ...inquiry, inputs: INPUTS, half: undefined })
+  const found = await findCounterexample(check, { ...inquiry, inputs: INPUTS, half: undefined })
     .catch(ignoreIfNotCallable)
     .finally(() => inquiry.library.reset());
   return found && !found.unwritten && !found.outcome.leftover ? found : undefined;
@@ -254,7 +253,7 @@ async function judgeChanged(
   try {
     library = await libraryWith(changed);
     const judging = { library, reference, language, seed, allowsBreakpoints, inputs };
-    const found = await judgeFunction(check, judging);
+    const found = await findCounterexample(check, judging);
     if (!found) return 'pass';
     return found.unwritten ? undefined : found;
   } catch (error) {

@@ -1,12 +1,12 @@
-import type { Sources } from '../../course/derive/our-versions.ts';
+import type { Sources } from '../../../course/derive/our-versions.ts';
 import {
   type Callable,
   type Caller,
   type LeavingDetails,
   LeftSimulation,
   type Place,
-} from '../../simulator/index.ts';
-import { type CallResults, type Library, NotCallable, type TestCase } from './test-case.ts';
+} from '../../../simulator/index.ts';
+import { type CallResults, type Library, NotCallable, type TestCase } from '../test-case.ts';
 
 interface Response {
   outcomes: CallResults[];

@@ -1,16 +1,17 @@
 /** Follows a crash in provided code back to the learner's line that called it. */
-import { findDefinition, type Sources } from '../../course/derive/our-versions.ts';
-import { exerciseFile } from '../../course/lessons/languages.ts';
-import type { Statement } from '../../course/source/statement.ts';
-import { rethrowIfBug } from '../../machine/bugs.ts';
-import type { Place } from '../../simulator/index.ts';
-import type { Fact } from '../outcome.ts';
-import { findDifference } from './compare.ts';
+import { findDefinition, type Sources } from '../../../course/derive/our-versions.ts';
+import { exerciseFile } from '../../../course/lessons/languages.ts';
+import type { Statement } from '../../../course/source/statement.ts';
+import { rethrowIfBug } from '../../../machine/bugs.ts';
+import type { Place } from '../../../simulator/index.ts';
+import type { Fact } from '../../outcome.ts';
+import { findDifference } from '../comparing/difference.ts';
+import { formatName } from '../names.ts';
+import { type Frame, given, type Library, plain } from '../test-case.ts';
+import { thrownAtRow } from './account.ts';
+import { parameterName } from './call-text.ts';
+import type { Counterexample } from './counterexample.ts';
 import { formatBriefly, formatValue } from './format-value.ts';
-import type { Counterexample } from './judge-function.ts';
-import { formatName } from './names.ts';
-import { parameterName, thrownAtRow } from './story.ts';
-import { type Frame, given, type Library, plain } from './test-case.ts';
 import { isPartOf, type TwoVersions } from './two-versions.ts';
 
 /**

@@ -1,9 +1,14 @@
-import type { Definition, Named, Sources, Swapped } from '../../course/derive/our-versions.ts';
-import { findDefinition, findFunction, nameIn, withOurVersions } from '../../course/derive/our-versions.ts';
-import type { Language } from '../../course/lessons/languages.ts';
-import { exerciseFile } from '../../course/lessons/languages.ts';
-import type { Statement } from '../../course/source/statement.ts';
-import { readStatements } from '../../course/source/statements.ts';
+import type { Definition, Named, Sources, Swapped } from '../../../course/derive/our-versions.ts';
+import {
+  findDefinition,
+  findFunction,
+  nameIn,
+  withOurVersions,
+} from '../../../course/derive/our-versions.ts';
+import type { Language } from '../../../course/lessons/languages.ts';
+import { exerciseFile } from '../../../course/lessons/languages.ts';
+import type { Statement } from '../../../course/source/statement.ts';
+import { readStatements } from '../../../course/source/statements.ts';
 
 /** The learner's code and ours in one language, and the session's functions. Each file is parsed when it's first needed. */
 export class TwoVersions {

@@ -1,8 +1,8 @@
-import type { Language } from '../../course/lessons/languages.ts';
-import { EPOCH } from '../../simulator/index.ts';
-import { formatMs } from '../report/wording.ts';
-import { formatName } from './names.ts';
-import { isSpecial, mapFields, type PythonTypes, type Special } from './test-case.ts';
+import type { Language } from '../../../course/lessons/languages.ts';
+import { EPOCH } from '../../../simulator/index.ts';
+import { formatMs } from '../../report/wording.ts';
+import { formatName } from '../names.ts';
+import { isSpecial, mapFields, type PythonTypes, type Special } from '../test-case.ts';
 
 const PYTHON_WORDS: Record<string, string> = {
   null: 'None',
@@ -32,6 +32,9 @@ const COMBINING = /[\u0300-\u036f]/g;
 /** How many characters of a string are shown, and how many items of a list or a map. */
 const MAX_CHARACTERS = 48;
 const MAX_ITEMS = 20;
+
+/** Of a longer list or map, this many items are shown, beginning with the one before the first difference. */
+const EXCERPT_ITEMS = 3;
 
 /** A longer string is shortened to two or three excerpts of this many characters. */
 const PIECE = 10;
@@ -186,7 +189,7 @@ function termsOf(items: any[]): string | undefined {
 function around<T>(items: readonly T[], at: number, format: (item: T, index: number) => string): string[] {
   if (items.length <= MAX_ITEMS) return items.map(format);
   const start = Math.max(0, at - 1);
-  const shown = items.slice(start, start + 3).map((item, n) => format(item, start + n));
+  const shown = items.slice(start, start + EXCERPT_ITEMS).map((item, n) => format(item, start + n));
   const more = (count: number) => (count > 0 ? [`... ${count} more`] : []);
   return [...more(start), ...shown, ...more(items.length - start - shown.length)];
 }
@@ -210,7 +213,7 @@ function formatNumber(value: number): string {
   const since = value - EPOCH;
   if (Math.abs(since) < NEAR_START_MS) return `start${since < 0 ? '' : '+'}${formatMs(since)}`;
   if (Object.is(value, -0)) return '-0';
-  // A time in seconds can be tiny, and must not look like 0.
+  // Two decimals are enough, except that a time in seconds can be tiny, and must not look like 0.
   return String(Math.abs(value) < 1 ? Number(value.toPrecision(3)) : Math.round(value * 100) / 100);
 }
 

@@ -1,13 +1,13 @@
 import { join } from 'node:path';
-import type { Language } from '../../course/lessons/languages.ts';
-import { exerciseFile } from '../../course/lessons/languages.ts';
-import type { Hints } from '../check.ts';
-import type { WrongFunction } from '../outcome.ts';
-import type { JobResult, Setup } from '../pool/jobs.ts';
-import { helpWith } from '../report/help.ts';
-import type { FunctionCheck } from './function-check.ts';
-import { lookUpHint } from './hints.ts';
-import type { Counterexample } from './judge-function.ts';
+import type { Language } from '../../../course/lessons/languages.ts';
+import { exerciseFile } from '../../../course/lessons/languages.ts';
+import type { Hints } from '../../check.ts';
+import type { WrongFunction } from '../../outcome.ts';
+import type { JobResult, Setup } from '../../pool/jobs.ts';
+import { helpWith } from '../../report/help.ts';
+import type { FunctionCheck } from '../function-check.ts';
+import { lookUpHint } from '../hints.ts';
+import type { Counterexample } from './counterexample.ts';
 
 const LEFTOVER: Hints = [
   'Remove it. To stop there, run dsc verify --debug.',
@@ -29,13 +29,13 @@ export function explainCounterexample(
   language: Language,
   { code }: Setup,
 ): Explained {
-  const { title, expected, seen, hint, testCase, account, place, unwritten } = found;
+  const { title, expected, seen, hint, testCase, account, place } = found;
   const where = place ? `${place.file}:${place.line}` : exerciseFile(file, language);
   const outcome: WrongFunction = {
     kind: 'wrong-function',
     title: title ?? `${id} doesn't work yet`,
-    expected: unwritten ? `${id} is written` : expected,
-    seen: unwritten ? `throws "not implemented: ${unwritten}"` : seen,
+    expected,
+    seen,
     account,
     blame: { place: join(code[language], where) },
   };

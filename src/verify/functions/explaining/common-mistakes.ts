@@ -2,14 +2,14 @@
  * Recognizes general programming mistakes, such as a missing `await`, that aren't specific to a lesson. Their hints are
  * in `lessons/shared/common-mistakes.md`.
  */
-import type { Named } from '../../course/derive/our-versions.ts';
-import { exerciseFile, languageOfFile } from '../../course/lessons/languages.ts';
-import type { Statement } from '../../course/source/statement.ts';
-import { readStatements } from '../../course/source/statements.ts';
-import type { Finding } from './compare.ts';
-import type { Hint } from './function-check.ts';
-import { sameName } from './names.ts';
-import type { CallResults, TestCase } from './test-case.ts';
+import type { Named } from '../../../course/derive/our-versions.ts';
+import { exerciseFile, languageOfFile } from '../../../course/lessons/languages.ts';
+import type { Statement } from '../../../course/source/statement.ts';
+import { readStatements } from '../../../course/source/statements.ts';
+import type { Hint } from '../function-check.ts';
+import { sameName } from '../names.ts';
+import type { CallResults, TestCase } from '../test-case.ts';
+import type { Finding } from './describe-symptom.ts';
 import { isPartOf, type TwoVersions } from './two-versions.ts';
 
 export interface CommonMistake {

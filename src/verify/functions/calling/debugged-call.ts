@@ -7,9 +7,9 @@ import inspector from 'node:inspector';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { deserialize } from 'node:v8';
-import { PARAMETERS, replaceBuiltIns, standStill, stopClockForFiles } from '../../simulator/index.ts';
+import { PARAMETERS, replaceBuiltIns, standStill, stopClockForFiles } from '../../../simulator/index.ts';
+import type { TestCase } from '../test-case.ts';
 import { debugInTerminal, type Stop } from './terminal-debugger.ts';
-import type { TestCase } from './test-case.ts';
 import { TypeScriptLibrary } from './typescript-library.ts';
 
 export interface DebuggedCall {

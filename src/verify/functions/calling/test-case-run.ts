@@ -1,0 +1,221 @@
+import { currentPlaces, type NodeProcess, placesOfError } from '../../../simulator/index.ts';
+import {
+  type Answer,
+  type Call,
+  type CallResults,
+  type Ended,
+  type FakeCall,
+  NotCallable,
+  type SpecialOf,
+  type Step,
+  type TestCase,
+} from '../test-case.ts';
+import { answersOf } from './answers.ts';
+import { Inputs, type Load } from './inputs.ts';
+
+/** A call that hasn't ended after this much virtual time never will, ms. */
+export const FOREVER_MS = 30_000;
+
+/**
+ * In a pause between calls that's longer than this, in ms, the clock jumps ahead in `LEAPS` steps. Otherwise, a
+ * periodic timer would fire millions of times.
+ */
+const LONG_PAUSE_MS = 3_600_000;
+const LEAPS = 10;
+
+/** How long the code runs after a leap and after the last call, ms, so that timers that are due can fire. */
+const CATCH_UP_MS = 1;
+
+/** When the wall clock is set back by `TestCase.setBackMs`, ms. By then, the first calls have begun. */
+const SET_BACK_AT_MS = 1;
+
+/** Makes a test case's calls in a simulated process, and records what happens. */
+export class TestCaseRun {
+  readonly #results: CallResults & { steps: Step[]; read: string[] } = {
+    calls: [],
+    fakes: [],
+    steps: [],
+    read: [],
+  };
+  readonly #testCase: TestCase;
+  readonly #process: NodeProcess;
+  readonly #inputs: Inputs;
+  readonly #thrownByFakes = new Set<unknown>();
+  #callsBegun = 0;
+  #linesNoted = 0;
+
+  constructor(testCase: TestCase, load: Load, process: NodeProcess) {
+    this.#testCase = testCase;
+    this.#process = process;
+    this.#inputs = new Inputs(testCase, this.#results, load, (fake) => this.#makeFake(fake));
+  }
+
+  /** Never settles if a call waits forever. @throws NotCallable */
+  async makeCalls(): Promise<void> {
+    const { calls, watched, setBackMs = 0 } = this.#testCase;
+    this.#process.onTimer = watched ? this.#noteTimer : undefined;
+    this.#process.setBackMs = 0;
+    this.#process.after(SET_BACK_AT_MS, () => {
+      this.#process.setBackMs = setBackMs;
+    });
+    this.#inputs.createGiven();
+    this.#results.calls = calls.map(() => ({ args: [] }));
+    const running: Promise<void>[] = [];
+    for (const [index, call] of calls.entries()) {
+      if (call.at === undefined) {
+        if (running.length > 0) await Promise.all(running.splice(0));
+        await this.#call(call, index);
+      } else {
+        if (call.at > this.#now) await this.#passUntil(call.at);
+        running.push(this.#call(call, index));
+      }
+    }
+    await Promise.all(running);
+    await this.#pass(CATCH_UP_MS);
+  }
+
+  /** Call it once the calls have ended, or have had enough time. */
+  finish(): CallResults {
+    this.#notePrints();
+    if (!this.#process.isAlive) this.#noteUncaughtError();
+    return this.#results;
+  }
+
+  async #call({ of, name, args }: Call, index: number): Promise<void> {
+    this.#callsBegun = index + 1;
+    const ended = this.#results.calls[index]!;
+    const target = this.#inputs.find(of);
+    if (!(name in target)) throw new NotCallable(`${of} has no ${name}`);
+    const made = args.map((arg) => this.#inputs.make(arg));
+    if (this.#testCase.watched) ended.parameters = parametersOf(target[name]);
+    this.#note('begin', index);
+    try {
+      const returned = await (typeof target[name] === 'function' ? target[name](...made) : target[name]);
+      ended.returned =
+        returned instanceof Error ? 'an error that was never thrown' : this.#inputs.plain(returned);
+    } catch (error) {
+      this.#noteError(error, ended);
+    }
+    this.#note('end', index);
+    ended.at = this.#now;
+    ended.args = made.map((arg) => this.#inputs.plain(arg));
+  }
+
+  #makeFake({ name, serial, answers }: SpecialOf<'fake'>): (...args: unknown[]) => unknown {
+    const chooseAnswer = answersOf(answers);
+    return (...made) => {
+      const args = made.map((arg) => this.#inputs.plain(arg));
+      const call: FakeCall = { name, serial, at: this.#now, args, begun: this.#callsBegun };
+      this.#note('fake', this.#results.fakes.length);
+      this.#results.fakes.push(call);
+      const answer = chooseAnswer(args, this.#now);
+      if (!answer) return undefined;
+      call.answer = answers.indexOf(answer);
+      if (answer.after === undefined) return this.#give(answer);
+      const ms = answer.after === 'timeout' ? Number(made.at(-1)) : answer.after;
+      return this.#pass(ms).then(() => this.#give(answer));
+    };
+  }
+
+  #give({ does, returns, throws }: Answer): unknown {
+    if (does) this.#inputs.find(does.of)[does.name](...this.#inputs.make(does.args));
+    if (!throws) return this.#inputs.make(returns);
+    const error = this.#inputs.make(throws);
+    this.#thrownByFakes.add(error);
+    throw error;
+  }
+
+  get #now(): number {
+    return this.#process.scheduler.now;
+  }
+
+  #pass(ms: number): Promise<void> {
+    return new Promise((resolve) => this.#process.after(ms, resolve));
+  }
+
+  async #passUntil(at: number): Promise<void> {
+    if (at - this.#now > LONG_PAUSE_MS) {
+      await this.#pass(FOREVER_MS);
+      // A leap would delay the timers of a call that's still running.
+      if (!this.#firstRunningCall()) await this.#leapToward(at);
+    }
+    await this.#pass(at - this.#now);
+  }
+
+  async #leapToward(at: number): Promise<void> {
+    // Each leap is followed by time to catch up, and the last one also by the rest of the pause.
+    const margin = 2 * CATCH_UP_MS;
+    for (let left = LEAPS; left > 0; left--) {
+      this.#process.scheduler.now += (at - this.#now) / left - margin;
+      await this.#pass(CATCH_UP_MS);
+    }
+  }
+
+  #firstRunningCall(): Ended | undefined {
+    return this.#results.calls.slice(0, this.#callsBegun).find(({ at }) => at === undefined);
+  }
+
+  #note(kind: 'begin' | 'end' | 'fake', index: number): void {
+    this.#notePrints();
+    this.#results.steps.push([kind, index, this.#now]);
+  }
+
+  /** Adds the lines that were printed since the last step. */
+  #notePrints(): void {
+    const { output, printedAt } = this.#process;
+    for (const line of output.slice(this.#linesNoted)) {
+      this.#results.steps.push(['print', line, printedAt[this.#linesNoted]!]);
+      this.#linesNoted += 1;
+    }
+  }
+
+  readonly #noteTimer: NodeProcess['onTimer'] = (name, asked, ms) => {
+    const [place] = currentPlaces();
+    // WebKit doesn't say where a call comes from, but no provided code sleeps in a test case.
+    const isOwn = place ? place.file === `${this.#testCase.watched}.ts` : name === 'sleep';
+    if (!isOwn) return;
+    const delay = typeof asked === 'number' ? asked : null;
+    const args = name === 'sleep' ? [delay] : [null, delay];
+    this.#notePrints();
+    this.#results.steps.push(['timer', { name, args, ms }, this.#now]);
+  };
+
+  #noteError(error: unknown, ended: Ended): void {
+    ended.threw = this.#describe(error);
+    const isFromFake = this.#thrownByFakes.has(error);
+    const isBuiltIn = (error as Error)?.constructor === Reflect.get(globalThis, ended.threw.error);
+    ended.crashed = isBuiltIn && !isFromFake;
+    // Mapping a stack to the learner's files is slow, and our own solution throws many errors on purpose.
+    const needsFrames = ended.crashed || this.#testCase.watched;
+    if (needsFrames && !isFromFake) ended.frames = placesOfError(error);
+  }
+
+  #describe(error: unknown): NonNullable<Ended['threw']> {
+    if (!(error instanceof Error)) return { error: "something that isn't an Error", message: String(error) };
+    const { name: _, ...fields } = this.#inputs.plain({ ...error }) as Record<string, unknown>;
+    return { ...fields, error: error.constructor.name, message: error.message };
+  }
+
+  /** Reads the error that ended the process from its output, and makes it the result of the first call still running. */
+  #noteUncaughtError(): void {
+    const { output } = this.#process;
+    const start = output.findLastIndex((line) => /^\w*Error\b/.test(line));
+    const running = this.#firstRunningCall();
+    if (start < 0 || !running) return;
+    const frames = placesOfError({ stack: output.slice(start).join('\n') });
+    if (frames.length === 0) return;
+    const [error, ...message] = output[start]!.split(': ');
+    const threw = { error: `an uncaught ${error}`, message: message.join(': ') };
+    const [, , at] = this.#results.steps.at(-1)!;
+    Object.assign(running, { threw, frames, crashed: true, at });
+  }
+}
+
+/** The names in a function's list of parameters. One that's destructured has an empty name. */
+function parametersOf(callable: unknown): string[] {
+  const source = typeof callable === 'function' ? String(callable) : '';
+  const list = /\(([^)]*)\)/.exec(source)?.[1] ?? '';
+  const withoutPatterns = list.replace(/\{[^}]*\}|\[[^\]]*\]/g, '');
+  // Digits are left out, because the bundler adds a number to a name that another module uses, too.
+  return withoutPatterns.split(',').map((each) => /^[a-z_]+/i.exec(each.trim())?.[0] ?? '');
+}

@@ -1,0 +1,150 @@
+import {
+  type CompiledProgram,
+  compile,
+  drive,
+  NodeProcess,
+  type Place,
+  type Program,
+  World,
+} from '../../../simulator/index.ts';
+import { seededRandom } from '../../../stack/proxy/random.ts';
+import { type CallResults, type Library, NotCallable, type TestCase } from '../test-case.ts';
+import type { Load } from './inputs.ts';
+import { FOREVER_MS, TestCaseRun } from './test-case-run.ts';
+
+/** What every node finds in its environment. Code often uses it to label what it prints, or to name a debug file. */
+const ENVIRONMENT = { NODE_ID: 'node1', HOST: 'node1', PORT: '8080', DATA_DIR: '/data/node1' };
+
+const SEED = 1;
+
+/** Test cases that never end, by their number, with the place where they hung in an earlier try. */
+export type Hanging = ReadonlyMap<number, Place | undefined>;
+
+/** Its first element is the number of the test case that began last, so that another thread can see which one hangs. */
+type Counter = Int32Array<ArrayBufferLike>;
+
+/** The TypeScript functions in a folder. They run in a simulated world, where waiting takes no time. */
+export class TypeScriptLibrary implements Library {
+  readonly #program: CompiledProgram;
+  readonly #counter: Counter;
+  readonly #hanging: Hanging;
+  #process: LibraryProcess | undefined;
+
+  constructor(
+    program: Program | CompiledProgram,
+    counter: Counter = new Int32Array(1),
+    hanging: Hanging = new Map(),
+  ) {
+    this.#program = typeof program === 'function' ? program : compile(program);
+    this.#counter = counter;
+    this.#hanging = hanging;
+  }
+
+  async perform(testCases: readonly TestCase[]): Promise<CallResults[]> {
+    const firstNumber = Atomics.load(this.#counter, 0) + 1;
+    const hangs = testCases.findIndex((_, index) => this.#hanging.has(firstNumber + index));
+    if (hangs < 0) return this.#performAll(testCases);
+    const before = await this.#performAll(testCases.slice(0, hangs));
+    const endless = this.#hanging.get(firstNumber + hangs) ?? true;
+    return [...before, { calls: [{ endless, args: [] }], fakes: [] }];
+  }
+
+  reset(): void {
+    this.#process = undefined;
+  }
+
+  async #performAll(testCases: readonly TestCase[]): Promise<CallResults[]> {
+    const results: CallResults[] = [];
+    while (results.length < testCases.length) {
+      // An uncaught error ends the process, so the next test case needs a new one.
+      if (!this.#process?.isAlive) this.#process = await LibraryProcess.start(this.#program);
+      const remaining = testCases.slice(results.length);
+      results.push(...(await this.#process.perform(remaining, this.#counter)));
+    }
+    return results;
+  }
+}
+
+/** A simulated process that has loaded the functions, with its own virtual clock and scheduler. */
+class LibraryProcess {
+  readonly #world = new World(SEED);
+  readonly #process: NodeProcess;
+  #require: Load = () => ({});
+  /** The modules used so far. Requiring one again would copy all its exports. */
+  readonly #modules = new Map<string, ReturnType<Load>>();
+  #random: () => number = Math.random;
+
+  private constructor(program: CompiledProgram) {
+    this.#world.randomFor = () => () => this.#random();
+    this.#process = new NodeProcess(this.#world, 'node1', program, []);
+  }
+
+  /** @throws NotCallable if loading never ends */
+  static async start(program: CompiledProgram): Promise<LibraryProcess> {
+    const started = new LibraryProcess(program);
+    const loading = started.#runWithin(FOREVER_MS, () => started.#process.load([], ENVIRONMENT));
+    const require = await drive(started.#world, loading);
+    if (!require) throw new NotCallable('a top-level await never ends');
+    started.#require = require as Load;
+    return started;
+  }
+
+  get isAlive(): boolean {
+    return this.#process.isAlive;
+  }
+
+  /** Carries out test cases until the process ends. */
+  async perform(testCases: readonly TestCase[], counter: Counter): Promise<CallResults[]> {
+    const results: CallResults[] = [];
+    const performEach = async () => {
+      for (const testCase of testCases) {
+        Atomics.add(counter, 0, 1);
+        results.push(await this.#performOne(testCase));
+        if (!this.isAlive) return;
+      }
+    };
+    await drive(this.#world, performEach());
+    return results;
+  }
+
+  async #performOne(testCase: TestCase): Promise<CallResults> {
+    this.#startOver(testCase);
+    const run = new TestCaseRun(testCase, (file) => this.#load(file), this.#process);
+    const lastBeginsAt = testCase.calls.findLast(({ at }) => at !== undefined)?.at ?? 0;
+    await this.#runWithin(lastBeginsAt + FOREVER_MS, () => run.makeCalls());
+    return run.finish();
+  }
+
+  /** Each test case begins at the same virtual time, and gets the same random numbers. */
+  #startOver({ chance }: TestCase): void {
+    const { scheduler } = this.#world;
+    // Drop the events that earlier test cases left behind.
+    while (scheduler.next());
+    scheduler.running = undefined;
+    scheduler.now = 0;
+    this.#process.busyUntil = 0;
+    this.#process.output.length = 0;
+    this.#process.printedAt.length = 0;
+    const seeded = seededRandom(SEED);
+    this.#random = () => chance ?? seeded();
+  }
+
+  /** Starts some work in the process. @returns undefined if it isn't done after this many ms of virtual time */
+  #runWithin<T>(ms: number, work: () => Promise<T>): Promise<T | undefined> {
+    return new Promise((resolve, reject) => {
+      this.#process.after(0, () => work().then(resolve, reject));
+      this.#world.scheduler.after(ms, undefined, () => resolve(undefined));
+    });
+  }
+
+  /** @throws NotCallable */
+  #load(file: string): ReturnType<Load> {
+    try {
+      const module = this.#modules.get(file) ?? this.#require(file);
+      this.#modules.set(file, module);
+      return module;
+    } catch (error) {
+      throw new NotCallable(`${file} can't be loaded (${(error as Error).message})`);
+    }
+  }
+}

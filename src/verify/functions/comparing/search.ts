@@ -1,0 +1,211 @@
+/** Searches for an input on which a function fails, and shrinks it, as in property-based testing. */
+import * as fc from 'fast-check';
+import type { Language } from '../../../course/lessons/languages.ts';
+import { LeftSimulation } from '../../../simulator/index.ts';
+import type { Half } from '../../pool/jobs.ts';
+import type { FunctionDescription } from '../function-check.ts';
+import { type Library, NotCallable, type TestCase } from '../test-case.ts';
+import { type Comparison, findSymptom, isUnfinished, type Symptom } from './symptom.ts';
+
+/**
+ * How many inputs are tried at once. Most mistakes show in the first few. With many more, both languages spend a
+ * quarter of their time managing memory.
+ */
+const AT_ONCE = 25;
+
+/** While shrinking, one of the first few inputs often fails. So batches begin with this many, and then double. */
+const FIRST_SMALLER = 4;
+
+/** The first half's share of the inputs if there's a largest one, which comes last and takes as long as half the rest. */
+const SHARE_BEFORE_LARGEST = 0.75;
+
+/**
+ * The budget for shrinking a failing input, in steps of test cases. A time limit would be simpler, but then the same
+ * seed would give a different example on a busy machine.
+ */
+const SHRINK_STEPS = 40_000;
+
+/** Setting up a test case and starting a process also count toward that limit, as this many steps each. */
+const STEPS_PER_TEST_CASE = 8;
+const STEPS_PER_PROCESS = 300;
+
+export interface Judging {
+  library: Library;
+  /** The same functions in the course's own solution. */
+  reference: Library;
+  language: Language;
+  seed: number;
+  inputs: number;
+  /** Which half of the work to do. Default: both. */
+  half?: Half | undefined;
+  /** Whether to ignore a leftover `breakpoint()`, rather than report it. */
+  allowsBreakpoints?: boolean | undefined;
+}
+
+/** A test case, with what's needed to make it smaller. */
+type Input = fc.Value<TestCase>;
+
+export interface FailingInput {
+  input: Input;
+  comparison: Comparison;
+  symptom: Symptom;
+}
+
+/** How much of `SHRINK_STEPS` is used up. */
+interface Budget {
+  steps: number;
+}
+
+/**
+ * Calls a function with generated inputs until one of them fails, and then looks for a smaller one that does, too.
+ * @returns undefined if nothing is wrong
+ * @throws NotCallable if the function isn't where the course put it, or needs more than its test cases have
+ */
+export async function findFailingInput(
+  check: FunctionDescription,
+  judging: Judging,
+): Promise<FailingInput | undefined> {
+  for await (const inputs of generateInputs(check, judging)) {
+    const failing = await firstFailing(check, inputs, judging);
+    if (failing) return shrinkSafely(check, failing, judging);
+  }
+  return undefined;
+}
+
+/**
+ * For `catch`: ignores code that can't be called or simulated, and rethrows other errors. Use it once a violation has
+ * been found, when it no longer matters that other inputs can't be tried.
+ */
+export function ignoreIfNotCallable(error: unknown): undefined {
+  if (error instanceof NotCallable || error instanceof LeftSimulation) return undefined;
+  throw error;
+}
+
+/** Generates a few inputs at a time. Together, the two halves get the same ones as a single job would. */
+async function* generateInputs(
+  { testCases, largest }: FunctionDescription,
+  { seed, inputs, half }: Judging,
+): AsyncGenerator<Input[]> {
+  const middle = Math.ceil(largest ? inputs * SHARE_BEFORE_LARGEST : inputs / 2);
+  const start = half === 'second' ? middle : 0;
+  const end = half === 'first' ? middle : inputs;
+  for (let from = start; from < end; from += AT_ONCE) {
+    const numRuns = Math.min(AT_ONCE, end - from);
+    const batch = await fc.sample(new Shrinkable(testCases), { seed, path: String(from), numRuns });
+    const isLast = from + numRuns === inputs;
+    yield largest && isLast ? batch.with(-1, new fc.Value(largest, undefined)) : batch;
+  }
+}
+
+async function firstFailing(
+  check: FunctionDescription,
+  inputs: Input[],
+  { library, reference, language, allowsBreakpoints }: Judging,
+  budget: Budget = { steps: 0 },
+): Promise<FailingInput | undefined> {
+  const testCases = inputs.map(({ value }) => value);
+  const theirs = await library.perform(testCases);
+  const ours = await reference.perform(testCases.slice(0, theirs.length));
+  for (const { steps = [] } of theirs) budget.steps += STEPS_PER_TEST_CASE + steps.length;
+  for (const [index, seen] of theirs.entries()) {
+    if (allowsBreakpoints) delete seen.leftover;
+    const input = inputs[index]!;
+    const comparison = { check, testCase: input.value, expected: ours[index]!, seen, language };
+    const symptom = findSymptom(comparison);
+    if (symptom) return { input, comparison, symptom };
+  }
+  return undefined;
+}
+
+/**
+ * State that earlier test cases left in the learner's modules must not affect the example. That's rare, and new
+ * processes are slow. So this shrinks in one process, and starts over only if the result doesn't fail in a new one.
+ */
+async function shrinkSafely(
+  check: FunctionDescription,
+  first: FailingInput,
+  judging: Judging,
+): Promise<FailingInput> {
+  const smallest = await shrink(check, first, judging, 'same process');
+  if (isUnfinished(smallest.symptom)) return smallest;
+  restart(judging);
+  const confirmed = await firstFailing(check, [smallest.input], judging).catch(ignoreIfNotCallable);
+  return confirmed ?? shrink(check, first, judging, 'new processes');
+}
+
+async function shrink(
+  check: FunctionDescription,
+  first: FailingInput,
+  judging: Judging,
+  where: 'same process' | 'new processes',
+): Promise<FailingInput> {
+  const budget = { steps: 0 };
+  let smallest = first;
+  while (!isUnfinished(smallest.symptom)) {
+    if (where === 'new processes') {
+      restart(judging);
+      budget.steps += STEPS_PER_PROCESS;
+    }
+    const smaller = await firstSmaller(check, smallest.input, judging, budget).catch(ignoreIfNotCallable);
+    if (!smaller) break;
+    smallest = smaller;
+  }
+  return smallest;
+}
+
+function restart({ library, reference }: Judging): void {
+  library.reset();
+  reference.reset();
+}
+
+async function firstSmaller(
+  check: FunctionDescription,
+  input: Input,
+  judging: Judging,
+  budget: Budget,
+): Promise<FailingInput | undefined> {
+  const smaller = check.testCases.shrink(input.value_, input.context)[Symbol.iterator]();
+  for (let count = FIRST_SMALLER; budget.steps < SHRINK_STEPS; count = Math.min(AT_ONCE, 2 * count)) {
+    const inputs = take(count, smaller);
+    if (inputs.length === 0) break;
+    const failing = await firstFailing(check, inputs, judging, budget);
+    if (failing) return failing;
+  }
+  return undefined;
+}
+
+/** Unlike an iterator's own `take`, this leaves it open. */
+function take<T>(count: number, items: Iterator<T>): T[] {
+  const taken: T[] = [];
+  while (taken.length < count) {
+    const next = items.next();
+    if (next.done) break;
+    taken.push(next.value);
+  }
+  return taken;
+}
+
+/** Generates values together with what's needed to make them smaller. */
+class Shrinkable<T> extends fc.Arbitrary<fc.Value<T>> {
+  readonly #arbitrary: fc.Arbitrary<T>;
+
+  constructor(arbitrary: fc.Arbitrary<T>) {
+    super();
+    this.#arbitrary = arbitrary;
+  }
+
+  generate(
+    random: Parameters<fc.Arbitrary<T>['generate']>[0],
+    biasFactor: number | undefined,
+  ): fc.Value<fc.Value<T>> {
+    return new fc.Value(this.#arbitrary.generate(random, biasFactor), undefined);
+  }
+
+  canShrinkWithoutContext(_: unknown): _ is fc.Value<T> {
+    return false;
+  }
+
+  shrink(): IteratorObject<fc.Value<fc.Value<T>>> {
+    return [].values();
+  }
+}

@@ -1,0 +1,179 @@
+/** Decides whether a function did something wrong in a test case. `explaining/` puts that into words. */
+import type { Language } from '../../../course/lessons/languages.ts';
+import type { Place } from '../../../simulator/index.ts';
+import { stubsIn } from '../../report/not-implemented.ts';
+import { type FunctionDescription, firstViolation, type Hint, type Violation } from '../function-check.ts';
+import { sameName } from '../names.ts';
+import {
+  type CallResults,
+  type FakeCall,
+  mapFields,
+  NotCallable,
+  resultsOf,
+  type TestCase,
+} from '../test-case.ts';
+import { findDifference } from './difference.ts';
+
+/** What a function did in a test case, and what our solution does in the same one. */
+export interface Comparison {
+  check: FunctionDescription;
+  testCase: TestCase;
+  seen: CallResults;
+  expected: CallResults;
+  /** The learner's. */
+  language: Language;
+}
+
+/** The code didn't run to its end. Running it again, with a smaller input, would be slow or pointless. */
+export type Unfinished =
+  | { kind: 'leftover'; call: string; place: Place }
+  | { kind: 'unwritten'; exercise: string }
+  | { kind: 'endless'; place: Place | undefined };
+
+/** The code ran, and did something wrong. `about` is the index of a call, or a fake's call. */
+export type Misbehavior =
+  | { kind: 'crash'; about: number }
+  | { kind: 'never-awaited'; about: FakeCall }
+  | { kind: 'type'; about: number }
+  | { kind: 'rule'; violation: Violation & { rule: string } }
+  | Difference;
+
+export interface Difference {
+  kind: 'difference';
+  /** The values that were compared. */
+  views: [ours: unknown, theirs: unknown];
+  path: string[];
+  hint?: Hint | undefined;
+}
+
+export type Symptom = Unfinished | Misbehavior;
+
+export function isUnfinished(symptom: Symptom): symptom is Unfinished {
+  return symptom.kind === 'leftover' || symptom.kind === 'unwritten' || symptom.kind === 'endless';
+}
+
+/**
+ * @returns undefined if nothing is wrong
+ * @throws NotCallable if the result is wrong, but the code needed something that the test case doesn't have
+ */
+export function findSymptom(comparison: Comparison): Symptom | undefined {
+  const { check, seen } = comparison;
+  const unfinished = findUnfinished(seen);
+  if (unfinished) return unfinished;
+  const misbehavior = findMisbehavior(comparison);
+  if (!misbehavior) return undefined;
+  if (seen.lacking) throw new NotCallable(`it needs ${seen.lacking}, which only a running node has`);
+  // Code that runs on a timer has no caller to throw to, so it prints a stub's error instead.
+  const printed = (seen.steps ?? []).flatMap(([kind, line]) => (kind === 'print' ? line : []));
+  const exercise = stubsIn(printed)?.[0];
+  // Another exercise's stub must not hide a mistake in this one.
+  return exercise && exercise === check.exercise ? { kind: 'unwritten', exercise } : misbehavior;
+}
+
+function findUnfinished({ leftover, calls }: CallResults): Unfinished | undefined {
+  if (leftover) return { kind: 'leftover', ...leftover };
+  const exercise = stubsIn(calls.map(({ threw }) => threw?.message ?? ''))?.[0];
+  if (exercise) return { kind: 'unwritten', exercise };
+  const endless = calls.find((call) => call.endless)?.endless;
+  return endless && { kind: 'endless', place: endless === true ? undefined : endless };
+}
+
+function findMisbehavior(comparison: Comparison): Misbehavior | undefined {
+  const crash = findCrash(comparison);
+  if (crash) return crash;
+  const wrongResult = findWrongResult(comparison);
+  if (!wrongResult) return undefined;
+  // A missing `await` or a wrong type comes first, because the wrong result might only be its consequence.
+  const neverAwaited = comparison.seen.fakes.find(({ isNeverAwaited }) => isNeverAwaited);
+  if (neverAwaited) return { kind: 'never-awaited', about: neverAwaited };
+  return findWrongType(comparison) ?? wrongResult;
+}
+
+function findCrash({ seen, expected }: Comparison): Misbehavior | undefined {
+  const about = seen.calls.findIndex(({ crashed }) => crashed);
+  if (about < 0) return undefined;
+  // If our solution also throws a built-in error, such as one from the operating system, the learner's isn't a crash.
+  const ours = expected.calls[about]?.threw;
+  return ours && ours.error in globalThis ? undefined : { kind: 'crash', about };
+}
+
+function findWrongType({ check, testCase, expected, seen, language }: Comparison): Misbehavior | undefined {
+  if (check.hasOpenResultType) return undefined;
+  for (const [about, { name, returnsTuple }] of testCase.calls.entries()) {
+    const ours = expected.calls[about]!.returned;
+    const theirs = seen.calls[about]!.returned;
+    if (!sameName(name, check.id) || ours == null || theirs == null) continue;
+    const isTuple = returnsTuple && language === 'python' && Array.isArray(theirs);
+    if (!isTuple && !haveSameType(ours, theirs)) return { kind: 'type', about };
+  }
+  return undefined;
+}
+
+/** A record is of another type if it lacks at least half of our fields. */
+function haveSameType(ours: any, theirs: any): boolean {
+  if (typeof ours !== typeof theirs || Array.isArray(ours) !== Array.isArray(theirs)) return false;
+  if (typeof ours !== 'object' || Array.isArray(ours)) return true;
+  const fields = Object.keys(ours);
+  return fields.filter((field) => field in theirs).length > fields.length / 2;
+}
+
+/** Tries the rules, and then compares with our solution. */
+function findWrongResult(comparison: Comparison): Misbehavior | undefined {
+  const { check, testCase, expected, seen } = comparison;
+  const ours = viewOf(expected, comparison);
+  try {
+    const violation = firstViolation(check.rules ?? {}, seen, testCase);
+    if (violation) return { kind: 'rule', violation };
+    const difference = differenceBetween(ours, viewOf(seen, comparison));
+    return difference && { ...difference, hint: check.hintFor?.(seen, expected, testCase, difference.path) };
+  } catch (error) {
+    // A rule or the view throws if the learner's result lacks something, such as a field of a message.
+    const difference = compareRawResults(comparison, fieldsIn(ours));
+    if (!difference) throw error;
+    return difference;
+  }
+}
+
+/** See `FunctionDescription.view`. */
+function viewOf(results: CallResults, { check, testCase }: Comparison): unknown {
+  if (check.view) return check.view(results, testCase);
+  return check.rules ? undefined : { calls: resultsOf(results) };
+}
+
+function differenceBetween(ours: unknown, theirs: unknown): Difference | undefined {
+  const path = findDifference(ours, theirs);
+  return path && { kind: 'difference', views: [ours, theirs], path };
+}
+
+/** @param viewed the fields in the check's view; they come first, because others might exist in only one language */
+function compareRawResults(
+  { expected, seen }: Comparison,
+  viewed: ReadonlySet<string>,
+): Difference | undefined {
+  const ours = everythingIn(expected);
+  const theirs = everythingIn(seen);
+  const narrowed = (all: object) => mapFields(all, (part) => only(viewed, part));
+  return differenceBetween(narrowed(ours), narrowed(theirs)) ?? differenceBetween(ours, theirs);
+}
+
+/** What the calls returned, the fields of the last one's arguments, which it may have changed, and what it called. */
+function everythingIn(results: CallResults): object {
+  const lastArgs = results.calls.at(-1)?.args ?? [];
+  const fields = Object.assign({}, ...lastArgs.filter((each) => typeof each === 'object'));
+  const called = results.fakes.map(({ name, args }) => ({ name, args }));
+  return { ...fields, calls: resultsOf(results), 'what it called': called };
+}
+
+function fieldsIn(value: unknown, found = new Set<string>()): Set<string> {
+  if (typeof value !== 'object' || value === null) return found;
+  for (const [key, item] of Object.entries(value)) fieldsIn(item, found.add(key));
+  return found;
+}
+
+/** Keeps only these fields in each record of a value. A record that has none of them stays whole. */
+function only(fields: ReadonlySet<string>, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return value.map((item) => only(fields, item));
+  const kept = Object.entries(value).filter(([key]) => fields.has(key));
+  return kept.length === 0 ? value : mapFields(Object.fromEntries(kept), (item) => only(fields, item));
+}

@@ -1,0 +1,66 @@
+import { inLanguage } from '../../../course/derive/stub.ts';
+import type { Place } from '../../../simulator/index.ts';
+import type { CallReport, Fact } from '../../outcome.ts';
+import type { Facts, Violation } from '../function-check.ts';
+import { formatName } from '../names.ts';
+import { isSpecial } from '../test-case.ts';
+import { type CallContext, formatCall, holdsData, titleOf } from './call-text.ts';
+import { type FormatOptions, formatBriefly } from './format-value.ts';
+import { focusOf, storyOf } from './story.ts';
+
+/** A fact with up to this many characters shares a row with others. */
+const SHORT_FACT = 32;
+
+/** Everything that's shown below the rows "Expected" and "Yours": the values that matter, and the story. */
+export function accountOf(violation: Violation & { title?: string }, context: CallContext): CallReport {
+  const focus = focusOf(violation.about, context);
+  const argumentRows = focus.call < 0 ? [] : formatCall(focus.call, context).rows;
+  const facts = [
+    ...rowsOf(violation.facts ?? {}, context),
+    ...argumentRows.map(({ label, text }) => ({ label, text })),
+    ...rowsOfStateBefore(context),
+  ];
+  const story = storyOf(focus, argumentRows, context);
+  const isOneImmediateCall = story.length === 1 && story.every(({ at }) => at < 1);
+  const headline = violation.title ?? violation.expected;
+  const saysNothingNew = isOneImmediateCall && headline.includes(titleOf(focus.shownBy, context));
+  return { facts, story: saysNothingNew ? [] : story };
+}
+
+/** A row with the file and line where an error was thrown. */
+export function thrownAtRow({ file, line }: Place, { language }: FormatOptions): Fact {
+  return { label: language === 'python' ? 'Raised at' : 'Thrown at', text: `${file}:${line}` };
+}
+
+function rowsOf(facts: Facts, options: FormatOptions): Fact[] {
+  return Object.entries(facts).flatMap(([label, value]) => {
+    if (value === undefined) return [];
+    const text =
+      typeof value === 'string' ? inLanguage(value, options.language) : formatBriefly(value, options);
+    return { label: inLanguage(label, options.language), text };
+  });
+}
+
+/** See `FunctionDescription.facts`. */
+function rowsOfStateBefore(context: CallContext): Fact[] {
+  const { check, testCase } = context;
+  if (!check.facts) return rowsOfCreation(context);
+  const rows = rowsOf(check.facts(testCase), context);
+  const short = rows.filter(({ label, text }) => label.length + text.length <= SHORT_FACT);
+  if (short.length <= 1) return rows;
+  const joined = short.map(({ label, text }) => `${label}: ${text}`).join(', ');
+  return [{ label: 'Given', text: joined }, ...rows.filter((row) => !short.includes(row))];
+}
+
+/** What the given objects were created from: collections, and records with a field that the code reads. */
+function rowsOfCreation(context: CallContext): Fact[] {
+  const isRead = (arg: object) => Object.keys(arg).some((key) => context.fields?.has(key));
+  const matters = (arg: unknown) =>
+    arg instanceof Object && holdsData(arg) && (Symbol.iterator in arg || isRead(arg));
+  return Object.entries(context.testCase.given ?? {}).flatMap(([name, object]) => {
+    const args = isSpecial(object) && object.$ === 'new' ? object.args.filter(matters) : [];
+    if (args.length === 0) return [];
+    const texts = args.map((arg) => formatBriefly(arg, context));
+    return { label: formatName(name, context.language), text: `created with ${texts.join(', ')}` };
+  });
+}

@@ -1,0 +1,133 @@
+import type { Place } from '../../../simulator/index.ts';
+import type { CallReport } from '../../outcome.ts';
+import { findFailingInput, ignoreIfNotCallable, type Judging } from '../comparing/search.ts';
+import { type Comparison, isUnfinished, type Symptom } from '../comparing/symptom.ts';
+import type { FunctionDescription } from '../function-check.ts';
+import type { CallResults, Library, Step, TestCase } from '../test-case.ts';
+import { accountOf, thrownAtRow } from './account.ts';
+import type { CallContext } from './call-text.ts';
+import { describeSymptom, type Finding } from './describe-symptom.ts';
+
+/** An input for which a function does something wrong, and what that is. */
+export interface Counterexample extends Omit<Finding, 'rows'> {
+  testCase: TestCase;
+  outcome: CallResults;
+  account: CallReport;
+  /** What's needed to format more of its values. */
+  context: CallContext;
+  /** The line that crashed or never ended, if that's what's wrong. */
+  place?: Place | undefined;
+  /** The exercise's id, if it isn't written yet. */
+  unwritten?: string;
+}
+
+/** The same test case again, with the details that explain a failure (see `TestCase.watched`). */
+interface Watched {
+  theirs: CallResults;
+  ours: CallResults;
+}
+
+const NO_RESULTS: CallResults = { calls: [], fakes: [] };
+
+/**
+ * Finds a small input on which a function fails, and puts the failure into words.
+ * @returns undefined if nothing is wrong
+ * @throws NotCallable like `findFailingInput`
+ */
+export async function findCounterexample(
+  check: FunctionDescription,
+  judging: Judging,
+): Promise<Counterexample | undefined> {
+  const failing = await findFailingInput(check, judging);
+  if (!failing) return undefined;
+  const { comparison, symptom } = failing;
+  const { testCase, seen } = comparison;
+  const watched = await watchBoth(comparison, symptom, judging);
+  addWatchedDetails(seen, watched.theirs);
+  const context = contextOf(comparison, symptom, watched);
+  const { rows = [], ...finding } = describeSymptom(symptom, context);
+  const { facts, story } = accountOf(finding, context);
+  const { place, thrownAt } = placesOf(symptom, Number(finding.about), comparison);
+  if (thrownAt) rows.push(thrownAtRow(thrownAt, context));
+  return {
+    ...finding,
+    testCase,
+    outcome: seen,
+    account: symptom.kind === 'leftover' ? { facts: [], story: [] } : { facts: [...rows, ...facts], story },
+    context,
+    ...(place && { place }),
+    ...(symptom.kind === 'unwritten' && { unwritten: symptom.exercise }),
+  };
+}
+
+async function watchBoth(
+  { check, testCase }: Comparison,
+  symptom: Symptom,
+  { library, reference }: Judging,
+): Promise<Watched> {
+  if (symptom.kind === 'unwritten') return { theirs: NO_RESULTS, ours: NO_RESULTS };
+  // Code that didn't finish isn't run again. An empty test case still shows the learner's classes.
+  const theirs = await watch(library, isUnfinished(symptom) ? { calls: [] } : testCase, check);
+  return { theirs, ours: await watch(reference, testCase, check) };
+}
+
+/** Runs a test case in a new process. */
+async function watch(
+  library: Library,
+  testCase: TestCase,
+  { file }: FunctionDescription,
+): Promise<CallResults> {
+  library.reset();
+  const results = await library.perform([{ ...testCase, watched: file }]).catch(ignoreIfNotCallable);
+  return results?.[0] ?? NO_RESULTS;
+}
+
+/** Copies the stack frames and the timers. The rest won't do, because a watched record looks different when it's printed. */
+function addWatchedDetails(seen: CallResults, watched: CallResults): void {
+  for (const [index, ended] of seen.calls.entries()) {
+    const again = watched.calls[index];
+    if (again?.frames?.length && again.threw?.error === ended.threw?.error) ended.frames = again.frames;
+  }
+  if (seen.steps) seen.steps = withTimers(seen.steps, watched.steps ?? []);
+}
+
+function withTimers(steps: readonly Step[], watched: readonly Step[]): Step[] {
+  // Prints aside, both runs have the same steps. These are the timers before each, and after the last.
+  const timers: Step[][] = [[]];
+  for (const step of watched) {
+    if (step[0] === 'timer') timers.at(-1)!.push(step);
+    else if (step[0] !== 'print') timers.push([]);
+  }
+  const nextTimers = () => timers.shift() ?? [];
+  const merged = steps.flatMap((step) => (step[0] === 'print' ? [step] : [...nextTimers(), step]));
+  return [...merged, ...nextTimers()].sort(([, , one], [, , other]) => one - other);
+}
+
+/** The fields that matter are those that either version reads, and those where the results differ. */
+function contextOf(
+  comparison: Comparison,
+  symptom: Symptom,
+  { theirs, ours }: Watched,
+): Comparison & CallContext {
+  const path = symptom.kind === 'difference' ? symptom.path : undefined;
+  const fields = new Set([theirs.read, ours.read, path].flatMap((names) => names ?? []));
+  const parameters = comparison.testCase.calls.map(
+    (_, index) => theirs.calls[index]?.parameters ?? ours.calls[index]?.parameters,
+  );
+  return { ...comparison, fields, parameters, path, types: theirs.types };
+}
+
+/**
+ * @param about the index of the call that shows the symptom; NaN if there's none
+ * @returns the line to blame, or else the line that threw an error where our solution throws none
+ */
+function placesOf(
+  symptom: Symptom,
+  about: number,
+  { seen, expected }: Comparison,
+): { place?: Place | undefined; thrownAt?: Place | undefined } {
+  if (symptom.kind === 'leftover' || symptom.kind === 'endless') return { place: symptom.place };
+  const { crashed, frames = [] } = seen.calls[about] ?? {};
+  if (crashed) return { place: frames[0] };
+  return expected.calls[about]?.threw ? {} : { thrownAt: frames[0] };
+}

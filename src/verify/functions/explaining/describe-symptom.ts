@@ -1,0 +1,240 @@
+/** Words for the title of a function's failure, and for its rows "Expected" and "Yours". */
+import { inLanguage } from '../../../course/derive/stub.ts';
+import type { Fact } from '../../outcome.ts';
+import type { Comparison, Difference, Symptom } from '../comparing/symptom.ts';
+import type { Violation } from '../function-check.ts';
+import { formatName } from '../names.ts';
+import type { Ended } from '../test-case.ts';
+import { type CallContext, lastCallOf, titleOf } from './call-text.ts';
+import {
+  collectionIn,
+  type FormatOptions,
+  formatError,
+  formatField,
+  formatType,
+  formatValue,
+  inFull,
+  throwVerb,
+} from './format-value.ts';
+
+/** If a call ends this much too early, the explanation says so, ms. */
+const NOTICEABLE_MS = 20;
+
+/** Two results with up to this many characters each are shown whole, even if only a part of them differs. */
+const WHOLE = 64;
+
+type Context = Comparison & CallContext;
+
+/** The kinds of misbehavior, in the order in which they're looked for. Each can hide those after it. */
+const KINDS = ['crash', 'never-awaited', 'type', 'rule', 'difference'] as const;
+
+/** What's wrong, without the values that show it. */
+export interface Complaint {
+  kind: (typeof KINDS)[number];
+  /** The error and its line, the call that wasn't awaited, the rule, or where the values differ. */
+  subject: string;
+}
+
+/** Whether a change to the code has removed a complaint, given the one that the same test case leads to now. */
+export function isResolved(before: Complaint, now: Complaint): boolean {
+  if (now.kind === before.kind) return now.subject !== before.subject;
+  return KINDS.indexOf(now.kind) > KINDS.indexOf(before.kind);
+}
+
+/** A symptom in the learner's language. */
+export interface Finding extends Violation {
+  /** Absent if the code didn't run to its end. */
+  complaint?: Complaint;
+  /** What `expected` and `seen` are about, unless they say so themselves. */
+  title?: string;
+  /** More about the two, already formatted. */
+  rows?: Fact[];
+}
+
+export function describeSymptom(symptom: Symptom, context: Context): Finding {
+  const { check, testCase, language } = context;
+  switch (symptom.kind) {
+    case 'leftover': {
+      const { file, line } = symptom.place;
+      const seen = `has a leftover ${symptom.call} (${file}:${line})`;
+      return { expected: `${check.id} should run without stopping`, seen };
+    }
+    case 'unwritten':
+      return { expected: `${check.id} is written`, seen: `throws "not implemented: ${symptom.exercise}"` };
+    case 'endless': {
+      const what = testCase === check.largest ? 'takes too long' : 'is stuck in a loop';
+      const where = symptom.place ? ` (${symptom.place.file}:${symptom.place.line})` : '';
+      return { expected: `${check.id} should finish`, seen: what + where };
+    }
+    case 'crash':
+      return describeCrash(symptom.about, context);
+    case 'never-awaited':
+      return {
+        about: symptom.about,
+        complaint: { kind: 'never-awaited', subject: symptom.about.name },
+        expected: `${check.id} should await its call of ${formatName(symptom.about.name, language)}`,
+        seen: "doesn't, so that call never begins",
+      };
+    case 'type':
+      return describeWrongType(symptom.about, context);
+    case 'rule':
+      return {
+        ...symptom.violation,
+        complaint: { kind: 'rule', subject: symptom.violation.rule },
+        expected: formatSentence(symptom.violation.expected, context),
+        seen: formatSentence(symptom.violation.seen, context),
+      };
+    case 'difference':
+      return {
+        ...describeDifference(symptom, context),
+        complaint: { kind: 'difference', subject: symptom.path.join('.') },
+        hint: symptom.hint,
+      };
+  }
+}
+
+function describeCrash(about: number, context: Context): Finding {
+  const { threw, frames } = context.seen.calls[about]!;
+  const error = formatError(threw!, context);
+  return {
+    about,
+    complaint: { kind: 'crash', subject: `${error} ${frames?.[0]?.line}` },
+    title: `Crash in ${titleOf(about, context)}`,
+    expected: "doesn't crash",
+    seen: `${throwVerb(context)}s ${error}`,
+  };
+}
+
+function describeWrongType(about: number, context: Context): Finding {
+  const { name, returnsTuple } = context.testCase.calls[about]!;
+  const ours = context.expected.calls[about]!.returned;
+  const theirs = context.seen.calls[about]!.returned;
+  const isTuple = returnsTuple && context.language === 'python';
+  return {
+    about,
+    complaint: { kind: 'type', subject: name },
+    title: `Wrong type of result from ${titleOf(about, context)}`,
+    expected: `returns ${isTuple ? `a tuple (${Object.keys(ours).join(', ')})` : formatType(ours, context)}`,
+    seen: `returns ${typeof theirs === 'object' ? formatType(theirs, context) : formatValue(theirs, context)}`,
+  };
+}
+
+/** A rule's words in the learner's language, with long strings shortened. */
+function formatSentence(words: string, { language }: FormatOptions): string {
+  return inLanguage(words, language).replace(/"([^"\\]*)"/g, (_, text) => formatValue(text, { language }));
+}
+
+/** Shows as much around a difference as the learner needs to find it. */
+function describeDifference({ views, path }: Difference, context: Context): Finding {
+  const [first, index, ending, ...inResult] = path;
+  if (first === 'calls' && index !== undefined) {
+    const about = Number(index);
+    const isPartOfResult = ending === 'returned' && inResult.length > 0;
+    if (!isPartOfResult || areShortResults(about, context)) return describeCall(about, context);
+    const results = valuesAt([first, index, ending], views);
+    return {
+      about,
+      ...describePart(`Wrong result from ${titleOf(about, context)}`, results, inResult, context),
+    };
+  }
+  const about = lastCallOf(context);
+  const call = titleOf(about, context);
+  if (first === 'returned') {
+    const results = valuesAt([first], views);
+    return { about, ...describePart(`Wrong result from ${call}`, results, path.slice(1), context) };
+  }
+  const isOnlyCall = context.testCase.calls.filter(({ probe }) => !probe).length === 1;
+  return describePart(isOnlyCall ? `Wrong after ${call}` : 'Wrong in the end', views, path, context);
+}
+
+function areShortResults(about: number, context: Context): boolean {
+  const results = [context.expected, context.seen].map(({ calls }) => calls[about]?.returned);
+  const texts = formatBoth(results, context, context.testCase.calls[about]?.name);
+  return texts.every((text) => text.length <= WHOLE);
+}
+
+/**
+ * Describes where two values differ. A view can sort or filter a list, so a position in one means nothing to the
+ * learner. Instead, this shows the item that differs, or else the whole list.
+ */
+function describePart(
+  what: string,
+  values: readonly unknown[],
+  path: readonly string[],
+  context: Context,
+): Finding {
+  const leadsToList = (_: string, end: number) => Array.isArray(valuesAt(path.slice(0, end), values)[0]);
+  const firstList = path.findIndex(leadsToList);
+  const outer = firstList < 0 ? path : path.slice(0, firstList);
+  const inItem = path.slice(outer.length + 1);
+  const isFieldOfItem = inItem.length > 0 && path.findLastIndex(leadsToList) === firstList;
+  const shown = isFieldOfItem ? path : outer;
+  const [expected, seen] = formatBoth(valuesAt(shown, values), context, holderAt(shown));
+  const places = [isFieldOfItem && `${formatPlace(inItem, context)} in an item`, formatPlace(outer, context)];
+  const title = [what, places.filter(Boolean).join(' of ')].filter(Boolean).join(': ');
+  if (!isFieldOfItem) return { title, expected, seen };
+  const [, item] = formatBoth(valuesAt(path.slice(0, firstList + 1), values), context);
+  return { title, expected, seen, rows: [{ label: 'Your item', text: item }] };
+}
+
+function valuesAt(path: readonly string[], values: readonly unknown[]): unknown[] {
+  return values.map((value) => path.reduce((inner: any, key) => inner?.[key], value));
+}
+
+/** Fields are joined by dots. Some views name a place in words: `votedFor in what it wrote to disk`. */
+function formatPlace(path: readonly string[], options: FormatOptions): string {
+  const { language } = options;
+  const words = path.findLastIndex((part) => part.includes(' '));
+  const parts = path.slice(words + 1).map((part, n, all) => {
+    if (collectionIn(holderAt(all.slice(0, n)), options) === 'dict') return `[${formatValue(part, options)}]`;
+    return (n === 0 ? '' : '.') + formatField(part, language);
+  });
+  const fields = parts.join('');
+  const phrase = path[words];
+  if (phrase === undefined) return fields;
+  const places = [fields, inLanguage(phrase, language), formatPlace(path.slice(0, words), options)];
+  return places.filter(Boolean).join(' in ');
+}
+
+/** The field at the end of a path. A view's key can be a path of its own: `node.inFlight`. */
+function holderAt(path: readonly string[]): string | undefined {
+  return path.at(-1)?.split('.').at(-1);
+}
+
+function formatBoth([right, wrong]: readonly unknown[], context: Context, holder?: string): [string, string] {
+  const options = { ...inFull(context), holder };
+  return [formatBeside(right, wrong, options), formatBeside(wrong, right, options)];
+}
+
+/** Formats one of two values that differ. Long lists are counted, if their lengths differ. */
+function formatBeside(value: unknown, other: unknown, options: FormatOptions): string {
+  const text = formatValue(value, options, other);
+  if (!Array.isArray(value) || !Array.isArray(other) || value.length === other.length || text.length <= WHOLE)
+    return text;
+  return `${value.length} ${value.length === 1 ? 'item' : 'items'}: ${text}`;
+}
+
+function describeCall(about: number, context: Context): Finding {
+  const { testCase, expected, seen } = context;
+  const right = expected.calls[about]!;
+  const wrong = seen.calls[about]!;
+  const { name, at, probe } = testCase.calls[about]!;
+  const began = at ?? expected.calls[about - 1]?.at ?? 0;
+  // Code that gives up too early looks right if you don't know how long it waited.
+  const isEarly = wrong.at !== undefined && right.at !== undefined && wrong.at < right.at - NOTICEABLE_MS;
+  const when = ({ at = began }: Ended) => (isEarly ? ` after ${Math.round(at - began)} ms` : '');
+  const options = { ...inFull(context), holder: name };
+  return {
+    about,
+    title: `Wrong result from ${titleOf(about, context)}${probe ? ' afterward' : ''}`,
+    expected: formatEnd(right, wrong, options) + when(right),
+    seen: formatEnd(wrong, right, options) + when(wrong),
+  };
+}
+
+/** How a call ended: `returns 3`. */
+function formatEnd({ returned, threw, at }: Ended, other: Ended, options: FormatOptions): string {
+  if (at === undefined) return 'waits forever';
+  if (threw) return `${throwVerb(options)}s ${formatError(threw, options)}`;
+  return `returns ${formatBeside(returned, other.returned, options)}`;
+}
