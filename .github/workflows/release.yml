@@ -37,7 +37,7 @@ jobs:
       - run: npm ci
       # npm accepts provenance only from the repository that the package names.
       - run: npm pkg set repository.type=git "repository.url=git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git"
-      - run: npm pack
+      - run: npm run tarball
       - run: npx publint run --strict ./*.tgz
       - name: The book as Markdown
         run: |

@@ -3,10 +3,12 @@ import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
 import { BUNDLED_ENGINE, engineForPages } from '../../src/book/clusters/engine.ts';
+import { panelFile } from '../../src/book/server/panel-files.ts';
 import { licensesOf } from '../../src/book/site/licenses.ts';
 import {
   AUTHORING,
   BUNDLE_FOLDER,
+  CHAT_PERSON,
   LARGE_PACKAGES,
   LARGE_PROGRAMS,
   LESSONS_SCRIPT,
@@ -59,6 +61,9 @@ export async function buildBundle(): Promise<void> {
       .map(({ path, text }) => [basename(path), inAscii(text)] as const),
     ...programs.outputFiles.map(({ path, text }) => [basename(path), text] as const),
     [basename(BUNDLED_ENGINE), await engineForPages()],
+    [CHAT_PERSON.bundled, await buildModule(CHAT_PERSON.source)],
+    ['panel.js', await panelFile('panel.js')],
+    ['panel.css', await panelFile('panel.css')],
     ['LICENSES.txt', licensesOf({ inputs })],
     // The `open` package looks for this script next to its own code.
     ['xdg-open', await readFile(packagePath('node_modules/open/xdg-open'), 'utf8')],
@@ -147,6 +152,11 @@ function buildPrograms() {
     // For packages in CommonJS.
     banner: { js: "const require = process.getBuiltinModule('node:module').createRequire(import.meta.url);" },
   });
+}
+
+async function buildModule(path: string): Promise<string> {
+  const { outputFiles } = await build({ ...COMMON, entryPoints: [path], format: 'esm' });
+  return outputFiles[0]!.text;
 }
 
 /**

@@ -9,9 +9,6 @@ import { madeOnce } from './made-once.ts';
  * @returns the tarball's path
  */
 export async function packedTarball(): Promise<string> {
-  const folder = await madeOnce(
-    'tarball',
-    (to) => execa({ cwd: packagePath() })`npm pack --pack-destination ${to}`,
-  );
+  const folder = await madeOnce('tarball', (to) => execa({ cwd: packagePath() })`npm run tarball -- ${to}`);
   return join(folder, (await readdir(folder))[0]!);
 }

@@ -3,9 +3,9 @@ import { asUserError } from '../../machine/system-error.ts';
 import type { UserError } from '../../machine/user-error.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { PanelAction, PanelBackend } from '../../web/panel/backend.ts';
-import { browserFile } from './browser-files.ts';
 import { EventFeed } from './event-feed.ts';
 import { forwardedUrl } from './forwarding.ts';
+import { isPanelFile, PANEL_FILES, panelFile } from './panel-files.ts';
 import { pathToRoot } from './secret.ts';
 
 const LONGEST_BODY_BYTES = 4_096;
@@ -23,7 +23,7 @@ class Refusal extends Error {
 /**
  * The endpoints for the panel next to the book. Like its pages, they're below the book's secret address.
  *
- *   GET  /panel/src/<file>         the panel itself
+ *   GET  /panel/panel.js, .css     the panel itself
  *   GET  /panel/events             what happens in the cluster, as server-sent events
  *   GET  /panel/runs/<id>?check=   one check of a recorded run: { check, events }
  *   GET  /panel/code               { system, session, hasTypeScript, version } of the learner's code; null if there's none
@@ -42,10 +42,10 @@ export class PanelRoutes {
 
   /** Adds the panel to the page at this path, and the course's language, which `theme/head.hbs` reads. */
   async addPanel(page: string, pathname: string): Promise<string> {
-    const folder = `${pathToRoot(pathname)}panel/src/web/panel`;
+    const folder = `${pathToRoot(pathname)}panel`;
     const parts = [
       `<link rel="stylesheet" href="${folder}/panel.css">`,
-      `<script type="module" src="${folder}/panel.ts"></script>`,
+      `<script type="module" src="${folder}/panel.js"></script>`,
     ];
     const html = `<html data-language="${(await this.#cluster.language()) ?? ''}"`;
     return page.replace('<html', html).replace('</head>', () => `${parts.join('\n')}\n</head>`);
@@ -57,16 +57,7 @@ export class PanelRoutes {
     response.setHeader('cross-origin-resource-policy', 'same-origin');
     try {
       expectOwnPage(request);
-      const file = await browserFile(pathname.replace('/panel/src/', ''));
-      if (file) {
-        response.writeHead(200, {
-          'content-type': `${file.type}; charset=utf-8`,
-          'cache-control': 'no-store',
-        });
-        response.end(file.content);
-      } else {
-        await this.#route(request, response, pathname);
-      }
+      await this.#route(request, response, pathname);
     } catch (error) {
       const known = asUserError(error);
       if (error instanceof Refusal) json(response, error.status, { error: error.message });
@@ -81,7 +72,12 @@ export class PanelRoutes {
     const [, id] = /^\/panel\/runs\/([\w.-]+)$/.exec(pathname) ?? [];
     const method = ['/panel/act', '/panel/predict'].includes(pathname) ? 'POST' : 'GET';
     if (request.method !== method) throw new Refusal(405, `Use ${method} for this.`);
-    if (pathname === '/panel/act') {
+    const name = pathname.slice('/panel/'.length);
+    if (isPanelFile(name)) {
+      const content = await panelFile(name);
+      const type = `${PANEL_FILES[name].type}; charset=utf-8`;
+      response.writeHead(200, { 'content-type': type, 'cache-control': 'no-store' }).end(content);
+    } else if (pathname === '/panel/act') {
       const { do: what, args } = await readAction(request);
       json(response, 200, { did: await this.#cluster.act({ do: what, args }) });
     } else if (pathname === '/panel/predict') {

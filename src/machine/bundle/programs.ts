@@ -49,6 +49,9 @@ export const SMALL_PROGRAMS = {
 
 const PROGRAMS = { ...LARGE_PROGRAMS, ...SMALL_PROGRAMS };
 
+/** A module that's bundled with the chat's code for a page, even when the terminal draws that page's picture. */
+export const CHAT_PERSON = { source: 'src/simulator/browser/person.ts', bundled: 'page-person.js' };
+
 /** The absolute path of the module that starts a program. It's bundled if the calling code is. */
 export function programFile(name: keyof typeof PROGRAMS): string {
   return isBundled ? packagePath(BUNDLE_FOLDER, `${name}.js`) : packagePath(PROGRAMS[name]);

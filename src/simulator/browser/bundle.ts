@@ -1,8 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import type { BuildOptions, Plugin } from 'esbuild';
+import { BUNDLE_FOLDER, CHAT_PERSON } from '../../machine/bundle/programs.ts';
 import { writeTree } from '../../machine/files/files.ts';
-import { packagePath } from '../../machine/package-root.ts';
+import { isBundled, packagePath } from '../../machine/package-root.ts';
 import { buildProgram } from '../node/program.ts';
 import { PARAMETERS } from '../world/program-process.ts';
 
@@ -60,13 +61,15 @@ const INSTALLED = 'file:///code';
 /** esbuild labels each module with its path, for stack traces. Figures show none, so they needn't download those. */
 const MODULE_LABEL = /(__(?:esm|commonJS)\(\{\s*(?:async )?)"[^"]*"/g;
 
+const PERSON = isBundled ? packagePath(BUNDLE_FOLDER, CHAT_PERSON.bundled) : packagePath(CHAT_PERSON.source);
+
 /** What the chat's code needs besides its own files: WebSockets, and people who use it. */
 const FOR_CHATS = new Map([
   ['node_modules/ws/index.js', "export const { WebSocketServer } = __builtIn('ws');"],
   [
     'person/main.ts',
     `import { ChatClient } from '../chat/page/chat-client.js';
-    import { personProgram } from ${JSON.stringify(pageModule('person'))};
+    import { personProgram } from ${JSON.stringify(PERSON)};
     export const { create } = personProgram(ChatClient);`,
   ],
 ]);

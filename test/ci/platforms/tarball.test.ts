@@ -28,7 +28,6 @@ test("the tarball has the lockfile's packages with their licenses, and no large 
   const { packages } = await readJson(packagePath('package-lock.json'));
   const { dependencies, inlinedDependencies } = await readJson(folder, 'package.json');
   expect({ ...dependencies, ...inlinedDependencies }).toEqual(packages[''].dependencies);
-  expect((await readJson(packagePath('package.json'))).dependencies).toEqual(packages[''].dependencies);
   for (const path of Object.keys(packages).filter((path) => packages[path].inBundle)) {
     expect((await readJson(folder, path, 'package.json')).version, path).toBe(packages[path].version);
   }
@@ -48,10 +47,12 @@ test("the tarball has the lockfile's packages with their licenses, and no large 
   }
 });
 
-test('the tarball satisfies publint, and has neither the editor nor Pyodide', async () => {
+test('the tarball satisfies publint, and has no sources, no editor, and no Pyodide', async () => {
   await execa('publint', ['run', '--strict', tarball], { preferLocal: true });
   const { stdout: paths } = await execa('tar', ['tzf', tarball], { lines: true });
-  expect(paths.filter((path) => /pyodide|codemirror|(web|assets)\/(editor|judge)\//.test(path))).toEqual([]);
+  expect(
+    paths.filter((path) => /^package\/src\/|pyodide|codemirror|assets\/(editor|judge)\//.test(path)),
+  ).toEqual([]);
 });
 
 test("on the oldest Node, the instructors' page installs it without a warning, and it works offline", async () => {

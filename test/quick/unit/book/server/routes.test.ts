@@ -1,9 +1,8 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { type IncomingMessage, request } from 'node:http';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { serveBook } from '../../../../../src/book/server/serve.ts';
-import { packagePath } from '../../../../../src/machine/package-root.ts';
 import type { CheckResult } from '../../../../../src/verify/result.ts';
 import { MadeUpCluster } from '../../../../support/made-up-cluster.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
@@ -23,7 +22,7 @@ interface NodeResponse {
   text: string;
 }
 
-const PANEL = '/panel/src/web/panel/panel.ts';
+const PANEL = '/panel/panel.js';
 const ACT = { 'content-type': 'application/json' };
 const KILL = JSON.stringify({ do: 'kill', args: ['node2'] });
 
@@ -138,29 +137,16 @@ test("other pages can't show the book in a frame, or load anything below /panel/
   expect(panel.headers['cross-origin-resource-policy']).toBe('same-origin');
 });
 
-test('the panel is complete: everything its modules import is JavaScript for browsers, and published', async () => {
-  const { ask, origin } = await served();
-  const { files } = JSON.parse(await readFile(packagePath('package.json'), 'utf8')) as { files: string[] };
-  const modules = [PANEL];
-  for (const path of modules) {
-    const { status, headers, text } = await ask('GET', path);
-    const type = headers['content-type'];
-    const isPublished = files.some((start) => path.startsWith(`/panel/${start}`));
-    expect({ path, status, type, isPublished }).toEqual({
-      path,
-      status: 200,
-      type: 'text/javascript; charset=utf-8',
-      isPublished: true,
-    });
-    for (const [, imported] of text.matchAll(/^(?:import|}) .*?'(.*?)';$/gm)) {
-      const { pathname } = new URL(imported!, origin + path);
-      if (!modules.includes(pathname)) modules.push(pathname);
-    }
-  }
-  expect(modules).toContain('/panel/src/observe/model/cluster-model.ts');
-  for (const path of ['/panel/src/cli/main.ts', '/panel/src/observe/model/../live/observe.ts']) {
+test("the panel is one script and one style sheet, and dsc's sources aren't served", async () => {
+  const { ask } = await served();
+  const script = await ask('GET', PANEL);
+  expect(script.headers['content-type']).toBe('text/javascript; charset=utf-8');
+  expect(script.text).not.toMatch(/^import /m);
+  const styles = await ask('GET', '/panel/panel.css');
+  expect(styles.headers['content-type']).toBe('text/css; charset=utf-8');
+  expect(styles.text).not.toContain('@import');
+  for (const path of ['/panel/cli.js', '/panel/src/cli/main.ts', '/panel/constructor'])
     expect((await ask('GET', path)).status).toBe(404);
-  }
 });
 
 test('invalid requests are refused', async () => {

@@ -1,7 +1,6 @@
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { browserFile } from '../../../../../src/book/server/browser-files.ts';
 import { deriveTree } from '../../../../../src/course/derive/derive-tree.ts';
 import { upToDate } from '../../../../../src/course/derive/edited-file.ts';
 import { findFunction } from '../../../../../src/course/derive/our-versions.ts';
@@ -93,9 +92,4 @@ test('brought code gets the rest of its session, and what it replaces is backed 
   const [backup] = await bring('second');
   expect(await readFile(join(folder, backup!, path), 'utf8')).toBe('first');
   expect(await readFile(join(folder, path), 'utf8')).toBe('second');
-});
-
-test("dsc's own server has neither the editor nor the judge", async () => {
-  for (const path of ['web/editor/main.ts', 'web/judge/client.ts'])
-    expect(await browserFile(path)).toBeUndefined();
 });

@@ -1,0 +1,54 @@
+/**
+ * Builds the bundle and the book, and packs them with the other `files` in package.json.
+ *   npm run tarball -- [the folder for it; by default, the clone]
+ */
+import { cp, readFile, writeFile } from 'node:fs/promises';
+import { join, resolve } from 'node:path';
+import { execa } from 'execa';
+import { bookSource, buildBook } from '../src/book/mdbook/mdbook.ts';
+import { UNBUNDLED_PACKAGES } from '../src/machine/bundle/programs.ts';
+import { createTemporaryFolder, removeFolder } from '../src/machine/files/files.ts';
+import { packagePath } from '../src/machine/package-root.ts';
+import { buildBundleIfOutdated } from './bundle/build.ts';
+
+const destination = resolve(process.argv[2] ?? packagePath());
+
+await buildBundleIfOutdated();
+await buildBook({ source: bookSource(), report: console.error, complain: console.error });
+const staging = createTemporaryFolder('tarball');
+try {
+  const { files } = await npmPack(packagePath(), '--dry-run');
+  for (const { path } of files) await cp(packagePath(path), join(staging, path));
+  await writeFile(join(staging, 'package.json'), `${JSON.stringify(await shippedManifest(), null, 2)}\n`);
+  const { filename } = await npmPack(staging, '--pack-destination', destination);
+  console.log(join(destination, filename));
+} finally {
+  await removeFolder(staging);
+}
+
+async function npmPack(
+  cwd: string,
+  ...options: string[]
+): Promise<{ filename: string; files: { path: string }[] }> {
+  const { stdout } = await execa('npm', ['pack', '--json', '--ignore-scripts', ...options], { cwd });
+  // Some versions of npm print a list, and others an object by the package's name.
+  return Object.values<any>(JSON.parse(stdout))[0];
+}
+
+/**
+ * Our package.json, without what only a clone needs. The packages that are in the bundle move to `inlinedDependencies`,
+ * so that npm doesn't download them again.
+ */
+async function shippedManifest(): Promise<object> {
+  const { scripts, devDependencies, ...manifest } = JSON.parse(
+    await readFile(packagePath('package.json'), 'utf8'),
+  );
+  const all = Object.entries(manifest.dependencies);
+  const unbundled = all.filter(([name]) => UNBUNDLED_PACKAGES.includes(name));
+  const inlined = all.filter((each) => !unbundled.includes(each));
+  return {
+    ...manifest,
+    dependencies: Object.fromEntries(unbundled),
+    inlinedDependencies: Object.fromEntries(inlined),
+  };
+}
