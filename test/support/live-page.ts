@@ -1,8 +1,7 @@
-import { readFile } from 'node:fs/promises';
-import { createRequire } from 'node:module';
 import type { Browser, Page } from 'playwright-core';
 
-const require = createRequire(import.meta.url);
+/** The panel's elements, as a CSS selector. */
+export const PANEL_PARTS = '#live-panel, #ui-toggle';
 
 export interface Visit {
   page: Page;
@@ -39,28 +38,4 @@ export async function visit(
   if (theme) await page.addInitScript((name) => localStorage.setItem('mdbook-theme', name), theme);
   await page.goto(url);
   return { page, complaints };
-}
-
-/**
- * Serious accessibility problems, one line each.
- * @param where a CSS selector; by default, the panel
- */
-export async function seriousViolations(
-  page: Page,
-  onlyColors = false,
-  where = '#live-panel, #ui-toggle',
-): Promise<string[]> {
-  await page.evaluate(await readFile(require.resolve('axe-core/axe.min.js'), 'utf8'));
-  return page.evaluate(
-    async ({ where, rules }) => {
-      const { violations } = await (window as any).axe.run(where, {
-        resultTypes: ['violations'],
-        ...rules,
-      });
-      return violations
-        .filter(({ impact }: any) => impact === 'serious' || impact === 'critical')
-        .map(({ id, nodes }: any) => `${id}: ${nodes[0].html.slice(0, 200)} ${nodes[0].failureSummary}`);
-    },
-    { where, rules: onlyColors ? { runOnly: ['color-contrast'] } : {} },
-  );
 }

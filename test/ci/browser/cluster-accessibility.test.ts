@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import type { BrowserContextOptions } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { seriousViolations } from '../../support/accessibility.ts';
 import { CHAT, figure, OLD_LEADER, openCluster, press, seconds } from '../../support/cluster-page.ts';
-import { seriousViolations } from '../../support/live-page.ts';
 import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 
 let book: RenderedBook;
@@ -117,7 +117,7 @@ test.each([OLD_LEADER, CHAT])(
         (name) => document.querySelector<HTMLElement>(`#mdbook-theme-${name}`)!.click(),
         theme,
       );
-      const found = await seriousViolations(page, false, 'figure.cluster');
+      const found = await seriousViolations(page, 'figure.cluster');
       expect({ theme, found }).toEqual({ theme, found: [] });
     }
     await page.setViewportSize({ width: 390, height: 844 });
@@ -148,7 +148,7 @@ test('no cluster is wider than a phone', async () => {
   await figure(page).scrollIntoViewIfNeeded();
   await figure(page).locator('.cluster-live:not([inert])').waitFor();
   // It has the widest table, which scrolls.
-  expect(await seriousViolations(page, false, 'figure.cluster')).toEqual([]);
+  expect(await seriousViolations(page, 'figure.cluster')).toEqual([]);
   await context.close();
 });
 
@@ -160,7 +160,7 @@ test.each([
   'the cluster of %s is readable before anything happens, and does what readers want',
   async (path, button, result) => {
     const page = await open(path);
-    expect(await seriousViolations(page, false, 'figure.cluster')).toEqual([]);
+    expect(await seriousViolations(page, 'figure.cluster')).toEqual([]);
     await press(page, button);
     const calls = () => figure(page).locator('.cluster-calls li').allTextContents();
     await expect.poll(calls).toContain(result);

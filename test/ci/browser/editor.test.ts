@@ -4,9 +4,9 @@ import { pathToFileURL } from 'node:url';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { deriveTree } from '../../../src/course/derive/derive-tree.ts';
+import { seriousViolations } from '../../support/accessibility.ts';
 import { launchChromium } from '../../support/chromium.ts';
 import { dsc, json } from '../../support/dsc.ts';
-import { seriousViolations } from '../../support/live-page.ts';
 import { type ServedSite, serveSite } from '../../support/site.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -70,7 +70,7 @@ test('a reader gets a function wrong, keeps the promises, and continues on their
   expect(wrong).toMatch(/^backoffMs/);
   await task.getByText('See what your bug does').click();
   await task.locator('.recorded-run').waitFor();
-  expect(await seriousViolations(page, false, '.task')).toEqual([]);
+  expect(await seriousViolations(page, '.task')).toEqual([]);
   expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBe(0);
   await page.reload();
   expect(await verify(task)).toContain(/seed \d+/.exec(wrong)![0]);
@@ -138,7 +138,7 @@ test("what the page can't run gets no verdict, and advice that needs a terminal 
   expect(await verify(task)).toMatch(/npm install.*continue on your computer/);
   await replaceAll(task, "import { parseEnv } from 'node:util'; parseEnv('');");
   expect(await verify(task)).toMatch(/inconclusive.*Not judged.*util\.parseEnv.*Next/);
-  expect(await seriousViolations(task.page(), false, '.task')).toEqual([]);
+  expect(await seriousViolations(task.page(), '.task')).toEqual([]);
 });
 
 test('keys stay inside the function and the page, and a run can be stopped', async () => {
@@ -206,7 +206,7 @@ test('a task shows its types and helpers, completes their names, and opens their
     .hover({ position: { x: 40, y: 8 } });
   await page.locator('.work-hover', { hasText: 'boolean' }).waitFor();
   await task.getByText('Types and helpers').click();
-  expect(await seriousViolations(page, false, '.work-api')).toEqual([]);
+  expect(await seriousViolations(page, '.work-api')).toEqual([]);
   await press(task, 'Provided code');
   await task.getByRole('textbox', { name: 'Code to read' }).getByText('interface RaftNode').waitFor();
 });

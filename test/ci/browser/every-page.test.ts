@@ -1,15 +1,11 @@
-import { readFile } from 'node:fs/promises';
-import { createRequire } from 'node:module';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { sideBySide } from '../../../accuracy/batch.ts';
+import { contrastViolations, seriousViolations } from '../../support/accessibility.ts';
 import { drawn, PHONE, read, WIDE } from '../../support/read-book.ts';
 import { BOOK_URL, type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 
-const require = createRequire(import.meta.url);
-const THEMES = ['light', 'navy'] as const;
-/** mdBook's other themes, tested on two pages that have a bit of everything. */
-const OTHER_THEMES = ['rust', 'coal', 'ayu'] as const;
+/** These are tested on a wide screen with only two pages, which have a bit of everything. */
+const OTHER_THEMES = ['navy', 'rust', 'coal', 'ayu'] as const;
 const VARIED = ['introduction.html', 'fundamentals/03-queue-system.html'];
 
 let book: RenderedBook;
@@ -91,80 +87,68 @@ const hiddenOn = (page: Page) =>
     }),
   );
 
-test('every page loads offline without errors, with its diagrams, on a screen and a phone', async () => {
-  await sideBySide(book.pages, async (path) => {
-    // Themes change only colors, so one width per theme is enough.
-    for (const [theme, viewport] of [
-      [THEMES[0], WIDE],
-      [THEMES[1], PHONE],
-    ] as const) {
-      const { page, complaints } = await read(book, path, { theme, viewport });
-      await drawn(page);
-      const seen = await page.evaluate(() => ({
-        figures: document.querySelectorAll('figure.diagram').length,
-        drawings: [...document.querySelectorAll('figure.diagram svg')].filter(
-          (svg) => svg.getBoundingClientRect().width > 100 && svg.getBoundingClientRect().height > 30,
-        ).length,
-        overflow: document.documentElement.scrollWidth - window.innerWidth,
-        // Readers expect to scroll on a phone, but on a larger screen, they'd miss what's cut off.
-        cut: [...document.querySelectorAll('figure.diagram .drawing')].filter(
-          (drawing) => window.innerWidth > 1000 && drawing.scrollWidth > drawing.clientWidth,
-        ).length,
-        // A leader is yellow in every theme, so its text is always dark.
-        pale: [...document.querySelectorAll('.drawing .leader:not(.cluster) :is(text, tspan)')].filter(
-          (text) => !getComputedStyle(text).fill.startsWith('rgb(23,'),
-        ).length,
-      }));
-      expect({ path, theme, complaints }).toEqual({ path, theme, complaints: [] });
-      const { drawings, cut, pale } = seen;
-      expect({ path, theme, drawings, cut, pale }).toEqual({
-        path,
-        theme,
-        drawings: seen.figures,
-        cut: 0,
-        pale: 0,
-      });
-      expect({ path, width: viewport.width, overflow: seen.overflow > 0 }).toMatchObject({
-        overflow: false,
-      });
-      expect({ path, overlaps: await overlapsOn(page) }).toEqual({ path, overlaps: [] });
-      expect({ path, hidden: await hiddenOn(page) }).toEqual({ path, hidden: [] });
-      // Every diagram has a label and a description, and no colors of its own.
-      for (const { label, text, colors } of await figuresOf(page)) {
-        expect(label).toBeTruthy();
-        expect(text).toBeGreaterThan(10);
-        expect(colors.filter((color) => color.toLowerCase().startsWith('#0102'))).toEqual([]);
-      }
-      await page.context().close();
-    }
+async function expectGoodDiagramsAndLayout(page: Page, path: string): Promise<void> {
+  const seen = await page.evaluate(() => ({
+    figures: document.querySelectorAll('figure.diagram').length,
+    drawings: [...document.querySelectorAll('figure.diagram svg')].filter(
+      (svg) => svg.getBoundingClientRect().width > 100 && svg.getBoundingClientRect().height > 30,
+    ).length,
+    overflow: document.documentElement.scrollWidth - window.innerWidth,
+    // Readers expect to scroll on a phone, but on a larger screen, they'd miss what's cut off.
+    cut: [...document.querySelectorAll('figure.diagram .drawing')].filter(
+      (drawing) => window.innerWidth > 1000 && drawing.scrollWidth > drawing.clientWidth,
+    ).length,
+    // A leader is yellow in every theme, so its text is always dark.
+    pale: [...document.querySelectorAll('.drawing .leader:not(.cluster) :is(text, tspan)')].filter(
+      (text) => !getComputedStyle(text).fill.startsWith('rgb(23,'),
+    ).length,
+  }));
+  const { drawings, cut, pale } = seen;
+  expect({ path, drawings, cut, pale }).toEqual({
+    path,
+    drawings: seen.figures,
+    cut: 0,
+    pale: 0,
   });
-});
+  expect(seen.overflow, path).toBeLessThanOrEqual(0);
+  expect({ path, overlaps: await overlapsOn(page) }).toEqual({ path, overlaps: [] });
+  expect({ path, hidden: await hiddenOn(page) }).toEqual({ path, hidden: [] });
+  // Every diagram has a label and a description, and no colors of its own.
+  for (const { label, text, colors } of await figuresOf(page)) {
+    expect(label).toBeTruthy();
+    expect(text).toBeGreaterThan(10);
+    expect(colors.filter((color) => color.toLowerCase().startsWith('#0102'))).toEqual([]);
+  }
+}
 
-test('every page has no serious accessibility problems in any theme', async () => {
-  const axe = await readFile(require.resolve('axe-core/axe.min.js'), 'utf8');
-  await sideBySide(book.pages, async (path) => {
-    const varied = VARIED.includes(path);
-    const { page } = await read(book, path);
-    await drawn(page);
-    await page.evaluate(axe);
-    for (const theme of varied ? [...THEMES, ...OTHER_THEMES] : THEMES) {
-      await choose(page, theme);
-      // Themes change only colors.
-      const rules = theme === THEMES[0] ? {} : { runOnly: ['color-contrast'] };
-      const found = await page.evaluate(async (options) => {
-        const { violations } = await (window as any).axe.run({ resultTypes: ['violations'], ...options });
-        return violations
-          .filter(({ impact }: any) => impact === 'serious' || impact === 'critical')
-          .map(
-            ({ id, nodes }: any) =>
-              `${id}: ${nodes.length} times: ${nodes[0].html.slice(0, 200)} ${nodes[0].failureSummary}`,
-          );
-      }, rules);
-      expect({ path, theme, found }).toEqual({ path, theme, found: [] });
+// Themes change only colors, so one width for each is enough. One tab visits all pages, so that Mermaid is compiled once.
+test.for([
+  { theme: 'light', viewport: WIDE, findViolations: seriousViolations },
+  { theme: 'navy', viewport: PHONE, findViolations: contrastViolations },
+])(
+  'in $theme, at $viewport.width px, every page loads offline without errors, with its diagrams, and is accessible',
+  async ({ theme, viewport, findViolations }) => {
+    const { page, complaints } = await read(book, book.pages[0]!, { theme, viewport });
+    for (const path of book.pages) {
+      await page.goto(`${BOOK_URL}/${path}`);
+      await drawn(page);
+      await expectGoodDiagramsAndLayout(page, path);
+      expect({ path, complaints }).toEqual({ path, complaints: [] });
+      expect({ path, found: await findViolations(page) }).toEqual({ path, found: [] });
     }
     await page.context().close();
-  });
-}, 360_000);
+  },
+);
+
+test.for(VARIED)('%s is readable in the other themes', async (path) => {
+  const { page } = await read(book, path);
+  await drawn(page);
+  for (const theme of OTHER_THEMES) {
+    await choose(page, theme);
+    expect({ theme, found: await contrastViolations(page) }).toEqual({ theme, found: [] });
+  }
+  await page.context().close();
+});
 
 test('a diagram is rendered in light colors before the print page prints itself', async () => {
   const { page } = await read(book, 'introduction.html', { theme: 'navy' });

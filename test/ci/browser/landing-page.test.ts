@@ -1,8 +1,8 @@
 import type { Browser, BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { seriousViolations } from '../../support/accessibility.ts';
 import { launchChromium } from '../../support/chromium.ts';
 import { states } from '../../support/cluster-page.ts';
-import { seriousViolations } from '../../support/live-page.ts';
 import { serveSite } from '../../support/site.ts';
 
 let browser: Browser;
@@ -74,7 +74,7 @@ test('the page is accessible in every theme, and fits on a phone', async () => {
       (name) => document.querySelector<HTMLElement>(`#mdbook-theme-${name}`)!.click(),
       theme,
     );
-    expect({ theme, found: await seriousViolations(page, false, 'main') }).toEqual({ theme, found: [] });
+    expect({ theme, found: await seriousViolations(page, 'main') }).toEqual({ theme, found: [] });
   }
   expect(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth)).toBe(0);
   await page.context().close();

@@ -6,11 +6,12 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { WorkspaceBackend } from '../../../src/book/server/panel-backend.ts';
 import { type BookServer, serveBook } from '../../../src/book/server/serve.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import { seriousViolations } from '../../support/accessibility.ts';
 import { launchChromium } from '../../support/chromium.ts';
 import { figure } from '../../support/cluster-page.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json } from '../../support/dsc.ts';
-import { seriousViolations, visit } from '../../support/live-page.ts';
+import { PANEL_PARTS, visit } from '../../support/live-page.ts';
 import { sendWithNewIds } from '../../support/new-ids.ts';
 import { builtBook } from '../../support/rendered-book.ts';
 
@@ -137,7 +138,7 @@ describe('a real cluster beside the chapter', () => {
     expect(labels).toEqual(shown);
     expect(labels.map(told)).toEqual(steps.map(({ label }: any) => told(label)));
 
-    expect(await seriousViolations(page)).toEqual([]);
+    expect(await seriousViolations(page, PANEL_PARTS)).toEqual([]);
     // The same figure as in the chapters shows the step's message on its way.
     const names = await page.locator('.ui-replay .cluster-ring .name').allTextContents();
     expect(names).toEqual(expect.arrayContaining(['node1', 'node2']));

@@ -9,7 +9,8 @@ import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { PlainBook } from '../../../src/book/server/plain-book.ts';
 import { type BookServer, serveBook } from '../../../src/book/server/serve.ts';
 import type { NodesEvent } from '../../../src/observe/model/events.ts';
-import { seriousViolations, type Visit, visit } from '../../support/live-page.ts';
+import { contrastViolations, seriousViolations } from '../../support/accessibility.ts';
+import { PANEL_PARTS, type Visit, visit } from '../../support/live-page.ts';
 import { MadeUpCluster } from '../../support/made-up-cluster.ts';
 import { madeUpEvents, madeUpMessage, type SystemKind } from '../../support/made-up-events.ts';
 import { drawn } from '../../support/read-book.ts';
@@ -76,7 +77,7 @@ test("it's also beside plain pages, which are replaced as soon as the book is bu
   try {
     await panel(page).getByText('Terms, votes, and logs').waitFor();
     await drawn(page);
-    expect(await seriousViolations(page)).toEqual([]);
+    expect(await seriousViolations(page, PANEL_PARTS)).toEqual([]);
     await picture(page, 'plain');
     await symlink(book.folder, unbuilt);
     await page.locator('#mdbook-sidebar').waitFor();
@@ -112,7 +113,7 @@ test("every system's view is readable in every theme, on a screen and a phone", 
         (name) => document.querySelector<HTMLElement>(`#mdbook-theme-${name}`)!.click(),
         theme,
       );
-      const found = await seriousViolations(page, theme !== 'light');
+      const found = await (theme === 'light' ? seriousViolations : contrastViolations)(page, PANEL_PARTS);
       expect({ kind, theme, found }).toEqual({ kind, theme, found: [] });
       await picture(page, `${kind}-${theme}`);
     }
@@ -148,7 +149,7 @@ describe('a link to a task', () => {
     );
     for (const each of [theme, other]) {
       await page.evaluate((id) => document.getElementById(id)!.click(), `mdbook-theme-${each}`);
-      expect(await seriousViolations(page, false, TASK)).toEqual([]);
+      expect(await seriousViolations(page, TASK)).toEqual([]);
       await picture(page, `task-${name}-${each}`);
     }
     // The reader's own choice wins from then on.

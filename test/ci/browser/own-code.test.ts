@@ -2,9 +2,9 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { deriveTree } from '../../../src/course/derive/derive-tree.ts';
 import type { Language } from '../../../src/course/lessons/languages.ts';
+import { seriousViolations } from '../../support/accessibility.ts';
 import { launchChromium } from '../../support/chromium.ts';
 import { CHAT, ELECTION, figure, press, seconds } from '../../support/cluster-page.ts';
-import { seriousViolations } from '../../support/live-page.ts';
 import { readStory } from '../../support/page-cluster.ts';
 import { type ServedSite, serveSite } from '../../support/site.ts';
 
@@ -107,7 +107,7 @@ test('whatever goes wrong is said in words, and our solution runs again afterwar
     ['for (;;);', /The loop at \S+:1 doesn't end/],
   ] as const)
     expect(await problemWith((text) => `${line}\n${text}`)).toMatch(words);
-  expect(await seriousViolations(page, false, '.own-nodes')).toEqual([]);
+  expect(await seriousViolations(page, '.own-nodes')).toEqual([]);
   await press(page, 'Run our solution');
   await goTo(page, 5_000);
   await figure(page).locator('.cluster-calls').getByText('counter 1').waitFor();

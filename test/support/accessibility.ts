@@ -1,0 +1,55 @@
+/** Runs axe in a page. Only serious and critical problems count. */
+import { readFile } from 'node:fs/promises';
+import { createRequire } from 'node:module';
+import type { Page } from 'playwright-core';
+
+const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
+
+/** These rules are slow. The first runs separately, and what the second finds is never serious. */
+const WITHOUT_SLOW_RULES = { rules: { 'color-contrast': { enabled: false }, region: { enabled: false } } };
+
+/** @param where a CSS selector */
+export async function seriousViolations(page: Page, where = 'html'): Promise<string[]> {
+  await addAxe(page);
+  const others = await page.evaluate(
+    ({ where, options }) => (window as any).axe.run(where, { resultTypes: ['violations'], ...options }),
+    { where, options: { ...WITHOUT_SLOW_RULES, reporter: 'no-passes' } },
+  );
+  return [...describe(others), ...(await contrastViolations(page, where))];
+}
+
+/**
+ * Only the rule for the contrast of text, which is all that a theme can break. A page can have thousands of texts, so
+ * of those with the same style on the same backgrounds, one stands for all.
+ */
+export async function contrastViolations(page: Page, where = 'html'): Promise<string[]> {
+  await addAxe(page);
+  const found = await page.evaluate((where) => {
+    const backgroundsOf = (element: Element | null): string =>
+      element ? getComputedStyle(element).backgroundColor + backgroundsOf(element.parentElement) : '';
+    const hasWords = ({ childNodes }: Element) =>
+      [...childNodes].some((node) => node instanceof Text && /\w\w/.test(node.data));
+    const samples = new Map<string, Element>();
+    for (const element of document.querySelectorAll(`:is(${where}), :is(${where}) *`)) {
+      if (!hasWords(element) || !element.checkVisibility()) continue;
+      const { color, opacity, fontSize, fontWeight } = getComputedStyle(element);
+      const style = [element.tagName, color, opacity, fontSize, fontWeight, backgroundsOf(element)].join();
+      if (!samples.has(style)) samples.set(style, element);
+    }
+    return (window as any).axe.run([...samples.values()], {
+      runOnly: ['color-contrast'],
+      reporter: 'no-passes',
+    });
+  }, where);
+  return describe(found);
+}
+
+async function addAxe(page: Page): Promise<void> {
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(await readFile(AXE, 'utf8'));
+}
+
+function describe({ violations }: { violations: any[] }): string[] {
+  return violations
+    .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+    .map(({ id, nodes }) => `${id}: ${nodes[0].html.slice(0, 200)} ${nodes[0].failureSummary}`);
+}
