@@ -9,8 +9,10 @@ import { packagePath } from '../src/machine/package-root.ts';
 import { pythonEnvironment } from '../src/machine/python.ts';
 import { until } from '../src/machine/wait.ts';
 import { freePorts } from '../src/stack/ports.ts';
+import { count } from './count.ts';
 import { cpuMs } from './cpu.ts';
 import { median } from './median.ts';
+import { seconds, table } from './table.ts';
 
 /** In each room, one client sends all the messages. */
 const FAN_OUT = { clients: 500, roomSize: 100, messages: 50 };
@@ -37,7 +39,7 @@ interface Figures {
   memoryKiB: number;
 }
 
-/** @returns rows of the report */
+/** @returns the lines of the report */
 export async function measureChat(): Promise<string[]> {
   const folder = await mkdtemp(join(tmpdir(), 'dsc-bench-chat-'));
   try {
@@ -78,13 +80,31 @@ export async function measureChat(): Promise<string[]> {
 function report(servers: Server[], figures: Figures[]): string[] {
   const [, theirs] = figures;
   const { clients, roomSize, messages } = FAN_OUT;
-  return servers.map(({ name }, index) => {
+  const rows = servers.map(({ name }, index) => {
     const { rate, cpuMicros, joinedMs, memoryKiB } = figures[index]!;
-    const beside = index === 1 ? '' : `, ${(rate / theirs!.rate).toFixed(2)} of Socket.IO's`;
-    const delivered = `${Math.round(rate).toLocaleString('en')} messages delivered a second${beside}, ${cpuMicros.toFixed(1)} µs of the server's CPU each`;
-    const held = `${HELD.toLocaleString('en')} clients held, joined in ${(joinedMs / 1000).toFixed(1)} s, ${memoryKiB.toFixed(0)} KiB each`;
-    return `| one chat server, ${clients} clients in rooms of ${roomSize}, ${messages} messages a room: ${name} | ${delivered}; ${held} | |`;
+    const ratio = (rate / theirs!.rate).toFixed(2);
+    return [
+      name,
+      count(rate),
+      ratio,
+      `${cpuMicros.toFixed(1)} µs`,
+      seconds(joinedMs),
+      `${count(memoryKiB)} KiB`,
+    ];
   });
+  const columns = [
+    'server',
+    'deliveries a second',
+    "ratio to Socket.IO's",
+    'CPU for each',
+    'time to join',
+    'memory for a client',
+  ];
+  return [
+    `One chat server, with ${clients} clients in rooms of ${roomSize}, and ${messages} messages in each room. For the last two columns, ${count(HELD)} clients join and stay.`,
+    '',
+    ...table(columns, rows),
+  ];
 }
 
 async function measure(server: Server, dataDir: string): Promise<Figures> {

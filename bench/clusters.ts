@@ -6,6 +6,7 @@ import { clusterBytes } from '../test/support/cluster-bytes.ts';
 import { readStory } from '../test/support/page-cluster.ts';
 import { type RenderedBook, renderBook } from '../test/support/rendered-book.ts';
 import { median } from './median.ts';
+import { type Figure, figures } from './table.ts';
 
 const LANDING_PAGE = 'index.html';
 const VISITS = 9;
@@ -14,24 +15,24 @@ const VISITS = 9;
 const MINUTE_FIVE = 300_000;
 const HOUR = 3_600_000;
 
-/** @returns rows of the report */
+/** @returns the lines of the report */
 export async function measureClusters(): Promise<string[]> {
   const book = await renderBook();
   try {
     const bytes = [...(await clusterBytes(book)).values()];
-    const [least, most] = [Math.min(...bytes), Math.max(...bytes)].map((each) => (each / 1_000).toFixed(1));
-    return [
-      `| what a page gains with its clusters, gzip | ${least} to ${most} kB | <= 60 kB |`,
+    const most = (Math.max(...bytes) / 1_000).toFixed(1);
+    return figures([
+      ['the most that a page gains with its clusters, gzip', `${most} kB`, '<= 60 kB'],
       ...(await measureVisits(book)),
       ...(await measureLongRun(book)),
-    ];
+    ]);
   } finally {
     await book.close();
   }
 }
 
 /** How long visitors of the landing page wait for its cluster, and for the election that it begins with. */
-async function measureVisits({ browser, folder }: RenderedBook): Promise<string[]> {
+async function measureVisits({ browser, folder }: RenderedBook): Promise<Figure[]> {
   const visits: { shown: number; led: number }[] = [];
   for (let visit = 0; visit < VISITS; visit++) {
     const page = await browser.newPage();
@@ -48,13 +49,13 @@ async function measureVisits({ browser, folder }: RenderedBook): Promise<string[
   }
   const time = (which: 'shown' | 'led') => seconds(median(visits.map((visit) => visit[which])));
   return [
-    `| landing page opened to its cluster running | ${time('shown')} | |`,
-    `| landing page opened to the first leader, elected in slow motion | ${time('led')} | |`,
+    ['landing page opened to its cluster running', time('shown')],
+    ['landing page opened to the first leader, elected in slow motion', time('led')],
   ];
 }
 
 /** A cluster that runs for a virtual hour, without a figure. */
-async function measureLongRun({ browser }: RenderedBook): Promise<string[]> {
+async function measureLongRun({ browser }: RenderedBook): Promise<Figure[]> {
   const page = await browser.newPage();
   const [engine, program] = [await engineForPages(), await solutionForPages(9)];
   await page.addScriptTag({ content: `window.engine = ${engine}; window.program = ${program};` });
@@ -77,9 +78,9 @@ async function measureLongRun({ browser }: RenderedBook): Promise<string[]> {
   await goTo(HOUR);
   const gained = (await heapBytes(page)) - before;
   return [
-    `| virtual seconds in a second, three Raft nodes | ${(MINUTE_FIVE / forward).toFixed(0)} | |`,
-    `| one second back from minute five | ${seconds(back)} | |`,
-    `| memory that a virtual hour takes | ${(gained / 2 ** 20).toFixed(1)} MiB | |`,
+    ['virtual seconds in a second, three Raft nodes', (MINUTE_FIVE / forward).toFixed(0)],
+    ['one second back from minute five', seconds(back)],
+    ['memory that a virtual hour takes', `${(gained / 2 ** 20).toFixed(1)} MiB`],
   ];
 }
 

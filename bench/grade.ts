@@ -9,6 +9,7 @@ import { createWorkspace } from '../src/course/workspace/workspace.ts';
 import type { withTotals } from '../src/grade/reports.ts';
 import { createTemporaryFolder, removeFolder, writeTree } from '../src/machine/files/files.ts';
 import { writeSubmission } from '../test/support/submissions.ts';
+import { comparisons, type Pair } from './table.ts';
 import { DSC } from './workspace.ts';
 
 /** The quickest one to verify. */
@@ -23,7 +24,7 @@ const KINDS = Object.entries({
   starter: {},
 });
 
-/** @returns rows for the results @throws AssertionError if the regrade differs */
+/** @returns the lines of the report @throws AssertionError if the regrade differs */
 export async function measureGrade(): Promise<string[]> {
   const root = createTemporaryFolder('bench');
   const dsc = (folder: string, ...words: string[]) =>
@@ -51,10 +52,12 @@ export async function measureGrade(): Promise<string[]> {
     const second = stopwatch(gradeAll);
     assert.deepEqual(second.result, first.result);
     const withPoints = first.result.filter(({ points }) => points !== null).length;
-    const ratio = (first.seconds + second.seconds) / 2 / verifies.seconds;
+    const pairs = [first, second].map(({ seconds }): Pair => [seconds * 1_000, verifies.seconds * 1_000]);
+    const peer = '`dsc verify --all` for each, on processes';
     return [
-      `| \`dsc grade ${SESSION}\` of ${CLASS_SIZE} submissions (correct, partial, broken, and untouched, in both languages, and one from scratch) / ${CLASS_SIZE} times \`dsc verify --all\` on processes | ${ratio.toFixed(2)} (${first.seconds} s and ${second.seconds} s / ${verifies.seconds} s) | |`,
-      `| submissions with the same points in both runs | ${withPoints} | ${CLASS_SIZE} |`,
+      `The ${CLASS_SIZE} submissions are correct, partial, broken, and untouched, in both languages, and one is from scratch. ${withPoints} got points, which were the same in two runs.`,
+      '',
+      ...comparisons([{ what: `\`dsc grade ${SESSION}\``, peer, pairs }]),
     ];
   } finally {
     await removeFolder(root);

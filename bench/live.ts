@@ -21,6 +21,7 @@ import { Stack } from '../src/stack/stack.ts';
 import { launchChromium } from '../test/support/chromium.ts';
 import { cpuMs } from './cpu.ts';
 import { median } from './median.ts';
+import { type Figure, figures } from './table.ts';
 
 const DSC = packagePath('bin/dsc.js');
 const NODES = ['node1', 'node2', 'node3', 'node4', 'node5'];
@@ -36,7 +37,7 @@ const EVERY_MS = 20;
 const RESPONSE_WITHIN_MS = 2_000;
 const SEED = 42;
 
-/** @returns rows of the report */
+/** @returns the lines of the report */
 export async function measureLive(): Promise<string[]> {
   const folder = await realpath(await mkdtemp(join(tmpdir(), 'dsc-bench-live-')));
   const workspace = await createWorkspace(join(folder, 'course'), ['typescript']);
@@ -56,7 +57,7 @@ export async function measureLive(): Promise<string[]> {
       await compare(stack, workspace, browser, address, 0),
       await compare(stack, workspace, browser, address, EVERY_MS),
     ];
-    return [...pressed, ...atWork, ...(await underChaos(stack, browser, address))];
+    return figures([...pressed, ...atWork, ...(await underChaos(stack, browser, address))]);
   } finally {
     await browser?.close();
     book?.kill('SIGINT');
@@ -130,7 +131,7 @@ async function compare(
   browser: Browser,
   address: string,
   everyMs: number,
-): Promise<string[]> {
+): Promise<Figure[]> {
   await load(stack, 3_000, everyMs);
   const stretch = async (watched: boolean) => {
     const page = watched ? await open(browser, address) : undefined;
@@ -153,10 +154,11 @@ async function compare(
   const writes = median(pairs.map((pair) => pair.writes)).toFixed(3);
   const cpu = median(pairs.map((pair) => pair.cpu)).toFixed(3);
   const how = everyMs === 0 ? 'under full load' : 'under normal load';
-  const rate = `${median(pairs.map((pair) => pair.rate)).toFixed(0)} writes a second`;
+  const rate = median(pairs.map((pair) => pair.rate)).toFixed(0);
   return [
-    `| five-node Raft ${how} (${rate}), watched in the panel / not: writes | ${writes} | >= 0.95 |`,
-    `| the same: CPU time of the nodes and the proxy per write | ${cpu} | <= 1.05 |`,
+    [`five-node Raft ${how}: writes a second`, rate],
+    ['its writes, watched in the panel / not', writes, '>= 0.95'],
+    ['its CPU time for a write, watched in the panel / not', cpu, '<= 1.05'],
   ];
 }
 
@@ -199,7 +201,7 @@ async function open(browser: Browser, address: string): Promise<Page> {
   return page;
 }
 
-async function underChaos(stack: Stack, browser: Browser, address: string): Promise<string[]> {
+async function underChaos(stack: Stack, browser: Browser, address: string): Promise<Figure[]> {
   const page = await open(browser, address);
   const devtools = await page.context().newCDPSession(page);
   const over = new AbortController();
@@ -220,10 +222,15 @@ async function underChaos(stack: Stack, browser: Browser, address: string): Prom
   await page.context().close();
   const third = Math.ceil(heap.length / 3);
   const mib = (values: number[]) => `${(median(values) / 2 ** 20).toFixed(1)} MiB`;
-  const during = `${CHAOS_S} s of random faults, seed ${SEED}, ${writes} writes`;
   return [
-    `| the panel under ${during}: the maximum age of a message when it reached the page | ${worstMs.toFixed(0)} ms (${late} of ${told} older than a second, ${dropped} events dropped) | <= 1000 ms |`,
-    `| its memory in the first and the last third; at most | ${mib(heap.slice(0, third))}, ${mib(heap.slice(-third))}; ${mib([Math.max(...heap)])} | no growth |`,
+    [`under ${CHAOS_S} s of random faults, seed ${SEED}: writes`, String(writes)],
+    ['messages that reached the panel', String(told)],
+    ['of those, older than a second', String(late), '0'],
+    ['the oldest one', `${worstMs.toFixed(0)} ms`, '<= 1000 ms'],
+    ['events that were dropped', String(dropped)],
+    ["the panel's memory in the first third", mib(heap.slice(0, third))],
+    ['in the last third', mib(heap.slice(-third)), 'no growth'],
+    ['at most', mib([Math.max(...heap)])],
   ];
 }
 

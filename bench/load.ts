@@ -59,17 +59,17 @@ export async function measureGrowth(): Promise<string[]> {
     for (const each of implementations.filter(({ isEtcd }) => !isEtcd)) {
       const few = await afterRestart(each, small);
       const many = await afterRestart(each, large);
-      const cpu = `${few.cpuMs.toFixed(1)}, ${many.cpuMs.toFixed(1)} | ${(many.cpuMs / few.cpuMs).toFixed(2)}`;
-      const memory = `${count(few.peakMiB)}, ${count(many.peakMiB)}`;
+      const cpu = `${few.cpuMs.toFixed(1)} | ${many.cpuMs.toFixed(1)} | ${(many.cpuMs / few.cpuMs).toFixed(2)}`;
+      const memory = `${count(few.peakMiB)} | ${count(many.peakMiB)}`;
       lines.push(`| ${name}, ${each.name} | ${cpu} | ${memory} | ${few.failed + many.failed} |`);
     }
     return lines;
   });
   return [
-    `All nodes restart with ${count(FEW)} items, and with ${count(MANY)}. Then they get a light load, so the CPU time includes their background work.`,
+    `All nodes restart with ${count(FEW)} items, and with ${count(MANY)}. Then they get a light load, so all nodes' CPU time for an operation includes their background work. Memory is a node's peak in the restart.`,
     '',
-    "| system | all nodes' CPU for an operation, ms | ratio, <= 2 | a node's peak memory in the restart, <= 256 MiB | failed, 0 |",
-    '| --- | --- | --- | --- | --- |',
+    '| system | CPU with few, ms | with many, ms | ratio, <= 2 | memory with few, MiB | with many, <= 256 MiB | failed, 0 |',
+    '| --- | --- | --- | --- | --- | --- | --- |',
     ...rows,
   ];
 }

@@ -7,7 +7,8 @@ import { loadIncident } from '../src/course/incidents/incidents.ts';
 import { createTemporaryFolder, removeFolder } from '../src/machine/files/files.ts';
 import { until } from '../src/machine/wait.ts';
 import { median } from './median.ts';
-import { eachSession, seconds, table } from './sessions.ts';
+import { eachSession } from './sessions.ts';
+import { seconds, table } from './table.ts';
 import { DSC } from './workspace.ts';
 
 const SAVES = 3;
@@ -24,6 +25,7 @@ export async function measureOnCall(): Promise<string[]> {
     return times.map((ms) => seconds(ms, lang === 'ts' ? 1_000 : 2_000));
   });
   const columns = [
+    'session',
     'our scenario without its last step, <= 1 s (py: 2 s)',
     'our scenario, which also runs on the fix',
   ];

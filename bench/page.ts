@@ -10,8 +10,7 @@ import { BROWSERS, type BrowserName } from '../test/support/browsers.ts';
 import { launchChromium } from '../test/support/chromium.ts';
 import { openPageJudge, type PageJudge } from '../test/support/page-judge.ts';
 import { serveSite } from '../test/support/site.ts';
-import { median } from './median.ts';
-import { seconds } from './sessions.ts';
+import { type Comparison, comparisons, type Figure, figures, type Pair } from './table.ts';
 import { DSC, inWorkspace, timed } from './workspace.ts';
 
 const SESSION = 8;
@@ -20,9 +19,9 @@ const ROUNDS = 2;
 /** In ms. */
 type Times = Record<'the first function' | 'the whole session', number>;
 
-/** @returns rows of the report */
+/** @returns the lines of the report */
 export async function measurePage(): Promise<string[]> {
-  const rows: string[] = [];
+  const rows: Comparison[] = [];
   for (const language of LANGUAGES) {
     await inWorkspace({ session: SESSION, lang: language, runtime: 'process' }, async (workspace) => {
       timed(process.execPath, [DSC, 'stop'], workspace);
@@ -35,22 +34,23 @@ export async function measurePage(): Promise<string[]> {
         await page.close();
       }
       for (const what of ['the first function', 'the whole session'] as const) {
-        const [cold, warm] = (['cold', 'warm'] as const).map((how) =>
-          median(rounds.map((round) => round[how][what] / round.cli[what])).toFixed(2),
-        );
-        const cli = seconds(median(rounds.map(({ cli }) => cli[what])));
-        rows.push(
-          `| ${language}, ${what}: in the page / \`dsc verify --simulated\` | cold ${cold}, warm ${warm} (of ${cli}) | |`,
-        );
+        for (const how of ['cold', 'warm'] as const) {
+          const pairs = rounds.map((round): Pair => [round[how][what], round.cli[what]]);
+          rows.push({
+            what: `${language}: ${what}, in a ${how} page`,
+            peer: '`dsc verify --simulated`',
+            pairs,
+          });
+        }
       }
     });
   }
-  return [...(await measureBytes()), ...rows, ...(await measureBrowsers())];
+  return [...figures(await measureBytes()), '', ...comparisons([...rows, ...(await measureBrowsers())])];
 }
 
 /** The whole session in each engine, in a browser that has just started. */
-async function measureBrowsers(): Promise<string[]> {
-  const rows: string[] = [];
+async function measureBrowsers(): Promise<Comparison[]> {
+  const rows: Comparison[] = [];
   for (const language of LANGUAGES) {
     const times: Record<BrowserName, number[]> = { Chromium: [], Firefox: [], WebKit: [] };
     for (let round = 0; round < ROUNDS; round++) {
@@ -59,11 +59,15 @@ async function measureBrowsers(): Promise<string[]> {
         times[browser].push((await inPage(page, language).finally(page.close))['the whole session']);
       }
     }
-    const chromium = median(times.Chromium);
-    const ratioOf = (browser: BrowserName) => `${browser} ${(median(times[browser]) / chromium).toFixed(2)}`;
-    rows.push(
-      `| ${language}, the whole session, cold: other engines / Chromium | ${ratioOf('Firefox')}, ${ratioOf('WebKit')} (of ${seconds(chromium)}) | <= 2 |`,
-    );
+    for (const browser of ['Firefox', 'WebKit'] as const) {
+      const pairs = times[browser].map((ms, round): Pair => [ms, times.Chromium[round]!]);
+      rows.push({
+        what: `${language}: the whole session, cold, in ${browser}`,
+        peer: 'Chromium',
+        pairs,
+        limit: 2,
+      });
+    }
   }
   return rows;
 }
@@ -87,7 +91,7 @@ async function inPage(page: PageJudge, language: Language): Promise<Times> {
 }
 
 /** What the landing page loads for its task: before the first click, and up to the first verdict. */
-async function measureBytes(): Promise<string[]> {
+async function measureBytes(): Promise<Figure[]> {
   const [site, browser] = [await serveSite(), await launchChromium()];
   const kilobytes = () => {
     const paths = [...site.requested].filter((path) => /^.assets.(editor|judge)/.test(path));
@@ -97,7 +101,7 @@ async function measureBytes(): Promise<string[]> {
     );
     return Math.round(bytes / 1_000).toLocaleString('en-US');
   };
-  const rows: string[] = [];
+  const rows: Figure[] = [];
   for (const [language, budget] of [
     ['TypeScript', '500'],
     ['Python', '9,000'],
@@ -105,12 +109,12 @@ async function measureBytes(): Promise<string[]> {
     site.requested.clear();
     const page = await browser.newPage();
     await page.goto(site.url);
-    if (rows.length === 0) rows.push(`| for a reader who doesn't edit, gzip | ${kilobytes()} kB | |`);
+    if (rows.length === 0) rows.push(["for a reader who doesn't edit, gzip", `${kilobytes()} kB`]);
     const task = page.locator('.task');
     await task.getByText(language, { exact: true }).first().click();
     for (const name of ['Write it here', 'Verify']) await task.getByRole('button', { name }).click();
     await task.getByText('To write').first().waitFor({ timeout: 0 });
-    rows.push(`| the editor and the judge in ${language}, gzip | ${kilobytes()} kB | about ${budget} kB |`);
+    rows.push([`the editor and the judge in ${language}, gzip`, `${kilobytes()} kB`, `about ${budget} kB`]);
     await page.close();
   }
   await browser.close();

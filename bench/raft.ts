@@ -8,6 +8,7 @@ import { count } from './count.ts';
 import { Cluster } from './local-cluster.ts';
 import { median } from './median.ts';
 import { type RaftSystem, systemsToMeasure } from './raft-clusters.ts';
+import { table } from './table.ts';
 
 const ROUNDS = 2;
 const FAILOVERS = 3;
@@ -38,7 +39,7 @@ interface Figure {
 /** The results of all rounds, by name. */
 type Figures = Map<string, Figure[]>;
 
-/** @returns rows of the report */
+/** @returns the lines of the report */
 export async function measureRaft(): Promise<string[]> {
   const folder = await mkdtemp(join(tmpdir(), 'dsc-bench-raft-'));
   try {
@@ -128,21 +129,26 @@ async function waitForDiskMs(path: string): Promise<number> {
   return median(waits);
 }
 
-/** A row for each measurement: median, lowest, and highest values, and the ratio to etcd. */
+/** A row for each measurement of each system. */
 function report(figures: ReadonlyMap<RaftSystem, Figures>, diskMs: number): string[] {
   const systems = [...figures.keys()];
   const etcd = systems.find(({ isEtcd }) => isEtcd);
-  return [...LOADS.map(({ what }) => what), FAILOVER].map((what) => {
-    const noted = (system: RaftSystem) => figures.get(system)!.get(what)!;
-    const values = (system: RaftSystem) => noted(system).map(({ value }) => value);
-    const each = systems.map((system) => {
-      const middle = median(values(system));
-      const said = [`${count(Math.min(...values(system)))} to ${count(Math.max(...values(system)))}`];
-      const cpu = noted(system).flatMap(({ cpuMs }) => cpuMs ?? []);
-      if (cpu.length > 0) said.push(`${median(cpu).toFixed(2)} ms of CPU each`);
-      if (etcd && system !== etcd) said.push(`${(middle / median(values(etcd))).toFixed(2)} of etcd's`);
-      return `${system.name} ${count(middle)} (${said.join(', ')})`;
-    });
-    return `| Raft on three nodes, \`fdatasync\` (${diskMs.toFixed(1)} ms here) before each response: ${what} | ${each.join('; ')} | |`;
-  });
+  const rowOf = (what: string, system: RaftSystem) => {
+    const noted = (of: RaftSystem) => figures.get(of)!.get(what)!;
+    const valuesOf = (of: RaftSystem) => noted(of).map(({ value }) => value);
+    const values = valuesOf(system);
+    const spread = [median(values), Math.min(...values), Math.max(...values)].map(count);
+    const cpu = noted(system).flatMap(({ cpuMs }) => cpuMs ?? []);
+    const ratio = etcd ? (median(values) / median(valuesOf(etcd))).toFixed(2) : '';
+    return [what, system.name, ...spread, ratio, cpu.length > 0 ? `${median(cpu).toFixed(2)} ms` : ''];
+  };
+  const measurements = [...LOADS.map(({ what }) => what), FAILOVER];
+  return [
+    `Raft on three nodes, with an \`fdatasync\` before each response, which takes ${diskMs.toFixed(1)} ms here.`,
+    '',
+    ...table(
+      ['what', 'system', 'median', 'lowest', 'highest', "ratio to etcd's", 'CPU for each'],
+      measurements.flatMap((what) => systems.map((system) => rowOf(what, system))),
+    ),
+  ];
 }

@@ -3,7 +3,7 @@ const SESSIONS = (process.env.DSC_BENCH_SESSIONS ?? '9').split(',').map(Number);
 
 /**
  * Measures the chosen sessions in both languages.
- * @returns the cells of a table, row by row
+ * @returns the cells of a table, row by row, beginning with the session
  */
 export async function eachSession(
   measure: (session: number, lang: 'ts' | 'py') => Promise<string[]>,
@@ -16,16 +16,4 @@ export async function eachSession(
     }
   }
   return rows;
-}
-
-/** The lines of a table whose first column is the session. */
-export function table(columns: readonly string[], rows: readonly string[][]): string[] {
-  const header = ['session', ...columns];
-  return [header, header.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`);
-}
-
-/** A duration, in bold if it's over its budget. */
-export function seconds(ms: number, budgetMs = Number.POSITIVE_INFINITY): string {
-  const text = `${(ms / 1_000).toFixed(ms < 1_000 ? 2 : 1)} s`;
-  return ms > budgetMs ? `**${text}**` : text;
 }

@@ -4,7 +4,8 @@ import { parseLanguages } from '../src/course/lessons/languages.ts';
 import { LOCAL } from '../src/verify/local/platform.ts';
 import { prepare } from '../src/verify/pool/prepare.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
-import { eachSession, seconds, table } from './sessions.ts';
+import { eachSession } from './sessions.ts';
+import { seconds, table } from './table.ts';
 
 /** By language. The first seed isn't counted, because it has to load the code. */
 const SEEDS = { ts: 20, py: 5 };
@@ -30,6 +31,7 @@ export async function measureSimulation(): Promise<string[]> {
     }),
   );
   const columns = [
+    'session',
     'virtual seconds in a second',
     'one more seed',
     "dsc's memory, without Python's processes",

@@ -1,7 +1,7 @@
 /** Whole commands of dsc on Docker, compared with Compose on the same course folder. Images are cached for both. */
 import { appendFile, cp } from 'node:fs/promises';
 import { join } from 'node:path';
-import { median } from './median.ts';
+import { type Comparison, comparisons, type Pair } from './table.ts';
 import { DSC, inWorkspace, timed } from './workspace.ts';
 
 const ROUNDS = Number(process.env.DSC_BENCH_PAIRS ?? 1);
@@ -11,23 +11,20 @@ const LANGUAGES = [
   { lang: 'py', folder: 'python', comment: '#' },
 ];
 
-/** The times of dsc and of Compose in one round, ms. */
-type Pair = [ours: number, theirs: number];
-
-/** @returns rows of the usual table */
+/** @returns the lines of the report */
 export async function measureStack(): Promise<string[]> {
-  const rows: string[] = [];
+  const rows: Comparison[] = [];
   for (const language of LANGUAGES) {
     const measure = (workspace: string) => measureIn(workspace, language);
     rows.push(...(await inWorkspace({ lang: language.lang, runtime: 'docker' }, measure)));
   }
-  return rows;
+  return comparisons(rows);
 }
 
 async function measureIn(
   workspace: string,
   { lang, folder, comment }: (typeof LANGUAGES)[number],
-): Promise<string[]> {
+): Promise<Comparison[]> {
   const dsc = (command: string) => timed(process.execPath, [DSC, ...command.split(' ')], workspace);
   const compose = (command: string) =>
     timed('docker', ['compose', ...command.split(' ')], join(workspace, 'compose', '00-messages'));
@@ -38,7 +35,7 @@ async function measureIn(
   dsc('stop');
   compose('build');
 
-  const rounds = [];
+  const rounds: Record<string, number>[] = [];
   for (let round = 0; round < ROUNDS; round++) {
     const start = dsc('start --runtime docker --no-book');
     await edit();
@@ -54,37 +51,17 @@ async function measureIn(
     compose('down --volumes');
     rounds.push({ start, oneCheck, wholeSession, stop, up, upAfterEdit, down, detached });
   }
-  const comparisons = [
-    ['`dsc start` / `docker compose up --build --wait`', 'start', 'up', 1],
-    [
-      "`dsc start` / the same with `--detach`, which doesn't wait for the nodes",
-      'start',
-      'detached',
-      Infinity,
-    ],
-    ['after an edit: `dsc verify` of one live check / `up --build --wait`', 'oneCheck', 'upAfterEdit', 1],
-    [
-      'after an edit: `dsc verify` of all of session 1 / `up --build --wait`',
-      'wholeSession',
-      'upAfterEdit',
-      1,
-    ],
-    ['`dsc stop` / `docker compose down --volumes`', 'stop', 'down', Infinity],
+  const compared = [
+    ['`dsc start`', 'start', '`docker compose up --build --wait`', 'up', 1],
+    ['`dsc start`', 'start', "`up --build --detach`, which doesn't wait for the nodes", 'detached'],
+    ['after an edit, `dsc verify` of one live check', 'oneCheck', '`up --build --wait`', 'upAfterEdit', 1],
+    ['after an edit, `dsc verify` of session 1', 'wholeSession', '`up --build --wait`', 'upAfterEdit', 1],
+    ['`dsc stop`', 'stop', '`down --volumes`', 'down'],
   ] as const;
-  const rows: string[] = [];
-  for (const [what, ours, theirs, limit] of comparisons) {
-    const pairs = rounds.map((times): Pair => [times[ours], times[theirs]]);
-    rows.push(
-      `| ${lang}, ${what} | ${formatRatio(pairs, limit)} | ${limit === Infinity ? '' : `< ${limit}`} |`,
-    );
-  }
-  return rows;
-}
-
-/** The ratio is bold if it isn't below the limit. */
-function formatRatio(pairs: readonly Pair[], limit: number): string {
-  const ratio = median(pairs.map(([ours, theirs]) => ours / theirs));
-  const ms = (side: 0 | 1) => median(pairs.map((pair) => pair[side])).toFixed(0);
-  const bold = ratio < limit ? '' : '**';
-  return `${bold}${ratio.toFixed(2)}${bold} (${ms(0)} ms / ${ms(1)} ms)`;
+  return compared.map(([what, ours, peer, theirs, limit]) => ({
+    what: `${lang}: ${what}`,
+    peer,
+    pairs: rounds.map((times): Pair => [times[ours]!, times[theirs]!]),
+    limit,
+  }));
 }

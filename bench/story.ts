@@ -10,7 +10,8 @@ import type { Code } from '../src/verify/pool/platform.ts';
 import { loadSuite } from '../src/verify/suite.ts';
 import { findImpact, showsImpact } from '../src/verify/virtual/impact.ts';
 import { median } from './median.ts';
-import { eachSession, seconds, table } from './sessions.ts';
+import { eachSession } from './sessions.ts';
+import { seconds, table } from './table.ts';
 
 const BUGS = 5;
 const SEED = 7;
@@ -34,13 +35,22 @@ export async function measureStory(): Promise<string[]> {
     }
     const found = searches.filter(({ showsImpact }) => showsImpact).map(({ ms }) => ms);
     const notFound = searches.filter(({ showsImpact }) => !showsImpact).map(({ ms }) => ms);
-    return [seconds(phaseMs), summary(found, phaseMs), summary(notFound, phaseMs)];
+    return [seconds(phaseMs), ...summary(found), ...summary(notFound)];
   });
   return [
-    'Both languages have the same bugs, evenly spaced among the listed mutants. The search begins with runs that those break, so other bugs can take longer. If it finds no impact, it has tried all of its runs.',
+    'Both languages have the same bugs, evenly spaced among the listed mutants. The search begins with runs that those break, so other bugs can take longer. If it finds no impact, it has tried all of its runs. The aim is a median that is no longer than the phase.',
     '',
     ...table(
-      ['the phase in virtual time', 'impact found: median (ratio <= 1), and longest', 'not found'],
+      [
+        'session',
+        'the phase in virtual time',
+        'bugs with an impact',
+        'median',
+        'longest',
+        'bugs without',
+        'median',
+        'longest',
+      ],
       rows,
     ),
   ];
@@ -68,12 +78,10 @@ async function search(code: Code, name: string): Promise<Search> {
   };
 }
 
-/** `4 bugs: 3.4 s (0.86), 13.1 s` @param times ms */
-function summary(times: number[], phaseMs: number): string {
-  if (times.length === 0) return 'none';
-  const count = times.length === 1 ? '1 bug' : `${times.length} bugs`;
-  const ratio = (median(times) / phaseMs).toFixed(2);
-  return `${count}: ${seconds(median(times))} (${ratio}), ${seconds(Math.max(...times))}`;
+/** How many searches there were, and how long the median and the longest one took. @param times ms */
+function summary(times: number[]): string[] {
+  if (times.length === 0) return ['0', '', ''];
+  return [String(times.length), seconds(median(times)), seconds(Math.max(...times))];
 }
 
 /** @returns ms */

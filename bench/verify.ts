@@ -4,7 +4,8 @@ import { once } from 'node:events';
 import { writeSolution } from '../src/course/derive/write-solution.ts';
 import { ExitCode } from '../src/machine/user-error.ts';
 import { type Measured, quietMedian } from './quiet.ts';
-import { eachSession, seconds, table } from './sessions.ts';
+import { eachSession } from './sessions.ts';
+import { seconds, table } from './table.ts';
 import { DSC, inWorkspace } from './workspace.ts';
 
 /** Each run has a different seed, and some seeds take longer than others. */
@@ -35,6 +36,7 @@ export async function measureVerify(hasDocker: boolean): Promise<string[]> {
     ];
   });
   const columns = [
+    'session',
     'untouched starter, <= 2 s',
     'first phase, <= 3 s (py: 8 s)',
     'both phases on processes, <= 10 s',

@@ -9,7 +9,8 @@ import { exerciseFile } from '../src/course/lessons/languages.ts';
 import { until } from '../src/machine/wait.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
 import { median } from './median.ts';
-import { eachSession, seconds, table } from './sessions.ts';
+import { eachSession } from './sessions.ts';
+import { seconds, table } from './table.ts';
 import { DSC, inWorkspace } from './workspace.ts';
 
 const SAVES = 3;
@@ -24,7 +25,11 @@ export async function measureWatch(): Promise<string[]> {
       return [seconds(first, lang === 'ts' ? 300 : 600), seconds(all, lang === 'ts' ? 1_000 : 2_000)];
     }),
   );
-  const columns = ['the function that was saved, <= 0.3 s (py: 0.6 s)', 'all functions, <= 1 s (py: 2 s)'];
+  const columns = [
+    'session',
+    'the function that was saved, <= 0.3 s (py: 0.6 s)',
+    'all functions, <= 1 s (py: 2 s)',
+  ];
   return [`From the save of a correct solution; the median of ${SAVES} saves.`, '', ...table(columns, rows)];
 }
 

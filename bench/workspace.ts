@@ -8,21 +8,16 @@ export const DSC = packagePath('bin/dsc.js');
 
 /** Runs `work` in a course folder where this session has been started. */
 export async function inWorkspace<T>(
-  {
-    session = 1,
-    lang = 'ts',
-    runtime,
-    dsc = DSC,
-  }: { session?: number; lang?: string; runtime: string; dsc?: string },
+  { session = 1, lang = 'ts', runtime }: { session?: number; lang?: string; runtime: string },
   work: (workspace: string) => Promise<T>,
 ): Promise<T> {
   const workspace = await mkdtemp(join(tmpdir(), 'dsc-bench-'));
   const choices = ['--lang', lang, '--runtime', runtime, '--dir', workspace];
   try {
-    timed(process.execPath, [dsc, 'start', String(session), ...choices, '--yes', '--no-book', '--json']);
+    timed(process.execPath, [DSC, 'start', String(session), ...choices, '--yes', '--no-book', '--json']);
     return await work(workspace);
   } finally {
-    spawnSync(process.execPath, [dsc, 'stop'], { cwd: workspace });
+    spawnSync(process.execPath, [DSC, 'stop'], { cwd: workspace });
     await rm(workspace, { recursive: true, force: true });
   }
 }
