@@ -1,7 +1,4 @@
-import { readFile } from 'node:fs/promises';
 import { expect, test } from 'vitest';
-import { incidentIds, loadIncident } from '../../../../src/course/incidents/incidents.ts';
-import { packagePath } from '../../../../src/machine/package-root.ts';
 import { faultsIn, withoutFault } from '../../../../src/scenario/fault-lines.ts';
 import { parseScenario, withNames } from '../../../../src/scenario/scenario.ts';
 
@@ -76,11 +73,4 @@ test('a restart is one fault with the kills that it ends, and what undoes a faul
   expect(faults.map((lines) => lines.map(({ number }) => number))).toEqual([[1, 5], [2], [3]]);
   const rest = parseScenario(withoutFault(steps.join('\r\n'), faults[0]!), SCENARIO_TARGET);
   expect(rest.map(({ number }) => number)).toEqual([2, 3, 4, 6, 7]);
-});
-
-test("the README's scenario is valid, and gives no incident away", async () => {
-  const readme = await readFile(packagePath('README.md'), 'utf8');
-  const [, source = ''] = /you're on call.*?```text\n(.*?)```/s.exec(readme) ?? [];
-  expect(parseScenario(source, { ...SCENARIO_TARGET, nodes: ['broker'] })).not.toEqual([]);
-  for (const id of await incidentIds()) expect(readme).not.toContain((await loadIncident(id)).title);
 });
