@@ -12,7 +12,7 @@ import { loadChecks } from '../verify/load-checks.ts';
 import type { Assignment } from './assignment.ts';
 import { type Grades, isFinal, openGrades, type Row } from './grades.ts';
 import { gradeSubmission } from './judging/grade-submission.ts';
-import { keepsAll, type RunPhase, SEEDS } from './judging/judge.ts';
+import { keepsAll, type PhaseRunner, SEEDS } from './judging/judge.ts';
 import { withoutPoints } from './points.ts';
 import { type Course, type Enrolled, enroll, type RosterLine, requireOnePersonEach } from './roster.ts';
 import type { Rubric } from './rubric.ts';
@@ -122,7 +122,7 @@ async function gradeAll(
 ): Promise<void> {
   const { assignment, rubric, output, report, signal } = grading;
   /** Returns a function that runs phases. They all share one time limit, which starts now. */
-  const within = (seconds: number): RunPhase => {
+  const within = (seconds: number): PhaseRunner => {
     const limit = new AbortController();
     setTimeout(() => limit.abort(`It was stopped after ${seconds} s.`), seconds * 1000).unref();
     return (request) =>
@@ -169,7 +169,7 @@ function openSandboxes(jobs: readonly Job[], grading: Grading): Promise<Sandboxe
 async function requireWorkingSandboxes(
   jobs: readonly Job[],
   { lesson }: Assignment,
-  run: RunPhase,
+  run: PhaseRunner,
 ): Promise<void> {
   const ids = (await loadChecks(lesson.number)).slice(0, 1).map(({ id }) => id);
   for (const language of hasFile(jobs, '.py') ? LANGUAGES : (['typescript'] as const)) {

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import { type Item, type Rubric, total } from './rubric.ts';
-import { type GradeOutcome, GradeOutcomeSchema } from './sandboxes/protocol.ts';
+import { type Credit, CreditSchema } from './sandboxes/protocol.ts';
 
 export type Grade = v.InferOutput<typeof GradeSchema>;
 
@@ -15,7 +15,7 @@ export const GradeSchema = v.object({
    */
   status: v.picklist(['graded', 'busy', 'inconclusive', 'forged']),
   /** By the ids of the rubric. Empty unless it's graded. */
-  outcomes: v.record(v.string(), GradeOutcomeSchema),
+  outcomes: v.record(v.string(), CreditSchema),
   /** Why points were lost, for the learner, by the same ids. */
   reasons: v.record(v.string(), v.string()),
   /** Sentences for both the instructor and the learner. */
@@ -27,7 +27,7 @@ export function withoutPoints(status: Exclude<Grade['status'], 'graded'>, ...not
 }
 
 /** The rubric items whose outcome is `credit`. */
-export function itemsWith(credit: GradeOutcome, { outcomes }: Grade, rubric: Rubric): Item[] {
+export function itemsWith(credit: Credit, { outcomes }: Grade, rubric: Rubric): Item[] {
   return rubric.filter(({ id }) => outcomes[id] === credit);
 }
 

@@ -18,7 +18,7 @@ export interface ChatClient extends EventTarget {
 type ChatClientClass = new (options: object, open?: () => EventTarget) => ChatClient;
 
 /** The parts of a check context that a simulated chat user needs. */
-interface CheckContext {
+interface ChatContext {
   readonly settings: Readonly<Record<string, unknown>>;
   tryConnect(node: string, path: string, name: string): Promise<ClientSocket | undefined>;
 }
@@ -46,7 +46,7 @@ export function peopleOf({ system }: Lesson, nodes: readonly string[]): Record<s
  */
 export function preparePeople(
   servers: Record<string, string>,
-): (context: CheckContext) => Map<string, Person> {
+): (context: ChatContext) => Map<string, Person> {
   const Client = loadChatClient();
   return (context) =>
     new Map(
@@ -68,7 +68,7 @@ export class Person {
   screen: Screen | undefined;
   readonly #name: string;
   readonly #server: string;
-  readonly #context: CheckContext;
+  readonly #context: ChatContext;
   readonly #ChatClient: ChatClientClass;
   readonly #outage: Outage = { sending: false, receiving: false };
   readonly #connections: Connection[] = [];
@@ -76,7 +76,7 @@ export class Person {
   #client: ChatClient | undefined;
 
   /** Joins the room. Call `close` in the end. */
-  constructor(name: string, server: string, context: CheckContext, Client: ChatClientClass) {
+  constructor(name: string, server: string, context: ChatContext, Client: ChatClientClass) {
     this.#name = name;
     this.#server = server;
     this.#context = context;

@@ -31,8 +31,8 @@ export const check: Check = {
     const interceptors = await Promise.all(
       [
         ...WORKERS.flatMap(interceptorsFor),
-        intercept('producer', '/task', 'duplicate'),
-        intercept('producer', '/task', 'lose-response'),
+        interceptorOf('producer', '/task', 'duplicate'),
+        interceptorOf('producer', '/task', 'lose-response'),
       ].map((one) => context.proxy.intercept(one)),
     );
     await context.faults.restart('producer');
@@ -77,13 +77,13 @@ export const check: Check = {
 
 function interceptorsFor(worker: string): Interceptor[] {
   return [
-    intercept(worker, '/task/', 'duplicate'),
-    intercept(worker, '/task/', 'lose-response'),
-    intercept(worker, '/lease', 'duplicate'),
+    interceptorOf(worker, '/task/', 'duplicate'),
+    interceptorOf(worker, '/task/', 'lose-response'),
+    interceptorOf(worker, '/lease', 'duplicate'),
   ];
 }
 
-function intercept(from: string, path: string, action: Interceptor['action']): Interceptor {
+function interceptorOf(from: string, path: string, action: Interceptor['action']): Interceptor {
   return { from, to: 'broker', path, action, times: 1 };
 }
 

@@ -31,14 +31,14 @@ export const check: Check = {
 
     // node1 hears of a later term in the response to a heartbeat.
     const { currentTerm: one } = await voters.leads();
-    const handle = voters.onAppend;
+    const respondAsUsual = voters.onAppend;
     voters.onAppend = ({ message }) => ({
       term: Math.max(message.term, one + AHEAD),
       data: { success: false, matchIndex: 0 },
     });
     voters.onVote = ({ message }) => ({ data: { voteGranted: message.term > one + AHEAD } });
     await stepsDown(context, voters, one, 'in a response');
-    voters.onAppend = handle;
+    voters.onAppend = respondAsUsual;
 
     // This time, it hears of a later term from a candidate.
     const { currentTerm: two } = await voters.leads(one);

@@ -3,7 +3,7 @@ import type { Directive, Use } from '../directives/directive.ts';
 import { laneHtml, percent } from './lanes.ts';
 
 /** A period in which a node's role and term stay the same. */
-interface Phase {
+interface Period {
   /** Seconds. */
   from: number;
   to: number;
@@ -24,7 +24,7 @@ interface Phase {
  */
 export const terms: Directive = {
   html(use) {
-    const { caption, nodes, end } = phasesOf(use);
+    const { caption, nodes, end } = periodsOf(use);
     const rows = nodes.map(({ node, phases }) => {
       const stretches = phases.map((phase) => ({
         from: phase.from / end,
@@ -43,17 +43,17 @@ export const terms: Directive = {
     return figureHtml(table, caption, legendHtml(signs));
   },
   terminal(use) {
-    const { caption, nodes } = phasesOf(use);
+    const { caption, nodes } = periodsOf(use);
     const rows = nodes.map(({ node, phases }) => `- ${node}: ${phases.map(wordsOf).join(', ')}`);
     return [caption, '', ...rows].join('\n');
   },
 };
 
-function phasesOf({ argument, report }: Use) {
+function periodsOf({ argument, report }: Use) {
   const { caption, rows } = figureData(argument);
   const nodes = rows.map(([node = '', ...cells]) => {
     const starts = cells.map((cell) => Number(cell.split(' ')[0]));
-    const phases = cells.slice(0, -1).map((cell, at): Phase => {
+    const phases = cells.slice(0, -1).map((cell, at): Period => {
       const words = cell.split(' ').slice(1);
       const signs = words.filter((word): word is Sign => word in SIGNS);
       const term = words.find((word) => /^\d+$/.test(word)) ?? '';
@@ -70,14 +70,14 @@ function phasesOf({ argument, report }: Use) {
 }
 
 /** The longest label that fits in the bar. */
-function textOf({ from, to, term }: Phase, end: number): string {
+function textOf({ from, to, term }: Period, end: number): string {
   const share = (to - from) / end;
   if (!term || share < 0.04) return '';
   return share < 0.12 ? term : `term ${term}`;
 }
 
 /** `leader in term 2 from 3.1 to 9 s` */
-function wordsOf({ from, to, signs, term }: Phase): string {
+function wordsOf({ from, to, signs, term }: Period): string {
   const role = signs.map((sign) => SIGNS[sign]).join(' and ');
   return `${role}${term && ` in term ${term}`} from ${from} to ${to} s`;
 }

@@ -8,7 +8,7 @@ const UNUSUAL = /^(_|node:|sys$|punycode$|wasi$|domain$|repl$|trace_events$|cons
 /** The packages that stand in for Node's modules find each other by themselves. */
 const SHIM = /node_modules[\\/](?!ws[\\/])/;
 
-const referenceFunctions: Plugin = {
+const shims: Plugin = {
   name: 'shims',
   setup({ onResolve, onLoad }) {
     const resolveDir = packagePath('src/web/node');
@@ -49,6 +49,6 @@ export async function withNode() {
       'import.meta.dirname': '"/dsc/src/machine"',
       'import.meta.filename': '"/dsc/src/machine/package-root.ts"',
     },
-    plugins: [referenceFunctions],
+    plugins: [shims],
   } satisfies BuildOptions;
 }

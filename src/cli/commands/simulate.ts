@@ -48,8 +48,8 @@ const NO_IMPACT: Record<NoImpact, (name: string) => string> = {
 export async function run(options: OptionsOf<'simulate'>, context: Context): Promise<ExitCode> {
   context.signal.throwIfAborted(); // From here on, this command handles Ctrl-C and cleans up.
   // If the first argument isn't a session, it's a function's name, which is enough to find its session.
-  const isSessionGiven = options.session === undefined || sessionNumber(options.session) !== undefined;
-  if (options.function !== undefined || !isSessionGiven) return simulateFunction(options, context);
+  const isSessionOrNothing = options.session === undefined || sessionNumber(options.session) !== undefined;
+  if (options.function !== undefined || !isSessionOrNothing) return simulateFunction(options, context);
   const find = options.solution ? solutionTarget : findTarget;
   const target = await find(context.cwd, options.session);
   useLanguages(target, options.lang);

@@ -3,7 +3,7 @@ import type { Grade } from '../../grade/points.ts';
 import { itemsWith, outOf, pointsOf } from '../../grade/points.ts';
 import { notesOf } from '../../grade/reports.ts';
 import type { RosterLine } from '../../grade/roster.ts';
-import type { GradeOutcome } from '../../grade/sandboxes/protocol.ts';
+import type { Credit } from '../../grade/sandboxes/protocol.ts';
 import { truncatedList } from '../../grade/uploads/copy.ts';
 import { printable } from '../../machine/printable.ts';
 import { cut } from '../output/cut.ts';
@@ -38,8 +38,7 @@ export function rosterLines(roster: readonly RosterLine[], { paint, width }: Pag
 export function tables({ rubric, submissions }: Grades, { paint, width }: Page): string[] {
   const titled = ([head, ...rows]: string[]) => (rows.length > 0 ? [paint.bold(head!), ...rows] : []);
   const items = rubric.map(({ id, points }) => {
-    const count = (credit: GradeOutcome) =>
-      submissions.filter(({ outcomes }) => outcomes[id] === credit).length;
+    const count = (credit: Credit) => submissions.filter(({ outcomes }) => outcomes[id] === credit).length;
     return [id, points, count('kept'), count('broken')].map(String);
   });
   const people = submissions.map((row) => [

@@ -127,7 +127,7 @@ export function showRunEvent({ run, view }: LoopState, event: SessionEvent): voi
   const { plan } = run.snapshot;
   const { runtime, ids, working } = view.phase;
   const where = runtime === 'simulated' ? 'In virtual time' : 'On live nodes';
-  const emit = (text: string) => view.news.push({ text, isGood: true });
+  const addNews = (text: string) => view.news.push({ text, isGood: true });
   switch (event.type) {
     case 'started':
       view.phase = {
@@ -151,8 +151,8 @@ export function showRunEvent({ run, view }: LoopState, event: SessionEvent): voi
       if (!plan.functions.some(({ id }) => id === result.id)) break;
       working.push(result);
       // The function that was just edited gets its line at once. The others share one.
-      if (result.id === ids[0]) emit(worksWords(working));
-      else if (working.length === plan.functions.length) emit(worksWords(working.slice(1)));
+      if (result.id === ids[0]) addNews(worksWords(working));
+      else if (working.length === plan.functions.length) addNews(worksWords(working.slice(1)));
       if (
         working.length === plan.functions.length &&
         plan.checks.length > 0 &&
@@ -163,7 +163,7 @@ export function showRunEvent({ run, view }: LoopState, event: SessionEvent): voi
     }
     case 'phase-finished':
       if (event.result.verdict !== 'pass' || run.isResumed || plan.target.track.kind === 'on-call') break;
-      emit(`${where}, your nodes kept their promises.`);
+      addNews(`${where}, your nodes kept their promises.`);
       if (event.result.runtime === 'simulated') view.busy = 'Live nodes are next, once you stop typing.';
       break;
     case 'step':

@@ -5,13 +5,13 @@ import { type Copy, placesOf } from '../uploads/copy.ts';
 import type { Submission } from '../uploads/submission.ts';
 import { gradeFromScratch } from './from-scratch.ts';
 import { gradeGuided } from './guided.ts';
-import { GradeInconclusive, Judge, type RunPhase } from './judge.ts';
+import { GradeInconclusive, Judge, type PhaseRunner } from './judge.ts';
 import { gradeOnCall } from './on-call.ts';
 
 export interface Grader {
   assignment: Assignment;
   rubric: Rubric;
-  run: RunPhase;
+  run: PhaseRunner;
   /** Whether the machine is overloaded right now. */
   isBusy(): boolean;
 }

@@ -2,14 +2,14 @@
 
 import type { Grade } from '../points.ts';
 import { withoutPoints } from '../points.ts';
-import type { GradeOutcome, PhaseReport, PhaseRequest, Program } from '../sandboxes/protocol.ts';
+import type { Credit, PhaseReport, PhaseRequest, Program } from '../sandboxes/protocol.ts';
 import { truncatedList } from '../uploads/copy.ts';
 
 /** The second seed is for checks whose situation never arose with the first. */
 export const SEEDS = [1, 1001] as const;
 
 /** Runs a phase in a new sandbox. @returns its report, or a sentence that says why there's none */
-export type RunPhase = (request: Omit<PhaseRequest, 'session'>) => Promise<PhaseReport | string>;
+export type PhaseRunner = (request: Omit<PhaseRequest, 'session'>) => Promise<PhaseReport | string>;
 
 /** The phases reached no verdict, possibly because the machine was busy. The message is a note for the instructor. */
 export class GradeInconclusive extends Error {}
@@ -17,10 +17,10 @@ export class GradeInconclusive extends Error {}
 export class Judge {
   /** Whether the machine was overloaded during a phase that went wrong. */
   wasBusy = false;
-  readonly #run: RunPhase;
+  readonly #run: PhaseRunner;
 
   /** @param isBusy whether the machine is overloaded right now */
-  constructor(run: RunPhase, isBusy = () => false) {
+  constructor(run: PhaseRunner, isBusy = () => false) {
     this.#run = async (request) => {
       const report = await run(request);
       // In virtual time, a busy machine can only make a phase too slow.
@@ -84,7 +84,7 @@ export class Judge {
 
 type Outcomes = Pick<PhaseReport, 'outcomes'>;
 
-export function idsWith(credit: GradeOutcome, { outcomes }: Outcomes): string[] {
+export function idsWith(credit: Credit, { outcomes }: Outcomes): string[] {
   return Object.keys(outcomes).filter((id) => outcomes[id] === credit);
 }
 

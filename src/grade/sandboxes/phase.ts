@@ -33,7 +33,7 @@ import type { CheckResult, VerifyResult } from '../../verify/result.ts';
 import type { Suite } from '../../verify/suite.ts';
 import { loadSuite } from '../../verify/suite.ts';
 import { copyWithOurVersions } from '../../verify/virtual/patched-copy.ts';
-import type { GradeOutcome, PhaseReport, PhaseRequest } from './protocol.ts';
+import type { Credit, PhaseReport, PhaseRequest } from './protocol.ts';
 import { BUSY_SLOWNESS, creditFor, trackOfProgram } from './protocol.ts';
 
 export interface Sandbox {
@@ -108,7 +108,7 @@ function describeMistake({ message, why, fix }: UserError, { workspace }: Sandbo
   return [message.replace(workspace + sep, ''), why, fix].join(' ');
 }
 
-function allAre(credit: GradeOutcome, ids: readonly string[], feedback: string): PhaseReport {
+function allAre(credit: Credit, ids: readonly string[], feedback: string): PhaseReport {
   return { outcomes: Object.fromEntries(ids.map((id) => [id, credit])), feedback };
 }
 
@@ -180,10 +180,10 @@ async function putInOurVersions(functions: readonly Named[], target: SessionTarg
  * The credit for each result, by its id. After a failure, a later check might wait for something that the code never
  * does. So an inconclusive check after a failure counts as broken, unless the machine had a problem.
  */
-function creditAll(results: readonly CheckResult[]): Map<string, GradeOutcome> {
+function creditAll(results: readonly CheckResult[]): Map<string, Credit> {
   const checkStatuses = results.map(({ outcome }) => statusOf(outcome));
   const credits = results.map(({ outcome }) => creditFor(outcome));
-  const creditAt = (index: number): GradeOutcome => {
+  const creditAt = (index: number): Credit => {
     const followsFailure =
       credits.slice(0, index).includes('broken') && !checkStatuses.includes('environment');
     return credits[index] === 'inconclusive' && followsFailure ? 'broken' : credits[index]!;

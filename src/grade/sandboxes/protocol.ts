@@ -35,15 +35,15 @@ export function trackOfProgram({ language, incident }: Program): Track {
   return language ? GUIDED : FROM_SCRATCH;
 }
 
-export const GradeOutcomeSchema = v.picklist(['kept', 'broken', 'inconclusive', 'not-judged']);
+export const CreditSchema = v.picklist(['kept', 'broken', 'inconclusive', 'not-judged']);
 
 /**
  * What an outcome means for a grade. `inconclusive` is worth another try, and then needs a person. `not-judged` can't be
  * judged this way at all, so it's neither kept nor broken.
  */
-export type GradeOutcome = v.InferOutput<typeof GradeOutcomeSchema>;
+export type Credit = v.InferOutput<typeof CreditSchema>;
 
-export function creditFor(outcome: Outcome): GradeOutcome {
+export function creditFor(outcome: Outcome): Credit {
   switch (outcome.kind) {
     case 'kept':
       return 'kept';
@@ -64,7 +64,7 @@ export type PhaseReport = v.InferOutput<typeof PhaseReportSchema>;
 
 const PhaseReportSchema = v.object({
   /** By the ids in the request. */
-  outcomes: v.record(v.string(), GradeOutcomeSchema),
+  outcomes: v.record(v.string(), CreditSchema),
   /** What `dsc verify` says about the first promise that wasn't kept. */
   feedback: v.string(),
   /** The runtime's error, if the code imports a package, a file, or a name that doesn't exist. */

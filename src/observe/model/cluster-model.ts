@@ -72,11 +72,11 @@ export class ClusterModel {
   routine = 0;
   /** How many events were skipped, because there were too many. */
   leftOut = 0;
-  readonly #emit: (text: string, at: number) => void;
+  readonly #onNews: (text: string, at: number) => void;
 
-  /** @param emit called with important news: a sentence without its period, and its time in epoch ms */
-  constructor(emit: (text: string, at: number) => void = () => {}) {
-    this.#emit = emit;
+  /** @param onNews called with important news: a sentence without its period, and its time in epoch ms */
+  constructor(onNews: (text: string, at: number) => void = () => {}) {
+    this.#onNews = onNews;
   }
 
   handle(event: ClusterEvent): void {
@@ -129,8 +129,8 @@ export class ClusterModel {
     this.lines = [];
     this.happenings = [];
     this.routine = 0;
-    if (cluster === null && before) this.#emit('The nodes have stopped', at);
-    if (cluster && !before) this.#emit(`This cluster has ${cluster.services.length} nodes`, at);
+    if (cluster === null && before) this.#onNews('The nodes have stopped', at);
+    if (cluster && !before) this.#onNews(`This cluster has ${cluster.services.length} nodes`, at);
   }
 
   #takeNodes(nodes: NodeView[], at: number): void {
@@ -181,7 +181,7 @@ export class ClusterModel {
     if (event.type === 'started') {
       const checks = event.checks.map((check) => ({ ...check, verdict: 'not-reached' as const }));
       this.run = { id, session: event.session, verdict: 'running', checks };
-      this.#emit(`dsc verify has started: ${checks.length} checks`, at);
+      this.#onNews(`dsc verify has started: ${checks.length} checks`, at);
     }
     const { run } = this;
     if (run?.id !== id) return;
@@ -193,7 +193,7 @@ export class ClusterModel {
     if (event.type === 'check-finished') {
       const { result } = event;
       decide({ id: result.id, verdict: statusOf(result.outcome), result });
-      if (isFailure(result.outcome)) this.#emit(`Check failed: ${result.promise.replaceAll('`', '')}`, at);
+      if (isFailure(result.outcome)) this.#onNews(`Check failed: ${result.promise.replaceAll('`', '')}`, at);
     }
     if (event.type === 'finished') {
       const { verdict, results } = event.result;
@@ -205,7 +205,7 @@ export class ClusterModel {
         verdict: statusOf(result.outcome),
         result,
       }));
-      this.#emit(`dsc verify: ${verdict === 'pass' ? run.kept : run.verdict}`, at);
+      this.#onNews(`dsc verify: ${verdict === 'pass' ? run.kept : run.verdict}`, at);
     }
     if (event.type === 'ended' && run.verdict === 'running') run.verdict = 'interrupted';
   }
@@ -214,7 +214,7 @@ export class ClusterModel {
     const mark: Mark = { type: 'mark', at, node, kind, text, fault };
     keep(this.marks, mark, MAX_MARKS);
     keep(this.happenings, mark, MAX_HAPPENINGS);
-    this.#emit(text, at);
+    this.#onNews(text, at);
   }
 }
 

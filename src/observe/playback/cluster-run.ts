@@ -16,18 +16,18 @@ export class ClusterRun implements Playback {
   /** Absent until the first call of `goTo`. */
   #pass!: Playthrough;
 
-  /** @param emit called with important news, but not while a moment is being reached again */
+  /** @param onNews called with important news, but not while a moment is being reached again */
   constructor(
     program: PageProgram,
     plan: RunPlan,
     actions: readonly Action[],
-    emit: (text: string) => void = () => {},
+    onNews: (text: string) => void = () => {},
   ) {
     this.actions = [...actions];
     this.#begin = async () => {
       let pass: Playthrough | undefined;
       pass = await Playthrough.begin(plan, program, (text) => {
-        if (pass && this.#pass === pass) emit(text);
+        if (pass && this.#pass === pass) onNews(text);
       });
       return pass;
     };

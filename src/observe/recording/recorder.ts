@@ -106,7 +106,7 @@ export class RunRecorder {
   #writeRecent(verdict: RunEvent): void {
     this.#writing = this.#writing.then(async () => {
       await this.#observer.pollMessages().catch(rethrowIfBug);
-      const seen = [...this.#before.values(), ...stderrTail(this.#recent).slice(-MAX_EVENTS)];
+      const seen = [...this.#before.values(), ...withLatestOfMessages(this.#recent).slice(-MAX_EVENTS)];
       seen.sort((a, b) => a.at - b.at);
       await this.#append(this.#bytes > MAX_BYTES ? [verdict] : [...seen, verdict]);
     });
@@ -125,7 +125,7 @@ export class RunRecorder {
 }
 
 /** Keeps only the last event about each message. */
-function stderrTail(events: readonly ClusterEvent[]): ClusterEvent[] {
+function withLatestOfMessages(events: readonly ClusterEvent[]): ClusterEvent[] {
   const last = new Map<number, ClusterEvent>();
   for (const event of events) if (event.type === 'message') last.set(event.seq, event);
   return events.filter((event) => event.type !== 'message' || last.get(event.seq) === event);

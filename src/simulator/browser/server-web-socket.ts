@@ -28,7 +28,7 @@ export class ServerWebSocket extends WebSocketEnd {
     Object.assign(request, { respondedAt: now(), status: SWITCHING_PROTOCOLS });
     this.travel(request, () => {
       Object.assign(request, { returnedAt: now(), outcome: 'responded' });
-      this.describePeer((client) => {
+      this.deliverToPeer((client) => {
         client.readyState = 1;
         client.emit('open');
       });

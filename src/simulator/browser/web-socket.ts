@@ -104,12 +104,12 @@ export class WebSocketEnd extends EventEmitter {
     this.travel(message, () => {
       message.deliveredAt = now();
       message.outcome = 'delivered';
-      this.describePeer(read);
+      this.deliverToPeer(read);
     });
   }
 
   /** The operating system at the other end has it. The program gets it as soon as it can. */
-  protected describePeer(what: (peer: WebSocketEnd) => void): void {
+  protected deliverToPeer(what: (peer: WebSocketEnd) => void): void {
     const { peer } = this;
     if (peer) peer.#place.process.after(0, () => !peer.destroyed && what(peer));
   }
@@ -125,7 +125,7 @@ export class WebSocketEnd extends EventEmitter {
   /** What the operating system does when the program closes the connection or dies. */
   #hangUp(): void {
     const { from, to } = this.#place;
-    if (!this.#proxy.faults.isCut(from, to)) this.describePeer((peer) => peer.#end(NO_GOODBYE, ''));
+    if (!this.#proxy.faults.isCut(from, to)) this.deliverToPeer((peer) => peer.#end(NO_GOODBYE, ''));
   }
 
   #end(code: number, reason: string): void {

@@ -81,11 +81,11 @@ function restoreObjectPrototype(): void {
     if (!OBJECT_KEYS.has(key)) Reflect.deleteProperty(Object.prototype, key);
 }
 
-let describeLeaving = (_by: Unsimulated) => {};
+let leavingListener = (_by: Unsimulated) => {};
 
 /** @param listener called as soon as the first program of a world leaves the simulation */
-export function onLeaving(listener: typeof describeLeaving): void {
-  describeLeaving = listener;
+export function onLeaving(listener: typeof leavingListener): void {
+  leavingListener = listener;
 }
 
 /** A node written in TypeScript, in a world that runs in Node. */
@@ -120,7 +120,7 @@ export class NodeProcess extends ProgramProcess {
   override leave(what: string, place?: Place): never {
     if (!this.world.unsimulated) {
       this.world.unsimulated = { node: this.name, what, ...this.#causeOf(place ? [place] : currentPlaces()) };
-      describeLeaving(this.world.unsimulated);
+      leavingListener(this.world.unsimulated);
     }
     return super.leave(what);
   }

@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http';
 import { now } from './clock.ts';
 import { deliver, type WholeRequest, type WholeResponse } from './deliver.ts';
 import type { FakePeerResponse } from './fake-peer-calls.ts';
-import type { Draws, Effect, SetInterceptor } from './faults.ts';
+import type { Draws, Effect, InterceptorState } from './faults.ts';
 import type { Network } from './network.ts';
 import type { LinkConfig, Outcome, ProxyMessage } from './protocol.ts';
 
@@ -18,7 +18,7 @@ export class Exchange {
   readonly #message: ProxyMessage;
   readonly #draws: { request: Draws; response: Draws };
   readonly #giveUp = new AbortController();
-  #interceptor: SetInterceptor | undefined;
+  #interceptor: InterceptorState | undefined;
 
   /**
    * @param response the response to the caller

@@ -15,7 +15,7 @@ export interface Effect {
 }
 
 /** An interceptor and what it has caught, which stays available after the interceptor has been disarmed. */
-export interface SetInterceptor {
+export interface InterceptorState {
   readonly id: number;
   readonly interceptor: Interceptor;
   /** The `seq` of each message it has acted on. */
@@ -33,7 +33,7 @@ export class FaultTable {
   #rules: DirectedRule[] = [];
   /** For each direction, all its rules combined. */
   #inForce = new Map<string, DirectedRule>();
-  readonly #interceptors = new Map<number, SetInterceptor>();
+  readonly #interceptors = new Map<number, InterceptorState>();
   readonly #generators = new Map<string, () => number>();
   #seed: number;
   #lastInterceptor = 0;
@@ -113,14 +113,14 @@ export class FaultTable {
     return { request: draw(), response: draw() };
   }
 
-  setInterceptor(interceptor: Interceptor): SetInterceptor {
+  setInterceptor(interceptor: Interceptor): InterceptorState {
     const set = { id: ++this.#lastInterceptor, interceptor, caught: [], taken: 0, armed: true };
     this.#interceptors.set(set.id, set);
     this.#interceptors.delete(this.#lastInterceptor - MAX_INTERCEPTORS);
     return set;
   }
 
-  interceptor(id: number): SetInterceptor | undefined {
+  interceptor(id: number): InterceptorState | undefined {
     return this.#interceptors.get(id);
   }
 
@@ -129,7 +129,7 @@ export class FaultTable {
   }
 
   /** Finds the oldest armed interceptor for this request, and counts the request as taken. */
-  findInterceptor(from: string, to: string, path: string, body: Buffer): SetInterceptor | undefined {
+  findInterceptor(from: string, to: string, path: string, body: Buffer): InterceptorState | undefined {
     for (const set of this.#interceptors.values()) {
       const { interceptor } = set;
       const spent = interceptor.times !== 0 && set.taken >= interceptor.times;

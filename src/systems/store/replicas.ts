@@ -57,17 +57,17 @@ export class ReplicasProbe implements Probe<ReplicasView> {
 /** How far along each copy is, and what a read from it can miss. The list of nodes already has their roles. */
 export function replicasTable({ nodes }: ReplicasView): SystemTable {
   // In session 4, no node says that.
-  const describeSilence = nodes.some(({ silentMs }) => silentMs !== undefined);
+  const showsSilence = nodes.some(({ silentMs }) => silentMs !== undefined);
   const rows = nodes.map(({ name, role, lastLogIndex, commitIndex, behind, silentMs }) => {
     const stale = behind === 0 ? 'up to date' : behind && `may miss ${behind}`;
     const heard = typeof silentMs === 'number' && role !== 'leader';
     const committed = commitIndex === undefined ? undefined : `${commitIndex}/${lastLogIndex ?? '?'}`;
     const silence = heard ? `${(silentMs / 1000).toFixed(1)} s ago` : undefined;
-    return [name, committed, stale, ...(describeSilence ? [silence] : [])];
+    return [name, committed, stale, ...(showsSilence ? [silence] : [])];
   });
   return {
     title: 'The replicas',
-    heads: ['Node', 'Committed', 'A local read', ...(describeSilence ? ['Heard from leader'] : [])],
+    heads: ['Node', 'Committed', 'A local read', ...(showsSilence ? ['Heard from leader'] : [])],
     rows,
   };
 }

@@ -53,19 +53,19 @@ interface CancelSignals {
  * wrong.
  * @returns a result for each, in the same order
  */
-export async function dispatchJobs(options: Batch, drops: CancelSignals): Promise<Promise<FinishedJob>[]> {
+export async function dispatchJobs(options: Batch, cancel: CancelSignals): Promise<Promise<FinishedJob>[]> {
   const { functions = [], checks, seed, workers } = options;
   const setup = await prepareCode(options, workers.platform);
   const programs = functions.length > 0 ? await prepareFunctions(setup, workers.platform) : undefined;
   workers.setUp({ ...setup, functions: programs });
   const calls = functions.map((check) =>
-    judgeInputs(check, options, isReview(check, options) ? drops.review : drops.all),
+    judgeInputs(check, options, isReview(check, options) ? cancel.review : cancel.all),
   );
   // Bundling the whole program would delay the first function, which is the one that a learner has just saved.
-  const notStarted = Promise.resolve(calls[0]).then(() => addCluster(options, drops.all));
+  const notStarted = Promise.resolve(calls[0]).then(() => addCluster(options, cancel.all));
   const judgeCheck = async (check: Check): Promise<FinishedJob> => {
     const result = await notStarted;
-    return result ? { result, job: { id: check.id, seed } } : judgeSeeds(check, options, drops.all);
+    return result ? { result, job: { id: check.id, seed } } : judgeSeeds(check, options, cancel.all);
   };
   const runs = new Map(fromBothEnds(checks).map((check) => [check, judgeCheck(check)]));
   // Whether Python's code starts only shows in a check, so this runs one even if none was asked for.

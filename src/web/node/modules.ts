@@ -13,16 +13,16 @@ import { fs } from './files.ts';
 import { http } from './http.ts';
 import { process, setImmediate } from './process.ts';
 
-let emit = (_what: string) => {};
+let lackListener = (_what: string) => {};
 
 function lack(what: string): never {
-  emit(what);
+  lackListener(what);
   throw new Error(`${what} isn't available in a browser.`);
 }
 
 /** @param listener called if code uses a part of Node that has no shim, such as `util.parseArgs` */
-export function onLack(listener: typeof emit): void {
-  emit = listener;
+export function onLack(listener: typeof lackListener): void {
+  lackListener = listener;
 }
 
 function createHash(algorithm: string) {

@@ -76,7 +76,7 @@ export class CodeSwitch {
     const { signal } = run;
     this.#reset(run);
     dscClusters.freeze(this.#figure);
-    const emit = (problem: string, isFatal: boolean) => {
+    const showProblem = (problem: string, isFatal: boolean) => {
       if (signal.aborted) return;
       write(this.#problem, problem);
       if (!isFatal) return;
@@ -89,7 +89,7 @@ export class CodeSwitch {
       const code = await this.#source.read(this.#session);
       signal.throwIfAborted();
       if (code.language === 'python') write(this.#words, 'Starting Python, which takes a few seconds…');
-      const playback = new WorkerPlayback(emit, signal);
+      const playback = new WorkerPlayback(showProblem, signal);
       const solution = String(dscPrograms[this.#session]);
       await playback.load({ code, system: this.#system, python: this.#source.python, solution });
       const cluster = await dscClusters.showIn(this.#figure, (...args) => playback.begin(...args));
@@ -99,7 +99,7 @@ export class CodeSwitch {
         `These nodes run your code. ${referenceFunctionWords(code)} ${code.language === 'python' ? IN_PYTHON : ''}`,
       );
     } catch (error) {
-      emit((error as Error).message, true);
+      showProblem((error as Error).message, true);
     }
   }
 

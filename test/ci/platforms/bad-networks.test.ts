@@ -64,12 +64,12 @@ describe('the registry', () => {
     setNetwork('rate-limited');
     expect(await expectNodes('docker', '--lang mixed')).toMatch(/\(429\).*docker login.*fallback image/);
     expect(await doctorOnDocker()).toMatchObject({ state: 'note', text: expect.stringContaining('(429)') });
-    const inReferenceFunction = (language: string, command: string) =>
+    const inFallbackImage = (language: string, command: string) =>
       shell(`docker run --rm $(docker images -q dsc-base-${language}) ${command} 2>&1 || true`);
-    expect(await inReferenceFunction('node', 'node -r ws')).toContain("Cannot find module 'ws'");
-    expect(await inReferenceFunction('python', 'python3 -m aiohttp')).toContain('No module named aiohttp');
+    expect(await inFallbackImage('node', 'node -r ws')).toContain("Cannot find module 'ws'");
+    expect(await inFallbackImage('python', 'python3 -m aiohttp')).toContain('No module named aiohttp');
     expect(
-      await inReferenceFunction('node', `npm install --prefix /tmp --registry http://${GATEWAY}/npm/ ms`),
+      await inFallbackImage('node', `npm install --prefix /tmp --registry http://${GATEWAY}/npm/ ms`),
     ).toContain('added 1');
 
     setNetwork('healthy');

@@ -137,8 +137,8 @@ export async function findCommonMistake(
   return hint && { hint };
 }
 
-function recognize(signs: readonly MistakePattern[], text: string): Recognized | undefined {
-  for (const [key, pattern, test = () => true] of signs) {
+function recognize(patterns: readonly MistakePattern[], text: string): Recognized | undefined {
+  for (const [key, pattern, test = () => true] of patterns) {
     for (const { groups } of text.matchAll(new RegExp(pattern, 'g'))) {
       const result = test({ ...groups });
       if (result) return { key, values: { ...groups, found: String(result) } };
@@ -166,12 +166,12 @@ async function inSource(
         statement.kind !== 'print' && !others.some((each) => isPartOf(statement, each, language)),
     );
   const given = new Set(versions.fileOf(named, 'ours').map(({ key }) => key));
-  const signs = signsInSource(codeOf(statements), named, versions, testCase);
+  const patterns = patternsInSource(codeOf(statements), named, versions, testCase);
   const suspects = statements
     .filter(({ key }) => !given.has(key))
     .flatMap((statement) =>
-      signs
-        .flatMap((sign) => recognize([sign], statement.code) ?? [])
+      patterns
+        .flatMap((pattern) => recognize([pattern], statement.code) ?? [])
         .map((hint) => ({ ...statement, hint })),
     );
 
@@ -212,7 +212,7 @@ const BARE_NAME =
   /((?<=(await |not |!|if \(?|raise |throw )([\w.#]*\.)?)|(?=#?\w+\.(?!bind|call|apply)))(?<![\w#])(?<name>#?\w+)(?![\w(])/;
 
 /** Patterns for mistakes that show in a single statement. Some depend on the rest of the learner's code, or on ours. */
-function signsInSource(
+function patternsInSource(
   their: string,
   named: Named,
   versions: TwoVersions,
@@ -246,7 +246,7 @@ function signsInSource(
     has(our, `(?<![\\w#])${name}\\(`) && !has(our + their, `(?<![\\w#.])${name} = `);
   const mixesClockWith = (code = '') =>
     /^[^/*]*monotonic\(\)[^/*]*$/.test(code) && /\w+_ms\b(?!\()/.exec(code)?.[0];
-  const signs: MistakePattern[] = [
+  const inBothLanguages: MistakePattern[] = [
     ['#not-called', BARE_NAME, ({ name }) => isOnlyCalled(name) && (needsAwait(name) ? 'async' : 'plain')],
     [
       '#wall-clock',
@@ -266,7 +266,7 @@ function signsInSource(
       // Mixing seconds and ms can be fixed by converting either one, so try both.
       ['#ms-and-clock', /(?<code>.+)/, ({ code }) => mixesClockWith(code)],
       ['#clock-in-seconds', /monotonic\(\)(?! \*)/, () => their.split('\n').some(mixesClockWith)],
-      ...signs,
+      ...inBothLanguages,
     ];
   return [
     ['#spelling', /\b(?<name>[a-z]+_[a-z_]+)/, respelled],
@@ -286,7 +286,7 @@ function signsInSource(
       () => has(our, '\\(a, b\\) => [ab] - [ab]\\b|matchIndex'),
     ],
     ['#assignment', /^if \([\w.#]+ =(?![=>])/],
-    ...signs,
+    ...inBothLanguages,
   ];
 }
 

@@ -9,12 +9,12 @@ import { loadAssignment } from '../../../../src/grade/assignment.ts';
 import { openGrades } from '../../../../src/grade/grades.ts';
 import type { Grader } from '../../../../src/grade/judging/grade-submission.ts';
 import { gradeSubmission } from '../../../../src/grade/judging/grade-submission.ts';
-import type { RunPhase } from '../../../../src/grade/judging/judge.ts';
+import type { PhaseRunner } from '../../../../src/grade/judging/judge.ts';
 import { idsWith } from '../../../../src/grade/judging/judge.ts';
 import { outOf, pointsOf, withoutPoints } from '../../../../src/grade/points.ts';
 import { rubricOf, weigh } from '../../../../src/grade/rubric.ts';
 import { installationOf } from '../../../../src/grade/sandboxes/packages.ts';
-import type { GradeOutcome, PhaseReport, Program } from '../../../../src/grade/sandboxes/protocol.ts';
+import type { Credit, PhaseReport, Program } from '../../../../src/grade/sandboxes/protocol.ts';
 import { parseReport } from '../../../../src/grade/sandboxes/protocol.ts';
 import { toProgram } from '../../../../src/grade/uploads/copy.ts';
 import { writeReports } from '../../../../src/grade/write-reports.ts';
@@ -40,7 +40,7 @@ function programWith(states: readonly State[]): Program {
   return toProgram('typescript', files);
 }
 
-const modelSandbox: RunPhase = async ({ phase, files, ours = [], ids }) => {
+const modelSandbox: PhaseRunner = async ({ phase, files, ours = [], ids }) => {
   const text = files.map(([, content]) => atob(content)).join();
   const is = (name: string, ...states: State[]) =>
     !ours.includes(name) && states.some((state) => text.includes(`<${name} ${state}>`));
@@ -105,9 +105,9 @@ const PARTIAL = programWith(['right', 'right', 'wrong']);
 
 /** A sandbox whose credits depend only on the phase, the promise, and how often that phase has run before. */
 function sandboxWith(
-  credit: (phase: string, id: string, runs: number) => GradeOutcome,
+  credit: (phase: string, id: string, runs: number) => Credit,
   more: Partial<PhaseReport> = {},
-): RunPhase {
+): PhaseRunner {
   const runs = { virtual: 0, live: 0 };
   return async ({ phase, ids }) => {
     const earlier = runs[phase]++;
@@ -119,7 +119,7 @@ function sandboxWith(
   };
 }
 
-test.for<[string, () => RunPhase]>([
+test.for<[string, () => PhaseRunner]>([
   ['crash', () => async () => 'It crashed.'],
   ["can't decide", () => sandboxWith(() => 'inconclusive')],
   ['fail only once', () => sandboxWith((_phase, _id, runs) => (runs === 0 ? 'broken' : 'kept'))],
@@ -127,7 +127,7 @@ test.for<[string, () => RunPhase]>([
 ])('if live nodes %s, the points are empty, and a busy machine is named', async ([, create]) => {
   for (const status of ['inconclusive', 'busy']) {
     const live = create();
-    const run: RunPhase = (request) => (request.phase === 'live' ? live : modelSandbox)(request);
+    const run: PhaseRunner = (request) => (request.phase === 'live' ? live : modelSandbox)(request);
     expect(await grade([CORRECT], { run, isBusy: () => status === 'busy' })).toMatchObject({
       status,
       points: null,
@@ -150,7 +150,7 @@ test('from scratch, live nodes have the last word', async () => {
   const assignment = await loadAssignment(await loadLesson(2), FROM_SCRATCH);
   const all = assignment.checks.length;
   const live = assignment.checks.filter(canBeLive).length;
-  const gradeWith = (run: RunPhase) => grade([{ language: undefined, files: [] }], { assignment, run });
+  const gradeWith = (run: PhaseRunner) => grade([{ language: undefined, files: [] }], { assignment, run });
   const breaksIn = (where: string) => (phase: string, id: string) =>
     phase === where && id === 'extend' ? 'broken' : 'kept';
 
@@ -170,10 +170,7 @@ test('from scratch, live nodes have the last word', async () => {
 test('a half-built program gets points for the stages that it passes', async () => {
   const ids = SCRATCH_1.checks.map(({ id }) => id);
   const built = ids.slice(0, 5);
-  const gradeWith = (
-    odd: (phase: string, id: string) => GradeOutcome | false,
-    more: Partial<PhaseReport> = {},
-  ) => {
+  const gradeWith = (odd: (phase: string, id: string) => Credit | false, more: Partial<PhaseReport> = {}) => {
     const run = sandboxWith((phase, id) => odd(phase, id) || (built.includes(id) ? 'kept' : 'broken'), more);
     return grade([{ language: undefined, files: [] }], { assignment: SCRATCH_1, run });
   };
@@ -200,7 +197,7 @@ test('a half-built program gets points for the stages that it passes', async () 
     (phase, id) => neverUnderway(phase, id) || (built.includes(id) ? 'kept' : 'broken'),
   );
   let livePhases = 0;
-  const run: RunPhase = async (request) => {
+  const run: PhaseRunner = async (request) => {
     const report = await usual(request);
     const hadMachineProblem = request.phase === 'live' && ++livePhases === 1;
     return typeof report === 'string' ? report : { ...report, hadMachineProblem };

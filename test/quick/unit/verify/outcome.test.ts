@@ -8,7 +8,7 @@ import { plainPage, verifySummary } from '../../../../src/cli/verify/verdict-tex
 import { loadLesson } from '../../../../src/course/lessons/sessions.ts';
 import { trackOf } from '../../../../src/course/workspace/track.ts';
 import { createWorkspace } from '../../../../src/course/workspace/workspace.ts';
-import type { GradeOutcome } from '../../../../src/grade/sandboxes/protocol.ts';
+import type { Credit } from '../../../../src/grade/sandboxes/protocol.ts';
 import { creditFor } from '../../../../src/grade/sandboxes/protocol.ts';
 import { packagePath } from '../../../../src/machine/package-root.ts';
 import { ClusterModel } from '../../../../src/observe/model/cluster-model.ts';
@@ -38,7 +38,7 @@ const lesson = await loadLesson(1);
 const paint = new Chalk({ level: 0 });
 
 /** An outcome, its standing, its mark, JUnit's element, its score, and words that every explanation has. */
-type Row = [Outcome, CheckStatus, mark: string, junit: string | undefined, GradeOutcome, says: string];
+type Row = [Outcome, CheckStatus, mark: string, junit: string | undefined, Credit, says: string];
 
 const TO_WRITE: ToWrite = {
   kind: 'to-write',
