@@ -1,5 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { connect } from 'node:net';
+import { rethrowIfBug } from '../machine/bugs.ts';
 import { UserError } from '../machine/user-error.ts';
 import { until } from '../machine/wait.ts';
 import type { Service } from './compose/model.ts';
@@ -39,12 +40,9 @@ function canBind(localPort: number, host: string): Promise<boolean> {
 }
 
 /** Whether the port of a process that has ended is free again. If not, another program has taken it. */
-export function portIsGivenBack(port: number): Promise<boolean> {
+export async function portIsGivenBack(port: number): Promise<boolean> {
   const free = until(() => portIsFree(port), { withinMs: GIVEN_BACK_WITHIN_MS, what: `port ${port}` });
-  return free.then(
-    () => true,
-    () => false,
-  );
+  return (await free.catch(rethrowIfBug)) ?? false;
 }
 
 /**

@@ -131,7 +131,7 @@ export class WorkspaceBackend implements PanelBackend {
     await Promise.all(this.#unfinished);
   }
 
-  /** Makes `end` wait for this promise. */
+  /** Makes `end` wait for this promise. Its error goes to the caller. */
   #finish<T>(acting: Promise<T>): Promise<T> {
     const ended = acting.then(
       () => {},

@@ -60,6 +60,7 @@ async function cloneOrigin(root: string, workspace: string): Promise<Origin> {
   const origin = { from: 'clone', folder: relative(workspace, root).replaceAll(sep, '/') } as const;
   // Sources from a ZIP file can be inside some other repository.
   if (!existsSync(join(root, '.git'))) return origin;
+  // Git can be missing, and a clone needn't have a remote.
   const git = (...words: string[]) =>
     promisify(execFile)('git', words, { cwd: root }).then(
       ({ stdout }) => stdout.trim(),

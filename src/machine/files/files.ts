@@ -50,7 +50,7 @@ async function onceUnused(change: () => Promise<void>): Promise<void> {
  */
 const REMOTE = new Set([0x6969, 0x517b, 0xff534d42, 0xfe534d42, 0x01021997, 0x65735546, 0x786f4256]);
 
-/** Whether the system can miss changes in any of these folders. Known only on Linux. */
+/** Whether the system can miss changes in any of these folders. Known only on Linux, and for those that exist. */
 export async function isRemote(folders: readonly string[]): Promise<boolean> {
   if (!isLinux) return false;
   const types = folders.map((folder) =>

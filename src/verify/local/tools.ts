@@ -19,6 +19,7 @@ const NOT_CODE = /^(\..+|node_modules|venv|__pycache__)$/;
 
 export const tools: Tools = {
   async readTexts({ lesson, code }, language) {
+    // If nodes need a file that can't be read, they say so when they start.
     const read = (path: string) =>
       readFile(join(code[language], path), 'utf8').then(
         (text) => [[path, text] as const],
