@@ -25,13 +25,13 @@ interface Period {
 export const terms: Directive = {
   html(use) {
     const { caption, nodes, end } = periodsOf(use);
-    const rows = nodes.map(({ node, phases }) => {
-      const stretches = phases.map((phase) => ({
-        from: phase.from / end,
-        to: phase.to / end,
-        kind: phase.signs.join(' '),
-        text: textOf(phase, end),
-        about: wordsOf(phase),
+    const rows = nodes.map(({ node, periods }) => {
+      const stretches = periods.map((period) => ({
+        from: period.from / end,
+        to: period.to / end,
+        kind: period.signs.join(' '),
+        text: textOf(period, end),
+        about: wordsOf(period),
       }));
       return `<tr><th scope="row">${node}</th><td class="plot">${laneHtml(stretches)}</td></tr>`;
     });
@@ -39,12 +39,12 @@ export const terms: Directive = {
     const ticks = seconds.map((second) => `<span style="left:${percent(second / end)}">${second}</span>`);
     const axis = `<tr aria-hidden="true"><td>seconds</td><td class="plot"><div class="axis">${ticks.join('')}</div></td></tr>`;
     const table = `<table class="lanes terms"><tbody>${rows.join('\n')}</tbody><tfoot>${axis}</tfoot></table>`;
-    const signs = nodes.flatMap(({ phases }) => phases.flatMap((phase) => phase.signs));
+    const signs = nodes.flatMap(({ periods }) => periods.flatMap(({ signs }) => signs));
     return figureHtml(table, caption, legendHtml(signs));
   },
   terminal(use) {
     const { caption, nodes } = periodsOf(use);
-    const rows = nodes.map(({ node, phases }) => `- ${node}: ${phases.map(wordsOf).join(', ')}`);
+    const rows = nodes.map(({ node, periods }) => `- ${node}: ${periods.map(wordsOf).join(', ')}`);
     return [caption, '', ...rows].join('\n');
   },
 };
@@ -53,7 +53,7 @@ function periodsOf({ argument, report }: Use) {
   const { caption, rows } = figureData(argument);
   const nodes = rows.map(([node = '', ...cells]) => {
     const starts = cells.map((cell) => Number(cell.split(' ')[0]));
-    const phases = cells.slice(0, -1).map((cell, at): Period => {
+    const periods = cells.slice(0, -1).map((cell, at): Period => {
       const words = cell.split(' ').slice(1);
       const signs = words.filter((word): word is Sign => word in SIGNS);
       const term = words.find((word) => /^\d+$/.test(word)) ?? '';
@@ -63,9 +63,9 @@ function periodsOf({ argument, report }: Use) {
         report(`"${cell}" should look like "2.5 leader 1", and each time must be later than the one before`);
       return { from, to, signs, term };
     });
-    return { node, phases };
+    return { node, periods };
   });
-  const end = Math.max(...nodes.flatMap(({ phases }) => phases.map(({ to }) => to)));
+  const end = Math.max(...nodes.flatMap(({ periods }) => periods.map(({ to }) => to)));
   return { caption, nodes, end };
 }
 
