@@ -8,9 +8,17 @@ export type SyntaxNode = ReturnType<typeof parser.parse>['topNode'];
 /** The grammar takes `async <T>(a: T) => a` for a comparison. Without that word, it has the same structure. */
 const BEFORE_TYPE_PARAMETERS = /\basync(?=\s*<)/g;
 
+/** Explaining one failure looks at the same few files dozens of times, so the latest trees are kept, by their text. */
+const trees = new Map<string, SyntaxNode>();
+const MAX_TREES = 200;
+
 /** @returns the root, whose offsets are those in `source` */
 export function parseTypeScript(source: string): SyntaxNode {
-  return PARSER.parse(source.replace(BEFORE_TYPE_PARAMETERS, '     ')).topNode;
+  const root = trees.get(source) ?? PARSER.parse(source.replace(BEFORE_TYPE_PARAMETERS, '     ')).topNode;
+  trees.set(source, root);
+  const [oldest] = trees.keys();
+  if (trees.size > MAX_TREES) trees.delete(oldest!);
+  return root;
 }
 
 export function isComment({ name }: { name: string }): boolean {

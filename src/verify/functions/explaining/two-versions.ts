@@ -56,7 +56,10 @@ export class TwoVersions {
 
   /** The functions that are in their files, and that differ from ours, in the session's order. */
   differing(): Named[] {
-    return this.functions.filter((each) => this.definitionOf(each, 'theirs') && this.#differs(each));
+    const inChangedFiles = this.functions.filter(
+      (each) => this.#textOf(each, 'theirs') !== this.#textOf(each, 'ours'),
+    );
+    return inChangedFiles.filter((each) => this.definitionOf(each, 'theirs') && this.#differs(each));
   }
 
   /** Whether the learner's function differs from ours in more than formatting and comments. */
