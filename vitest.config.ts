@@ -5,6 +5,9 @@ import { defineConfig } from 'vitest/config';
 const TEST_WITHIN_MS = 300_000;
 const POLL_WITHIN_MS = 60_000;
 
+/** Vitest can't measure the bundle, so for `npm run coverage`, commands run from their sources (test/support/dsc.ts). */
+const env = process.argv.includes('--coverage') ? { TESTS_RUN_SOURCES: '1' } : {};
+
 /**
  * The tests in some folders below `test/`.
  * @param groupOrder projects with a higher number wait until those with a lower one are done
@@ -13,6 +16,7 @@ function project(name: string, folders: string, groupOrder: number) {
   return {
     test: {
       name,
+      env,
       include: [`test/${folders}/**/*.test.ts`],
       setupFiles: ['test/support/own-ports.ts'],
       // Node loads the bundle itself.
@@ -30,11 +34,18 @@ function project(name: string, folders: string, groupOrder: number) {
 export default defineConfig({
   test: {
     globalSetup: ['test/support/before-all-files.ts'],
+    coverage: {
+      include: ['src/**/*.ts'],
+      autoAttachSubprocess: true,
+      reporter: ['text', 'html'],
+      reportsDirectory: 'dist/coverage',
+      reportOnFailure: true,
+    },
     projects: [
       project('local', '*/!(docker|platforms)', 0),
       // Docker creates networks, and Chromium breaks off its requests each time that happens.
       project('docker', '*/docker', 1),
-      // Some of these pack the checkout, which builds the bundle again.
+      // Some of these create networks, too, and pack the checkout, which builds the book again.
       project('platforms', '*/platforms', 2),
     ],
   },

@@ -30,7 +30,9 @@ export const TEST_ENVIRONMENT: Readonly<Record<string, string>> = { NO_COLOR: '1
 type Variables = Record<string, string | undefined>;
 
 /** Commands run from the bundle, as they do for learners. Its threads start much sooner than those of the sources. */
-const BUNDLE = pathToFileURL(packagePath(BUNDLE_FOLDER, 'cli.js')).href;
+const MAIN = process.env.TESTS_RUN_SOURCES
+  ? packagePath('src/cli/main.ts')
+  : packagePath(BUNDLE_FOLDER, 'cli.js');
 
 let isRunning = false;
 
@@ -49,7 +51,7 @@ export async function dsc(words: readonly string[], cwd: string, variables: Vari
   const uninterrupted = { signal: new AbortController().signal, written: async () => {} };
   const context = createContext({ ...streams, cwd: () => cwd, env: process.env }, uninterrupted);
   try {
-    const { main }: typeof import('../../src/cli/main.ts') = await import(BUNDLE);
+    const { main }: typeof import('../../src/cli/main.ts') = await import(pathToFileURL(MAIN).href);
     const exitCode = await main(withDefaults(words), context);
     stdout.end();
     stderr.end();
