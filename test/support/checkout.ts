@@ -1,6 +1,7 @@
 import { cp, mkdtemp, readFile, realpath, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { listPages } from '../../src/book/pages/list-pages.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 
 /** The sources of dsc and the book, without build results. */
@@ -39,4 +40,22 @@ export async function replaceIn(
   if (after === before) throw new Error(`${file} has no ${from}`);
   await writeFile(file, after);
   return () => writeFile(file, before);
+}
+
+/** The pages that tests of the book's build change, and those that define terms. */
+export const WHOLE_PAGES = [
+  'introduction.md',
+  'fundamentals/01-what-is-ds.md',
+  'fundamentals/02-message-passing.md',
+  'reference/glossary.md',
+];
+
+/** Makes a copy's book quick to build. All other pages are cut down to their headings, because links need those. */
+export async function shortenBook(checkout: string): Promise<void> {
+  for (const { path } of await listPages()) {
+    if (WHOLE_PAGES.includes(path)) continue;
+    const file = join(checkout, 'book/src', path);
+    const headings = (await readFile(file, 'utf8')).match(/^#+ .*$/gm) ?? [];
+    await writeFile(file, `${headings.join('\n\n')}\n`);
+  }
 }

@@ -2,7 +2,7 @@ import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { copyCheckout, replaceIn } from '../../support/checkout.ts';
+import { copyCheckout, replaceIn, shortenBook } from '../../support/checkout.ts';
 
 let checkout = '';
 
@@ -53,6 +53,11 @@ const CHAPTER = 'book/src/fundamentals/02-message-passing.md';
 const DATA = 'lessons/session-01/chapters/02-message-passing.yaml';
 
 describe('the build fails and names the file and line for', () => {
+  beforeAll(async () => {
+    await shortenBook(checkout);
+    expect((await build()).exitCode).toBe(0);
+  });
+
   test.each<[string, string, string | RegExp, string, RegExp]>([
     [
       'a region that does not exist',

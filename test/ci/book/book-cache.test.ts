@@ -3,18 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
-import { copyCheckout, replaceIn } from '../../support/checkout.ts';
-
-/**
- * Pages that use something that the tests below change, or that define terms. The other pages are cut down to
- * their headings, because links need those.
- */
-const WHOLE_PAGES = [
-  'introduction.md',
-  'fundamentals/01-what-is-ds.md',
-  'fundamentals/02-message-passing.md',
-  'reference/glossary.md',
-];
+import { copyCheckout, replaceIn, shortenBook, WHOLE_PAGES } from '../../support/checkout.ts';
 
 let checkout = '';
 let cache = '';
@@ -22,6 +11,7 @@ let cache = '';
 /** The cache is in node_modules, so the checkout gets its own, with links to the installed packages. */
 beforeAll(async () => {
   checkout = await copyCheckout();
+  await shortenBook(checkout);
   const modules = join(checkout, 'node_modules');
   cache = join(modules, '.cache/dsc/book');
   await rm(modules);
@@ -41,8 +31,7 @@ async function build(env?: { LOADED_PACKAGES: string }): Promise<string> {
   const paths = [...summary.matchAll(/\]\(([^)]+\.md)\)/g)].map((match) => match[1]!);
   const items = await Promise.all(
     paths.map(async (path) => {
-      const text = await readFile(join(root, 'src', path), 'utf8');
-      const content = WHOLE_PAGES.includes(path) ? text : text.match(/^#+ .*$/gm)!.join('\n\n');
+      const content = await readFile(join(root, 'src', path), 'utf8');
       return { Chapter: { name: path, path, content, sub_items: [] } };
     }),
   );

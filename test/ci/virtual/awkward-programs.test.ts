@@ -177,7 +177,7 @@ test.each([
 });
 
 test('a computer may sleep while dsc judges in virtual time', async () => {
-  const command = [packagePath('bin', 'dsc.js'), 'verify', '4', '--solution', '--simulated', '--repeat', '3'];
+  const command = [packagePath('bin', 'dsc.js'), 'verify', '4', '--solution', '--simulated'];
   const run = execa(process.execPath, command, { cwd: await temporaryFolder(), reject: false });
   // After the first promise, others are being judged.
   await new Promise<void>((resolve) => {

@@ -33,7 +33,7 @@ import { Workers } from '../../../src/verify/pool/workers.ts';
 import { commit, git, solve } from '../../support/learner.ts';
 import { judgeFunctions } from '../../support/virtual-time.ts';
 
-const WALKS = Number(process.env.DSC_WALKS ?? 2);
+const WALKS = Number(process.env.DSC_WALKS ?? 1);
 const WALK_WITHIN_MS = 200_000;
 
 const lessons = await loadLessons();

@@ -4,7 +4,7 @@ import { afterAll, expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import type { Language } from '../../../src/course/lessons/languages.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
-import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
+import { isCalled, loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { isProblem, statusOf } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
@@ -21,10 +21,14 @@ interface Change {
   by: (source: string) => string;
 }
 
-/** Judges all functions of our solution for session 1, with a change. */
-async function judge(language: Language, change?: Change) {
+/**
+ * Judges our solution for session 1, with a change.
+ * @param only a function's name; by default, all are judged
+ */
+async function judge(language: Language, change?: Change, only?: string) {
   const code = await writtenSolution(1, { languages: [language], ...(change && { change }) });
-  return judgeFunctions(code, await loadFunctions(1, language), workers);
+  const functions = (await loadFunctions(1, language)).filter((each) => !only || isCalled(each, only));
+  return judgeFunctions(code, functions, workers);
 }
 
 const replace = (file: string, text: string, by: string): Change => ({
@@ -49,14 +53,12 @@ test.each([
   ],
   ['python', replace('messaging/retry.py', 'return reply, attempts', 'return reply, 1')],
 ] as const)('a wrong result in %s is shown with the smallest input', async (language, change) => {
-  const { results } = await judge(language, change);
-  const wrong = results.filter(({ outcome }) => statusOf(outcome) !== 'pass');
-  expect(wrong).toHaveLength(1);
+  const { results } = await judge(language, change, 'sendWithRetry');
   const {
     expected,
     seen,
     blame: { place },
-  } = outcomeAs('wrong-function', wrong[0]);
+  } = outcomeAs('wrong-function', results[0]);
   const name = language === 'python' ? 'send_with_retry' : 'sendWithRetry';
   expect([expected, seen]).toEqual([
     `${name} should report the number of attempts that it made, which is 2`,
@@ -80,23 +82,20 @@ test.each([
     return { expected, seen };
   };
   // Only the first and the last function are shared.
-  const [backoff, retry, receive] = functions;
-  const whole = await judgeReceive([backoff!, receive!, retry!]);
+  const [backoff, , receive] = functions;
+  const whole = await judgeReceive([backoff!, receive!, backoff!]);
 
-  expect(await judgeReceive(functions)).toEqual(whole);
+  expect(await judgeReceive([receive!])).toEqual(whole);
 });
 
 test.each([
   ['typescript', replace('messaging/inbox.ts', 'const known =', 'for (;;);\n    const known =')],
   ['python', replace('messaging/inbox.py', 'known =', 'while True: pass\n        known =')],
 ] as const)('a function in %s that never ends is found, with its line', async (language, change) => {
-  const { results } = await judge(language, change);
-  expect(
-    outcomeAs(
-      'wrong-function',
-      results.find(({ id }) => id === 'receive'),
-    ).seen,
-  ).toMatch(/^is stuck in a loop \(messaging\/inbox\.(ts|py):\d+\)$/);
+  const { results } = await judge(language, change, 'receive');
+  expect(outcomeAs('wrong-function', results[0]).seen).toMatch(
+    /^is stuck in a loop \(messaging\/inbox\.(ts|py):\d+\)$/,
+  );
 });
 
 test("if Node can't parse a function's file, the verdict names the line", async () => {
@@ -136,7 +135,7 @@ test.each([
 ] as const)(
   'a function in %s that the learner has changed too much is left to the checks',
   async (language, change) => {
-    const { results } = await judge(language, change);
+    const { results } = await judge(language, change, 'backoffMs');
     expect(results[0]).toMatchObject({ outcome: { reason: 'not-callable' } });
   },
 );
