@@ -5,7 +5,6 @@ export type {
   Edits,
   ImpactDetector,
   Incident,
-  RecentChange as Change,
 } from '../course/incidents/incident.ts';
 export type { Lesson } from '../course/lessons/lesson.ts';
 export { type RandomChoices, type RandomFault, randomFaultsOn } from '../stack/faults/fault.ts';

@@ -15,7 +15,7 @@ import { example } from './example.ts';
 import { interviews, steps } from './on-call.ts';
 import { quiz } from './quiz.ts';
 import { plan, schedule } from './schedule.ts';
-import { fileOf, howToRepeat, shownText, type Transcript } from './transcript.ts';
+import { fileOf, howToRepeat, parseArgument, shownText, type Transcript } from './transcript.ts';
 import { write } from './write.ts';
 
 const objectives: Directive = {
@@ -73,12 +73,11 @@ function transcriptWith(block: (text: string) => string, use: Use): string {
   const recorded = recordOf(use);
   if (!recorded) return '';
   const whole = `${block(shownText(recorded))}\n\n${folded('Repeat this yourself', howToRepeat(recorded))}`;
-  const [, option] = use.argument.split(' ');
-  return option === 'folded' ? folded('The commands and their output', whole) : whole;
+  return parseArgument(use.argument).isFolded ? folded('The commands and their output', whole) : whole;
 }
 
 function recordOf({ argument, sources, report }: Use): Transcript | undefined {
-  const [name = ''] = argument.split(' ');
+  const { name } = parseArgument(argument);
   const recorded = sources.transcripts.get(name);
   if (!recorded) report(`there is no ${fileOf(name)}`);
   return recorded;

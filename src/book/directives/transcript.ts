@@ -116,6 +116,12 @@ function withoutOutput(caption: string | undefined): string | undefined {
   return caption?.replace(/:\)$/, ': see above.)');
 }
 
+/** Reads what follows the directive's name: `old-message`, or `old-message folded`. */
+export function parseArgument(argument: string): { name: string; isFolded: boolean } {
+  const [name = '', option] = argument.split(' ');
+  return { name, isFolded: option === 'folded' };
+}
+
 /** The transcript's path in this package. */
 export function fileOf(name: string): string {
   return `book/transcripts/${name}.console`;

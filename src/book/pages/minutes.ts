@@ -1,7 +1,7 @@
 import type { Chapter } from '../../course/lessons/chapter.ts';
 import type { Activity } from '../../course/lessons/lesson.ts';
 import { isBackground, regionLines } from '../directives/code.ts';
-import { shownText } from '../directives/transcript.ts';
+import { parseArgument, shownText } from '../directives/transcript.ts';
 import { sectionKind, withoutFolded } from './callouts.ts';
 import { fragmentLanguage, type Piece, piecesOf } from './page.ts';
 import type { Sources } from './sources.ts';
@@ -91,8 +91,8 @@ function minutesFor(piece: Exclude<Piece, { kind: 'text' }>, { regions, transcri
   const { name, argument } = piece;
   if (FIGURES.has(name)) return 1 / A_MINUTE.figures;
   if (name === 'transcript') {
-    const [file = '', option] = argument.split(' ');
-    const recorded = option === 'folded' ? undefined : transcripts.get(file);
+    const shown = parseArgument(argument);
+    const recorded = shown.isFolded ? undefined : transcripts.get(shown.name);
     return recorded ? linesIn(shownText(recorded)) / A_MINUTE.lines : 0;
   }
   if (name !== 'code') return 0;

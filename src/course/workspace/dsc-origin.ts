@@ -29,8 +29,8 @@ export async function otherVersion(workspace: string): Promise<Versions | undefi
 }
 
 /**
- * Writes into `dsc.json` which dsc this is, and how to get it again. Another copy of the
- * same version changes nothing, or two machines would keep overwriting each other's entry.
+ * Writes into `dsc.json` which dsc this is, and how to get it again. Another copy of the same version changes
+ * nothing, or two machines would keep overwriting each other's entry.
  * @param root dsc's root folder
  */
 export async function recordOrigin(workspace: string, root = packagePath()): Promise<void> {

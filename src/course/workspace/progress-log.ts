@@ -25,7 +25,7 @@ const SessionProgressSchema = v.object({
   passedIn: v.exactOptional(v.array(v.string())),
   /** How many of the steps after the pass are done or skipped. */
   stepsDone: v.exactOptional(CountSchema),
-  /** The runs that an older dsc counted. Later ones are counted in `.dsc/`, which git ignores. */
+  /** Always 0 in the log. Runs are counted in `.dsc/`, which git ignores, and added when progress is shown. */
   runs: CountSchema,
   /** How many hints were shown for each check, or for an incident. */
   hints: v.record(v.string(), CountSchema),

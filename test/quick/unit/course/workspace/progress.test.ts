@@ -71,7 +71,7 @@ test.each([
   expect(await readTree(folder)).toEqual({ [name]: text });
 });
 
-test('a log with exercises, which an older dsc recorded, can be read and continued', async () => {
+test("a log with a field that this dsc doesn't know can be read and continued", async () => {
   const folder = await temporaryFolder();
   const at = '2026-12-17T10:00:00.000Z';
   const lines = [
