@@ -126,23 +126,23 @@ async function shrinkSafely(
   first: FailingInput,
   judging: Judging,
 ): Promise<FailingInput> {
-  const smallest = await shrink(check, first, judging, 'same process');
+  const smallest = await shrink(check, first, judging, 'same-process');
   if (isUnfinished(smallest.symptom)) return smallest;
   restart(judging);
   const confirmed = await firstFailing(check, [smallest.input], judging).catch(ignoreIfNotCallable);
-  return confirmed ?? shrink(check, first, judging, 'new processes');
+  return confirmed ?? shrink(check, first, judging, 'new-processes');
 }
 
 async function shrink(
   check: FunctionDescription,
   first: FailingInput,
   judging: Judging,
-  where: 'same process' | 'new processes',
+  where: 'same-process' | 'new-processes',
 ): Promise<FailingInput> {
   const budget = { steps: 0 };
   let smallest = first;
   while (!isUnfinished(smallest.symptom)) {
-    if (where === 'new processes') {
+    if (where === 'new-processes') {
       restart(judging);
       budget.steps += STEPS_PER_PROCESS;
     }
