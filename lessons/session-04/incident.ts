@@ -9,7 +9,8 @@ a screenshot!
 The shop says thank you only after a \`PUT\` has returned 200. No disk has failed.`,
   goal: "a read doesn't find a write that was confirmed",
   examples: { Order: 'call node1 PUT /order value=paid', Read: 'call node2 GET /order' },
-  settings: { HEARTBEAT_MS: '100' },
+  // On live nodes, the usual timeouts would leave no time to write between the cuts and the next election.
+  settings: { HEARTBEAT_MS: '100', ELECTION_MIN_MS: '900', ELECTION_MAX_MS: '1400' },
   changes: [
     {
       title: 'Store before sending',
@@ -64,9 +65,8 @@ The shop says thank you only after a \`PUT\` has returned 200. No disk has faile
   ],
   impact: lostWrite,
   scenario: [
-    // Without pauses between the steps, so that on live nodes, too, the write comes before the next election.
-    '0 cut node1 node2',
-    '0 cut node1 node3',
+    'cut node1 node2',
+    'cut node1 node3',
     'call node1 PUT /order value=paid',
     'wait for leader',
     'call leader GET /order',
