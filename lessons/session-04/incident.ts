@@ -9,8 +9,8 @@ a screenshot!
 The shop says thank you only after a \`PUT\` has returned 200. No disk has failed.`,
   goal: "a read doesn't find a write that was confirmed",
   examples: { Order: 'call node1 PUT /order value=paid', Read: 'call node2 GET /order' },
-  // On live nodes, the usual timeouts would leave no time to write between the cuts and the next election.
-  settings: { HEARTBEAT_MS: '100', ELECTION_MIN_MS: '900', ELECTION_MAX_MS: '1400' },
+  // On live nodes, the write has to come before the next election, and that election well before the longest timeout.
+  settings: { HEARTBEAT_MS: '100', ELECTION_MIN_MS: '700', ELECTION_MAX_MS: '1800' },
   changes: [
     {
       title: 'Store before sending',

@@ -1,3 +1,4 @@
 import { liveIncident } from '../../suites/live-incident.ts';
 
-liveIncident('session-4');
+// Its bug shows no matter when the nodes' random timers fire.
+liveIncident('session-10');
