@@ -18,30 +18,42 @@ export async function seriousViolations(page: Page, where = 'html'): Promise<str
   return [...describe(others), ...(await contrastViolations(page, where))];
 }
 
+/** By tab, the styles whose contrast has been measured. */
+const measuredStyles = new WeakMap<Page, string[]>();
+
 /**
  * Only the rule for the contrast of text, which is all that a theme can break. A page can have thousands of texts, so
- * of those with the same style on the same backgrounds, one stands for all.
+ * of those with the same style on the same backgrounds, one stands for all, even on the tab's later pages.
  */
 export async function contrastViolations(page: Page, where = 'html'): Promise<string[]> {
   await addAxe(page);
-  const found = await page.evaluate((where) => {
-    const backgroundsOf = (element: Element | null): string =>
-      element ? getComputedStyle(element).backgroundColor + backgroundsOf(element.parentElement) : '';
-    const hasWords = ({ childNodes }: Element) =>
-      [...childNodes].some((node) => node instanceof Text && /\w\w/.test(node.data));
-    const samples = new Map<string, Element>();
-    for (const element of document.querySelectorAll(`:is(${where}), :is(${where}) *`)) {
-      if (!hasWords(element) || !element.checkVisibility()) continue;
-      const { color, opacity, fontSize, fontWeight } = getComputedStyle(element);
-      const style = [element.tagName, color, opacity, fontSize, fontWeight, backgroundsOf(element)].join();
-      if (!samples.has(style)) samples.set(style, element);
-    }
-    return (window as any).axe.run([...samples.values()], {
-      runOnly: ['color-contrast'],
-      reporter: 'no-passes',
-    });
-  }, where);
-  return describe(found);
+  const measured = measuredStyles.get(page) ?? [];
+  const { styles, violations } = await page.evaluate(
+    async ({ where, measured }) => {
+      const backgroundsOf = (element: Element | null): string => {
+        if (!element) return '';
+        const { backgroundColor, opacity } = getComputedStyle(element);
+        const isInvisible = backgroundColor === 'rgba(0, 0, 0, 0)' && opacity === '1';
+        return (isInvisible ? '' : backgroundColor + opacity) + backgroundsOf(element.parentElement);
+      };
+      const hasWords = ({ childNodes }: Element) =>
+        [...childNodes].some((node) => node instanceof Text && /\w\w/.test(node.data));
+      const samples = new Map<string, Element>();
+      for (const element of document.querySelectorAll(`:is(${where}), :is(${where}) *`)) {
+        if (!hasWords(element) || !element.checkVisibility()) continue;
+        const { color, fill, fontSize, fontWeight } = getComputedStyle(element);
+        const style = [color, fill, fontSize, fontWeight, backgroundsOf(element)].join();
+        if (!samples.has(style) && !measured.includes(style)) samples.set(style, element);
+      }
+      if (samples.size === 0) return { styles: [], violations: [] };
+      const options = { runOnly: ['color-contrast'], reporter: 'no-passes' };
+      const { violations } = await (window as any).axe.run([...samples.values()], options);
+      return { styles: [...samples.keys()], violations };
+    },
+    { where, measured },
+  );
+  measuredStyles.set(page, [...measured, ...styles]);
+  return describe({ violations });
 }
 
 async function addAxe(page: Page): Promise<void> {

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
-import { copyCheckout } from '../../support/checkout.ts';
+import { copyCheckout, shortenBook } from '../../support/checkout.ts';
 import { dsc, dscIn, json } from '../../support/dsc.ts';
 import { sendWithNewIds } from '../../support/new-ids.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -15,6 +15,7 @@ let clone = '';
 
 beforeAll(async () => {
   clone = await copyCheckout();
+  await shortenBook(clone);
 });
 afterAll(() => rm(clone, { recursive: true, force: true }));
 

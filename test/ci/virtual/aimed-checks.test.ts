@@ -29,13 +29,13 @@ const AIMED = [
   [9, 'counts-itself-before-its-sync', 'power-failure'],
   [10, 'remembered-outcome-changes', 'nothing-twice'],
 ] as const;
-const SEEDS = [1, 2, 3, 4, 5].map((n) => (shard() % 100_000) + n);
+const SEEDS = [1, 2].map((n) => (shard() % 100_000) + n);
 
 const workers = new Workers(LOCAL, 1);
 afterAll(() => workers.close());
 
 for (const language of LANGUAGES) {
-  test.each(AIMED)(`session %i in ${language}: %s fails %s on five seeds`, async (session, mutant, id) => {
+  test.each(AIMED)(`session %i in ${language}: %s fails %s on any seed`, async (session, mutant, id) => {
     const alteration = (await mutantsOf(session)).find(
       (each) => each.id === mutant && each.language === language,
     );

@@ -33,8 +33,8 @@ test.each(SESSIONS)('in session %i, no function fails because a later one is mis
   }
 });
 
-/** With these, a timer reaches the stub of expireLeases first: in TypeScript and in Python, respectively. */
-const SEEDS = [1, 258625];
+/** With these, a timer reaches the stub of expireLeases first. */
+const SEEDS = { typescript: 1, python: 258625 };
 
 test.each(SESSIONS.flatMap((session) => LANGUAGES.map((language) => ({ session, language }))))(
   'in session $session in $language, a stub is never called wrong, even if provided code catches its error',
@@ -43,11 +43,9 @@ test.each(SESSIONS.flatMap((session) => LANGUAGES.map((language) => ({ session, 
     for (const exercise of await exercisesOf(session)) {
       const own = functions.filter((each) => each.exercise === exercise);
       const code = await solutionWithout(session, [exercise], language);
-      for (const seed of SEEDS) {
-        const { results } = await judgeFunctions(code, own, workers, seed);
-        const kinds = results.map(({ outcome }) => outcome.kind).filter((kind) => kind !== 'kept');
-        expect(new Set(kinds), `${exercise}, seed ${seed}`).toEqual(new Set(['to-write']));
-      }
+      const { results } = await judgeFunctions(code, own, workers, SEEDS[language]);
+      const kinds = results.map(({ outcome }) => outcome.kind).filter((kind) => kind !== 'kept');
+      expect(new Set(kinds), exercise).toEqual(new Set(['to-write']));
     }
   },
 );

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { withCode } from '../../../accuracy/solution.ts';
 import { referenceFunctionFor } from '../../../src/book/site/reference-function.ts';
 import { deriveTree, solutionOf } from '../../../src/course/derive/derive-tree.ts';
@@ -12,6 +12,9 @@ import { writeTree } from '../../../src/machine/files/files.ts';
 import { Engine } from '../../../src/verify/engine.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { LOCAL } from '../../../src/verify/local/platform.ts';
+
+const engine = new Engine({ ...LOCAL, processors: 1 });
+afterAll(() => engine.close());
 
 const cases = (await loadLessons()).flatMap((lesson) =>
   LANGUAGES.map((language) => ({ session: lesson.number, lesson, language })),
@@ -37,7 +40,6 @@ test.for(cases)(
     const functions = await loadFunctions(session, language);
     const { results } = await withCode({ session, languages: [language] }, async (code) => {
       await writeTree(code.code[language], files);
-      const engine = new Engine(LOCAL);
       const plan = {
         target: { ...code, track: GUIDED },
         functions,
@@ -47,7 +49,7 @@ test.for(cases)(
         whole: false,
         all: true,
       } as const;
-      return (await engine.verify(plan, { signal }).finally(() => engine.close())).result;
+      return (await engine.verify(plan, { signal })).result;
     });
     expect(results.map(({ outcome }) => outcome)).toMatchObject(functions.map(() => ({ kind: 'kept' })));
   },

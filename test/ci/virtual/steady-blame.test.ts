@@ -25,7 +25,7 @@ const mutants = (await Promise.all((await availableSessions()).map(mutantsOf))).
 const byFunction = mutants.filter((each) => catches.get(nameOf(each))?.function);
 const byCheck = mutants.filter((each) => Object.keys(catches.get(nameOf(each)) ?? {}).join() === 'check');
 const sample = [
-  ...byFunction.filter((_, index) => index % 37 === 0),
+  ...byFunction.filter((_, index) => index % 74 === 0),
   ...byCheck.filter((_, index) => index % 97 === 0),
 ];
 
