@@ -1,7 +1,8 @@
 /**
  * Shows that every incident is what it claims to be, in both languages.
- *   npm run accuracy -- incidents [session-4 finale ...] [--lang py]
+ *   npm run accuracy -- incidents [session-4 finale ...] [--lang py] [--every n]
  * Our fix has to pass the whole session, too. The wrong fixes and the copied timeline are tried in TypeScript.
+ * `--every 3` takes a third of the wrong fixes (shard.ts says which).
  */
 
 import assert from 'node:assert/strict';
@@ -35,6 +36,7 @@ import { SCENARIO_SEEDS } from '../src/verify/scenario/scenario-check.ts';
 import { showsImpact } from '../src/verify/virtual/impact.ts';
 import { copyTimeline } from './on-call/copy-timeline.ts';
 import { WRONG_FIXES } from './on-call/wrong-fixes.ts';
+import { shareOf } from './shard.ts';
 
 /** Nodes that are healthy, but refuse all other HTTP requests. No client can see a wrong value then. */
 const REFUSE: Edits = {
@@ -58,7 +60,7 @@ const REFUSE: Edits = {
 const TAKE_AN_INFERENCE = ['session-4', 'session-9'];
 
 const { values, positionals } = parseArgs({
-  options: { lang: { type: 'string', default: 'ts,py' } },
+  options: { lang: { type: 'string', default: 'ts,py' }, every: { type: 'string', default: '1' } },
   allowPositionals: true,
 });
 const ids = positionals.length > 0 ? positionals : await incidentIds();
@@ -182,7 +184,7 @@ async function checkFixes(incident: LoadedIncident, language: Language, folder: 
   assert.equal(refusing?.outcome.kind, 'broken', 'refusing all requests is a fix');
   const wrongFixes = Object.entries(WRONG_FIXES[incident.id] ?? {});
   assert(wrongFixes.length >= 3, 'it needs three wrong fixes');
-  for (const [does, edits] of language === 'typescript' ? wrongFixes : []) {
+  for (const [does, edits] of language === 'typescript' ? shareOf(wrongFixes, Number(values.every)) : []) {
     const failure = await failureOf(
       await deploymentWith([...incident.changes, edits], incident, language),
       false,

@@ -51,6 +51,7 @@ export const PIECES: readonly Piece[] = [
   tests('platforms/older-engines', 2, 'src/stack/docker/', 'test/rig/'),
   tests('platforms/rootless', 2, 'src/stack/docker/', 'test/rig/'),
   tests('platforms/podman', 1, 'src/stack/docker/'),
+  accuracy('incidents', 3, 'incidents --lang ts', 'src/course/incidents/', 'accuracy/on-call/'),
   accuracy('incidents-in-python', 3, 'incidents --lang py', 'src/course/incidents/', 'python/solutions/'),
   accuracy('controls', 3, 'controls', 'accuracy/controls', 'lessons/shared/'),
   accuracy('etcd', 1.5, 'etcd', 'lessons/session-10/', 'src/verify/linearizability/', 'accuracy/etcd'),
