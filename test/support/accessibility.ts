@@ -13,7 +13,7 @@ export async function seriousViolations(page: Page, where = 'html'): Promise<str
   await addAxe(page);
   const others = await page.evaluate(
     ({ where, options }) => (window as any).axe.run(where, { resultTypes: ['violations'], ...options }),
-    { where, options: { ...WITHOUT_SLOW_RULES, reporter: 'no-passes' } },
+    { where, options: WITHOUT_SLOW_RULES },
   );
   return [...describe(others), ...(await contrastViolations(page, where))];
 }
@@ -46,7 +46,7 @@ export async function contrastViolations(page: Page, where = 'html'): Promise<st
         if (!samples.has(style) && !measured.includes(style)) samples.set(style, element);
       }
       if (samples.size === 0) return { styles: [], violations: [] };
-      const options = { runOnly: ['color-contrast'], reporter: 'no-passes' };
+      const options = { runOnly: ['color-contrast'], resultTypes: ['violations'] };
       const { violations } = await (window as any).axe.run([...samples.values()], options);
       return { styles: [...samples.keys()], violations };
     },
