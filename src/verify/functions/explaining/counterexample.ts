@@ -98,7 +98,8 @@ function withTimers(steps: readonly Step[], watched: readonly Step[]): Step[] {
     if (step[0] === 'timer') timers.at(-1)!.push(step);
     else if (step[0] !== 'print') timers.push([]);
   }
-  const nextTimers = () => timers.shift() ?? [];
+  const remaining = timers.values();
+  const nextTimers = () => remaining.next().value ?? [];
   const merged = steps.flatMap((step) => (step[0] === 'print' ? [step] : [...nextTimers(), step]));
   return [...merged, ...nextTimers()].sort(([, , one], [, , other]) => one - other);
 }

@@ -75,8 +75,8 @@ function formatFake(call: FakeCall, context: StoryContext): Words {
   const args = call.args.map((arg) => formatOutput(arg, context));
   const text = `it calls ${formatName(call.name, context.language)}(${args.join(', ')})`;
   if (call.isNeverAwaited) return { text, result: ', but never awaits it' };
-  const deeds = [formatAnswer(call, context), formatCallBack(call, context)].filter(Boolean);
-  return { text, result: deeds.length > 0 ? `, which ${deeds.join(', and ')}` : '' };
+  const parts = [formatAnswer(call, context), formatCallback(call, context)].filter(Boolean);
+  return { text, result: parts.length > 0 ? `, which ${parts.join(', and ')}` : '' };
 }
 
 /** `returns 3 after 20 ms`. @returns undefined if the fake returns nothing, at once */
@@ -95,7 +95,7 @@ function formatAnswer(call: FakeCall, context: StoryContext): string | undefined
 }
 
 /** See `Answer.does`. */
-function formatCallBack(call: FakeCall, context: StoryContext): string | undefined {
+function formatCallback(call: FakeCall, context: StoryContext): string | undefined {
   const { does } = answerTo(call, context);
   if (!does) return undefined;
   const args = does.args.map((arg) => formatBriefly(arg, context));
