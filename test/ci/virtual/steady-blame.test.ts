@@ -56,13 +56,13 @@ async function diagnosis(code: Code, alteration: Of<Alteration>, order: 'usual' 
   };
   const { result } = await engine.verify(plan, { signal: new AbortController().signal });
   const first = firstToExplain(result.results);
-  if (!first) return { verdict: result.verdict };
+  if (!first) return { verdict: result.verdict, inLine: [] };
   const blame = blameOf(first.outcome);
   const [, path, line] = /^(.*):(\d+)$/.exec(blame?.place ?? '') ?? [];
   const statements = path ? readStatements(await readFile(path, 'utf8'), language) : [];
   const blamed = statements.findLast((each) => each.line <= Number(line));
-  const statement = statements.find((each) => each.line === blamed?.line)?.key;
-  return { verdict: result.verdict, culprit: blame?.culprit?.id, path, statement, hint: firstHintOf(first) };
+  const inLine = statements.filter((each) => each.line === blamed?.line).map(({ key }) => key);
+  return { verdict: result.verdict, culprit: blame?.culprit?.id, path, inLine, hint: firstHintOf(first) };
 }
 
 const withAlteration = <T>(alteration: Of<Alteration>, work: (code: Code) => Promise<T>) =>
@@ -90,11 +90,15 @@ const cases = [...SEEN_BY_LEARNERS, ...SPREAD_OUT, ...sample].map((alteration, i
 
 test.each(cases)('$session $language $id, after $style.name', ({ style, ...alteration }) =>
   withAlteration(alteration, async (code) => {
-    const plain = await diagnosis(code, alteration);
+    const { inLine: before, ...plain } = await diagnosis(code, alteration);
     expect(plain.verdict).toBe('fail');
     await restyle(code.code[alteration.language], alteration.file, style);
     const order = alteration.id === TWO_MISTAKES ? 'usual' : 'reversed';
-    expect(await diagnosis(code, alteration, order)).toEqual(plain);
+    const { inLine: after, ...restyled } = await diagnosis(code, alteration, order);
+    expect(restyled).toEqual(plain);
+    // A formatter can split `if (a) return b;` into two lines, or join them.
+    const [shorter, longer] = before.length < after.length ? [before, after] : [after, before];
+    expect(shorter[0]).toBeOneOf(longer.length > 0 ? longer : [undefined]);
   }),
 );
 
