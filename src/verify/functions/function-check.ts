@@ -32,10 +32,7 @@ export interface FunctionDescription extends Omit<Property, 'hints'> {
   hintFor?: HintFor;
   /** Set if its result has no fixed type or fields, like any JSON or a map. */
   hasOpenResultType?: true;
-  /**
-   * What learners have to know about the state before the calls. By default, they see the data from which the given
-   * objects were created. They always see the arguments.
-   */
+  /** What learners have to know about the state before the calls. They always see the arguments. */
   facts?: (testCase: TestCase) => Facts;
   /** The names of fakes whose calls are left out of a failure's story, because they explain nothing. */
   untold?: readonly string[];

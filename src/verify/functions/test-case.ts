@@ -1,5 +1,11 @@
 import type { Place } from '../../simulator/index.ts';
 
+/** How long code runs on after a test case's last call, and after a leap of the clock, so that timers can fire, ms. */
+export const CATCH_UP_MS = 1;
+
+/** When the wall clock is set back by `TestCase.setBackMs`, ms. By then, the first calls have begun. */
+export const SET_BACK_AT_MS = 1;
+
 /**
  * Calls to a learner's functions, and what they need. It's plain data, so that either language can carry it
  * out: names are spelled as in TypeScript, and Python converts them. A value can be JSON, a Map, a Set, a

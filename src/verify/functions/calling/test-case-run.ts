@@ -1,11 +1,13 @@
 import { currentPlaces, type NodeProcess, placesOfError } from '../../../simulator/index.ts';
 import {
   type Answer,
+  CATCH_UP_MS,
   type Call,
   type CallResults,
   type Ended,
   type FakeCall,
   NotCallable,
+  SET_BACK_AT_MS,
   type SpecialOf,
   type Step,
   type TestCase,
@@ -22,12 +24,6 @@ export const FOREVER_MS = 30_000;
  */
 const LONG_PAUSE_MS = 3_600_000;
 const LEAPS = 10;
-
-/** How long the code runs after a leap and after the last call, ms, so that timers that are due can fire. */
-const CATCH_UP_MS = 1;
-
-/** When the wall clock is set back by `TestCase.setBackMs`, ms. By then, the first calls have begun. */
-const SET_BACK_AT_MS = 1;
 
 /** Makes a test case's calls in a simulated process, and records what happens. */
 export class TestCaseRun {

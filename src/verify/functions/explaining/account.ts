@@ -2,9 +2,7 @@ import { inLanguage } from '../../../course/derive/stub.ts';
 import type { Place } from '../../../simulator/index.ts';
 import type { CallReport, Fact } from '../../outcome.ts';
 import type { Facts, Violation } from '../function-check.ts';
-import { formatName } from '../names.ts';
-import { isSpecial } from '../test-case.ts';
-import { type CallContext, formatCall, holdsData, titleOf } from './call-text.ts';
+import { type CallContext, formatCall, titleOf } from './call-text.ts';
 import { type FormatOptions, formatBriefly } from './format-value.ts';
 import { focusOf, storyOf } from './story.ts';
 
@@ -44,23 +42,9 @@ function rowsOf(facts: Facts, options: FormatOptions): Fact[] {
 /** See `FunctionDescription.facts`. */
 function rowsOfStateBefore(context: CallContext): Fact[] {
   const { check, testCase } = context;
-  if (!check.facts) return rowsOfCreation(context);
-  const rows = rowsOf(check.facts(testCase), context);
+  const rows = rowsOf(check.facts?.(testCase) ?? {}, context);
   const short = rows.filter(({ label, text }) => label.length + text.length <= SHORT_FACT);
   if (short.length <= 1) return rows;
   const joined = short.map(({ label, text }) => `${label}: ${text}`).join(', ');
   return [{ label: 'Given', text: joined }, ...rows.filter((row) => !short.includes(row))];
-}
-
-/** What the given objects were created from: collections, and records with a field that the code reads. */
-function rowsOfCreation(context: CallContext): Fact[] {
-  const isRead = (arg: object) => Object.keys(arg).some((key) => context.fields?.has(key));
-  const matters = (arg: unknown) =>
-    arg instanceof Object && holdsData(arg) && (Symbol.iterator in arg || isRead(arg));
-  return Object.entries(context.testCase.given ?? {}).flatMap(([name, object]) => {
-    const args = isSpecial(object) && object.$ === 'new' ? object.args.filter(matters) : [];
-    if (args.length === 0) return [];
-    const texts = args.map((arg) => formatBriefly(arg, context));
-    return { label: formatName(name, context.language), text: `created with ${texts.join(', ')}` };
-  });
 }

@@ -80,7 +80,7 @@ export function formatCall(
     const label = parameterName(index, position, context);
     const isLong = texts.join(', ').length > ARGUMENTS_ROOM && text.length > label.length + LEAST_SAVING;
     const isShortened = text !== formatValue(value, inFull(context));
-    if (!isLong && !isShortened && !isMadeOfFakes(value)) continue;
+    if (!isLong && !isShortened) continue;
     if (holdsData(value)) {
       if (existing?.every((row) => row.text !== text)) continue;
       rows[position] = { label, text, value };
@@ -102,12 +102,6 @@ function rowOfGiven(arg: unknown, context: CallContext): ArgumentRow | undefined
   const value = context.testCase.given?.[arg.name];
   if (!holdsData(value)) return undefined;
   return { label: formatBriefly(arg, context), text: formatBriefly(value, context), value };
-}
-
-/** Whether a record stands in for an object with methods. */
-function isMadeOfFakes(value: unknown): boolean {
-  const fields = typeof value === 'object' && value !== null ? Object.values(mapFields(value)) : [];
-  return fields.length > 0 && fields.every((field) => isSpecial(field) && field.$ === 'fake');
 }
 
 /** What a parameter of one of the test case's calls is called. */

@@ -87,7 +87,7 @@ function formatRecord(value: object, options: FormatOptions, other: any): string
     const text = formatValue(item, { ...options, holder: key }, other?.[key]);
     if (dataclass) return `${formatField(key, options.language)}=${text}`;
     const name = options.language === 'typescript' && /^\w+$/.test(key) ? key : formatString(key);
-    return isSpecial(item) && text === name ? name : `${name}: ${text}`;
+    return `${name}: ${text}`;
   });
   const inside = [...fields, ...(shown.length < all.length ? ['...'] : [])].join(', ');
   return dataclass ? `${dataclass.name}(${inside})` : `{${inside}}`;

@@ -3,15 +3,20 @@ import { inLanguage } from '../../../course/derive/stub.ts';
 import type { StoryEvent } from '../../outcome.ts';
 import type { Violation } from '../function-check.ts';
 import { formatName } from '../names.ts';
-import { type Answer, type FakeCall, isSpecial, plain, type Step, type TimerCall } from '../test-case.ts';
+import {
+  type Answer,
+  CATCH_UP_MS,
+  type FakeCall,
+  isSpecial,
+  plain,
+  type Step,
+  type TimerCall,
+} from '../test-case.ts';
 import { type ArgumentRow, type CallContext, countedCall, formatCall } from './call-text.ts';
 import { formatBriefly, formatError, formatValue, inFull, throwVerb } from './format-value.ts';
 
 /** How many characters are shown of a printed line. */
 const MAX_PRINTED = 200;
-
-/** A test case keeps running for this long after its last step, ms. */
-const AFTER_LAST_STEP_MS = 1;
 
 export interface StoryContext extends CallContext {
   about: Violation['about'];
@@ -85,7 +90,7 @@ function formatAnswer(call: FakeCall, context: StoryContext): string | undefined
   const ms = after === 'timeout' ? Math.max(0, call.args.at(-1)) : after;
   const [, , lastStepAt = 0] = context.seen.steps?.at(-1) ?? [];
   // The learner's code can be done, or have canceled the call, before its answer is due.
-  const hasAnswered = call.at + (ms ?? 0) <= lastStepAt + AFTER_LAST_STEP_MS;
+  const hasAnswered = call.at + (ms ?? 0) <= lastStepAt + CATCH_UP_MS;
   const inTense = (verb: string) => (hasAnswered ? `${verb}s` : `would ${verb}`);
   const duration = ms === undefined ? undefined : `${Math.round(ms)} ms`;
   const later = duration ? ` after ${duration}` : '';

@@ -4,7 +4,7 @@
  */
 import type { StoryEvent } from '../../outcome.ts';
 import type { Violation } from '../function-check.ts';
-import { ownCalls, type Step, type TestCase } from '../test-case.ts';
+import { ownCalls, SET_BACK_AT_MS, type Step, type TestCase } from '../test-case.ts';
 import { type ArgumentRow, type CallContext, holdsData, lastCallOf } from './call-text.ts';
 import { answersIn, answerTo, formatLine, type Line, type StoryContext } from './story-lines.ts';
 
@@ -29,8 +29,6 @@ const WEIGHTS = {
   tellingAnswer: 0.5,
   printOrTimer: 1,
   other: 3,
-  /** What earlier calls did matters much less than that they were made. */
-  inEarlierCall: 8,
 };
 
 /** Where a story's violation is. */
@@ -106,9 +104,7 @@ function rankSteps(steps: readonly Step[], { about, call, shownBy }: Focus, cont
     const [kind, what] = step;
     if (position === began) return 0;
     if (kind === 'begin') return related.has(what) ? 1 : Math.abs(what - call);
-    const isInEarlierCall = position < began && kind !== 'print';
-    const weight = isInEarlierCall ? WEIGHTS.inEarlierCall : weightOf(step, context);
-    return weight * Math.abs(position - violation);
+    return weightOf(step, context) * Math.abs(position - violation);
   };
   const last = violation + (isAboutFake ? AFTER_A_FAKE : 0);
   return steps
@@ -170,10 +166,11 @@ function formatBelow(limit: number, lines: readonly Line[], context: StoryContex
   return events;
 }
 
-/** Adds an event for `TestCase.setBackMs`, which takes effect after 1 ms. */
+/** Adds an event for `TestCase.setBackMs`. */
 function withClockChange(events: StoryEvent[], { setBackMs }: TestCase): StoryEvent[] {
   if (!setBackMs) return events;
-  const change = { at: 1, text: `somebody sets the wall clock back by ${setBackMs} ms`, result: '', rank: 0 };
+  const text = `somebody sets the wall clock back by ${setBackMs} ms`;
+  const change = { at: SET_BACK_AT_MS, text, result: '', rank: 0 };
   const position = events.findLastIndex(({ at }) => at < change.at) + 1;
   return events.toSpliced(position, 0, change);
 }
