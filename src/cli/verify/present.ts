@@ -1,4 +1,4 @@
-import { mkdir, rm, stat, writeFile } from 'node:fs/promises';
+import { lstat, mkdir, rm, stat, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { findServer } from '../../book/server/served-book.ts';
 import { atomicWrite, temporaryName } from '../../machine/files/atomic-write.ts';
@@ -94,24 +94,26 @@ async function afterPassing(target: SessionTarget, context: Context): Promise<st
 /** Creates the report's folder, and makes sure that the report can be written before the checks start. */
 export async function prepareReport(file: string): Promise<void> {
   await mkdir(dirname(file), { recursive: true });
+  const existing = await stat(file).catch(ifMissing(undefined));
+  if (existing?.isDirectory()) {
+    throw new UserError(`${file} is a folder.`, {
+      code: 'output-is-folder',
+      fix: '--output takes the name of a file.',
+      exitCode: ExitCode.usage,
+    });
+  }
+  // Empty an older report, so that it isn't mistaken for this run's result if the run ends early.
+  if (existing?.isFile()) await writeReport(file, '');
+  if (existing) return;
   const probe = join(dirname(file), temporaryName(basename(file)));
   await writeFile(probe, '').catch((error: unknown) => {
     throw nameFile(error, file);
   });
   await rm(probe);
-  const existing = await stat(file).catch(ifMissing(undefined));
-  // Empty an older report, so that it isn't mistaken for this run's result if the run ends early.
-  if (existing?.isFile()) await atomicWrite(file, '');
-  if (!existing?.isDirectory()) return;
-  throw new UserError(`${file} is a folder.`, {
-    code: 'output-is-folder',
-    fix: '--output takes the name of a file.',
-    exitCode: ExitCode.usage,
-  });
 }
 
-/** Replaces a file in one step. Something like /dev/stdout can't be replaced, so it's written to directly. */
+/** Replaces a file in one step. A device or a link, such as /dev/stdout, has to stay, so it's written to directly. */
 export async function writeReport(file: string, text: string): Promise<void> {
-  const existing = await stat(file).catch(ifMissing(undefined));
+  const existing = await lstat(file).catch(ifMissing(undefined));
   await (existing?.isFile() === false ? writeFile(file, text) : atomicWrite(file, text));
 }
