@@ -2,5 +2,5 @@
 import '../proxy/main.ts';
 
 // Imported after the proxy has started, because a new stack waits only for the proxy.
-const { keep } = await import('./reaper.ts');
-await keep(process.argv[2]!);
+const { runReaper } = await import('./reaper.ts');
+await runReaper(process.argv[2]!);

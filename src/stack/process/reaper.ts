@@ -26,7 +26,7 @@ const RECORDED_WITHIN_MS = 10_000;
  * The reaper's working directory is the stack's home, so it notices when the home is renamed.
  * @param project the stack's name in the registry
  */
-export async function keep(project: string): Promise<never> {
+export async function runReaper(project: string): Promise<never> {
   const running = new Map<string, ProcessIdentity>();
   const ended = new Set<string>();
   const enforcing = new Set<string>();
