@@ -6,7 +6,7 @@ import { clusterBytes } from '../test/support/cluster-bytes.ts';
 import { readStory } from '../test/support/page-cluster.ts';
 import { type RenderedBook, renderBook } from '../test/support/rendered-book.ts';
 import { median } from './median.ts';
-import { type Figure, figures } from './table.ts';
+import { type Figure, figures, seconds } from './table.ts';
 
 const LANDING_PAGE = 'index.html';
 const VISITS = 9;
@@ -91,8 +91,4 @@ async function heapBytes(page: Page): Promise<number> {
   const { usedSize } = await session.send('Runtime.getHeapUsage');
   await session.detach();
   return usedSize;
-}
-
-function seconds(ms: number): string {
-  return `${(ms / 1_000).toFixed(1)} s`;
 }
