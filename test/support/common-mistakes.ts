@@ -50,6 +50,13 @@ export const COMMON_MISTAKES: Record<Language, CommonMistake[]> = {
     [5, 'strong', 'no_quorum("No majority confirms that this node still leads.")', 'no_quorum', 'not-called'],
     [1, 'send_with_retry', 'time.monotonic() * 1000', 'time.monotonic()', 'ms-and-clock'],
     [
+      1,
+      'send_with_retry',
+      'monotonic() * 1000 + deadline_ms',
+      'monotonic() + deadline_ms',
+      'clock-in-seconds',
+    ],
+    [
       9,
       'on_append_entries',
       'data.prev_log_index) != data',
