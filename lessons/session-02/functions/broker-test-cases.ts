@@ -25,12 +25,12 @@ interface Pace {
   stepMs: number;
 }
 
-export const BRISK: Pace = { syncMs: 1, stepMs: 20 };
+export const FAST: Pace = { syncMs: 1, stepMs: 20 };
 /** Days can pass between two requests. */
 export const SLOW: Pace = { syncMs: LONGEST_WAIT_MS, stepMs: 900_000 };
 
 /** A step by which a month has passed, on every clock. */
-export const NEXT_MONTH = MONTH_MS / BRISK.stepMs + 1;
+export const NEXT_MONTH = MONTH_MS / FAST.stepMs + 1;
 
 /** In steps. */
 export const LEASE = 5.5;
@@ -120,7 +120,7 @@ export function factsOf(testCase: TestCase): Facts {
   const { syncMs, fullAt } = diskOf(testCase);
   const fails = testCase.calls.some(({ name }) => name === 'fail');
   const pauseAfter = (failures: number) => 0.75 * Math.min(backoffBaseMs * 2 ** failures, backoffMaxMs);
-  const runsOut = leaseMs === LEASE * BRISK.stepMs;
+  const runsOut = leaseMs === LEASE * FAST.stepMs;
   return {
     'tasks before': known.length >= COMPLETED ? many : known.length > 0 ? known : undefined,
     maxRetries: fails || runsOut ? maxRetries : undefined,
@@ -130,7 +130,7 @@ export function factsOf(testCase: TestCase): Facts {
       : undefined,
     disk: Number.isFinite(fullAt)
       ? `is full from ${fullAt} ms on, so sync fails`
-      : syncMs > BRISK.syncMs
+      : syncMs > FAST.syncMs
         ? `takes ${syncMs} ms for each sync`
         : undefined,
   };
@@ -162,14 +162,14 @@ export function amongMany(methods: Method[], { leaseMs = 10_000, waiting = 0 } =
     ['enqueue', ['done0', 0]],
   ];
   return {
-    given: brokerWith([...done, ...backlog], { leaseMs, maxRetries: 3, stepMs: BRISK.stepMs }, [
-      { after: BRISK.syncMs },
+    given: brokerWith([...done, ...backlog], { leaseMs, maxRetries: 3, stepMs: FAST.stepMs }, [
+      { after: FAST.syncMs },
     ]),
     calls: [
       ...requests
         .filter(([name]) => methods.includes(name))
-        .map(([name, args], index) => brokerCall(name, args, index * BRISK.stepMs)),
-      look(100 * BRISK.stepMs, 'pending'),
+        .map(([name, args], index) => brokerCall(name, args, index * FAST.stepMs)),
+      look(100 * FAST.stepMs, 'pending'),
     ],
   };
 }
@@ -177,13 +177,13 @@ export function amongMany(methods: Method[], { leaseMs = 10_000, waiting = 0 } =
 /** The requests of a test case, one step after the other. */
 export function inSteps(
   requests: [step: number, name: Method, ...args: unknown[]][],
-  { syncMs = BRISK.syncMs, before = [] as [string, unknown][] } = {},
+  { syncMs = FAST.syncMs, before = [] as [string, unknown][] } = {},
 ): TestCase {
-  const settings = { leaseMs: LEASE * BRISK.stepMs, maxRetries: 9, stepMs: BRISK.stepMs };
-  const calls = requests.map(([step, name, ...args]) => brokerCall(name, args, step * BRISK.stepMs));
+  const settings = { leaseMs: LEASE * FAST.stepMs, maxRetries: 9, stepMs: FAST.stepMs };
+  const calls = requests.map(([step, name, ...args]) => brokerCall(name, args, step * FAST.stepMs));
   return {
     chance: 0.5,
     given: brokerWith(before, settings, [{ after: syncMs }]),
-    calls: [...calls, look(calls.at(-1)!.at! + BRISK.stepMs)],
+    calls: [...calls, look(calls.at(-1)!.at! + FAST.stepMs)],
   };
 }

@@ -11,7 +11,7 @@ import {
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { named, withOnly } from '../../shared/inputs.ts';
-import { BRISK, diskOf, factsOf } from './broker-test-cases.ts';
+import { diskOf, FAST, factsOf } from './broker-test-cases.ts';
 
 /** Clocks count in whole ms. */
 const CLOCK_GRAIN_MS = 2;
@@ -77,7 +77,7 @@ function determined(all: any, syncMs: number): unknown {
   return {
     ...task,
     ...(/expired/i.test(task.error) && { error: '... expired ...' }),
-    ...(syncMs !== BRISK.syncMs && task.availableAt && { availableAt: 'open' }),
+    ...(syncMs !== FAST.syncMs && task.availableAt && { availableAt: 'open' }),
   };
 }
 
@@ -101,7 +101,7 @@ function view(outcome: CallResults, testCase: TestCase): { calls: any[]; [record
     if (!isAlone) return { returned: { id: task.id, added, leaseId } };
     if (!returned.task) return { returned: determined(returned, syncMs) };
     // A lease can begin before or after the disk write.
-    const expiresAt = syncMs === BRISK.syncMs && returned.expiresAt;
+    const expiresAt = syncMs === FAST.syncMs && returned.expiresAt;
     return { returned: { task: determined(task, syncMs), added, leaseId, expiresAt } };
   });
   const records = outcome.fakes

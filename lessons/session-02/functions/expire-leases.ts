@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { broker } from './broker.ts';
-import { amongMany, BRISK, inSteps, LEASE } from './broker-test-cases.ts';
+import { amongMany, FAST, inSteps, LEASE } from './broker-test-cases.ts';
 import { requests } from './random-requests.ts';
 
 /** A task fails, its next lease runs out, and it fails twice more, the second time much later. All four failures count. */
@@ -33,7 +33,7 @@ const overtaken = inSteps(
     [10, 'lease', 'w1'],
     [15.7, 'lease', 'w2'],
   ],
-  { syncMs: (LEASE + 0.5) * BRISK.stepMs },
+  { syncMs: (LEASE + 0.5) * FAST.stepMs },
 );
 
 export const expireLeases: FunctionDescription = {
@@ -49,7 +49,7 @@ export const expireLeases: FunctionDescription = {
     },
     { arbitrary: fc.constantFrom(failsAgainAndAgain, extended, overtaken), weight: 2 },
   ),
-  largest: amongMany(['enqueue', 'lease'], { leaseMs: LEASE * BRISK.stepMs }),
+  largest: amongMany(['enqueue', 'lease'], { leaseMs: LEASE * FAST.stepMs }),
   rules: {
     ...broker.rules,
     'gives each worker its own lease': ({ calls }, testCase) => {

@@ -2,9 +2,9 @@ import * as fc from 'fast-check';
 import { type Answer, type Call, systemError, type TestCase } from '../../../src/verify/authoring.ts';
 import { ids, int, json, lookalikes, mostly } from '../../shared/inputs.ts';
 import {
-  BRISK,
   brokerCall,
   brokerWith,
+  FAST,
   LONG,
   LONG_LEASE,
   look,
@@ -142,7 +142,7 @@ export function requests(methods: Method[], lease = LONG_LEASE): fc.Arbitrary<Te
       // What comes first is simplified first.
       isFull: fc.constantFrom(false, false, true),
       // The contract doesn't say whether a lease that runs out soon begins before or after the disk write.
-      pace: lease === LONG_LEASE ? mostly(fc.constant(BRISK), fc.constant(SLOW)) : fc.constant(BRISK),
+      pace: lease === LONG_LEASE ? mostly(fc.constant(FAST), fc.constant(SLOW)) : fc.constant(FAST),
       pastRetries: mostly(fc.constant(0), fc.constantFrom(1, 300)),
       pasts: fc.option(fc.tuple(past, past, past), { freq: 2 }),
       // A single task gets all the requests.
