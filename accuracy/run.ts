@@ -17,7 +17,6 @@ const TESTS: Readonly<Record<string, string>> = {
   stress: 'our own solutions survive load, silence, size, and odd input',
   soak: 'live nodes pass on an overloaded machine',
   repeats: 'the same bad day records the same bytes each time',
-  page: 'a browser and the CLI reach the same verdicts',
   incidents: 'each incident takes a diagnosis, our fix passes, and wrong ones fail',
   'impact-runs': 'finds the runs that the search for impact tries first, and saves them',
 };

@@ -25,15 +25,15 @@ jobs:
           persist-credentials: false
       - uses: actions/configure-pages@v6
         id: pages
-      # This also installs the project's own Node, which "npm run" uses.
+      # This also installs the project's own Node, which npx uses.
       - run: npm ci
-      - run: npm run build:site
+      - run: npx dsc book --build
         env:
           # Only 404.html needs it, because it's shown at any address.
           MDBOOK_OUTPUT__HTML__SITE_URL: ${{ steps.pages.outputs.base_path }}/
       - uses: actions/upload-pages-artifact@v5
         with:
-          path: dist/site
+          path: dist/book
 
   deploy:
     needs: build

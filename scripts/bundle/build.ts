@@ -4,7 +4,6 @@ import { basename } from 'node:path';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
 import { BUNDLED_ENGINE, engineForPages } from '../../src/book/clusters/engine.ts';
 import { panelFile } from '../../src/book/server/panel-files.ts';
-import { licensesOf } from '../../src/book/site/licenses.ts';
 import {
   AUTHORING,
   BUNDLE_FOLDER,
@@ -21,6 +20,7 @@ import { atomicWrite } from '../../src/machine/files/atomic-write.ts';
 import { readText } from '../../src/machine/files/files.ts';
 import { withLock } from '../../src/machine/files/lock.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
+import { licensesOf } from './licenses.ts';
 import { describeSources, findPaths, SOURCES_FILE } from './sources.ts';
 
 /** Optional native code that makes ssh2 and ws faster. Both work without it. */

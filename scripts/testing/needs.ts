@@ -38,13 +38,7 @@ const NEEDS: readonly Need[] = [
       return failed ? 'docker compose' : undefined;
     },
   },
-  programs(
-    /\/browser\/(page-judge|three-engines)\./,
-    'firefox',
-    'geckodriver',
-    'WebKitWebDriver',
-    'xvfb-run',
-  ),
+  programs(/\/browser\/other-browsers\./, 'firefox', 'geckodriver', 'WebKitWebDriver', 'xvfb-run'),
   programs(/\/matrix\/live\/frameworks\./, 'mvn', 'cargo'),
   programs(/\/(docker\/grade-class|virtual\/grade-roster)\./, 'zip', 'tar'),
   programs(/\/virtual\/(formatters|steady-blame)\./, 'ruff'),

@@ -9,21 +9,18 @@ import type { Directive, Use } from './directive.ts';
 
 /**
  * `{{#write onRequestVote one-vote-a-term}}` asks for a function of the chapter's session, with the task that's
- * also in its stub. The second word is the anchor of the heading where its explanation starts. A page that isn't a
- * chapter can ask for any function as a sample of the course, and add to the task in further lines.
+ * also in its stub. The second word is the anchor of the heading where its explanation starts.
  */
 export const write: Directive = {
   html: (use) => {
     const task = taskOf(use);
     if (!task) return '';
-    const { session, name, file } = task;
-    const data = `data-session="${session}" data-function="${name}" data-file="${file}"${use.chapter ? '' : ' data-sample'}`;
     return [
-      `<div class="task" id="${taskAnchor(name)}" ${data}>`,
+      `<div class="task" id="${taskAnchor(task.name)}">`,
       languageTabs((language) =>
         [
           '<div class="task-text">',
-          inWords(task, language, use),
+          inWords(task, language),
           `<div class="task-place">\n\n${placeOf(task, language, use)}\n\n</div>`,
           `${foldedSteps(task, language)}</div>`,
         ].join('\n\n'),
@@ -74,15 +71,13 @@ function wordsOf(argument: string): { name: string; from: string } {
 
 function taskOf({ argument, sources, chapter, report }: Use): Task | undefined {
   const { name } = wordsOf(argument);
-  const task = sources.tasks.find(
-    (each) => each.name === name && (!chapter || each.session === chapter.session),
-  );
+  const task = sources.tasks.find((each) => each.name === name && each.session === chapter?.session);
   if (!task) report(`learners don't write a function "${name}" in this page's session`);
   return task;
 }
 
 function quoted(task: Task, language: Language, use: Use): string {
-  return `${inWords(task, language, use)}\n\n${placeOf(task, language, use)}`.replace(/^/gm, '> ');
+  return `${inWords(task, language)}\n\n${placeOf(task, language, use)}`.replace(/^/gm, '> ');
 }
 
 function foldedSteps({ steps }: Task, language: Language): string {
@@ -90,15 +85,14 @@ function foldedSteps({ steps }: Task, language: Language): string {
   return `<details class="folded">\n<summary>Hint: the steps</summary>\n\n${inLanguage(steps, language)}\n\n</details>\n`;
 }
 
-function inWords({ name, text }: Task, language: Language, { argument }: Use): string {
-  const lines = [text, '', ...argument.split('\n').slice(1)];
-  return `**Now write \`${inLanguage(name, language)}\`**\n\n${inLanguage(lines.join('\n').trimEnd(), language)}`;
+function inWords({ name, text }: Task, language: Language): string {
+  return `**Now write \`${inLanguage(name, language)}\`**\n\n${inLanguage(text.trimEnd(), language)}`;
 }
 
-/** Where the function is on the reader's computer. The site shows an editor instead. */
-function placeOf(task: Task, language: Language, { sources, chapter }: Use): string {
+/** Where the function is on the reader's computer. */
+function placeOf(task: Task, language: Language, { sources }: Use): string {
   const { session, file } = task;
   const isFirst = sources.tasks.find((each) => each.session === session) === task;
-  const start = isFirst || !chapter ? ` (\`npx dsc start session-${session}\` puts it there)` : '';
+  const start = isFirst ? ` (\`npx dsc start session-${session}\` puts it there)` : '';
   return `It's in \`${language}/${exerciseFile(file, language)}\`${start}. Keep \`npx dsc\` running, and save the file to check it.`;
 }

@@ -77,13 +77,11 @@ export class BuildCache {
 
 /**
  * @param paths absolute paths of files and folders
- * @param except absolute paths to leave out
  * @returns a hash of the names and contents of all files in them
  */
-export function hashOf(paths: readonly string[], except: readonly string[] = []): string {
+export function hashOf(paths: readonly string[]): string {
   const hash = createHash('sha256');
   const add = (path: string, isFolder: boolean) => {
-    if (except.includes(path)) return;
     if (isFolder) {
       for (const entry of readdirSync(path, { withFileTypes: true })) {
         if (entry.name !== '__pycache__') add(join(path, entry.name), entry.isDirectory());

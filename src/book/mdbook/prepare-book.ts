@@ -41,7 +41,7 @@ export const BUILD_CACHE = 'node_modules/.cache/dsc/book';
 const CLUSTER_SCRIPTS = 'assets/clusters';
 
 /** What pages say in place of the repository's URL. A copy that wasn't cloned from a forge leaves it like this. */
-export const REPOSITORY = '<this repository>';
+const REPOSITORY = '<this repository>';
 
 /** Mermaid's path below `src/`. mdBook copies it from there. Only pages with a diagram load it. */
 const MERMAID_SCRIPT = 'assets/mermaid.tiny.js';
@@ -56,13 +56,7 @@ export async function prepareBook(context: PreprocessorContext, book: Book): Pro
   const folder = sourceFolder(context);
   const problems: Problem[] = [];
   const build: BuildContext = {
-    cache: new BuildCache(
-      packagePath(BUILD_CACHE),
-      hashOf(
-        MAKERS.map((path) => packagePath(path)),
-        [packagePath('src/web/editor')],
-      ),
-    ),
+    cache: new BuildCache(packagePath(BUILD_CACHE), hashOf(MAKERS.map((path) => packagePath(path)))),
     sourcesHash: hashOf(SOURCES.map((path) => packagePath(path))),
     sources: once(async () => {
       const { readSources } = await import('../pages/sources.ts');

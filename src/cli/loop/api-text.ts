@@ -6,7 +6,7 @@ import { inline } from '../output/inline.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
 import { stacked } from '../output/rows.ts';
 
-/** The helpers for a function, and then its types: the same entries as below its editor in the book. */
+/** The helpers for a function, and then its types. */
 export async function apiLines(
   { id, file }: Named,
   { lesson, languages }: SessionTarget,

@@ -1,4 +1,4 @@
-/** Lezer's syntax tree, which the editor in a page also uses. Its parser goes on after a syntax error. */
+/** Lezer's syntax tree. Its parser goes on after a syntax error. */
 import { parser } from '@lezer/javascript';
 
 const PARSER = parser.configure({ dialect: 'ts' });

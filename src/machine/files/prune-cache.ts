@@ -24,8 +24,8 @@ const UNNEEDED_KEPT_MS = DAY_MS;
 /** These are tighter, because compiling a file again takes only a few ms. */
 const COMPILED_LIMITS = { unusedMs: 30 * DAY_MS, bytes: 100 * 2 ** 20, files: 5_000 };
 
-/** Python environments, mdBook, and the archives for Python in pages. */
-const DOWNLOAD = /^(python-[\da-f-]+|mdbook-[\d.]+|pyodide)$/;
+/** Python environments and mdBook. */
+const DOWNLOAD = /^(python-[\da-f-]+|mdbook-[\d.]+)$/;
 
 /** The Python environments for learners' own lists of packages. */
 const FOR_A_LIST = /^python-[\da-f]+-[\da-f]+$/;

@@ -83,8 +83,6 @@ test('the page is accessible in every theme, and fits on a phone', async () => {
 test('without JavaScript, there is a picture of an election', async () => {
   const { page, complaints } = await open({ javaScriptEnabled: false });
   expect(await page.locator('.cluster-still svg').isVisible()).toBe(true);
-  expect(await page.locator('.task-text:visible').count()).toBe(2);
-  expect(await page.locator('.work').isVisible()).toBe(false);
   expect(await page.getByText("one of three isn't a majority").isVisible()).toBe(true);
   expect(complaints).toEqual([]);
   await page.context().close();

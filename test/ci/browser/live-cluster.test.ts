@@ -1,4 +1,4 @@
-import { cp, mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
@@ -8,7 +8,6 @@ import { type BookServer, serveBook } from '../../../src/book/server/serve.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { seriousViolations } from '../../support/accessibility.ts';
 import { launchChromium } from '../../support/chromium.ts';
-import { figure } from '../../support/cluster-page.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { PANEL_PARTS, visit } from '../../support/live-page.ts';
@@ -75,49 +74,6 @@ describe('a real cluster beside the chapter', () => {
     await expect.poll(() => row.textContent()).toMatch(/node1node3.*cut/);
     await page.getByRole('button', { name: 'Heal' }).click();
     await expect.poll(() => card('node3').textContent()).not.toContain('isolated');
-  });
-
-  test("the chapter's own cluster runs the learner's code, where their bug can be seen, and follows each save", async () => {
-    const button = (name: string) => figure(page).getByRole('button', { name, exact: true });
-    /** What `node2` says in the end about a message that was sent again, because its first reply got lost. */
-    const outcome = async () => {
-      await figure(page).getByLabel('Speed').selectOption('10 times faster');
-      await button('Run').click();
-      const reply = figure(page).locator('.cluster-calls span');
-      await expect.poll(() => reply.textContent()).toContain('counter');
-      return reply.textContent();
-    };
-    await figure(page).scrollIntoViewIfNeeded();
-    expect(await outcome()).toContain('counter 1');
-    await button('Run your code').click();
-    await figure(page).getByText('These nodes run your code').waitFor();
-    expect(await outcome()).toContain('counter 2');
-
-    const file = join(workspace, 'typescript', 'messaging', 'inbox.ts');
-    const code = await readFile(file, 'utf8');
-    await writeFile(file, `${code}\n)`);
-    await figure(page).getByText("Your code can't be loaded").waitFor();
-    expect(await figure(page).getByRole('alert').first().textContent()).toContain('inbox.ts');
-    await writeFile(file, `while (true);\n${code}`);
-    await figure(page).getByText('The loop at messaging/inbox.ts:1').waitFor();
-    await writeFile(file, `import assert from 'node:assert';\nassert.ok(true);\n${code}`);
-    // It can't be used before its nodes have started.
-    await figure(page).locator('.cluster-live:not([inert])').waitFor();
-    expect(await outcome()).toContain('counter 2');
-
-    const main = join(workspace, 'typescript', 'main.ts');
-    const original = await readFile(main, 'utf8');
-    await writeFile(join(workspace, 'typescript', 'größe.json'), '{ "code": 3 }');
-    await writeFile(
-      main,
-      "#!/usr/bin/env node\nimport it from './größe.json' with { type: 'json' };\nif (import.meta.main) process.exit(it.code);",
-    );
-    await figure(page).getByText('exited with code 3').first().waitFor();
-    await button('Run our solution').click();
-    await writeFile(main, original);
-    await rm(join(workspace, 'typescript', 'größe.json'));
-    await figure(page).getByText('These nodes run our solution').waitFor();
-    expect(await outcome()).toContain('counter 1');
   });
 
   test('the panel starts dsc verify, shows each check as it ends, and replays the failed one step by step', async () => {

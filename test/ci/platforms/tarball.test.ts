@@ -47,12 +47,10 @@ test("the tarball has the lockfile's packages with their licenses, and no large 
   }
 });
 
-test('the tarball satisfies publint, and has no sources, no editor, and no Pyodide', async () => {
+test('the tarball satisfies publint, and has no sources', async () => {
   await execa('publint', ['run', '--strict', tarball], { preferLocal: true });
   const { stdout: paths } = await execa('tar', ['tzf', tarball], { lines: true });
-  expect(
-    paths.filter((path) => /^package\/src\/|pyodide|codemirror|assets\/(editor|judge)\//.test(path)),
-  ).toEqual([]);
+  expect(paths.filter((path) => path.startsWith('package/src/'))).toEqual([]);
 });
 
 test("on the oldest Node, the instructors' page installs it without a warning, and it works offline", async () => {

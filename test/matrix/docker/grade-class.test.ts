@@ -22,8 +22,6 @@ test("a class gets points for its code, however it's packed", async () => {
     zip: '12/12',
     'two files': '12/12',
     loose: '12/12 dsc graded retry-1.ts as messaging/retry.ts.',
-    'page in a folder': '12/12',
-    page: '12/12',
     'two copies': like(/^12.12 dsc graded final.*untouched/),
     'UTF-16': '12/12',
     'provided helper': like(/^inconclusive .* restored our version of messaging.messages\.ts\./),

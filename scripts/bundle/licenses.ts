@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Metafile } from 'esbuild';
-import { packagePath } from '../../machine/package-root.ts';
+import { packagePath } from '../../src/machine/package-root.ts';
 
 /** The notices of the packages in a bundle. @param metafile of a build whose working folder is dsc's package */
 export function licensesOf({ inputs }: Pick<Metafile, 'inputs'>): string {
