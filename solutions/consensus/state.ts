@@ -96,6 +96,3 @@ export function createState(
     reads: [],
   };
 }
-
-/** Its name in dsc 1.0.0, which code from back then still imports. */
-export type RaftState = RaftNode;

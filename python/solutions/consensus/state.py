@@ -98,7 +98,3 @@ def create_state(
         last_applied=0,
         max_entries_per_append=max_entries_per_append,
     )
-
-
-# Its name in dsc 1.0.0, which code from back then still imports.
-RaftState = RaftNode
