@@ -1,16 +1,28 @@
 import type { ClientHistory } from '../../course/incidents/incident.ts';
-import type { Command, PageProgram } from '../../simulator/browser/cluster.ts';
+import type { Command } from '../../simulator/browser/cluster.ts';
+import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { RunPlan } from './observer.ts';
-import type { Playback, Until } from './playback.ts';
 import { type Action, Playthrough } from './playthrough.ts';
+
+/** What lets time stop earlier. */
+interface Until {
+  /** Stops when messages that aren't routine are on their way. */
+  isBusy?: boolean;
+  /** Stops when something has happened that's worth a stop, later than this moment, virtual ms. */
+  stopAfter?: number;
+  /** Stops after this much real time, ms. */
+  withinMs?: number;
+}
 
 /**
  * A run that can go back. The plan and the actions determine everything, so an earlier moment is reached by
- * starting over.
+ * starting over. Wait for each call to end before the next one.
  */
-export class ClusterRun implements Playback {
+export class ClusterRun {
+  /** The reader's actions, in order. Those that are still ahead will happen unless the reader acts first. */
   readonly actions: Action[];
+  /** The latest moment that the reader has seen since the last action, virtual ms. */
   furthest = 0;
   readonly #begin: () => Promise<Playthrough>;
   /** Absent until the first call of `goTo`. */
@@ -18,7 +30,7 @@ export class ClusterRun implements Playback {
 
   /** @param onNews called with important news, but not while a moment is being reached again */
   constructor(
-    program: PageProgram,
+    program: CompiledProgram,
     plan: RunPlan,
     actions: readonly Action[],
     onNews: (text: string) => void = () => {},
@@ -37,18 +49,22 @@ export class ClusterRun implements Playback {
     return this.#pass.model;
   }
 
+  /** Virtual ms since the beginning. */
   get now(): number {
     return this.#pass.now;
   }
 
+  /** The latest moment that's worth a stop, virtual ms. It can still be a little ahead. */
   get lastStop(): number {
     return this.#pass.stops.at(-1) ?? 0;
   }
 
+  /** Whether messages that aren't routine are on their way. */
   get isBusy(): boolean {
     return this.#pass.busyUntil > this.now;
   }
 
+  /** Goes to any moment, virtual ms. */
   async goTo(moment: number): Promise<void> {
     const pass = this.#pass?.now <= moment ? this.#pass : await this.#begin();
     await pass.advance(moment, this.actions);
@@ -57,6 +73,7 @@ export class ClusterRun implements Playback {
     this.furthest = Math.max(this.furthest, moment);
   }
 
+  /** Lets time pass until a moment, virtual ms. Doesn't ask the nodes what they know: see `poll`. */
   async advance(to: number, { isBusy, stopAfter, withinMs }: Until = {}): Promise<void> {
     const deadline = withinMs === undefined ? Number.POSITIVE_INFINITY : performance.now() + withinMs;
     const isEnough = () =>
@@ -72,15 +89,21 @@ export class ClusterRun implements Playback {
     return this.#pass.seen();
   }
 
+  /** Asks the nodes what they know. */
   poll(): Promise<void> {
     return this.#pass.poll();
   }
 
+  /** Goes back to the last moment that was worth a stop. */
   async stepBack(): Promise<void> {
     const { now } = this;
     await this.goTo(this.#pass.stops.findLast((stop) => stop < now) ?? 0);
   }
 
+  /**
+   * Does something now. Actions that were still ahead won't happen.
+   * @throws UserError if the command makes no sense
+   */
   async act(command: Command): Promise<void> {
     this.#pass.check(command);
     const at = Math.ceil(this.now);

@@ -1,6 +1,7 @@
 import type { ClientHistory } from '../../course/incidents/incident.ts';
-import { type Command, PageCluster, type PageProgram } from '../../simulator/browser/cluster.ts';
+import { type Command, PageCluster } from '../../simulator/browser/cluster.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
+import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 import type { MessageEvent } from '../../systems/events.ts';
 import { faultView } from '../fault-view.ts';
 import { ClusterModel } from '../model/cluster-model.ts';
@@ -34,7 +35,7 @@ export class Playthrough {
   /** @param emit called with important news */
   static async begin(
     plan: RunPlan,
-    program: PageProgram,
+    program: CompiledProgram,
     emit?: (text: string) => void,
   ): Promise<Playthrough> {
     const cluster = new PageCluster(plan, program);

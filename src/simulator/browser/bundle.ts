@@ -22,12 +22,11 @@ const UNUSED = /^\.\/(fake-peer-calls|resolve)\.ts$/;
 /** The code that expects to be in the simulated world: the runtime, the proxy, and the faults. */
 const IN_WORLD = /[\\/](simulator[\\/]runtime|stack[\\/]((proxy|faults)[\\/])?[\w-]+)\.ts$/;
 
-/** @param importers the files that get these modules */
-const nodeFor = (importers: RegExp): Plugin => ({
+const NODE_FOR_PAGES: Plugin = {
   name: 'node-for-pages',
   setup({ onResolve, onLoad }) {
-    onResolve({ filter: /^(node:)?[a-z]+(\/promises)?$/ }, ({ path, importer }) => {
-      const name = importers.test(importer) && MODULES[path.replace('node:', '')];
+    onResolve({ filter: /^(node:)?[a-z]+(\/promises)?$/ }, ({ path }) => {
+      const name = MODULES[path.replace('node:', '')];
       return name ? { path: pageModule(`modules/${name}`) } : undefined;
     });
     onResolve({ filter: UNUSED }, () => ({ path: pageModule('modules/for-proxy') }));
@@ -37,10 +36,7 @@ const nodeFor = (importers: RegExp): Plugin => ({
       return { contents: `${globals}\n${await readFile(path, 'utf8')}`, loader: 'ts' };
     });
   },
-});
-
-/** For a bundle that has other shims for Node: puts only the proxy and the faults into the figure's world. */
-export const PROXY_FOR_PAGES = nodeFor(IN_WORLD);
+};
 
 /** esbuild's options for code that simulates clusters in a page. It also runs in Node, with the same results. */
 export const FOR_PAGES = {
@@ -52,7 +48,7 @@ export const FOR_PAGES = {
   target: 'es2022',
   logLevel: 'silent',
   inject: [pageModule('modules/buffer')],
-  plugins: [nodeFor(/./)],
+  plugins: [NODE_FOR_PAGES],
 } satisfies BuildOptions;
 
 /** Where programs in pages seem to be installed. */

@@ -10,7 +10,7 @@ import { type InjectedFault, PassingLedger } from '../../stack/faults/ledger.ts'
 import { findLinks, instrumented } from '../../stack/links.ts';
 import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { Placement } from '../../stack/runtime.ts';
-import { type SimulatedNode, SimulatedRuntime, type SimulatedService, type StateChange } from '../runtime.ts';
+import { SimulatedRuntime, type SimulatedService, type StateChange } from '../runtime.ts';
 import { ClientRequest } from '../world/http-client.ts';
 import type { WholeResponse } from '../world/network.ts';
 import type { CompiledProgram } from '../world/program-process.ts';
@@ -24,18 +24,6 @@ export interface ClusterPlan {
   services: SimulatedService[];
   /** Those who use a chat. Each of them runs the course's own client. */
   people?: SimulatedService[];
-}
-
-/** What a figure needs of a node. */
-export interface PageNode extends SimulatedNode, Partial<Pick<PageProcess, 'postMessage'>> {
-  readonly waits: Set<Wait>;
-  /** Brings the simulated disk up to date, if the node keeps its files elsewhere. */
-  copyToDisk?(): void;
-}
-
-/** Our solution, which runs every process that `ownNode` doesn't make from the reader's code. */
-export interface PageProgram extends CompiledProgram {
-  ownNode?(world: World, name: string, output: string[]): PageNode | undefined;
 }
 
 /** Something that a reader does, as the words of a scenario's step. */
@@ -57,7 +45,7 @@ export class PageCluster {
   readonly #world: World;
   readonly #host: Host;
   readonly #runtime: SimulatedRuntime;
-  readonly #nodes = new Map<string, PageNode>();
+  readonly #nodes = new Map<string, PageProcess>();
   readonly #faults: Faults;
   /** People aren't nodes: a node that's cut off from the others still has its clients. */
   readonly #faultsOfPeople: Faults;
@@ -67,15 +55,13 @@ export class PageCluster {
   /** Known once the cluster has started. */
   #placement!: Placement;
 
-  constructor({ seed, services, people = [] }: ClusterPlan, program: PageProgram) {
+  constructor({ seed, services, people = [] }: ClusterPlan, program: CompiledProgram) {
     this.#services = services;
     this.#people = people;
     this.#world = new World(seed);
     this.#host = new Host(this.#world);
     const makeNode = (world: World, { name }: SimulatedService, output: string[]) => {
-      const node =
-        program.ownNode?.(world, name, output) ??
-        new PageProcess(world, name, program, output, this.#runtime.network!);
+      const node = new PageProcess(world, name, program, output, this.#runtime.network!);
       this.#nodes.set(name, node);
       return node;
     };
@@ -193,7 +179,7 @@ export class PageCluster {
       fireElectionTimer: (node) => this.#runtime.fireElectionTimer(node),
       intercept: (interceptor) => this.#runtime.network!.faults.setInterceptor(interceptor),
       send: (node, request) => this.#call(node, request),
-      say: (person, text) => this.#nodes.get(person)?.postMessage?.(text),
+      say: (person, text) => this.#nodes.get(person)?.postMessage(text),
       screenOf: async (person) => {
         const { status } = await this.#runtime.state(person);
         return status === 'running' ? ((await this.ask(person, '/screen')) as Screen) : undefined;
@@ -231,7 +217,6 @@ export class PageCluster {
 
   /** The files of a node, by relative path. */
   disk(node: string): Promise<Map<string, Buffer>> {
-    this.#nodes.get(node)?.copyToDisk?.();
     return this.#runtime.readData(node);
   }
 

@@ -68,10 +68,7 @@ export class PageProcess extends ProgramProcess implements SimulatedNode {
 type Timers = Pick<typeof globalThis, 'setTimeout' | 'clearTimeout'>;
 
 /** The timers of a process, which also note what it's waiting for. */
-export function notingTimers(
-  { waits, scheduler }: Pick<PageProcess, 'waits' | 'scheduler'>,
-  { setTimeout, clearTimeout }: Timers,
-) {
+function notingTimers({ waits, scheduler }: PageProcess, { setTimeout, clearTimeout }: Timers) {
   const known = new WeakMap<object, Wait>();
   return {
     setTimeout: (callback: (...args: unknown[]) => void, ms: number, ...args: unknown[]) => {

@@ -1,13 +1,10 @@
 import type { CheckState, RunState } from '../../observe/model/cluster-model.ts';
-import { withNpx } from '../../observe/model/with-npx.ts';
 import { isNotJudged, isProblem } from '../../verify/outcome.ts';
 import { STATUSES } from '../../verify/report/wording.ts';
-import { type CheckResult, firstHintOf, subjectOf } from '../../verify/result.ts';
-import type { OutcomeHost } from '../verdict/outcome-view.ts';
-import { outcomeView } from '../verdict/outcome-view.ts';
-import { folded, withCode } from '../verdict/parts.ts';
+import type { CheckResult } from '../../verify/result.ts';
 import { element, keyed, partOf, write } from '../widgets/dom.ts';
-import { timelineView } from './timeline.ts';
+import { withCode } from './outcome-parts.ts';
+import { outcomeView } from './outcome-view.ts';
 
 const STATES = {
   ...STATUSES,
@@ -64,7 +61,7 @@ function update(item: HTMLElement, { verdict, result }: CheckState, run: string)
   write(partOf(item, '.ui-faint'), words + detailOf(result));
   item.querySelector('.ui-why')?.remove();
   if (result && isProblem(result.outcome)) {
-    item.append(element('div', { class: 'ui-why' }, ...outcomeView(result, panelHost(run))));
+    item.append(element('div', { class: 'ui-why' }, ...outcomeView(result, run)));
   }
 }
 
@@ -74,29 +71,4 @@ function detailOf(result: CheckResult | undefined): string {
   return result.outcome.kind === 'not-judged'
     ? `: ${result.outcome.why}`
     : `, ${(result.ms / 1000).toFixed(1)} s`;
-}
-
-/**
- * The panel's own links and hints for the shared view of an outcome.
- * @param run the id of the recorded run
- */
-function panelHost(run: string): OutcomeHost {
-  const prose = (text: string) => withCode(withNpx(text));
-  return {
-    shorten: (text) => text,
-    prose,
-    place: (place) => element('code', {}, shortPlace(place)),
-    hints: (check) => prose(firstHintOf(check) ?? `dsc hint ${subjectOf(check)}`),
-    timeline({ id }, timeline) {
-      const frame = { class: 'ui-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' };
-      const link = element('a', { href: `?${new URLSearchParams({ run, check: id })}` }, 'Step through it');
-      return [folded('Timeline', element('div', frame, timelineView(timeline).list)), element('p', {}, link)];
-    },
-    showsPromise: true,
-  };
-}
-
-/** The end of an absolute path, which is all that the panel has room for: `store/ring.ts:12`. */
-export function shortPlace(place: string): string {
-  return place.split(/[\\/]/).slice(-2).join('/');
 }

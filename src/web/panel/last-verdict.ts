@@ -4,9 +4,8 @@ import { withNpx } from '../../observe/model/with-npx.ts';
 import { statusOf } from '../../verify/outcome.ts';
 import { outcomeWords, STATUSES } from '../../verify/report/wording.ts';
 import { firstToExplain } from '../../verify/result.ts';
-import { pageOf, withCode } from '../verdict/parts.ts';
 import { element } from '../widgets/dom.ts';
-import { shortPlace } from './checks.ts';
+import { pageOf, shortPlace, withCode } from './outcome-parts.ts';
 
 /** How the last `dsc verify` ended, in a few lines that stay at the top of the panel. */
 export class LastVerdict {

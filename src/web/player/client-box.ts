@@ -1,5 +1,5 @@
 import { type ClusterModel, fateWords } from '../../observe/model/cluster-model.ts';
-import type { PlaybackState } from '../../observe/playback/playback.ts';
+import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import { CLIENT } from '../../scenario/step.ts';
 import type { MessageEvent } from '../../systems/events.ts';
 import { button, element, keyed, partOf, write } from '../widgets/dom.ts';
@@ -13,11 +13,11 @@ const MAX_SHOWN = 4;
 export class ClientBox {
   readonly body: HTMLElement;
   readonly #player: Player;
-  readonly #playback: PlaybackState;
+  readonly #playback: ClusterRun;
   readonly #node: HTMLSelectElement;
   readonly #list = element('ol', { class: 'cluster-calls' });
 
-  constructor({ requests, server, plan }: Story, player: Player, playback: PlaybackState) {
+  constructor({ requests, server, plan }: Story, player: Player, playback: ClusterRun) {
     this.#player = player;
     this.#playback = playback;
     const nodes = server ? [server] : plan.about.services;

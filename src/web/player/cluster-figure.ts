@@ -1,7 +1,8 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
-import type { MakePlayback, Playback, PlaybackState } from '../../observe/playback/playback.ts';
+import { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import { CLIENT } from '../../scenario/step.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
+import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 import { latestLeader } from '../../systems/probe.ts';
 import { Protocol } from '../../systems/protocol.ts';
 import { systemNamed } from '../../systems/systems.ts';
@@ -29,7 +30,7 @@ export interface AddedPart {
 export class ClusterFigure {
   readonly body: HTMLElement;
   readonly player: Player;
-  readonly #playback: Playback;
+  readonly run: ClusterRun;
   readonly #client: string | undefined;
   readonly #windowMs: number;
   readonly #autoplay: Story['autoplay'];
@@ -45,36 +46,31 @@ export class ClusterFigure {
   readonly #parts: { show(model: ClusterModel): void }[];
   #diagram: SpaceTime | undefined;
 
-  /** @param linkTo see `showIn` */
-  constructor(story: Story, makePlayback: MakePlayback, linkTo?: (playback: PlaybackState) => string) {
+  /** @param linkTo the end of the address that leads to the run's current moment */
+  constructor(story: Story, program: CompiledProgram, linkTo: (run: ClusterRun) => string) {
     const { plan, actions, autoplay, requests, people, question } = story;
     const news = new News();
     this.#windowMs = systemNamed(plan.about.system).diagramMs;
-    this.#playback = makePlayback(plan, actions, (text) => news.announce(text));
-    this.player = new Player(this.#playback, {
+    this.run = new ClusterRun(program, plan, actions, (text) => news.announce(text));
+    this.player = new Player(this.run, {
       moved: () => this.#draw(),
       polled: () => this.#showWords(),
-      jumped: () => news.announceState(this.#playback.model, this.#playback.now),
+      jumped: () => news.announceState(this.run.model, this.run.now),
       refused: (why) => news.refuse(why),
     });
     const makeLink = async () => {
       // What the reader sees has to be what the link leads to, which is a whole number of ms.
-      await this.player.goTo(Math.ceil(this.#playback.now));
-      return linkTo!(this.#playback);
+      await this.player.goTo(Math.ceil(this.run.now));
+      return linkTo(this.run);
     };
     const protocol = new Protocol(plan.about.system, plan.about.session);
-    this.#controls = new Controls(
-      this.player,
-      this.#playback,
-      protocol,
-      linkTo && linkButton(makeLink, news),
-    );
+    this.#controls = new Controls(this.player, this.run, protocol, linkButton(makeLink, news));
     const act = (what: string, args?: string[]) => this.#act(what, args);
     const nodes = new NodeList(act);
     const faults = new ClusterFaults(act, { verify: false });
     const hasClient = Object.keys(requests).length > 0;
     this.#client = hasClient ? CLIENT : undefined;
-    const client = hasClient ? [new ClientBox(story, this.player, this.#playback)] : [];
+    const client = hasClient ? [new ClientBox(story, this.player, this.run)] : [];
     this.#people = people;
     this.#autoplay = autoplay;
     const list = Object.keys(people).length > 0 ? [new PeopleList(act, people)] : [];
@@ -109,11 +105,6 @@ export class ClusterFigure {
     part.show();
   }
 
-  /** What the figure shows. */
-  get model(): ClusterModel {
-    return this.#playback.model;
-  }
-
   /** Call it once the figure is in the page. @param moment where to begin, virtual ms */
   async begin(moment: number): Promise<void> {
     const clients = this.#client ? [this.#client] : Object.keys(this.#people);
@@ -133,7 +124,7 @@ export class ClusterFigure {
   }
 
   #act(what: string, args: string[] = []): void {
-    const leader = latestLeader(this.#playback.model.nodes)?.name;
+    const leader = latestLeader(this.run.model.nodes)?.name;
     if (what !== 'kill-leader') void this.player.act({ do: what, args });
     else if (leader) void this.player.act({ do: 'kill', args: [leader] });
     // Until time passes, there's nothing to see.
@@ -142,7 +133,7 @@ export class ClusterFigure {
 
   /** Draws what moves. */
   #draw(): void {
-    const { model, now } = this.#playback;
+    const { model, now } = this.run;
     const width = this.#ring.clientWidth;
     this.#ring.innerHTML = sceneSvg(model, {
       now: EPOCH + now,
@@ -154,7 +145,7 @@ export class ClusterFigure {
   }
 
   #showWords(): void {
-    const { model, now } = this.#playback;
+    const { model, now } = this.run;
     for (const part of this.#parts) part.show(model);
     this.#diagram?.draw(model, EPOCH + now);
   }

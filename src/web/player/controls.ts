@@ -1,4 +1,4 @@
-import type { PlaybackState } from '../../observe/playback/playback.ts';
+import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import type { Protocol } from '../../systems/protocol.ts';
 import { button, element, write } from '../widgets/dom.ts';
 import type { News } from './news.ts';
@@ -20,13 +20,13 @@ const COPIED_MS = 2_000;
 export class Controls {
   readonly body: HTMLElement;
   readonly #player: Player;
-  readonly #playback: PlaybackState;
+  readonly #playback: ClusterRun;
   readonly #play: HTMLButtonElement;
   readonly #clock = element('span', { class: 'cluster-clock' });
   readonly #slider: TimeSlider;
 
   /** @param link a button that copies a link to the moment */
-  constructor(player: Player, playback: PlaybackState, protocol: Protocol, link?: HTMLElement) {
+  constructor(player: Player, playback: ClusterRun, protocol: Protocol, link: HTMLElement) {
     this.#player = player;
     this.#playback = playback;
     this.#play = button('Run', () => (player.isPlaying ? void player.pause() : player.play()), {

@@ -1,5 +1,4 @@
 import { ClusterRun } from '../../observe/playback/cluster-run.ts';
-import type { MakePlayback, PlaybackState } from '../../observe/playback/playback.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 import { element, partOf } from '../widgets/dom.ts';
 import { type AddedPart, ClusterFigure } from './cluster-figure.ts';
@@ -30,13 +29,13 @@ export async function bringToLife(
   program: CompiledProgram,
   shared?: string,
 ): Promise<boolean> {
-  const story = storyIn(figure);
-  const show = (retelling: Story) => showSolution(figure, program, story, retelling);
+  const story: Story = JSON.parse(partOf(figure, 'script').textContent);
+  const show = (retelling: Story) => showCluster(figure, program, story, retelling);
   for (const caption of figure.querySelectorAll('figcaption')) fold(caption);
   const moment = shared === undefined ? undefined : parseFragment(shared);
   // The moment can name nodes that the cluster doesn't have anymore.
   const found = moment && (await show(retold(story, moment)).catch(() => undefined));
-  const isSame = found !== undefined && lastMessage(found.model) === moment?.after;
+  const isSame = found !== undefined && lastMessage(found.run.model) === moment?.after;
   if (!isSame) await show(story);
   new IntersectionObserver((entries) => {
     // A busy page gets several changes at once.
@@ -47,64 +46,31 @@ export async function bringToLife(
 }
 
 /**
- * Runs our solution in the page itself.
+ * Puts a cluster into the figure, in place of the one that might be there.
  * @param retelling the story as the reader changed it. Links leave out the original's own actions.
  */
-export async function showSolution(
+async function showCluster(
   figure: HTMLElement,
   program: CompiledProgram & { addition?: FigureAddition },
-  story = storyIn(figure),
-  retelling = story,
+  story: Story,
+  retelling: Story,
 ): Promise<ClusterFigure> {
-  const linkTo = ({ now, actions, model }: PlaybackState) =>
+  const linkTo = ({ now, actions, model }: ClusterRun) =>
     fragmentOf(figure.id, {
       seed: story.plan.seed,
       at: now,
       actions: actions.filter((action) => !story.actions.includes(action)),
       after: lastMessage(model),
     });
-  let run!: ClusterRun;
-  const begin: MakePlayback = (...args) => {
-    run = new ClusterRun(program, ...args);
-    return run;
-  };
-  const cluster = await showIn(figure, begin, retelling, linkTo);
-  if (program.addition)
-    cluster.add(program.addition({ player: cluster.player, run, story, Run: ClusterRun }));
-  return cluster;
-}
-
-/**
- * Puts a cluster into the figure, in place of the one that might be there.
- * @param makePlayback begins its run
- * @param linkTo the end of the address that leads to a moment of this run. Absent if others can't see the same run.
- */
-export async function showIn(
-  figure: HTMLElement,
-  makePlayback: MakePlayback,
-  story = storyIn(figure),
-  linkTo?: (playback: PlaybackState) => string,
-): Promise<ClusterFigure> {
-  const cluster = new ClusterFigure(story, makePlayback, linkTo);
-  freeze(figure);
+  const cluster = new ClusterFigure(retelling, program, linkTo);
   shown.get(figure)?.body.remove();
   shown.set(figure, cluster);
   partOf(figure, 'script').before(cluster.body);
   figure.classList.add('alive');
-  await cluster.begin(story.begin);
+  await cluster.begin(retelling.begin);
+  const { player, run } = cluster;
+  if (program.addition) cluster.add(program.addition({ player, run, story, Run: ClusterRun }));
   return cluster;
-}
-
-/** Stops the figure's cluster for good. */
-export function freeze(figure: HTMLElement): void {
-  const cluster = shown.get(figure);
-  if (!cluster) return;
-  cluster.player.isPlaying = false;
-  cluster.body.inert = true;
-}
-
-function storyIn(figure: HTMLElement): Story {
-  return JSON.parse(partOf(figure, 'script').textContent);
 }
 
 /** Hides the story in words until the reader wants to know. */

@@ -1,6 +1,6 @@
 import { Queue } from '../../machine/queue.ts';
-import type { UserError } from '../../machine/user-error.ts';
-import type { Playback } from '../../observe/playback/playback.ts';
+import { UserError } from '../../machine/user-error.ts';
+import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import type { Command } from '../../simulator/browser/cluster.ts';
 import { afterThisTask } from '../../simulator/browser/host.ts';
 
@@ -43,7 +43,7 @@ interface Listener {
 export class Player {
   speed: Speed = 'auto';
   isPlaying = false;
-  readonly #playback: Playback;
+  readonly #playback: ClusterRun;
   readonly #listener: Listener;
   readonly #tasks = new Queue();
   #isVisible = true;
@@ -53,7 +53,7 @@ export class Player {
   #lastFrame = 0;
   #polledAt = 0;
 
-  constructor(playback: Playback, listener: Listener) {
+  constructor(playback: ClusterRun, listener: Listener) {
     this.#playback = playback;
     this.#listener = listener;
   }
@@ -97,10 +97,8 @@ export class Player {
       await this.#do(() => this.#playback.act(command));
       this.#listener.refused('');
     } catch (error) {
-      // Its class is another one if it comes from a worker.
-      const { name, why, message } = error as UserError;
-      if (name !== 'UserError') throw error;
-      this.#listener.refused(why ?? message);
+      if (!(error instanceof UserError)) throw error;
+      this.#listener.refused(error.why ?? error.message);
     }
   }
 

@@ -1,4 +1,4 @@
-import type { PlaybackState } from '../../observe/playback/playback.ts';
+import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import type { Action } from '../../observe/playback/playthrough.ts';
 import { parseStep } from '../../scenario/step.ts';
 import type { Protocol } from '../../systems/protocol.ts';
@@ -23,7 +23,7 @@ export class TimeSlider {
     this.body = element('div', { class: 'cluster-time' }, this.#slider, this.#marks);
   }
 
-  show({ actions, now, furthest }: PlaybackState): void {
+  show({ actions, now, furthest }: ClusterRun): void {
     const end = Math.max(SHORTEST_MS, furthest, ...actions.map(({ at }) => at));
     this.#slider.max = String(Math.ceil(end));
     this.#slider.value = String(Math.round(now));

@@ -3,11 +3,6 @@ import { element } from '../widgets/dom.ts';
 
 export type Part = HTMLElement | undefined;
 
-/** `open` is for anything that's neither right nor wrong. */
-export function headline(kind: 'pass' | 'fail' | 'open', text: string | Node): HTMLElement {
-  return element('p', { class: 'work-title', 'data-kind': kind }, text);
-}
-
 export type Row = [label: string, content: Node | string | false | undefined];
 
 /** Rows without content are left out. */
@@ -33,12 +28,7 @@ export function pageOf(chapter: string): string {
   return `${path_to_root}${chapter.replace(/\.md(?=#|$)/, '.html')}`;
 }
 
-/** A sentence that names the functions that aren't the reader's. Empty if there are none. */
-export function referenceFunctionWords({
-  referenceFunctions = [],
-}: {
-  referenceFunctions?: string[];
-}): string {
-  if (referenceFunctions.length === 0) return '';
-  return `Our code stands in for ${new Intl.ListFormat('en').format(referenceFunctions)}, which you haven't written.`;
+/** The end of an absolute path, which is all that the panel has room for: `store/ring.ts:12`. */
+export function shortPlace(place: string): string {
+  return place.split(/[\\/]/).slice(-2).join('/');
 }

@@ -1,0 +1,165 @@
+/** Lays out one promise's outcome, below its line in the panel. */
+
+import { withNpx } from '../../observe/model/with-npx.ts';
+import type { CodePlace } from '../../stack/startup/own-code.ts';
+import type { FoldedFailure } from '../../stack/startup/start-failure.ts';
+import { foldFailures } from '../../stack/startup/start-failure.ts';
+import { drawHistory } from '../../verify/linearizability/draw.ts';
+import type {
+  Blame,
+  BrokenPromise,
+  Inconclusive,
+  Mismatch,
+  NotJudged,
+  WrongFunction,
+} from '../../verify/outcome.ts';
+import { blameOf } from '../../verify/outcome.ts';
+import { inconclusiveWords, sameProblemWords, storyTimes, TITLES } from '../../verify/report/wording.ts';
+import type { CheckResult } from '../../verify/result.ts';
+import { firstHintOf, subjectOf } from '../../verify/result.ts';
+import { element } from '../widgets/dom.ts';
+import { folded, type Part, pageOf, type Row, rows, shortPlace, withCode } from './outcome-parts.ts';
+import { timelineView } from './timeline.ts';
+
+const HISTORY_COLUMNS = 64;
+
+/** @param run the id of the recorded run */
+export function outcomeView(check: CheckResult, run: string): Part[] {
+  const { outcome, chapter } = check;
+  const read: Row = ['Read', element('a', { href: pageOf(chapter) }, 'The section that explains it')];
+  const help = () => rows([lookAt(blameOf(outcome)), hintRow(check), read]);
+  switch (outcome.kind) {
+    case 'kept':
+      return [];
+    case 'to-write': {
+      const link = element('a', { href: pageOf(outcome.chapter) }, element('code', {}, outcome.name));
+      return [element('p', {}, 'To write: ', link), element('p', {}, withCode(outcome.promise))];
+    }
+    case 'to-build':
+      return [rows([['To build', check.stage && prose(check.stage.task)], ...mismatch(outcome.cause), read])];
+    case 'not-started':
+      return foldFailures(outcome.nodes).flatMap((failure) => notStarted(failure));
+    case 'wrong-function':
+      return [...wrongFunction(outcome), help()];
+    case 'broken':
+      return [...brokenPromise(check, outcome, run), help()];
+    case 'inconclusive':
+      return [element('p', {}, inconclusiveWords(outcome)), whyAndNext(outcome)];
+    case 'not-judged':
+      return [whyAndNext(outcome)];
+  }
+}
+
+/** Advice, which can have `code` and commands in it. */
+function prose(text: string): HTMLElement {
+  return withCode(withNpx(text));
+}
+
+function hintRow(check: CheckResult): Row {
+  const hint = firstHintOf(check);
+  return hint ? ['Hint', prose(hint)] : ['Stuck?', prose(`dsc hint ${subjectOf(check)}`)];
+}
+
+function mismatch({ expected, seen }: Mismatch): Row[] {
+  return [
+    ['Expected', expected],
+    ['Seen', seen],
+  ];
+}
+
+function lookAt(blame: Blame | undefined): Row {
+  return [
+    'Look at',
+    blame &&
+      element(
+        'span',
+        {},
+        element('code', {}, shortPlace(blame.place)),
+        element('br'),
+        prose(blame.proof ?? ''),
+      ),
+  ];
+}
+
+function whyAndNext({ why, next }: Inconclusive | NotJudged): Part {
+  return rows([
+    ['Why', prose(why)],
+    ['Next', next && prose(next)],
+  ]);
+}
+
+function wrongFunction(failure: WrongFunction): Part[] {
+  const { facts, story } = failure.account;
+  const times = storyTimes(story);
+  const event = (time: string, text: string, isMarked = false) =>
+    element('li', {}, element('span', {}, time), element(isMarked ? 'strong' : 'span', {}, text));
+  const events = story.flatMap(({ text, result, isMarked, skipped }, n) => [
+    skipped ? event('', `... ${skipped} more`) : undefined,
+    event(times[n] === times[n - 1] ? '' : times[n]!, text + result, isMarked),
+  ]);
+  return [
+    element('p', {}, failure.title),
+    rows([
+      ['Expected', failure.expected],
+      ['Yours', failure.seen],
+      ...facts.map(({ label, text }): Row => [label, element('samp', {}, text)]),
+      [TITLES.story, story.length > 0 && element('ol', { class: 'ui-outcome-story' }, ...events)],
+    ]),
+  ];
+}
+
+function brokenPromise(check: CheckResult, failure: BrokenPromise, run: string): Part[] {
+  const { evidence, history, settings, output, timeline } = failure;
+  const hasPrints = timeline.rows.some(({ kind }) => kind === 'print');
+  const facts = rows([
+    ...mismatch(failure),
+    [
+      TITLES.history,
+      history.length > 0 &&
+        element(
+          'samp',
+          { class: 'ui-outcome-history', tabindex: 0 },
+          drawHistory(history, HISTORY_COLUMNS).join('\n'),
+        ),
+    ],
+    ['Evidence', printed(evidence)],
+    [TITLES.settings, settings && printed([settings])],
+    [TITLES.output, !hasPrints && printed(output)],
+  ]);
+  if (timeline.rows.length === 0) return [facts];
+  const frame = { class: 'ui-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' };
+  const replay = `?${new URLSearchParams({ run, check: check.id })}`;
+  return [
+    facts,
+    folded('Timeline', element('div', frame, timelineView(timeline).list)),
+    element('p', {}, element('a', { href: replay }, 'Step through it')),
+  ];
+}
+
+function notStarted({ failure, others }: FoldedFailure): Part[] {
+  const { node, what, error, healthCheck, detail, fix = error?.fix } = failure;
+  const texts = [healthCheck && `${healthCheck.request}: ${healthCheck.reason}`, detail, error?.message];
+  return [
+    element('p', {}, `${node} ${what}.`),
+    ...texts.map((text) => (text ? element('p', {}, text) : undefined)),
+    error?.place && sourceLine(error.place),
+    printed(failure.printed ?? []),
+    others.length > 0 ? element('p', {}, sameProblemWords(others)) : undefined,
+    rows([
+      ['Fix', fix && prose(fix)],
+      lookAt(error?.place && { place: `${error.place.file}:${error.place.line}` }),
+    ]),
+  ];
+}
+
+/** Carets below the line would be in the wrong place once it wraps. */
+function sourceLine({ source, column, width }: CodePlace): HTMLElement {
+  const from = column - 1;
+  const to = column - 1 + Math.max(1, width);
+  const wrong = element('u', {}, source.slice(from, to) || ' ');
+  return element('p', {}, element('samp', {}, source.slice(0, from).trimStart(), wrong, source.slice(to)));
+}
+
+function printed(lines: readonly string[]): Part {
+  return lines.length > 0 ? element('samp', {}, lines.join('\n')) : undefined;
+}
