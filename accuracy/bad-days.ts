@@ -9,7 +9,6 @@ import { parseArgs } from 'node:util';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
 import { GUIDED } from '../src/course/workspace/track.ts';
-import { LOCAL } from '../src/verify/local/platform.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
 import { outcomeWords } from '../src/verify/report/wording.ts';
 import { deepSeed } from '../src/verify/seeds.ts';
@@ -28,7 +27,7 @@ const { values: args } = parseArgs({
   },
 });
 const isMutants = args.kind === 'mutants';
-const workers = new Workers(LOCAL);
+const workers = new Workers();
 const chosen = await solutionsToTry();
 let broken = 0;
 for (const { name, session, alteration } of chosen) {

@@ -10,7 +10,6 @@ import { availableSessions, sessionFolder } from '../src/course/lessons/sessions
 import { GUIDED } from '../src/course/workspace/track.ts';
 import { lessonsPath } from '../src/machine/package-root.ts';
 import type { ImpactRuns } from '../src/verify/load-checks.ts';
-import { LOCAL } from '../src/verify/local/platform.ts';
 import type { Job } from '../src/verify/pool/jobs.ts';
 import { prepare } from '../src/verify/pool/prepare.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
@@ -25,7 +24,7 @@ import { withCode } from './solution.ts';
 const catches = await readCatches();
 const named = process.argv.slice(2).map(Number);
 await sideBySide(named.length > 0 ? named : await availableSessions(), async (session) => {
-  const workers = new Workers(LOCAL, 1);
+  const workers = new Workers(1);
   const { functions, checks } = await loadSuite(GUIDED, session);
   const found: ImpactRuns = {};
   for (const each of functions) {
@@ -55,7 +54,7 @@ async function impactRunsOf(
     if (alteration.language !== 'typescript' || caught?.function !== name || !caught.check) continue;
     const catcher = candidates.filter(({ id }) => id === caught.check);
     const withImpact = await withCode({ session, languages: ['typescript'], alteration }, async (code) => {
-      workers.setUp(await prepare(code, LOCAL));
+      workers.setUp(await prepare(code));
       for (const job of new Set([...bestFirst(), ...catcher, ...candidates])) {
         const result = await workers.judge(job);
         if (showsImpact(result)) return job;

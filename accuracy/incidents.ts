@@ -27,7 +27,6 @@ import { episodeOf } from '../src/session/on-call/last-night.ts';
 import { planIncident } from '../src/session/on-call/plan-incident.ts';
 import { findTarget } from '../src/session/session-target.ts';
 import { Engine } from '../src/verify/engine.ts';
-import { LOCAL } from '../src/verify/local/platform.ts';
 import { planFor } from '../src/verify/on-call/incident-checks.ts';
 import { diagnose, reproducerOf, verifyIncident } from '../src/verify/on-call/verify-incident.ts';
 import { outcomeWords } from '../src/verify/report/wording.ts';
@@ -66,7 +65,7 @@ const { values, positionals } = parseArgs({
 const ids = positionals.length > 0 ? positionals : await incidentIds();
 const all = parseLanguages(values.lang).flatMap((language) => ids.map((id) => ({ id, language })));
 const { signal } = new AbortController();
-const engine = new Engine(LOCAL);
+const engine = new Engine();
 const reproducer = reproducerOf(engine);
 
 for (const each of all) {

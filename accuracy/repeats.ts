@@ -15,7 +15,6 @@ import { type Language, parseLanguages } from '../src/course/lessons/languages.t
 import { availableSessions, loadLesson } from '../src/course/lessons/sessions.ts';
 import { composeFile } from '../src/course/workspace/compose-folder.ts';
 import { packagePath } from '../src/machine/package-root.ts';
-import { LOCAL } from '../src/verify/local/platform.ts';
 import { prepare } from '../src/verify/pool/prepare.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
 import { burnEveryCore } from './burn-every-core.ts';
@@ -32,7 +31,7 @@ const { values: args } = parseArgs({
   },
 });
 const sessions = args.session ? [Number(args.session)] : await availableSessions();
-const workers = new Workers(LOCAL);
+const workers = new Workers();
 let different = 0;
 for (const session of sessions) {
   for (const language of new Set(parseLanguages(args.lang))) {
@@ -54,7 +53,7 @@ async function repeat(session: number, language: Language, times: number): Promi
     const lesson = await loadLesson(session);
     const code = { typescript: join(home, 'typescript'), python: join(home, 'python') };
     const file = composeFile(packagePath(), lesson);
-    workers.setUp(await prepare({ lesson, languages: [language], code, composeFile: file }, LOCAL));
+    workers.setUp(await prepare({ lesson, languages: [language], code, composeFile: file }));
     const quiet = await record(Math.ceil(times / 2));
     neighbors = burnEveryCore();
     const busy = await record(Math.floor(times / 2));

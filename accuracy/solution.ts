@@ -6,7 +6,7 @@ import type { Language } from '../src/course/lessons/languages.ts';
 import { loadLesson } from '../src/course/lessons/sessions.ts';
 import { composeFile } from '../src/course/workspace/compose-folder.ts';
 import { packagePath } from '../src/machine/package-root.ts';
-import type { Code } from '../src/verify/pool/prepare.ts';
+import type { Code } from '../src/verify/pool/code.ts';
 import { type Alteration, alter, byFile, type Of } from './alteration.ts';
 
 /** A session's complete solution, or something in its place. */

@@ -5,11 +5,10 @@
  */
 import { once } from 'node:events';
 import { parseArgs } from 'node:util';
-import { Worker } from 'node:worker_threads';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
-import { LOCAL } from '../src/verify/local/platform.ts';
-import type { FromWorker, ToWorker } from '../src/verify/pool/jobs.ts';
+import type { FromWorker } from '../src/verify/pool/jobs.ts';
 import { prepare } from '../src/verify/pool/prepare.ts';
+import { Thread } from '../src/verify/pool/thread.ts';
 import { outcomeWords } from '../src/verify/report/wording.ts';
 import { shard } from './shard.ts';
 import { withCode } from './solution.ts';
@@ -26,9 +25,7 @@ const { values: args } = parseArgs({
 const runs = ATTACKS.filter((attack) => titleOf(attack).includes(args.only)).flatMap((attack) =>
   (args.lang ? [args.lang] : (attack.patterns ?? ['ts', 'py'])).map((pattern) => ({ attack, pattern })),
 );
-const worker = new Worker(new URL('./stress/worker.ts', import.meta.url), {
-  workerData: new Int32Array(new SharedArrayBuffer(4)),
-});
+const worker = new Thread(new URL('./stress/worker.ts', import.meta.url));
 
 let survived = 0;
 for (const group of Map.groupBy(
@@ -37,7 +34,7 @@ for (const group of Map.groupBy(
 ).values()) {
   const { attack: first, pattern } = group[0]!;
   await withCode({ session: first.system.session, languages: parseLanguages(pattern) }, async (code) => {
-    send({ type: 'setup', setup: await prepare(code, LOCAL) });
+    worker.postMessage({ type: 'setup', setup: await prepare(code) });
     for (const { attack } of group) if (await survives(attack, pattern)) survived += 1;
   });
 }
@@ -46,7 +43,7 @@ console.log(`${survived} of ${runs.length} attacks survived, with seed ${args.se
 process.exitCode = survived > 0 && survived === runs.length ? 0 : 1;
 
 async function survives(attack: Attack, pattern: string): Promise<boolean> {
-  send({ type: 'judge', job: { id: titleOf(attack), seed: Number(args.seed) }, lane: 0 });
+  worker.postMessage({ type: 'judge', job: { id: titleOf(attack), seed: Number(args.seed) }, lane: 0 });
   const [reply] = (await once(worker, 'message')) as [FromWorker];
   if (reply.type !== 'done') throw new Error(`"${titleOf(attack)}" didn't finish`, { cause: reply });
   const { outcome } = reply.result;
@@ -55,8 +52,4 @@ async function survives(attack: Attack, pattern: string): Promise<boolean> {
   for (const line of isKept ? outcome.facts : outcomeWords(outcome))
     console.log(`         ${line.slice(0, 160)}`);
   return isKept;
-}
-
-function send(message: ToWorker): void {
-  worker.postMessage(message);
 }

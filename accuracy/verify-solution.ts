@@ -5,7 +5,6 @@ import type { RuntimeName } from '../src/stack/runtime.ts';
 import { createSessionStack, type SessionStackOptions } from '../src/stack/session-stack.ts';
 import type { Check, Property } from '../src/verify/check.ts';
 import { verifyLive } from '../src/verify/live-phase.ts';
-import { LOCAL } from '../src/verify/local/platform.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
 import type { VerifyResult } from '../src/verify/result.ts';
 import type { RunOptions, VerifyEvent } from '../src/verify/run.ts';
@@ -71,7 +70,7 @@ export function verifySolution(options: VerifySolutionOptions): Promise<VerifyRe
     if (runtime === 'simulated') {
       const hasFunctions = options.code === undefined && options.functions !== false;
       const functions = hasFunctions ? suite.functions.filter(isWanted) : [];
-      const reference = options.explains ? new Reference(LOCAL) : undefined;
+      const reference = options.explains ? new Reference() : undefined;
       return simulate({
         ...run,
         functions,
@@ -103,10 +102,10 @@ const idle: Workers[] = [];
 
 /** Runs a simulation on a single thread, because others run at the same time. */
 async function simulate(options: Omit<SimulatedOptions, 'workers'>): Promise<VerifyResult> {
-  const workers = idle.pop() ?? new Workers(LOCAL, 1);
+  const workers = idle.pop() ?? new Workers(1);
   threads.add(workers);
   try {
-    return (await unlessSimulated(options, LOCAL)) ?? (await verifySimulated({ ...options, workers }));
+    return (await unlessSimulated(options)) ?? (await verifySimulated({ ...options, workers }));
   } finally {
     idle.push(workers);
   }

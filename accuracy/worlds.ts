@@ -10,7 +10,6 @@ import { parseArgs } from 'node:util';
 import { formatLanguages, type Language, parseLanguages } from '../src/course/lessons/languages.ts';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
 import { loadStages } from '../src/verify/load-checks.ts';
-import { LOCAL } from '../src/verify/local/platform.ts';
 import { statusOf } from '../src/verify/outcome.ts';
 import { prepare } from '../src/verify/pool/prepare.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
@@ -39,9 +38,9 @@ const wanted = all.filter(({ id }) => !args.only || id === args.only);
 const counts = { runs: 0, inPython: 0, wrong: 0 };
 let nextSeed = Number(args.seed);
 await sideBySide(shareOf(wanted, Number(args.every)), async (solution) => {
-  const workers = new Workers(LOCAL, 1);
+  const workers = new Workers(1);
   await withCode(solution, async (code) => {
-    workers.setUp(await prepare(code, LOCAL));
+    workers.setUp(await prepare(code));
     await tryOut(solution, workers);
   }).finally(() => workers.close());
 });

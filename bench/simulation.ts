@@ -1,7 +1,6 @@
 /** Measures the simulation itself, on one thread: how fast time passes, and what a bad day costs. */
 import { withCode } from '../accuracy/solution.ts';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
-import { LOCAL } from '../src/verify/local/platform.ts';
 import { prepare } from '../src/verify/pool/prepare.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
 import { eachSession } from './sessions.ts';
@@ -14,8 +13,8 @@ const SEEDS = { ts: 20, py: 5 };
 export async function measureSimulation(): Promise<string[]> {
   const rows = await eachSession((session, lang) =>
     withCode({ session, languages: parseLanguages(lang) }, async (code) => {
-      const workers = new Workers(LOCAL, 1);
-      workers.setUp(await prepare(code, LOCAL));
+      const workers = new Workers(1);
+      workers.setUp(await prepare(code));
       const total = { ms: 0, virtualMs: 0 };
       let bytes = 0;
       for (let seed = 0; seed <= SEEDS[lang]; seed++) {

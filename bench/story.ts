@@ -5,8 +5,7 @@ import { withCode } from '../accuracy/solution.ts';
 import type { Language } from '../src/course/lessons/languages.ts';
 import { GUIDED } from '../src/course/workspace/track.ts';
 import { Engine } from '../src/verify/engine.ts';
-import { LOCAL } from '../src/verify/local/platform.ts';
-import type { Code } from '../src/verify/pool/platform.ts';
+import type { Code } from '../src/verify/pool/code.ts';
 import { loadSuite } from '../src/verify/suite.ts';
 import { findImpact, showsImpact } from '../src/verify/virtual/impact.ts';
 import { median } from './median.ts';
@@ -71,7 +70,7 @@ async function sampleBugs(session: number, language: Language) {
 
 async function search(code: Code, name: string): Promise<Search> {
   const began = performance.now();
-  const impact = await findImpact({ ...code, name, seed: SEED, signal }, LOCAL);
+  const impact = await findImpact({ ...code, name, seed: SEED, signal });
   return {
     ms: performance.now() - began,
     showsImpact: typeof impact === 'object' && showsImpact(impact.failed),
@@ -87,7 +86,7 @@ function summary(times: number[]): string[] {
 /** @returns ms */
 async function timeVirtualPhase(code: Code): Promise<number> {
   const suite = await loadSuite(GUIDED, code.lesson.number, code.languages[0]);
-  const engine = new Engine(LOCAL);
+  const engine = new Engine();
   const began = performance.now();
   const target = { ...code, track: GUIDED };
   await engine.verify(

@@ -54,7 +54,7 @@ const RULES: readonly Rule[] = [
       'src/simulator/node/load-test.ts',
       'src/simulator/node/program.ts',
       'src/simulator/node/stack-traces.ts',
-      'src/simulator/python/local.ts',
+      'src/simulator/python/interpreter.ts',
     ],
     why: 'use the simulator through src/simulator/index.ts, which also explains the exceptions',
   },

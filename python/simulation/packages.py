@@ -11,8 +11,7 @@ def package_of(file: str) -> str | None:
     """The name under which an installed file's package is imported. None for any other file."""
     _, found, inside = file.rpartition(f"{os.sep}site-packages{os.sep}")
     name = inside.split(os.sep)[0].removesuffix(".py")
-    # In a web page, the simulation itself is installed as a package.
-    return name if found and name != __package__ else None
+    return name if found else None
 
 
 def direct_package(running: Sequence[str], own_files: Iterable[str]) -> str:

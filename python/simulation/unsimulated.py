@@ -71,7 +71,6 @@ class Guard:
         for module, name in real_functions():
             self._forbid(module, name, f"{module.__name__}.{name}")
         self._forbid(threading.Thread, "start", "a thread")
-        # Pyodide refuses this before audit hooks hear of it.
         self._forbid(subprocess.Popen, "__init__", "a child process")
         # Events, queues, semaphores, and futures all wait here.
         self._forbid(threading.Condition, "wait", "a call that waits for another thread")

@@ -10,7 +10,7 @@ from typing import IO, Protocol
 
 from simulation.channel import Channel
 
-if sys.platform != "win32" and sys.platform != "emscripten":
+if sys.platform != "win32":
     import resource
 
 # The real functions, saved before the simulation replaces them.

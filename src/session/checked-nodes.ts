@@ -11,7 +11,7 @@ import { createSessionStack, type SessionStackOptions } from '../stack/session-s
 import type { Stack } from '../stack/stack.ts';
 import { ImageProblem } from '../stack/startup/image-problem.ts';
 import { NodeDidNotStart } from '../stack/startup/node-did-not-start.ts';
-import { readServices } from '../verify/local/launch.ts';
+import { readServices } from '../verify/pool/launch.ts';
 import { chosenRuntime } from './chosen-runtime.ts';
 import { useCourseSettings } from './learners-compose.ts';
 import { findStack, openStack, type SessionTarget } from './session-target.ts';

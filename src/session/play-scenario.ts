@@ -7,11 +7,11 @@ import { parseScenario } from '../scenario/scenario.ts';
 import { proxyMissing } from '../stack/faults/faults.ts';
 import { attemptCheck } from '../verify/context/attempt.ts';
 import { MeasuredTimeoutScale } from '../verify/context/timeout-scale.ts';
-import { LOCAL } from '../verify/local/platform.ts';
 import { planFor, usualNodes } from '../verify/on-call/incident-checks.ts';
 import { readSettings } from '../verify/on-call/read-work.ts';
 import type { Outcome } from '../verify/outcome.ts';
 import type { JobResult } from '../verify/pool/jobs.ts';
+import { readLaunch } from '../verify/pool/launch.ts';
 import { prepare } from '../verify/pool/prepare.ts';
 import { Workers } from '../verify/pool/workers.ts';
 import { findToWrite } from '../verify/report/to-write.ts';
@@ -47,10 +47,10 @@ export async function playSimulated({
   parseScenario(source, scenarioTargetOf(target.lesson, scenario.nodes), file);
   await completeWorkspace(target.workspace, target.lesson);
   await installPackages(target, () => {}, signal);
-  await (await LOCAL.tools()).readLaunch(target);
-  const workers = new Workers(LOCAL, 1);
+  await readLaunch(target);
+  const workers = new Workers(1);
   try {
-    workers.setUp(await prepare({ ...target, languages: courseLanguages(target.languages) }, LOCAL, signal));
+    workers.setUp(await prepare({ ...target, languages: courseLanguages(target.languages) }, signal));
     return await withStubs(
       await unlessAborted(workers.judge({ id: scenario.id, seed, scenario }), signal),
       target,

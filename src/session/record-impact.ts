@@ -1,6 +1,5 @@
 import { courseLanguages } from '../course/lessons/languages.ts';
-import { LOCAL } from '../verify/local/platform.ts';
-import type { Code } from '../verify/pool/platform.ts';
+import type { Code } from '../verify/pool/code.ts';
 import type { Impact, ImpactOptions, NoImpact } from '../verify/virtual/impact.ts';
 import { findImpact } from '../verify/virtual/impact.ts';
 import type { SessionTarget } from './session-target.ts';
@@ -19,10 +18,7 @@ export async function recordImpact(
   target: SessionTarget,
   options: Omit<ImpactOptions, keyof Code>,
 ): Promise<RecordedImpact | NoImpact> {
-  const impact = await findImpact(
-    { ...target, ...options, languages: courseLanguages(target.languages) },
-    LOCAL,
-  );
+  const impact = await findImpact({ ...target, ...options, languages: courseLanguages(target.languages) });
   options.signal.throwIfAborted();
   if (typeof impact === 'string') return impact;
   return { ...impact, run: await recordVirtual(impact, target) };

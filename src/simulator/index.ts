@@ -49,7 +49,7 @@
  * - `browser/` runs a world in a page of the book, one event at a time.
  *
  * This file loads all of it except `browser/`. Pages start from `browser/cluster.ts` instead, to stay small. dsc's main
- * thread runs no worlds, so it imports only a few files of `node/`, and starts faster.
+ * thread runs no worlds, so it imports only a few single files, and starts faster.
  */
 export { SimulatedCluster } from './cluster.ts';
 export {
@@ -65,7 +65,8 @@ export { buildProgram, type Program } from './node/program.ts';
 export { standStill } from './node/real-work.ts';
 export { currentPlaces, placesOfError } from './node/stack-traces.ts';
 export { PythonProcess } from './python/process.ts';
-export type { Callable, Caller, PythonHost, PythonProgram } from './python/program.ts';
+export type { Caller, PythonHost, PythonProgram } from './python/program.ts';
+export { startPython } from './python/start.ts';
 export type { MakeNode, Recording, StateChange } from './runtime.ts';
 export { EPOCH } from './world/clock.ts';
 export { type CompiledProgram, PARAMETERS } from './world/program-process.ts';

@@ -7,8 +7,8 @@ import { NodeDidNotStart } from '../stack/startup/node-did-not-start.ts';
 import type { LivePhase, VerifyRequest } from './decide.ts';
 import { checkToConfirm, conclude, decideLivePhase, simulationGap, withoutFailures } from './decide.ts';
 import type { FunctionCheck } from './functions/function-check.ts';
+import type { AnyCode } from './pool/code.ts';
 import type { JobResult } from './pool/jobs.ts';
-import type { AnyCode, Platform } from './pool/platform.ts';
 import { Workers } from './pool/workers.ts';
 import type { VerifyResult } from './result.ts';
 import type { RunOptions, VerifyEvent } from './run.ts';
@@ -30,7 +30,7 @@ export interface Plan extends VerifyRequest {
   allowsBreakpoints?: boolean;
 }
 
-/** The caller that asks for a run: a command, the loop that verifies each save, a grader, or a web page. */
+/** The caller that asks for a run: a command, the loop that verifies each save, or a grader. */
 export interface Client {
   signal: AbortSignal;
   onEvent?(event: VerifyEvent): void;
@@ -52,16 +52,13 @@ type PhaseOptions = RunOptions & Target & Plan;
 
 /** Runs one plan at a time, and keeps its threads for the next. */
 export class Engine {
-  readonly #platform: Platform;
   #workers: Workers | undefined;
-  #reference: Reference;
+  #reference = new Reference();
   readonly #cleanups: (() => Promise<void>)[] = [];
 
   /** @param workers threads that are already starting. By default, the first phase in virtual time starts some. */
-  constructor(platform: Platform, workers?: Workers) {
-    this.#platform = platform;
+  constructor(workers?: Workers) {
     this.#workers = workers;
-    this.#reference = new Reference(platform);
   }
 
   /**
@@ -104,7 +101,7 @@ export class Engine {
 
   /** Between two plans, a client can give the threads jobs of its own. */
   get workers(): Workers {
-    this.#workers ??= new Workers(this.#platform);
+    this.#workers ??= new Workers();
     return this.#workers;
   }
 
@@ -122,7 +119,7 @@ export class Engine {
   /** @returns undefined if the plan leaves this phase out */
   async #inVirtualTime(options: PhaseOptions): Promise<Verified | undefined> {
     // If the code can't be simulated anyway, asking only for live nodes leaves nothing out.
-    const impossible = await unlessSimulated(options, this.#platform);
+    const impossible = await unlessSimulated(options);
     if (impossible) return { result: impossible, failed: undefined };
     if (options.phases === 'live') return undefined;
     try {
@@ -130,7 +127,7 @@ export class Engine {
     } catch (error) {
       // Our reference solution might still be rerunning a failed job of this run.
       await this.#reference.close();
-      this.#reference = new Reference(this.#platform);
+      this.#reference = new Reference();
       throw error;
     }
   }

@@ -4,12 +4,11 @@
  */
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
-import { LOCAL } from '../../src/verify/local/platform.ts';
 import { statusOf } from '../../src/verify/outcome.ts';
 import { Workers } from '../../src/verify/pool/workers.ts';
 
 const [file, ...seeds] = process.argv.slice(2);
-const workers = new Workers(LOCAL, 1);
+const workers = new Workers(1);
 workers.setUp(JSON.parse(await readFile(file!, 'utf8')));
 for (const seed of seeds.map(Number)) {
   const { ms: _, ...judged } = await workers.judge({ id: 'bad-day', seed, record: true });

@@ -8,9 +8,9 @@ import { GUIDED } from '../../src/course/workspace/track.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import type { Target } from '../../src/verify/engine.ts';
 import type { FunctionCheck } from '../../src/verify/functions/function-check.ts';
-import { LOCAL } from '../../src/verify/local/platform.ts';
+import type { Code } from '../../src/verify/pool/code.ts';
 import type { Setup } from '../../src/verify/pool/jobs.ts';
-import { type Code, prepare } from '../../src/verify/pool/prepare.ts';
+import { prepare } from '../../src/verify/pool/prepare.ts';
 import type { Workers } from '../../src/verify/pool/workers.ts';
 import type { VerifyResult } from '../../src/verify/result.ts';
 import { verifySimulated } from '../../src/verify/virtual/virtual-phase.ts';
@@ -25,7 +25,7 @@ interface Options {
 
 /** Our solution for a session, ready to be judged in virtual time. */
 export async function simulatedSolution(session: number, options?: Options): Promise<Setup> {
-  return prepare(await writtenSolution(session, options), LOCAL);
+  return prepare(await writtenSolution(session, options));
 }
 
 /** Judges functions in some code, without any checks. */

@@ -18,7 +18,6 @@ from typing import IO
 
 from simulation.forking import take_standard_streams
 from simulation.together.driver import Driver
-from simulation.together.supervisor import Supervisor
 from simulation.watchdog import EVERY_S
 
 # Nothing can interrupt a library that blocks or computes, so a request that takes this long ends the process, in s.
@@ -61,7 +60,7 @@ nowhere = os.open(os.devnull, os.O_WRONLY)
 faulthandler.dump_traceback_later(LAST_REAL_S, exit=True, file=nowhere)
 requests, responses = connect()
 faulthandler.cancel_dump_traceback_later()
-driver = Driver(Supervisor())
+driver = Driver()
 start_new_thread(keep_interrupting, ())
 with contextlib.suppress(OSError):
     for request in requests:

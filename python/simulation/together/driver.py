@@ -57,13 +57,13 @@ _decode = json.JSONDecoder(object_hook=values.read_floats).raw_decode
 class Driver:
     """There can be only one. While it handles a request, it needs a SIGINT now and then: see `Supervisor`."""
 
-    def __init__(self, supervisor: Supervisor) -> None:
-        self._supervisor = supervisor
+    def __init__(self) -> None:
+        self._supervisor = Supervisor()
         self._processes = Processes()
         self._running: dict[int, tuple[Process, Respond]] = {}
         self._home = os.getcwd()
         self._can_look = False
-        self.node = SharedNode(self._processes, supervisor)
+        self.node = SharedNode(self._processes, self._supervisor)
         handle_signal(SIGINT, self._look)
         # Much of a module's loading time would go to compiling the methods of its dataclasses.
         compiled = functools.cache(lambda text: compile(text, "<string>", "exec"))
@@ -216,8 +216,7 @@ class SharedNode(Node):
         self._processes.check_alive()
         if self._turns:
             self._turns.forget()
-        # A browser has no live nodes that could judge the program instead.
-        if not self._turns or sys.platform == "emscripten":
+        else:
             self._guard.notice(what)
         self._end("unsupported", what, *self._learners_place(sys._getframe()))
 

@@ -9,7 +9,6 @@ import { isSetUp, setUpIncident } from '../../session/on-call/incident-folder.ts
 import { onCallFolder } from '../../session/on-call/incident-progress.ts';
 import { findTarget } from '../../session/session-target.ts';
 import { Engine } from '../../verify/engine.ts';
-import { LOCAL } from '../../verify/local/platform.ts';
 import { type Context, changed, hasKeyboard } from '../context.ts';
 import { runLoop } from '../loop/loop.ts';
 import { documentLines } from '../on-call/documents.ts';
@@ -34,7 +33,7 @@ export async function run(options: OptionsOf<'oncall'>, context: Context): Promi
   if (earlier.incident && !(await mayWriteFiles(folder, false, context))) return ExitCode.ok;
 
   context.signal.throwIfAborted(); // From here on, this command handles Ctrl-C and cleans up.
-  const engine = new Engine(LOCAL);
+  const engine = new Engine();
   const progress = await ProgressLine.create(context, options.json);
   try {
     if (language === 'python') await pythonEnvironment(progress.step);

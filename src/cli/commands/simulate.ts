@@ -13,7 +13,6 @@ import { findTarget, type SessionTarget, solutionTarget } from '../../session/se
 import { requireUsableCode } from '../../session/usable-code.ts';
 import { recordVirtual } from '../../session/verify-session.ts';
 import { sameName } from '../../verify/functions/names.ts';
-import { LOCAL } from '../../verify/local/platform.ts';
 import { Workers } from '../../verify/pool/workers.ts';
 import { toJson } from '../../verify/report/reporters.ts';
 import type { VerifyResult } from '../../verify/result.ts';
@@ -92,8 +91,8 @@ async function simulateWithProgress(
   progress.step(
     seeds === 1 ? `simulating seed ${options.seed ?? FIRST_DEEP_SEED}` : `simulating ${seeds} bad days`,
   );
-  const workers = new Workers(LOCAL);
-  const reference = new Reference(LOCAL);
+  const workers = new Workers();
+  const reference = new Reference();
   try {
     return await simulate({
       lesson,

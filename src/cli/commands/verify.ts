@@ -1,5 +1,4 @@
 import type { ExitCode } from '../../machine/user-error.ts';
-import { LOCAL } from '../../verify/local/platform.ts';
 import { Workers } from '../../verify/pool/workers.ts';
 import type { Context } from '../context.ts';
 import type { OptionsOf } from '../program/program.ts';
@@ -7,9 +6,9 @@ import type { OptionsOf } from '../program/program.ts';
 /** Judges a session's code in virtual time and on live nodes, and explains the first broken promise. */
 export async function run(options: OptionsOf<'verify'>, context: Context): Promise<ExitCode> {
   // The workers load their modules while this thread loads the rest of its own.
-  const workers = options.live ? undefined : new Workers(LOCAL);
+  const workers = options.live ? undefined : new Workers();
   const { Engine } = await import('../../verify/engine.ts');
-  const engine = new Engine(LOCAL, workers);
+  const engine = new Engine(workers);
   try {
     const mode = await loadMode(options);
     return await mode(options, context, engine);

@@ -5,7 +5,6 @@ import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { takeIncidentHints } from '../../session/on-call/incident-hints.ts';
 import { findTarget, type SessionTarget } from '../../session/session-target.ts';
 import { Engine } from '../../verify/engine.ts';
-import { LOCAL } from '../../verify/local/platform.ts';
 import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { CommandName } from '../program/program.ts';
@@ -56,7 +55,7 @@ export function notInIncident(): UserError {
 
 /** Shows the hints so far, and one more. */
 async function giveHint(target: SessionTarget, context: Context): Promise<void> {
-  const engine = new Engine(LOCAL);
+  const engine = new Engine();
   const progress = await ProgressLine.create(context, false);
   try {
     progress.step('looking at your scenario');

@@ -23,8 +23,7 @@ import type { DebuggedCall } from '../../verify/functions/calling/debugged-call.
 import { prepareFunctions } from '../../verify/functions/calling/prepare-functions.ts';
 import { forPython } from '../../verify/functions/calling/python-library.ts';
 import { loadFunctions } from '../../verify/functions/load-functions.ts';
-import { LOCAL } from '../../verify/local/platform.ts';
-import type { Code } from '../../verify/pool/platform.ts';
+import type { Code } from '../../verify/pool/code.ts';
 import { prepareCode } from '../../verify/pool/prepare.ts';
 import { outcomeWords } from '../../verify/report/wording.ts';
 import type { VerifyResult } from '../../verify/result.ts';
@@ -93,7 +92,7 @@ export async function debug(
   const modules =
     language === 'python'
       ? firstModules(folder, lesson.system)
-      : (await prepareFunctions(await prepareCode(source, LOCAL), LOCAL)).modules!;
+      : (await prepareFunctions(await prepareCode(source))).modules!;
   await runCall({ testCase, folder, modules, stop }, language, ending, context);
   return ExitCode.checksFailed;
 }

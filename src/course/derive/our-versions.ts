@@ -115,7 +115,7 @@ function replaced(source: string, theirs: readonly Declaration[], our: Definitio
 }
 
 /** Indents a function's text so that it can begin at this offset of a file. */
-export function placedAt(source: string, offset: number, text: string): string {
+function placedAt(source: string, offset: number, text: string): string {
   return dedent(text).replace(/\n(?!\n)/g, `\n${indentAt(source, offset)}`);
 }
 

@@ -1,7 +1,7 @@
 /** What a learner writes a function against: the types and helpers that our version uses, without that version. */
 import { exerciseFile, type Language } from '../lessons/languages.ts';
-import type { Declaration, Parameter } from '../source/declaration.ts';
-import { lineAt, readOutline } from '../source/outline.ts';
+import type { Declaration } from '../source/declaration.ts';
+import { readOutline } from '../source/outline.ts';
 import { wordsOf } from '../source/words.ts';
 import { deriveTree, solutionOf } from './derive-tree.ts';
 import { fileOfImport } from './imports.ts';
@@ -11,7 +11,6 @@ import type { Task } from './tasks.ts';
 export interface TaskApi {
   /** The function's own. */
   signature: string;
-  parameters: Parameter[];
   /** The name of its class, if it's a method. */
   owner: string | undefined;
   /** Those that the function names come first, and then the types that those lead to. */
@@ -24,8 +23,6 @@ export type Described = Pick<Declaration, 'name' | 'signature' | 'doc'>;
 export interface ApiEntry extends Described {
   /** In the starter: `store/ring.ts`. */
   file: string;
-  /** In the starter, from 1. */
-  line: number;
   /** A type has all its public fields, including inherited ones, but only the methods that the task needs. */
   members: Described[];
 }
@@ -77,16 +74,15 @@ export async function apiOf(
       return !/^[#_]/.test(member.name) && (isUsed(member) || !isCallable(member));
     };
     const members = membersOf(entry).filter(isShown);
-    const line = lineAt(starter.get(entry.file) ?? '', entry.nameAt);
-    entries.push({ ...described(entry), file: entry.file, line, members: members.map(described) });
+    entries.push({ ...described(entry), file: entry.file, members: members.map(described) });
     const leads = entry.members.length > 0 ? members.filter(isUsed) : [entry];
     // A type that the function only passes on needs no explanation.
     const isNeeded = (type: InFile) =>
       /^_?[A-Z][a-z]/.test(type.name) && (type.members.length === 0 || membersOf(type).some(isUsed));
     for (const lead of leads) queue.push(...namedIn(lead.signature, lead.file).filter(isNeeded));
   }
-  const { signature = '', parameters = [] } = (owner?.members ?? inFile).find(isItself) ?? {};
-  return { signature, parameters, owner: owner?.name, entries };
+  const { signature = '' } = (owner?.members ?? inFile).find(isItself) ?? {};
+  return { signature, owner: owner?.name, entries };
 }
 
 /** Whether it's a function or a method. */

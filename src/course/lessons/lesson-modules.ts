@@ -1,4 +1,4 @@
-/** The modules in `lessons/`, by the absolute path of their source. In a bundle or a page, those files don't exist. */
+/** The modules in `lessons/`, by the absolute path of their source. In a bundle, those files don't exist. */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, posix, relative } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -6,7 +6,7 @@ import { packagePath } from '../../machine/package-root.ts';
 import { withSlashes } from '../../machine/system.ts';
 
 /**
- * A bundle or a page adds a function for each module that it has, under a key like `lessons/session-01/lesson.ts`.
+ * A bundle adds a function for each module that it has, under a key like `lessons/session-01/lesson.ts`.
  * Empty if dsc runs from its sources.
  */
 export const bundledLessons = new Map<string, () => Promise<unknown>>();

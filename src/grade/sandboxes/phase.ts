@@ -22,13 +22,13 @@ import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Property } from '../../verify/check.ts';
 import { Engine } from '../../verify/engine.ts';
 import { formatName } from '../../verify/functions/names.ts';
-import { LOCAL } from '../../verify/local/platform.ts';
 import { checksOfFix, REPRODUCED } from '../../verify/on-call/incident-checks.ts';
 import { readScenario } from '../../verify/on-call/read-work.ts';
 import { describeReproduction, reproducerOf } from '../../verify/on-call/verify-incident.ts';
 import type { Outcome } from '../../verify/outcome.ts';
 import { causeOf, statusOf } from '../../verify/outcome.ts';
 import { prepareCode } from '../../verify/pool/prepare.ts';
+import { Workers } from '../../verify/pool/workers.ts';
 import type { CheckResult, VerifyResult } from '../../verify/result.ts';
 import type { Suite } from '../../verify/suite.ts';
 import { loadSuite } from '../../verify/suite.ts';
@@ -50,7 +50,7 @@ const MISSING_IMPORT =
 const UNKNOWN_NAME = /(Attribute|Name|Reference)Error|is not a function/;
 
 /** With one thread, memory use is the same on any machine. The other processors are grading other submissions. */
-const ONE_THREAD = { ...LOCAL, processors: 1 };
+const THREADS = 1;
 
 /** Puts a result that isn't a pass into words for the learner. */
 type Explain = (result: VerifyResult, lesson: Lesson) => string;
@@ -90,7 +90,7 @@ export async function judgePhase(
       explain,
     );
   }
-  const engine = new Engine(ONE_THREAD);
+  const engine = new Engine(new Workers(THREADS));
   const found = await reproducerOf(engine)
     .reproduce(theirs, incident, language!, new AbortController().signal)
     .finally(() => engine.close());
@@ -130,7 +130,7 @@ async function judgeSuite(
   const patched =
     language && replaced.length > 0 ? await putInOurVersions(replaced, target, language) : undefined;
 
-  const engine = new Engine(ONE_THREAD);
+  const engine = new Engine(phase === 'live' ? undefined : new Workers(THREADS));
   const verified = await engine
     .verify(
       { target, functions, checks, seed, phases: phase, whole: false, all: true },
@@ -167,7 +167,7 @@ async function judgeSuite(
 /** Replaces these functions with our versions in the sandbox's files. Changes nothing if one of them is missing. */
 async function putInOurVersions(functions: readonly Named[], target: SessionTarget, language: Language) {
   const theirs = { ...target, languages: [language] };
-  const { texts } = await prepareCode(theirs, LOCAL);
+  const { texts } = await prepareCode(theirs);
   return copyWithOurVersions({ ...theirs, texts }, functions, {
     async of(_original, swaps) {
       await writeTree(theirs.code[language], new Map(swaps.map(({ file, text }) => [file, text])));

@@ -34,7 +34,7 @@ export const UNBUNDLED_PACKAGES = ['esbuild', 'ws', '@types/node', '@types/ws'];
 /** These are compiled into `OWN_SCRIPT`, which isn't a module, so they can't use top-level `await`. */
 export const LARGE_PROGRAMS = {
   cli: 'src/cli/main.ts',
-  worker: 'src/verify/local/worker-entry.ts',
+  worker: 'src/verify/pool/worker-entry.ts',
   sandbox: 'src/cli/grade/sandbox.ts',
 };
 

@@ -54,7 +54,7 @@ export function processOf(node: Node, common: Record<string, unknown>, moduleOf:
   };
 }
 
-/** How many characters a node can print. They're all kept in memory, and a browser's tab has little of that. */
+/** How many characters a node can print. They're all kept in memory. */
 const MAX_OUTPUT = 200_000_000;
 
 /** A stream into the node's log. Each write is a line of its own, so that it can't damage a trace line. */

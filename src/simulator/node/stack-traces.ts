@@ -29,8 +29,6 @@ export function currentPlaces(): Place[] {
   Error.stackTraceLimit = Number.POSITIVE_INFINITY;
   const calls = new Error().stack as unknown as NodeJS.CallSite[];
   Object.assign(Error, { prepareStackTrace, stackTraceLimit });
-  // WebKit never calls that function.
-  if (!Array.isArray(calls)) return [];
   return calls.flatMap((call) => originOf(call) ?? []).map(({ file, line }) => ({ file, line }));
 }
 

@@ -1,3 +1,5 @@
+import * as fs from 'node:fs';
+import { dirname, join } from 'node:path';
 import type { Disk } from '../world/disk.ts';
 import type { PythonFiles } from './program.ts';
 
@@ -13,6 +15,8 @@ const EMPTY = Buffer.alloc(0);
 export class DataFolder {
   /** Where the real files are. */
   readonly path: string;
+  /** Has a hard link to each synced file, so that no other file gets its inode. */
+  readonly #links: string;
   readonly #disk: Disk;
   readonly #name: string;
   readonly #files: PythonFiles;
@@ -21,15 +25,18 @@ export class DataFolder {
 
   /** @param name the folder's name on the simulated disk */
   constructor(disk: Disk, name: string, files: PythonFiles) {
-    this.path = files.createFolder();
+    this.path = fs.mkdtempSync(join(files.parent, 'data-'));
+    this.#links = `${this.path}-kept`;
+    fs.mkdirSync(this.#links);
     this.#files = files;
     this.#disk = disk;
     this.#name = name;
     for (const [file, { content, synced }] of disk.below(name)) {
       const real = `${this.path}/${file}`;
-      files.write(real, content);
-      const inode = files.inodeOf(real)!;
-      files.reserveInode(this.path, real, inode);
+      fs.mkdirSync(dirname(real), { recursive: true });
+      fs.writeFileSync(real, content);
+      const inode = files.inodeOf(real);
+      this.#reserveInode(real, inode);
       this.#synced.set(inode, synced);
     }
   }
@@ -43,8 +50,8 @@ export class DataFolder {
     for (const [path, each] of this.#walk()) {
       if (each !== inode) continue;
       // If a new file got this inode, a crash would fill that file with a deleted one's content.
-      this.#files.reserveInode(this.path, path, inode);
-      const content = this.#files.read(path).subarray(0, size);
+      this.#reserveInode(path, inode);
+      const content = fs.readFileSync(path).subarray(0, size);
       return () => this.#synced.set(inode, content);
     }
     // It's a folder. File names survive a crash anyway.
@@ -53,27 +60,35 @@ export class DataFolder {
 
   /** Puts the files back on the simulated disk. */
   close(): void {
-    this.copyToDisk();
-    this.#files.removeFolder(this.path);
+    this.#copyToDisk();
+    try {
+      for (const folder of [this.path, this.#links]) fs.rmSync(folder, { recursive: true });
+    } catch {
+      // On Windows, a virus scanner might have a file open. Python removes the parent folder later.
+    }
   }
 
-  copyToDisk(): void {
+  #reserveInode(path: string, inode: string): void {
+    const link = join(this.#links, inode);
+    if (!fs.existsSync(link)) fs.linkSync(path, link);
+  }
+
+  #copyToDisk(): void {
     this.#disk.wipe(this.#name);
     for (const [path, inode] of this.#walk()) {
       const synced = this.#synced.get(inode) ?? EMPTY;
       this.#disk.files.set(this.#name + path.slice(this.path.length), {
-        content: this.#files.read(path),
+        content: fs.readFileSync(path),
         synced,
       });
     }
   }
 
   *#walk(folder = this.path): Iterable<[path: string, inode: string]> {
-    for (const name of this.#files.list(folder).sort()) {
+    for (const name of fs.readdirSync(folder).sort()) {
       const path = `${folder}/${name}`;
-      const inode = this.#files.inodeOf(path);
-      if (inode === undefined) yield* this.#walk(path);
-      else yield [path, inode];
+      if (fs.statSync(path).isDirectory()) yield* this.#walk(path);
+      else yield [path, this.#files.inodeOf(path)];
     }
   }
 }

@@ -1,6 +1,15 @@
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, existsSync, openSync, readSync, realpathSync, rmSync, writeSync } from 'node:fs';
+import {
+  closeSync,
+  existsSync,
+  openSync,
+  readSync,
+  realpathSync,
+  rmSync,
+  statSync,
+  writeSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { createTemporaryFolder } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
@@ -8,7 +17,6 @@ import { killOnly } from '../../machine/processes/processes.ts';
 import { PYTHON_SETTINGS } from '../../machine/python.ts';
 import { searchPaths, threadId } from '../../machine/system.ts';
 import { EPOCH } from '../world/clock.ts';
-import { localFiles } from './local-files.ts';
 import type { NodeStart, PythonFiles, PythonHost, PythonProgram } from './program.ts';
 
 const NEWLINE = '\n'.charCodeAt(0);
@@ -162,7 +170,10 @@ class ForkingProgram implements PythonProgram {
   constructor(interpreter: PythonInterpreter, process: PythonChild) {
     this.#interpreter = interpreter;
     this.#process = process;
-    this.files = localFiles(interpreter.folder);
+    this.files = {
+      parent: interpreter.folder,
+      inodeOf: (path) => String(statSync(path, { bigint: true }).ino),
+    };
   }
 
   start(start: NodeStart): PythonChild {

@@ -32,7 +32,6 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
   readonly #program: PythonProgram;
   readonly #main: string;
   #child: Caller | undefined;
-  #data: DataFolder | undefined;
   readonly #connections = new Map<number, Connection>();
   /** By port: a function that stops listening there. */
   readonly #listeners = new Map<number, () => void>();
@@ -64,7 +63,6 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
     const seed = Math.floor(this.random() * 2 ** 32);
     const child = program.start({ main: this.#main, args, env: { ...env, DATA_DIR: data.path }, seed });
     this.#child = child;
-    this.#data = data;
     this.onEnd(() => {
       child.end(this.#hasExited);
       data.close();
@@ -86,16 +84,6 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
   override end(exitCode: number | null, signal: string | null = null): void {
     if (this.#line) this.print(this.#line);
     super.end(exitCode, signal);
-  }
-
-  /** Lets the simulated disk show the files as they are now. Otherwise, it gets them when the process ends. */
-  copyToDisk(): void {
-    if (this.isAlive) this.#data?.copyToDisk();
-  }
-
-  /** The bytes of a connection that was just accepted. */
-  protected bytesOf(accepted: Socket): Socket {
-    return accepted;
   }
 
   override jumpAhead(ms: number): void {
@@ -175,8 +163,7 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
     const { network } = this.#world;
     const listener = {
       process: this,
-      accept: (accepted: Socket) => {
-        const socket = this.bytesOf(accepted);
+      accept: (socket: Socket) => {
         const number = --this.#accepted;
         this.#emit('accepted', port, number, socket.remotePort, SOCKET_ROOM);
         this.#connections.set(number, new SocketConnection(socket, this.#emitterFor(number)));

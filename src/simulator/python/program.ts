@@ -1,4 +1,4 @@
-/** What the simulator needs from a Python, wherever that runs. */
+/** What the simulator needs from a Python: one that forks (interpreter.ts), or one on Windows (windows.ts). */
 
 /** A Python that has the course's packages. */
 export interface PythonHost {
@@ -6,23 +6,12 @@ export interface PythonHost {
    * Loads a learner's program, for all its nodes. Close the previous one first.
    * @param folder absolute path of the learner's code
    * @param system the system that runs: `store`
-   * @param texts the code's files, by relative path. A host with a real disk reads the folder instead.
    */
-  load(folder: string, system: string, texts: ReadonlyMap<string, string>): PythonProgram;
-  /** Set once this Python has crashed for good. Only a new host can run code again. */
-  readonly isBroken?: boolean;
-}
-
-/** A learner's program whose functions can be called. */
-export interface Callable {
-  /** Starts over with freshly loaded modules. See `perform` in python/simulation/node.py. */
-  startCaller(): Caller;
-  /** Call this only when nothing uses the program anymore. */
-  close(): void;
+  load(folder: string, system: string): PythonProgram;
 }
 
 /** A learner's program, ready to run. */
-export interface PythonProgram extends Callable {
+export interface PythonProgram {
   /** Where nodes keep their files. */
   readonly files: PythonFiles;
   /** Starts a node, which waits for its first message. */
@@ -32,6 +21,10 @@ export interface PythonProgram extends Callable {
    * @param lane threads that work at the same time need different lanes: 0, 1, 2, and so on
    */
   inLane<T>(lane: number, work: () => Promise<T>): Promise<T>;
+  /** Loads fresh modules, whose functions can be called. See `perform` in python/simulation/node.py. */
+  startCaller(): Caller;
+  /** Call this only when nothing uses the program anymore. */
+  close(): void;
 }
 
 export interface NodeStart {
@@ -52,18 +45,10 @@ export interface Caller {
   end(hasExited: boolean): void;
 }
 
-/** The file system that Python sees. Paths are absolute. */
+/** Where a Python's nodes keep their files. Paths are absolute. */
 export interface PythonFiles {
-  /** Creates an empty folder. @returns its path */
-  createFolder(): string;
-  /** Removes such a folder, with everything in it. */
-  removeFolder(folder: string): void;
-  list(folder: string): string[];
-  /** @returns undefined for a folder */
-  inodeOf(path: string): string | undefined;
-  read(path: string): Buffer;
-  /** Also creates the file's folders. */
-  write(path: string, content: Uint8Array): void;
-  /** Makes sure that no other file gets this one's inode until the folder is removed. */
-  reserveInode(folder: string, path: string, inode: string): void;
+  /** The folder in which each node gets its own. */
+  parent: string;
+  /** A file's inode, as this Python reports it. */
+  inodeOf(path: string): string;
 }

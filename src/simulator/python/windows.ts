@@ -4,16 +4,15 @@ import { basename } from 'node:path';
 import { createTemporaryFolder } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { backgroundPython } from '../../machine/python.ts';
+import { EPOCH } from '../world/clock.ts';
 import { ENVIRONMENT, firstModules, PythonChild } from './interpreter.ts';
-import { localFiles } from './local-files.ts';
-import type { PythonFiles, PythonHost, PythonProgram } from './program.ts';
-import { type Driver, TogetherProgram } from './together.ts';
+import type { Caller, NodeStart, PythonFiles, PythonHost, PythonProgram } from './program.ts';
 
 /** How often to look for the pipe of a Python that's starting, ms. */
 const POLL_EVERY_MS = 20;
 
 /** Windows can't fork, and starting Python takes about a second. So one process runs all of a thread's nodes. */
-export class WindowsPython implements PythonHost, Driver {
+export class WindowsPython implements PythonHost {
   /** Python removes it after this process exits. */
   readonly #folder = createTemporaryFolder('python');
   readonly files: PythonFiles;
@@ -23,10 +22,9 @@ export class WindowsPython implements PythonHost, Driver {
   /** @param python path of an interpreter that has the course's packages */
   constructor(python: string) {
     this.#python = python;
-    const files = localFiles(this.#folder);
     // Python's inodes can have 128 bits, as on a Dev Drive. Node's have only 64.
-    const inodeOf = (path: string) => files.inodeOf(path) && String(this.ask(['inode', path]));
-    this.files = { ...files, inodeOf };
+    const inodeOf = (path: string) => String(this.ask(['inode', path]));
+    this.files = { parent: this.#folder, inodeOf };
   }
 
   /** Also replaces a Python that has crashed. @throws if Python doesn't start */
@@ -35,6 +33,10 @@ export class WindowsPython implements PythonHost, Driver {
     return new TogetherProgram(this, realpathSync(code), firstModules(code, system));
   }
 
+  /**
+   * Sends a request to python/simulation/together/driver.py, and waits for the response.
+   * @returns undefined if Python has crashed, now or earlier
+   */
   ask(request: unknown[]): unknown {
     if (!this.#running) return undefined;
     try {
@@ -69,5 +71,52 @@ export class WindowsPython implements PythonHost, Driver {
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, POLL_EVERY_MS);
       }
     }
+  }
+}
+
+/** Nobody knows whose fault a crash is, so it's never a failure. The last value keeps other jobs from trying again. */
+const CRASH = ['an operation that crashes or freezes Python', null, null, { hasBlocked: true }];
+
+let started = 0;
+
+/** A program whose nodes all share one interpreter. */
+class TogetherProgram implements PythonProgram {
+  readonly files: PythonFiles;
+  readonly #driver: WindowsPython;
+  readonly #code: [folder: string, modules: string[]];
+
+  /** @param modules what a node imports first */
+  constructor(driver: WindowsPython, folder: string, modules: string[]) {
+    this.files = driver.files;
+    this.#driver = driver;
+    this.#code = [folder, modules];
+  }
+
+  start(start: NodeStart): Caller {
+    return this.#start(start, [0, null, [['unsimulated', ...CRASH]]]);
+  }
+
+  startCaller(): Caller {
+    return this.#start({}, { outcomes: [], unsimulated: CRASH });
+  }
+
+  inLane<T>(_lane: number, work: () => Promise<T>): Promise<T> {
+    return work();
+  }
+
+  close(): void {
+    this.#driver.ask(['close']);
+  }
+
+  #start(start: object, afterCrash: unknown): Caller {
+    const number = ++started;
+    this.#driver.ask(['start', number, ...this.#code, { ...start, epoch: EPOCH / 1_000 }]);
+    return {
+      exchange: (message) => {
+        const response = this.#driver.ask(['exchange', number, message]);
+        return response === undefined ? afterCrash : (response ?? undefined);
+      },
+      end: () => void this.#driver.ask(['end', number]),
+    };
   }
 }

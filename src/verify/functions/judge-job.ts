@@ -1,8 +1,7 @@
 import type { Sources } from '../../course/derive/our-versions.ts';
-import type { Callable } from '../../simulator/index.ts';
+import type { PythonProgram } from '../../simulator/index.ts';
 import { LeftSimulation, realNow } from '../../simulator/index.ts';
 import { INPUTS, type Job, type JobResult, leftSimulation, type Setup } from '../pool/jobs.ts';
-import type { ThreadPlatform } from '../pool/platform.ts';
 import { rebuild } from './calling/prepare-functions.ts';
 import { PythonLibrary } from './calling/python-library.ts';
 import { TypeScriptLibrary } from './calling/typescript-library.ts';
@@ -14,17 +13,17 @@ import { type Library, NotCallable } from './test-case.ts';
 /**
  * Judges one of the learner's functions, in each language that the nodes run.
  * @param functions all of the session's functions; `job.id` names the one to judge
+ * @param counter gets the number of each simulated event, so that the main thread knows which one hangs
  */
 export async function judgeFunctionJob(
   functions: readonly FunctionCheck[],
   job: Job,
   setup: Setup,
-  python: Callable | undefined,
-  platform: ThreadPlatform,
+  python: PythonProgram | undefined,
+  counter: Int32Array<ArrayBuffer>,
 ): Promise<JobResult> {
   const began = realNow();
   const check = functions.find(({ id }) => id === job.id)!;
-  const { counter } = platform;
   counter[0] = 0;
   const hanging = new Map(job.endless?.map(({ event, place }) => [event, place]));
   const { own, reference } = setup.functions!;
@@ -53,7 +52,7 @@ export async function judgeFunctionJob(
       const libraryWith = async (changed: Sources) =>
         language === 'python'
           ? new PythonLibrary(python!, changed)
-          : new TypeScriptLibrary(await rebuild(setup, changed, platform), counter, hanging);
+          : new TypeScriptLibrary(await rebuild(setup, changed), counter, hanging);
       // Only a failure needs the parsers, which take a moment to load.
       const { diagnose } = await import('./explaining/diagnose.ts');
       return judged(await diagnose(check, found, { ...judging, functions, libraryWith }, setup));

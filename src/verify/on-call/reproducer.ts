@@ -8,8 +8,8 @@ import { writeTree } from '../../machine/files/files.ts';
 import { type FaultLines, faultsIn, withoutFault } from '../../scenario/fault-lines.ts';
 import { parseScenario } from '../../scenario/scenario.ts';
 import { verdictOf } from '../outcome.ts';
+import { Copies } from '../pool/copies.ts';
 import type { JobResult, Setup } from '../pool/jobs.ts';
-import type { Copies } from '../pool/platform.ts';
 import { prepare } from '../pool/prepare.ts';
 import type { Workers } from '../pool/workers.ts';
 import { SCENARIO_SEEDS, scenarioTargetOf } from '../scenario/scenario-check.ts';
@@ -108,7 +108,7 @@ export class Reproducer {
     signal.throwIfAborted();
     this.#workers.setUp(setup);
     const scenario = { ...plan, settings: deployment.settings };
-    const seeds = { first, count, atOnce: this.#workers.platform.processors };
+    const seeds = { first, count, atOnce: this.#workers.count };
     const { worst } = await trySeeds(seeds, async (seed) => {
       const result = await unlessAborted(
         this.#workers.judge({ id: plan.id, seed, scenario }, signal),
@@ -126,13 +126,12 @@ export class Reproducer {
   }
 
   async #setupOf({ code, language }: Deployment, lesson: Lesson): Promise<Setup> {
-    const { platform } = this.#workers;
-    this.#copies ??= (await platform.tools()).openCopies();
+    this.#copies ??= new Copies();
     const copies = this.#copies;
     const write = async () => {
       const solution = { ...(await copies.ofSolution(lesson)), languages: [language] };
       await writeTree(solution.code[language], code);
-      return prepare(solution, platform);
+      return prepare(solution);
     };
     const key = JSON.stringify([...code]);
     if (!this.#setups.has(key)) this.#setups.set(key, write());

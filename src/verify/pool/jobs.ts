@@ -18,7 +18,7 @@ export interface Setup {
   code: Readonly<Record<Language, string>>;
   /** The code as it was when the run began, in the nodes' languages. Files that the learner has added can be missing. */
   texts: Readonly<Record<Language, Sources>>;
-  /** Where the platform has its Python. Undefined if no node runs Python. */
+  /** The path of a Python that has the nodes' packages. Undefined if no node runs Python. */
   python: string | undefined;
   /** Undefined if only checks are judged. */
   functions?: FunctionPrograms | undefined;
@@ -149,10 +149,7 @@ export type ToWorker =
   | { type: 'ping' };
 
 export type FromWorker =
-  /** `isBroken` means that the thread's Python interpreter is unusable, so the thread has to be replaced. */
-  | { type: 'done'; result: JobResult; isBroken: boolean }
-  /** The job will never end. */
-  | { type: 'stuck'; in: Hang }
+  | { type: 'done'; result: JobResult }
   | { type: 'failed'; error: unknown }
   /**
    * A program did something that can't be simulated. It's sent at once, because a program that catches the error might

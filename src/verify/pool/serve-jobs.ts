@@ -1,5 +1,6 @@
 /** A thread that judges checks in virtual time. Once it has started, its clocks show simulated time. */
 import { flushCompileCache } from 'node:module';
+import { parentPort, workerData } from 'node:worker_threads';
 import { languageOf } from '../../course/lessons/languages.ts';
 import type { MakeNode } from '../../simulator/index.ts';
 import {
@@ -10,6 +11,7 @@ import {
   PythonProcess,
   type PythonProgram,
   runningNode,
+  startPython,
   stopClockForFiles,
 } from '../../simulator/index.ts';
 import type { Check } from '../check.ts';
@@ -18,9 +20,9 @@ import { judgeFunctionJob } from '../functions/judge-job.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { loadBenchmark } from '../load-checks.ts';
 import { BENCHMARK, measuring } from '../virtual/benchmark.ts';
-import type { Job, JobResult, NodeProgram, Setup, ToWorker } from './jobs.ts';
+import type { FromWorker, Job, JobResult, NodeProgram, Setup, ToWorker } from './jobs.ts';
 import { judgeCheck } from './judge-check.ts';
-import type { ThreadPlatform } from './platform.ts';
+import { inMainThread } from './main-thread.ts';
 
 interface Ready {
   setup: Setup;
@@ -30,7 +32,9 @@ interface Ready {
   python: PythonProgram | undefined;
 }
 
-let platform: ThreadPlatform;
+type LoadChecks = (session: number) => Promise<Check[]>;
+
+let loadChecks: LoadChecks;
 
 /** What the next job needs, if that isn't loaded yet. A thread that gets no job loads nothing. */
 let next: Setup | undefined;
@@ -48,12 +52,9 @@ let isCheck = false;
 /** By path. Each list of packages has its own Python. */
 const interpreters = new Map<string, PythonHost>();
 
-/** The one that was used last. */
-let interpreter: PythonHost | undefined;
-
-/** Turns this thread into one that judges. Call it once. @returns the listener for the thread's messages */
-export function serveJobs(given: ThreadPlatform): (message: ToWorker) => void {
-  platform = given;
+/** Makes this `Thread` judge the jobs that it's sent. Call it once. @param load finds the checks that jobs can name */
+export function serveJobs(load: LoadChecks): void {
+  loadChecks = load;
   // An error that a node doesn't catch ends that node. dsc's own errors can only come from calls that outlive
   // their check. A function that's called directly is judged only by its results.
   process.on('unhandledRejection', (error) => isCheck && runningNode()?.crash(error));
@@ -66,12 +67,15 @@ export function serveJobs(given: ThreadPlatform): (message: ToWorker) => void {
   // Without a listener, Node would print a warning in the learner's terminal if such an error is caught later after all.
   process.on('rejectionHandled', () => {});
   stopClockForFiles();
-  onLeaving((by) => platform.send({ type: 'left', by }));
-  return handle;
+  onLeaving((by) => send({ type: 'left', by }));
+  parentPort!.on('message', handle);
+}
+
+function send(message: FromWorker): void {
+  parentPort!.postMessage(message);
 }
 
 function handle(message: ToWorker): void {
-  const { send } = platform;
   if (message.type === 'setup') {
     next = message.setup;
     cluster = message.setup.cluster;
@@ -82,7 +86,7 @@ function handle(message: ToWorker): void {
     next = undefined;
     isCheck = !message.job.isFunction;
     lastJob = judgeJob(message.job, message.lane, cluster).then(
-      (result) => send({ type: 'done', result, isBroken: interpreter?.isBroken === true }),
+      (result) => send({ type: 'done', result }),
       (error) => send({ type: 'failed', error }),
     );
   }
@@ -106,28 +110,29 @@ async function prepare(
   if (known && known.code === setup.functions?.reference.code) setup.functions.reference = known;
   const { number } = setup.lesson;
   // Python loads its packages while this thread loads the checks.
-  if (setup.python) {
-    interpreter = interpreters.get(setup.python) ?? (await platform.startPython(setup.python));
-    interpreters.set(setup.python, interpreter);
-  }
-  const checks = await platform.loadChecks(number);
+  const interpreter = setup.python ? await interpreterAt(setup.python) : undefined;
+  const checks = await loadChecks(number);
   const functions = setup.functions ? await loadFunctions(number, languageOf(setup.languages, 0)) : [];
   // Node would do this when the thread ends, but not if it's terminated.
   flushCompileCache();
-  const python = setup.python
-    ? interpreter!.load(setup.code.python, setup.lesson.system, setup.texts.python)
-    : undefined;
+  const python = interpreter?.load(setup.code.python, setup.lesson.system);
   return { setup, checks, functions, python };
+}
+
+async function interpreterAt(path: string): Promise<PythonHost> {
+  const interpreter = interpreters.get(path) ?? (await startPython(path, inMainThread('spawnInterpreter')));
+  interpreters.set(path, interpreter);
+  return interpreter;
 }
 
 async function judgeJob(job: Job, lane: number, cluster: NodeProgram | undefined): Promise<JobResult> {
   const { setup, checks, functions, python } = await ready!;
   // A function's inputs go to Python in batches, so pinning it to a CPU with `inLane` would gain little.
-  if (job.isFunction) return judgeFunctionJob(functions, job, setup, python, platform);
+  if (job.isFunction) return judgeFunctionJob(functions, job, setup, python, workerData.counter);
   const whole = { ...setup, ...cluster! };
   const measured: Measured = {};
   const check = await checkOf(job, checks, setup, measured);
-  const run = () => judgeCheck(check, job, whole, nodesOf(whole, python), platform.counter);
+  const run = () => judgeCheck(check, job, whole, nodesOf(whole, python), workerData.counter);
   return { ...(await (python ? python.inLane(lane, run) : run())), ...measured };
 }
 
@@ -142,7 +147,8 @@ async function checkOf(
 ): Promise<Check> {
   if (job.scenario) {
     measured.played = [];
-    return platform.scenarioCheck!(job.scenario, measured.played);
+    const { scenarioCheck } = await import('../scenario/scenario-check.ts');
+    return scenarioCheck(job.scenario, measured.played);
   }
   if (job.id !== BENCHMARK) return checks.find(({ id }) => id === job.id)!;
   return measuring(await loadBenchmark(lesson.number), (figures) => Object.assign(measured, { figures }));

@@ -1,5 +1,5 @@
+import { availableParallelism } from 'node:os';
 import type { Unsimulated } from '../../simulator/index.ts';
-import type { Inconclusive } from '../outcome.ts';
 import {
   type FromWorker,
   type Hang,
@@ -9,7 +9,7 @@ import {
   type NodeProgram,
   type Setup,
 } from './jobs.ts';
-import type { Platform, Thread } from './platform.ts';
+import { Thread } from './thread.ts';
 
 /** A thread that uses this much CPU time without responding is stuck in an endless loop, ms. */
 const STUCK_AFTER_MS = 2_000;
@@ -28,7 +28,8 @@ const busyLanes = new Set<number>();
 
 /** Threads that judge checks. Each judges one check at a time, and can be reused for other code. */
 export class Workers {
-  readonly platform: Platform;
+  /** How many jobs can run at once. */
+  readonly count: number;
   readonly #idle: Thread[];
   readonly #all: Set<Thread>;
   /** The jobs that are waiting for a free thread. */
@@ -40,10 +41,10 @@ export class Workers {
   #isClosed = false;
 
   /** @param count by default, one for each processor */
-  constructor(platform: Platform, count = platform.processors, blockedAfterMs = BLOCKED_AFTER_MS) {
+  constructor(count = availableParallelism(), blockedAfterMs = BLOCKED_AFTER_MS) {
     this.#blockedAfterMs = blockedAfterMs;
-    this.platform = platform;
-    this.#idle = Array.from({ length: count }, () => this.platform.startThread());
+    this.count = count;
+    this.#idle = Array.from({ length: count }, () => new Thread());
     this.#all = new Set(this.#idle);
   }
 
@@ -67,19 +68,6 @@ export class Workers {
    * @throws Error if `setUp` drops the job, or if its thread ends, as it does after `close`
    */
   async judge(job: Job, signal?: AbortSignal): Promise<JobResult> {
-    const result = await this.#judge(job, signal);
-    const what = result.unsimulated?.what;
-    const knowsCpuTime = [...this.#all].some((worker) => worker.cpuMs);
-    const mightBeDevice = (what === TOO_SLOW || what === this.#blocks) && !knowsCpuTime;
-    return mightBeDevice ? { ...result, outcome: DEVICE_TOO_SLOW } : result;
-  }
-
-  /** The `Unsimulated.what` to report if a thread stops responding. */
-  get #blocks(): string {
-    return `a call that blocks for more than ${this.#blockedAfterMs / 1_000} s`;
-  }
-
-  async #judge(job: Job, signal?: AbortSignal): Promise<JobResult> {
     if (this.#isClosed) throw new Error(CLOSED);
     let worker = this.#idle.shift() ?? (await this.#nextFree());
     if (signal?.aborted) {
@@ -91,8 +79,8 @@ export class Workers {
       for (;;) {
         if (this.#blocked.by) return stopped(job, this.#blocked.by);
         const outcome = await this.#run(worker, { ...job, endless });
-        if (!('result' in outcome) || outcome.isBroken) worker = this.#replace(worker);
         if ('result' in outcome) return outcome.result;
+        worker = this.#replace(worker);
         if ('what' in outcome) return stopped(job, outcome);
         if (endless.some(({ event }) => event === outcome.event)) {
           const { place } = outcome;
@@ -152,7 +140,6 @@ export class Workers {
         else if (message.type === 'failed') fail(message.error);
         else {
           settle();
-          if (message.type === 'stuck') return resolve(left ?? message.in);
           if (message.result.unsimulated?.hasBlocked) blocked.by = message.result.unsimulated;
           resolve(message);
         }
@@ -174,7 +161,7 @@ export class Workers {
           since.cpuMs = ms - since.firstCpuMs;
         };
         // This fails if the thread has just ended, which `exit` reports.
-        worker.cpuMs?.().then(noteCpu, () => {});
+        worker.cpuMs().then(noteCpu, () => {});
         if (since.cpuMs <= STUCK_AFTER_MS && !isBlocked) return;
         settle();
         if (left) return resolve(left);
@@ -182,12 +169,13 @@ export class Workers {
         // A thread that couldn't report its CPU time can't report its line, either.
         const found = since.firstCpuMs === undefined ? undefined : this.#findEndless(worker, job);
         Promise.resolve(found).then((at) => {
-          blocked.by = { node: CODE, what: this.#blocks, ...(at?.place && { place: at.place }) };
+          const what = `a call that blocks for more than ${this.#blockedAfterMs / 1_000} s`;
+          blocked.by = { node: CODE, what, ...(at?.place && { place: at.place }) };
           resolve(blocked.by);
         }, reject);
       }, PING_EVERY_MS);
-      // A thread that has ended in the meantime never responds. In a browser, a timer is just a number.
-      pings.unref?.();
+      // A thread that has ended in the meantime never responds.
+      pings.unref();
       worker.on('message', handle);
       worker.on('error', fail);
       worker.on('exit', exit);
@@ -197,7 +185,7 @@ export class Workers {
 
   #findEndless(worker: Thread, { isFunction }: Job): Promise<Hang> {
     const program = isFunction ? this.#setup?.functions?.own : this.#setup?.cluster?.program;
-    return worker.findEndless!(program);
+    return worker.findEndless(program);
   }
 
   #replace(worker: Thread): Thread {
@@ -205,7 +193,7 @@ export class Workers {
     // A new thread would keep dsc from exiting.
     if (this.#isClosed) return worker;
     this.#all.delete(worker);
-    const other = this.platform.startThread();
+    const other = new Thread();
     this.#all.add(other);
     if (this.#setup) other.postMessage({ type: 'setup', setup: this.#setup });
     return other;
@@ -227,14 +215,6 @@ const CODE = 'A node';
 
 /** The code isn't stuck, but it does so much that judging it here takes too long. */
 const TOO_SLOW = 'a computation that takes seconds';
-
-/** A browser can measure only real time, so it can't tell slow code from a slow device. */
-const DEVICE_TOO_SLOW: Inconclusive = {
-  kind: 'inconclusive',
-  cause: 'machine',
-  why: 'The check took too long. This device might be slow or busy.',
-  next: 'Close other tabs, keep this one in front, and verify again. If it keeps happening, look for a long computation in your code.',
-};
 
 const TOO_LARGE = 'more memory than a simulation has';
 

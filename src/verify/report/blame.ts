@@ -11,8 +11,8 @@ import type { Statement } from '../../course/source/statement.ts';
 import { readStatements, writeStatements } from '../../course/source/statements.ts';
 import { isPartOf } from '../functions/explaining/two-versions.ts';
 import type { Blame } from '../outcome.ts';
+import type { Swap } from '../pool/code.ts';
 import type { Setup } from '../pool/jobs.ts';
-import type { Swap } from '../pool/platform.ts';
 
 /** A statement with more characters than this is easier to read in the editor than in a report. */
 const LONGEST_QUOTE = 140;

@@ -1,4 +1,4 @@
-/** The sentences of a verdict, which the terminal and the web page each lay out in their own way. */
+/** The sentences of a verdict, which the terminal and the panel each lay out in their own way. */
 
 import { drawHistory } from '../linearizability/draw.ts';
 import type { CheckStatus, Inconclusive, Outcome, StoryEvent } from '../outcome.ts';

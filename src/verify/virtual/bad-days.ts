@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { verdictOf } from '../outcome.ts';
+import type { Code } from '../pool/code.ts';
 import type { JobResult } from '../pool/jobs.ts';
-import type { Code } from '../pool/prepare.ts';
 import type { VerifyResult } from '../result.ts';
 import { trySeeds } from '../seeds.ts';
 import { loadSuite } from '../suite.ts';
@@ -42,7 +42,7 @@ export async function simulate(options: SimulateOptions): Promise<Simulation> {
       failed = job;
     },
   };
-  const impossible = await unlessSimulated({ ...oneDay, seed: firstSeed }, workers.platform);
+  const impossible = await unlessSimulated({ ...oneDay, seed: firstSeed });
   if (impossible) return { result: impossible, runs: 0, failed };
   const explain = (seed: number) => verifySimulated({ ...oneDay, seed });
   let runs = 0;

@@ -55,8 +55,8 @@ interface CancelSignals {
  */
 export async function dispatchJobs(options: Batch, cancel: CancelSignals): Promise<Promise<FinishedJob>[]> {
   const { functions = [], checks, seed, workers } = options;
-  const setup = await prepareCode(options, workers.platform);
-  const programs = functions.length > 0 ? await prepareFunctions(setup, workers.platform) : undefined;
+  const setup = await prepareCode(options);
+  const programs = functions.length > 0 ? await prepareFunctions(setup) : undefined;
   workers.setUp({ ...setup, functions: programs });
   const calls = functions.map((check) =>
     judgeInputs(check, options, isReview(check, options) ? cancel.review : cancel.all),
@@ -101,7 +101,7 @@ async function addCluster(options: Batch, signal: AbortSignal): Promise<JobResul
     // If the first function has failed, the run is about to end.
     await setImmediate();
     signal.throwIfAborted();
-    const cluster = await prepareCluster(options, options.workers.platform, signal);
+    const cluster = await prepareCluster(options, signal);
     signal.throwIfAborted();
     options.workers.addCluster(cluster);
     return undefined;
@@ -142,7 +142,7 @@ export async function judgeDeepSeeds({ id, deepSeeds = 0 }: Check, options: Batc
   const count = Math.ceil(deepSeeds / (languages.includes('python') ? PYTHON_COST : 1));
   const began = performance.now();
   let runs = 0;
-  const seeds = { first: deepSeed(options.seed), count, atOnce: workers.platform.processors };
+  const seeds = { first: deepSeed(options.seed), count, atOnce: workers.count };
   const { worst } = await trySeeds(seeds, async (seed) => {
     signal.throwIfAborted();
     onEvent({ type: 'check-started', id, promise: `Bad day ${++runs} of ${count}` });

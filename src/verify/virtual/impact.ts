@@ -1,5 +1,6 @@
 /** Shows what the bug in one function does to a cluster. */
 
+import { availableParallelism } from 'node:os';
 import { nameIn } from '../../course/derive/our-versions.ts';
 import { GUIDED } from '../../course/workspace/track.ts';
 import { rethrowIfBug } from '../../machine/bugs.ts';
@@ -10,9 +11,10 @@ import { loadFunctions } from '../functions/load-functions.ts';
 import { sameName } from '../functions/names.ts';
 import { loadChecks, loadImpactRuns } from '../load-checks.ts';
 import { type BrokenPromise, blameOf, NOT_REACHED, verdictOf } from '../outcome.ts';
+import type { Code } from '../pool/code.ts';
+import { Copies } from '../pool/copies.ts';
 import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
-import type { Copies, Platform } from '../pool/platform.ts';
-import { type Code, prepare, prepareCode } from '../pool/prepare.ts';
+import { prepare, prepareCode } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
 import type { CheckResult, VerifyResult } from '../result.ts';
 import { judgeInOrder } from '../run.ts';
@@ -79,14 +81,13 @@ export type NoImpact = 'passes' | 'unclear' | 'not-found';
  * unwritten are replaced with ours, in a copy. It has its own threads, and tries a fixed number of runs.
  * @throws the signal's reason if it aborts, which ends the threads at once
  */
-export async function findImpact(options: ImpactOptions, platform: Platform): Promise<Impact | NoImpact> {
+export async function findImpact(options: ImpactOptions): Promise<Impact | NoImpact> {
   const { lesson, name, signal } = options;
-  const { openCopies } = await platform.tools();
   signal.throwIfAborted();
-  const copies = openCopies();
+  const copies = new Copies();
   const threads = {
-    workers: new Workers(platform, Math.min(THREADS, platform.processors)),
-    control: new Workers(platform, 1),
+    workers: new Workers(Math.min(THREADS, availableParallelism())),
+    control: new Workers(1),
   };
   const close = () => Promise.all([threads.workers.close(), threads.control.close()]);
   signal.addEventListener('abort', close);
@@ -139,13 +140,13 @@ async function impactOf(
   search: Search,
 ): Promise<Impact | NoImpact> {
   const { lesson, workers, control, copies, seed, signal } = search;
-  const theirs = { ...search, ...(await prepareCode(search, workers.platform)) };
+  const theirs = { ...search, ...(await prepareCode(search)) };
   const withTheirs = await copyWithOurVersions(theirs, others, copies);
   const withOurs = await copyWithOurVersions(theirs, [...others, own], copies);
   if (!withTheirs.ok || !withOurs.ok) return 'unclear';
   const buggy = withTheirs.copy;
   const fixed = withOurs.copy;
-  const setups = [buggy, fixed].map((code) => prepare(code, workers.platform, signal));
+  const setups = [buggy, fixed].map((code) => prepare(code, signal));
   const [withBug, without] = (await Promise.all(setups).catch(rethrowIfBug)) ?? [];
   signal.throwIfAborted();
   if (!withBug || !without) return 'unclear';

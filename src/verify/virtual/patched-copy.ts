@@ -6,9 +6,9 @@ import type { Named } from '../../course/derive/our-versions.ts';
 import { exerciseFile, languageOf } from '../../course/lessons/languages.ts';
 import type { CodePlace } from '../../stack/startup/own-code.ts';
 import { TwoVersions } from '../functions/explaining/two-versions.ts';
+import type { Code } from '../pool/code.ts';
+import type { Copies } from '../pool/copies.ts';
 import type { Setup } from '../pool/jobs.ts';
-import type { Copies } from '../pool/platform.ts';
-import type { Code } from '../pool/prepare.ts';
 
 /** A file and a line, as Node and Python print them: `ring.ts:12`, `ring.py", line 12`. */
 const PLACE = /(\w+[\\/][\w-]+\.(?:ts|py))(:|", line )(\d+)/g;

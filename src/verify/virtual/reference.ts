@@ -1,7 +1,8 @@
 import { rethrowIfBug } from '../../machine/bugs.ts';
+import type { Code, Swap } from '../pool/code.ts';
+import { Copies } from '../pool/copies.ts';
 import type { Job, JobResult } from '../pool/jobs.ts';
-import type { Copies, Platform, Swap } from '../pool/platform.ts';
-import { type Code, prepare } from '../pool/prepare.ts';
+import { prepare } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
 
 /**
@@ -9,16 +10,11 @@ import { Workers } from '../pool/workers.ts';
  * are too harsh, and the failure says nothing about the learner's code.
  */
 export class Reference {
-  readonly #platform: Platform;
   #workers: Workers | undefined;
   /** The session whose solution the workers have. */
   #session: number | undefined;
   #copies: Copies | undefined;
   #isClosed = false;
-
-  constructor(platform: Platform) {
-    this.#platform = platform;
-  }
 
   async passes(job: Job, code: Pick<Code, 'lesson'>): Promise<boolean> {
     return (await this.judge(job, code)).outcome.kind === 'kept';
@@ -26,8 +22,8 @@ export class Reference {
 
   async judge(job: Job, { lesson }: Pick<Code, 'lesson'>): Promise<JobResult> {
     if (this.#session !== lesson.number) {
-      const code = await (await this.#openCopies()).ofSolution(lesson);
-      const setup = await prepare(code, this.#platform);
+      const code = await this.#openCopies().ofSolution(lesson);
+      const setup = await prepare(code);
       this.#open().setUp(setup);
       this.#session = lesson.number;
     }
@@ -37,8 +33,8 @@ export class Reference {
   /** Whether a copy of the learner's code passes, with one file swapped. A copy that doesn't start doesn't pass. */
   async passesWith(swap: Swap, job: Job, theirs: Code): Promise<boolean> {
     this.#session = undefined;
-    const code = await (await this.#openCopies()).of(theirs, [swap]);
-    const setup = await prepare(code, this.#platform).catch(rethrowIfBug);
+    const code = await this.#openCopies().of(theirs, [swap]);
+    const setup = await prepare(code).catch(rethrowIfBug);
     if (!setup) return false;
     this.#open().setUp(setup);
     return (await this.#open().judge(job)).outcome.kind === 'kept';
@@ -53,14 +49,13 @@ export class Reference {
   /** @throws Error after `close`, which ends a search whose run was canceled */
   #open(): Workers {
     if (this.#isClosed) throw new Error('the reference is closed');
-    this.#workers ??= new Workers(this.#platform, 1);
+    this.#workers ??= new Workers(1);
     return this.#workers;
   }
 
-  async #openCopies(): Promise<Copies> {
-    const { openCopies } = await this.#platform.tools();
+  #openCopies(): Copies {
     this.#open();
-    this.#copies ??= openCopies();
+    this.#copies ??= new Copies();
     return this.#copies;
   }
 }

@@ -5,7 +5,7 @@ import type { FunctionCheck } from '../functions/function-check.ts';
 import type { Inconclusive, NotJudged } from '../outcome.ts';
 import { causeOf, isFailure, NOT_REACHED } from '../outcome.ts';
 import { type FinishedJob, type JobResult, LIVE_ONLY } from '../pool/jobs.ts';
-import type { Platform } from '../pool/platform.ts';
+import { readLaunch } from '../pool/launch.ts';
 import { prepareCode } from '../pool/prepare.ts';
 import type { CheckResult, VerifyResult } from '../result.ts';
 import type { RunOptions } from '../run.ts';
@@ -41,9 +41,7 @@ export async function verifySimulated(options: SimulatedOptions): Promise<Verify
 /** @returns a result in which nothing is judged, without any events; undefined if the nodes can be simulated */
 export async function unlessSimulated(
   options: RunOptions & Pick<Batch, 'composeFile' | 'functions'>,
-  platform: Platform,
 ): Promise<VerifyResult | undefined> {
-  const { readLaunch } = await platform.tools();
   const error = await readLaunch(options).catch((error: unknown) => {
     if (error instanceof UserError && error.code === LIVE_ONLY) return error;
     throw error;
@@ -137,7 +135,7 @@ async function confirmed(
     if (!(await reference.passes(job, options))) continue;
     if (!isFirst || !track.hasProvidedCode || result.outcome.kind !== 'broken') return result;
     const { blameFile } = await import('../report/blame.ts');
-    const code = await prepareCode(options, workers.platform);
+    const code = await prepareCode(options);
     const blame = await blameFile(code, (swap) => reference.passesWith(swap, job, options));
     // A check's hints only guess at the bug, so drop them if its location is known.
     return blame ? { ...result, outcome: { ...result.outcome, blame, hints: undefined } } : result;

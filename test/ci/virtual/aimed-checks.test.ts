@@ -7,7 +7,6 @@ import { mutantsOf } from '../../../accuracy/alteration.ts';
 import { shard } from '../../../accuracy/shard.ts';
 import { withCode } from '../../../accuracy/solution.ts';
 import { LANGUAGES } from '../../../src/course/lessons/languages.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { prepare } from '../../../src/verify/pool/prepare.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 
@@ -31,7 +30,7 @@ const AIMED = [
 ] as const;
 const SEEDS = [1, 2].map((n) => (shard() % 100_000) + n);
 
-const workers = new Workers(LOCAL, 1);
+const workers = new Workers(1);
 afterAll(() => workers.close());
 
 for (const language of LANGUAGES) {
@@ -40,7 +39,7 @@ for (const language of LANGUAGES) {
       (each) => each.id === mutant && each.language === language,
     );
     const kinds = await withCode({ session, languages: [language], alteration }, async (code) => {
-      workers.setUp(await prepare(code, LOCAL));
+      workers.setUp(await prepare(code));
       return Promise.all(SEEDS.map(async (seed) => (await workers.judge({ id, seed })).outcome.kind));
     });
     expect(kinds).toEqual(SEEDS.map(() => 'broken'));

@@ -1,13 +1,11 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Worker } from 'node:worker_threads';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { statusOf } from '../../../src/verify/outcome.ts';
 import type { JobResult } from '../../../src/verify/pool/jobs.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
@@ -25,7 +23,7 @@ async function judge(does: string, imports = '', blockedAfterMs?: number): Promi
     by: (source: string) => `${imports} ${source.replace("case 'echo':", `case 'echo': ${does}`)}`,
   };
   const setup = await simulatedSolution(1, { change });
-  const workers = new Workers(LOCAL, 1, blockedAfterMs);
+  const workers = new Workers(1, blockedAfterMs);
   workers.setUp(setup);
   const judged = await workers.judge({ id: 'echo-comes-back', seed: 1 });
   await workers.close();
@@ -63,16 +61,6 @@ test('the watchdog ends a call that blocks, and names its line', async () => {
     outcome: { kind: 'not-judged', reason: 'not-simulated' },
     unsimulated: { what: 'a call that blocks for more than 10 s', place: { file: 'messaging/node.ts' } },
   });
-});
-
-test('a thread that runs out of memory costs only its verdict', async () => {
-  // A real thread's limit is several gigabytes.
-  const small = { eval: true, resourceLimits: { maxOldGenerationSizeMb: 16 } };
-  const hoards =
-    "require('worker_threads').parentPort.on('message', () => { for (let all; ; ) all = { all }; })";
-  const workers = new Workers({ ...LOCAL, startThread: () => new Worker(hoards, small) }, 1);
-  const { outcome } = await workers.judge({ id: 'bad-day', seed: 1 }).finally(() => workers.close());
-  expect(outcome).toMatchObject({ reason: 'not-simulated', why: expect.stringContaining('more memory') });
 });
 
 test("an error in a callback that Node itself calls ends the node, but not dsc's thread", async () => {

@@ -2,21 +2,20 @@ import { afterAll, expect, test } from 'vitest';
 import type { Alteration } from '../../../accuracy/alteration.ts';
 import { withCode } from '../../../accuracy/solution.ts';
 import { availableSessions } from '../../../src/course/lessons/sessions.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { prepare } from '../../../src/verify/pool/prepare.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { compare } from '../../../src/verify/virtual/benchmark.ts';
 import { Reference } from '../../../src/verify/virtual/reference.ts';
 
-const workers = new Workers(LOCAL, 1);
-const reference = new Reference(LOCAL);
+const workers = new Workers(1);
+const reference = new Reference();
 afterAll(() => Promise.all([workers.close(), reference.close()]));
 
 /** Compares our solution with itself, or with a changed copy. */
 function comparison(session: number, change?: Omit<Alteration, 'id'>) {
   const alteration = change && { ...change, id: 'change', session, language: 'typescript' as const };
   return withCode({ session, languages: ['typescript'], alteration }, async (code) => {
-    workers.setUp(await prepare(code, LOCAL));
+    workers.setUp(await prepare(code));
     const found = await compare(
       (job) => workers.judge(job),
       (job) => reference.judge(job, code),

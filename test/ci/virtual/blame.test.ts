@@ -8,14 +8,13 @@ import { endSimulations, verifySolution } from '../../../accuracy/verify-solutio
 import { LANGUAGES } from '../../../src/course/lessons/languages.ts';
 import { GUIDED } from '../../../src/course/workspace/track.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { blameOf } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { firstHintOf } from '../../../src/verify/result.ts';
 import { Reference } from '../../../src/verify/virtual/reference.ts';
 import { verifySimulated } from '../../../src/verify/virtual/virtual-phase.ts';
 
-const [workers, reference] = [new Workers(LOCAL, 1), new Reference(LOCAL)];
+const [workers, reference] = [new Workers(1), new Reference()];
 afterAll(() => Promise.all([workers.close(), reference.close(), endSimulations()]));
 
 test.each(LANGUAGES)(

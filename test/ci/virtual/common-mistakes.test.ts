@@ -4,14 +4,13 @@ import { exerciseFile, LANGUAGES } from '../../../src/course/lessons/languages.t
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { parseHints } from '../../../src/verify/functions/hints.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { helpWith } from '../../../src/verify/report/help.ts';
 import { COMMON_MISTAKES } from '../../support/common-mistakes.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
-const workers = new Workers(LOCAL, 1);
+const workers = new Workers(1);
 afterAll(() => workers.close());
 
 const texts = parseHints(await readFile(packagePath('lessons/shared/common-mistakes.md'), 'utf8'));

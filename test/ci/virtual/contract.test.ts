@@ -8,7 +8,6 @@ import { packagePath } from '../../../src/machine/package-root.ts';
 import type { ProxyMessage } from '../../../src/stack/proxy/protocol.ts';
 import type { Check } from '../../../src/verify/check.ts';
 import { loadStages } from '../../../src/verify/load-checks.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import type { JobResult } from '../../../src/verify/pool/jobs.ts';
 import { prepare } from '../../../src/verify/pool/prepare.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
@@ -20,10 +19,10 @@ const runs = new Map<number, Promise<[Check, JobResult][]>>();
 /** Runs each stage once, except for those that take many seeds. */
 function runOf(session: number): Promise<[Check, JobResult][]> {
   const run = async () => {
-    const workers = new Workers(LOCAL, 1);
+    const workers = new Workers(1);
     const stages = (await loadStages(session)).filter(({ world }) => world !== 'rough');
     return withCode({ session, languages: ['typescript'] }, async (code) => {
-      workers.setUp(await prepare(code, LOCAL));
+      workers.setUp(await prepare(code));
       const judge = async (stage: Check): Promise<[Check, JobResult]> => [
         stage,
         await workers.judge({ id: stage.id, seed: 1, record: true }),

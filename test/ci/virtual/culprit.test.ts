@@ -7,14 +7,13 @@ import { exerciseFile, type Language } from '../../../src/course/lessons/languag
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { keepResults } from '../../../src/session/saved-results.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { dsc } from '../../support/dsc.ts';
 import { BROKEN, outcomeAs } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
-const workers = new Workers(LOCAL, 1);
+const workers = new Workers(1);
 afterAll(() => workers.close());
 
 type Edit = [file: string, text: string | RegExp, by: string];

@@ -2,7 +2,6 @@ import { afterAll, expect, test } from 'vitest';
 import { alter, mutantsOf } from '../../../accuracy/alteration.ts';
 import { FROM_SCRATCH } from '../../../src/course/workspace/track.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import type { VerifyEvent } from '../../../src/verify/run.ts';
 import { FIRST_DEEP_SEED } from '../../../src/verify/seeds.ts';
@@ -10,7 +9,7 @@ import { verifySimulated } from '../../../src/verify/virtual/virtual-phase.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { simulatedSolution, writtenSolution } from '../../support/virtual-time.ts';
 
-const workers = new Workers(LOCAL);
+const workers = new Workers();
 afterAll(() => workers.close());
 
 test('deep seeds take turns with a feature, other seeds have none, and shrinking turns them off', async () => {

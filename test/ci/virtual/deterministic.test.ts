@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import type { Setup } from '../../../src/verify/pool/jobs.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { simulatedSolution } from '../../support/virtual-time.ts';
@@ -28,7 +27,7 @@ test('a seed always gives the same failure', async () => {
     source.replace('await attempt(message, ', 'await attempt({ ...message, id: crypto.randomUUID() }, ');
   const setup = await simulatedSolution(1, { change: { file: 'messaging/retry.ts', by: withNewIds } });
   const judge = async () => {
-    const workers = new Workers(LOCAL, 1);
+    const workers = new Workers(1);
     workers.setUp(setup);
     const { ms: _, ...judged } = await workers.judge({ id: 'one-id', seed: 1, record: true });
     await workers.close();
@@ -41,7 +40,7 @@ test('a seed always gives the same failure', async () => {
 
 /** @returns for each check, a digest of everything that's known about its run */
 async function digests(setup: Setup, workerCount: number, ids: string[]): Promise<Record<string, string>> {
-  const workers = new Workers(LOCAL, workerCount);
+  const workers = new Workers(workerCount);
   workers.setUp(setup);
   const judging = ids.map(async (id) => {
     const { ms: _, ...judged } = await workers.judge({ id, seed: 2, record: true });

@@ -28,7 +28,6 @@ import { codeFolders, findTarget } from '../../../src/session/session-target.ts'
 import { requireUsableCode } from '../../../src/session/usable-code.ts';
 import { codeVersion, readSourceFiles } from '../../../src/stack/code-version.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { commit, git, solve } from '../../support/learner.ts';
 import { judgeFunctions } from '../../support/virtual-time.ts';
@@ -39,7 +38,7 @@ const WALK_WITHIN_MS = 200_000;
 const lessons = await loadLessons();
 const EXERCISES = lessons.flatMap((lesson) => exercisePaths(lesson, LANGUAGES));
 const root = createTemporaryFolder('walks');
-const workers = new Workers(LOCAL);
+const workers = new Workers();
 const python = await pythonEnvironment(() => {});
 
 beforeAll(async () => {

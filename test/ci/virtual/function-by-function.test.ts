@@ -8,7 +8,6 @@ import { availableSessions, sessionFolder } from '../../../src/course/lessons/se
 import { writeTree } from '../../../src/machine/files/files.ts';
 import { lessonsPath } from '../../../src/machine/package-root.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { replaceIn } from '../../support/checkout.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -16,7 +15,7 @@ import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
 const SESSIONS = await availableSessions();
 
-const workers = new Workers(LOCAL);
+const workers = new Workers();
 afterAll(() => workers.close());
 
 /** Learners write one exercise after the other, in this order. If a function needs a later one, dsc says so. */

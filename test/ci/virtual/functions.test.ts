@@ -5,7 +5,6 @@ import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import type { Language } from '../../../src/course/lessons/languages.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { isCalled, loadFunctions } from '../../../src/verify/functions/load-functions.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { isProblem, statusOf } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { dsc, json } from '../../support/dsc.ts';
@@ -13,7 +12,7 @@ import { outcomeAs } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
-const workers = new Workers(LOCAL, 1);
+const workers = new Workers(1);
 afterAll(() => workers.close());
 
 interface Change {

@@ -1,11 +1,10 @@
 import { afterAll, describe, expect, test } from 'vitest';
 import { exerciseFile, LANGUAGES } from '../../../src/course/lessons/languages.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
-const workers = new Workers(LOCAL, 1);
+const workers = new Workers(1);
 afterAll(() => workers.close());
 
 /** Makes the inbox look at its age every five seconds, and forget everything once it's older than this, in s. */

@@ -3,7 +3,6 @@ import { execa } from 'execa';
 import { afterAll, expect, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { pythonEnvironment } from '../../../src/machine/python.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { statusOf } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { evidenceOf } from '../../../src/verify/report/wording.ts';
@@ -14,7 +13,7 @@ import { simulatedSolution } from '../../support/virtual-time.ts';
 const FILE = 'messaging/retry.py';
 const ATTEMPT = '            reply = await attempt(';
 
-const workers = new Workers(LOCAL, 1);
+const workers = new Workers(1);
 
 afterAll(() => workers.close());
 

@@ -13,13 +13,12 @@ import { exerciseFile, LANGUAGES } from '../../../src/course/lessons/languages.t
 import { GUIDED } from '../../../src/course/workspace/track.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
-import type { Code } from '../../../src/verify/pool/prepare.ts';
+import type { Code } from '../../../src/verify/pool/code.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { evidenceOf, outcomeWords } from '../../../src/verify/report/wording.ts';
 import { verifySimulated } from '../../../src/verify/virtual/virtual-phase.ts';
 
-const workers = new Workers(LOCAL, 1);
+const workers = new Workers(1);
 afterAll(() => Promise.all([workers.close(), endSimulations()]));
 
 /** @returns what dsc says about each function that doesn't pass */

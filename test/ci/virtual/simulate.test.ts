@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { simulate } from '../../../src/verify/virtual/bad-days.ts';
 import { dsc, json } from '../../support/dsc.ts';
@@ -11,7 +10,7 @@ import { outcomeAs } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writtenSolution } from '../../support/virtual-time.ts';
 
-const workers = new Workers(LOCAL);
+const workers = new Workers();
 afterAll(() => workers.close());
 
 /** A change that makes the broker forget to wait for the disk. */

@@ -10,14 +10,14 @@ import { readStatements } from '../../../src/course/source/statements.ts';
 import { GUIDED } from '../../../src/course/workspace/track.ts';
 import type { Plan } from '../../../src/verify/engine.ts';
 import { Engine } from '../../../src/verify/engine.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { blameOf } from '../../../src/verify/outcome.ts';
-import type { Code } from '../../../src/verify/pool/platform.ts';
+import type { Code } from '../../../src/verify/pool/code.ts';
+import { Workers } from '../../../src/verify/pool/workers.ts';
 import { firstHintOf, firstToExplain } from '../../../src/verify/result.ts';
 import { loadSuite } from '../../../src/verify/suite.ts';
 import { restyle, STYLES } from '../../support/restyle.ts';
 
-const engine = new Engine({ ...LOCAL, processors: 1 });
+const engine = new Engine(new Workers(1));
 afterAll(() => engine.close());
 
 const catches = await readCatches();

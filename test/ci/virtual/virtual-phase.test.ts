@@ -10,7 +10,6 @@ import { writeTree } from '../../../src/machine/files/files.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
-import { LOCAL } from '../../../src/verify/local/platform.ts';
 import { isProblem, statusOf } from '../../../src/verify/outcome.ts';
 import type { Job, JobResult } from '../../../src/verify/pool/jobs.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
@@ -23,7 +22,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const lesson = await loadLesson(1);
 const checks = await loadChecks(1);
-const workers = new Workers(LOCAL, 1);
+const workers = new Workers(1);
 afterAll(() => workers.close());
 
 /** Runs these checks on our solution for session 1, with a change in `inbox.ts`. */
@@ -106,7 +105,7 @@ test('a check that can only be judged live keeps no other check from failing', a
       setUp: workers.setUp.bind(workers),
       addCluster: workers.addCluster.bind(workers),
       judge: judgeJob,
-      platform: LOCAL,
+      count: workers.count,
     } as Workers,
   });
   expect(verdict).toBe('fail');
@@ -114,7 +113,7 @@ test('a check that can only be judged live keeps no other check from failing', a
 });
 
 test("once a run has its verdict, it doesn't keep the workers busy", async () => {
-  const one = new Workers(LOCAL, 1);
+  const one = new Workers(1);
   const judging = vi.spyOn(one, 'judge');
   await judge(['paused-peer', 'lost-response', 'handled-once'], forgetful, { workers: one });
   const jobs = await Promise.allSettled(judging.mock.results.map(({ value }) => value));

@@ -2,9 +2,9 @@ import { solutionOf } from '../../../course/derive/derive-tree.ts';
 import { fileOfImport, importsAtTop } from '../../../course/derive/imports.ts';
 import type { Sources } from '../../../course/derive/our-versions.ts';
 import { packagePath } from '../../../machine/package-root.ts';
-import type { Program } from '../../../simulator/node/program.ts';
+import { buildLibrary, type Program } from '../../../simulator/node/program.ts';
 import type { FunctionPrograms, Setup } from '../../pool/jobs.ts';
-import type { Platform, ThreadPlatform, Tools } from '../../pool/platform.ts';
+import { inMainThread } from '../../pool/main-thread.ts';
 
 /** Solutions by session. They can be reused, because they never change. */
 const references = new Map<number, Promise<Reference>>();
@@ -18,32 +18,25 @@ interface Reference {
  * Bundles the learner's TypeScript functions, and those of the course's solution, for workers to call.
  * @returns `own` is undefined if no node runs TypeScript
  */
-export async function prepareFunctions(
-  { lesson, languages, code, texts }: Setup,
-  platform: Platform,
-): Promise<FunctionPrograms> {
-  const tools = await platform.tools();
-  const building = references.get(lesson.number) ?? buildReference(lesson.number, tools);
+export async function prepareFunctions({ lesson, languages, code, texts }: Setup): Promise<FunctionPrograms> {
+  const building = references.get(lesson.number) ?? buildReference(lesson.number);
   references.set(lesson.number, building);
   const { program, modules } = await building;
   if (!languages.includes('typescript')) return { own: undefined, reference: program };
   const present = modules.filter((name) => texts.typescript.has(`${name}.ts`));
-  const own = await tools.buildLibrary(code.typescript, present, texts.typescript);
+  const own = await buildLibrary(code.typescript, present, texts.typescript);
   return { own, reference: program, modules: present };
 }
 
-/** Bundles the learner's TypeScript functions again, with the text of some files replaced. */
-export async function rebuild(
-  { code, texts, functions }: Setup,
-  changed: Sources,
-  { buildLibrary }: ThreadPlatform,
-): Promise<Program> {
+/** For a worker: bundles the learner's TypeScript functions again, with the text of some files replaced. */
+export async function rebuild({ code, texts, functions }: Setup, changed: Sources): Promise<Program> {
   const all = new Map([...texts.typescript, ...changed]);
+  const program = await inMainThread('buildLibrary')(code.typescript, functions!.modules!, all);
   // Under the same name, its source map would replace that of the learner's own functions.
-  return { ...(await buildLibrary(code.typescript, functions!.modules!, all)), file: 'changed-library.js' };
+  return { ...program, file: 'changed-library.js' };
 }
 
-async function buildReference(session: number, { buildLibrary }: Tools): Promise<Reference> {
+async function buildReference(session: number): Promise<Reference> {
   const tree = await solutionOf('typescript', session);
   const modules = [...tree.keys()]
     .flatMap((path) => /^(.+\/.+(?<!\/main))\.ts$/.exec(path)?.[1] ?? [])

@@ -1,10 +1,10 @@
 import type { Sources } from '../../../course/derive/our-versions.ts';
 import {
-  type Callable,
   type Caller,
   type LeavingDetails,
   LeftSimulation,
   type Place,
+  type PythonProgram,
 } from '../../../simulator/index.ts';
 import { type CallResults, type Library, NotCallable, type TestCase } from '../test-case.ts';
 
@@ -19,12 +19,12 @@ interface Response {
 
 /** The Python functions in a folder. python/simulation/functions.py calls them. */
 export class PythonLibrary implements Library {
-  readonly #program: Callable;
+  readonly #program: PythonProgram;
   readonly #changed: Sources | undefined;
   #caller: Caller | undefined;
 
   /** @param changed source texts, by path, to import instead of the files on disk */
-  constructor(program: Callable, changed?: Sources) {
+  constructor(program: PythonProgram, changed?: Sources) {
     this.#program = program;
     this.#changed = changed;
   }

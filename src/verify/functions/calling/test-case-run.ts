@@ -167,9 +167,7 @@ export class TestCaseRun {
 
   readonly #noteTimer: NodeProcess['onTimer'] = (name, asked, ms) => {
     const [place] = currentPlaces();
-    // WebKit doesn't say where a call comes from, but no provided code sleeps in a test case.
-    const isOwn = place ? place.file === `${this.#testCase.watched}.ts` : name === 'sleep';
-    if (!isOwn) return;
+    if (place?.file !== `${this.#testCase.watched}.ts`) return;
     const delay = typeof asked === 'number' ? asked : null;
     const args = name === 'sleep' ? [delay] : [null, delay];
     this.#notePrints();

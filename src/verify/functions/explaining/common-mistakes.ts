@@ -46,22 +46,16 @@ type MistakePattern = [
   test?: (groups: Record<string, string>) => unknown,
 ];
 
-const RECURSION: MistakePattern = [
-  '#recursion',
-  /^(RecursionError|RangeError: Maximum call stack|InternalError: too much recursion)/,
-];
+const RECURSION: MistakePattern = ['#recursion', /^(RecursionError|RangeError: Maximum call stack)/];
 
-/** Error messages that identify the mistake by themselves, as Python, V8, Firefox, and WebKit word them. */
+/** Error messages that identify the mistake by themselves, as Python and Node word them. */
 const CLEAR_ERRORS: MistakePattern[] = [
   ['#not-called', /^(Type|Attribute)Error: .*('(function|method)' object|object (function|method) can't)/],
   ['#shared-coroutine', /^RuntimeError: (coroutine is being awaited|cannot reuse already awaited)/],
   ['#not-awaitable', /^TypeError: .*(can't be used in 'await'|can't be awaited|a coroutine was expected)/],
   ['#changed-in-loop', /^RuntimeError: .* (changed size|changed|mutated) during iteration/],
-  ['#no-value-yet', /^(UnboundLocalError|ReferenceError: (Cannot|can't) access)[^']*'(?<name>\w+)/],
-  [
-    '#constant',
-    /^TypeError: (Assignment to constant|invalid assignment to const|Attempted to assign to readonly)/,
-  ],
+  ['#no-value-yet', /^(UnboundLocalError|ReferenceError: Cannot access)[^']*'(?<name>\w+)/],
+  ['#constant', /^TypeError: Assignment to constant/],
   ['#missing-new', /^TypeError: Class constructor (?<name>\w+)/],
   ['#wrong-arguments', /^TypeError: ([\w.<>]+\.)??(?<name>\w+)(\.__init__)?\(\) (missing|takes|got)/],
   RECURSION,
@@ -69,7 +63,7 @@ const CLEAR_ERRORS: MistakePattern[] = [
 
 /** Errors that are often just the result of a mistake in an earlier line. */
 const OTHER_ERRORS: MistakePattern[] = [
-  ['#unknown-name', /^(NameError: name '|ReferenceError: (Can't find variable: )?)(?<name>\w+)/],
+  ['#unknown-name', /^(NameError: name '|ReferenceError: )(?<name>\w+)/],
   ['#never-awaited', /^(Type|Attribute)Error: .*\bcoroutine\b/],
   [
     '#nothing-there',

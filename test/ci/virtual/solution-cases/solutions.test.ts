@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import { mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { Worker } from 'node:worker_threads';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { deriveTree } from '../../../../src/course/derive/derive-tree.ts';
 import { type Language, parseLanguages } from '../../../../src/course/lessons/languages.ts';
@@ -13,16 +12,14 @@ import { installNodePackages } from '../../../../src/course/workspace/node-packa
 import { writeTree } from '../../../../src/machine/files/files.ts';
 import { packagePath } from '../../../../src/machine/package-root.ts';
 import { buildProgram } from '../../../../src/simulator/node/program.ts';
-import { readLaunch } from '../../../../src/verify/local/launch.ts';
-import { LOCAL } from '../../../../src/verify/local/platform.ts';
-import type { FromWorker, Setup, ToWorker } from '../../../../src/verify/pool/jobs.ts';
+import type { FromWorker, Setup } from '../../../../src/verify/pool/jobs.ts';
+import { readLaunch } from '../../../../src/verify/pool/launch.ts';
 import { prepareCode } from '../../../../src/verify/pool/prepare.ts';
+import { Thread } from '../../../../src/verify/pool/thread.ts';
 import { GROUPS } from './all.ts';
 import { type CaseGroup, idOf } from './case.ts';
 
-const worker = new Worker(new URL('./worker.ts', import.meta.url), {
-  workerData: new Int32Array(new SharedArrayBuffer(4)),
-});
+const worker = new Thread(new URL('./worker.ts', import.meta.url));
 const root = await realpath(await mkdtemp(join(tmpdir(), 'dsc-test-')));
 
 beforeAll(() => installNodePackages(root));
@@ -34,21 +31,19 @@ afterAll(async () => {
 
 for (const group of GROUPS) {
   describe.each(group.patterns ?? ['ts', 'py'])(`${group.title} in %s`, (pattern) => {
-    beforeAll(async () => send({ type: 'setup', setup: await setUp(group, parseLanguages(pattern)) }));
+    beforeAll(async () =>
+      worker.postMessage({ type: 'setup', setup: await setUp(group, parseLanguages(pattern)) }),
+    );
 
     for (const each of group.cases) {
       test(each.name, async () => {
-        send({ type: 'judge', job: { id: idOf(group, each), seed: 1 }, lane: 0 });
+        worker.postMessage({ type: 'judge', job: { id: idOf(group, each), seed: 1 }, lane: 0 });
         const [reply] = (await once(worker, 'message')) as [FromWorker];
         if (reply.type === 'failed') throw reply.error;
         expect(reply.type === 'done' ? reply.result.outcome : reply).toEqual({ kind: 'kept', facts: [] });
       });
     }
   });
-}
-
-function send(message: ToWorker): void {
-  worker.postMessage(message);
 }
 
 async function setUp(group: CaseGroup, languages: readonly Language[]): Promise<Setup> {
@@ -60,7 +55,7 @@ async function setUp(group: CaseGroup, languages: readonly Language[]): Promise<
   // `prepare` would also load the code in a real process, which takes longer than most cases.
   const { model, mains } = await readLaunch(source);
   const program = mains.typescript ? await buildProgram(code.typescript, lesson.system) : undefined;
-  return { ...(await prepareCode(source, LOCAL)), cluster: { model, mains, program } };
+  return { ...(await prepareCode(source)), cluster: { model, mains, program } };
 }
 
 async function filesOf({ session, kind, solved }: CaseGroup, language: Language) {

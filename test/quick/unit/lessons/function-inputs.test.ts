@@ -5,7 +5,6 @@ import { prepareFunctions } from '../../../../src/verify/functions/calling/prepa
 import { TypeScriptLibrary } from '../../../../src/verify/functions/calling/typescript-library.ts';
 import { loadFunctions } from '../../../../src/verify/functions/load-functions.ts';
 import type { CallResults, Ended } from '../../../../src/verify/functions/test-case.ts';
-import { LOCAL } from '../../../../src/verify/local/platform.ts';
 import { prepareCode } from '../../../../src/verify/pool/prepare.ts';
 
 /** How many inputs to count. */
@@ -33,8 +32,8 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8, 9, 10])(
   async (session) => {
     const lesson = await loadLesson(session);
     const code = { typescript: '', python: '' };
-    const setup = await prepareCode({ lesson, languages: [], code, composeFile: '' }, LOCAL);
-    const { reference } = await prepareFunctions(setup, LOCAL);
+    const setup = await prepareCode({ lesson, languages: [], code, composeFile: '' });
+    const { reference } = await prepareFunctions(setup);
     const library = new TypeScriptLibrary(reference);
     const rare: string[] = [];
     for (const { id, testCases } of await loadFunctions(session, 'typescript')) {

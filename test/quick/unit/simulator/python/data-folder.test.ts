@@ -2,7 +2,6 @@ import { closeSync, openSync, readFileSync, renameSync, statSync, writeFileSync,
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { DataFolder } from '../../../../../src/simulator/python/data-folder.ts';
-import { localFiles } from '../../../../../src/simulator/python/local-files.ts';
 import { Disk } from '../../../../../src/simulator/world/disk.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
@@ -14,7 +13,8 @@ beforeEach(async () => {
   parent = await temporaryFolder();
 });
 
-const start = () => new DataFolder(disk, '/data/node1', localFiles(parent));
+const inodeOf = (path: string) => String(statSync(path, { bigint: true }).ino);
+const start = () => new DataFolder(disk, '/data/node1', { parent, inodeOf });
 
 /** Syncs a file, as `os.fsync` does in a simulated program. */
 function sync(data: DataFolder, file: string): void {

@@ -1,7 +1,6 @@
-import { rmSync, writeFileSync } from 'node:fs';
+import { rmSync, statSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { DataFolder } from '../../../../../src/simulator/python/data-folder.ts';
-import { localFiles } from '../../../../../src/simulator/python/local-files.ts';
 import { clocksOf } from '../../../../../src/simulator/world/clock.ts';
 import { filesOf, housekeepingOf } from '../../../../../src/simulator/world/files.ts';
 import { httpOf } from '../../../../../src/simulator/world/http.ts';
@@ -104,7 +103,10 @@ test('a crash leaves what was synced, even after a rename', async () => {
 test("a new file of a Python node doesn't inherit what a deleted one had synced", async () => {
   const { disk } = new World(1);
   disk.write('/data/node1/old', Buffer.from('old'));
-  const data = new DataFolder(disk, '/data/node1', localFiles(await temporaryFolder()));
+  const data = new DataFolder(disk, '/data/node1', {
+    parent: await temporaryFolder(),
+    inodeOf: (path) => String(statSync(path, { bigint: true }).ino),
+  });
   rmSync(`${data.path}/old`);
   writeFileSync(`${data.path}/new`, 'new');
   data.close();

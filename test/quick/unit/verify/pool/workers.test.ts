@@ -1,8 +1,11 @@
 import { EventEmitter } from 'node:events';
-import { expect, test } from 'vitest';
-import { LOCAL } from '../../../../../src/verify/local/platform.ts';
+import { Worker } from 'node:worker_threads';
+import { expect, test, vi } from 'vitest';
 import type { Setup } from '../../../../../src/verify/pool/jobs.ts';
 import { Workers } from '../../../../../src/verify/pool/workers.ts';
+
+const startThread = vi.hoisted(() => vi.fn<new () => object>());
+vi.mock('../../../../../src/verify/pool/thread.ts', () => ({ Thread: startThread }));
 
 const JOB = { id: 'bad-day', seed: 1 };
 
@@ -10,16 +13,29 @@ const JOB = { id: 'bad-day', seed: 1 };
 class SilentThread extends EventEmitter {
   postMessage(): void {}
 
+  cpuMs = async () => 0;
+
   async terminate(): Promise<void> {
     this.emit('exit', 1);
   }
 }
 
+/** Runs out of memory at its first message. A real thread's limit is several gigabytes. */
+class HoardingThread extends Worker {
+  constructor() {
+    const hoards =
+      "require('worker_threads').parentPort.on('message', () => { for (let all; ; ) all = { all }; })";
+    super(hoards, { eval: true, resourceLimits: { maxOldGenerationSizeMb: 16 } });
+  }
+
+  cpuMs = async () => 0;
+}
+
 /** One thread, with a job that it's running and another that's waiting for it. */
 function busyWorkers() {
-  const threads: SilentThread[] = [];
-  const startThread = () => threads[threads.push(new SilentThread()) - 1]!;
-  const workers = new Workers({ ...LOCAL, startThread }, 1);
+  startThread.mockReset().mockImplementation(SilentThread);
+  const workers = new Workers(1);
+  const threads = startThread.mock.instances as SilentThread[];
   const messageOf = (job: Promise<unknown>) => job.catch((error: Error) => error.message);
   return { workers, threads, running: messageOf(workers.judge(JOB)), waiting: messageOf(workers.judge(JOB)) };
 }
@@ -37,6 +53,13 @@ test('a thread that exits rejects its job, and is replaced', async () => {
   expect(await running).toContain('a thread ended');
   expect(threads).toHaveLength(2);
   await workers.close();
+});
+
+test('a thread that runs out of memory costs only its verdict', async () => {
+  startThread.mockReset().mockImplementation(HoardingThread);
+  const workers = new Workers(1);
+  const { outcome } = await workers.judge(JOB).finally(() => workers.close());
+  expect(outcome).toMatchObject({ reason: 'not-simulated', why: expect.stringContaining('more memory') });
 });
 
 test('closing rejects running, waiting, and later jobs', async () => {

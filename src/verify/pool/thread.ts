@@ -1,19 +1,10 @@
-import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { programFile } from '../../machine/bundle/programs.ts';
 import { compileCache } from '../../machine/files/cache-folder.ts';
 import type { Program } from '../../simulator/index.ts';
-import type { Hang } from '../pool/jobs.ts';
-import type { Platform, Thread } from '../pool/platform.ts';
 import { Inspector } from './endless.ts';
+import type { Hang, ToWorker } from './jobs.ts';
 import { serveCalls } from './main-thread.ts';
-
-/** The platform for this machine: Node's worker threads, and real folders. */
-export const LOCAL: Platform = {
-  processors: availableParallelism(),
-  startThread: () => new LocalThread(),
-  tools: async () => (await import('./tools.ts')).tools,
-};
 
 /**
  * Memory for new objects, MB. Most are garbage after a few events, so a thread with more room spends less
@@ -27,18 +18,20 @@ let inspector: Inspector | undefined;
 /** How many threads are running. */
 let running = 0;
 
-class LocalThread extends Worker implements Thread {
-  /** See `ThreadPlatform`. */
+/** A worker thread that runs `serveJobs`. It takes `ToWorker` messages, and emits `FromWorker` messages. */
+export class Thread extends Worker {
+  /** Holds the number of the thread's current simulated event, which identifies that event if it hangs. */
   readonly #counter: Int32Array;
 
-  constructor() {
+  /** @param entry the module that calls `serveJobs` */
+  constructor(entry: string | URL = programFile('worker')) {
     inspector ??= new Inspector();
     const counter = new Int32Array(new SharedArrayBuffer(4));
     // Node doesn't tell threads where it caches compiled code.
     const cache = compileCache();
     const env = { ...process.env, ...(cache && { NODE_COMPILE_CACHE: cache }) };
     const mainThread = serveCalls();
-    super(programFile('worker'), {
+    super(entry, {
       env,
       workerData: { counter, mainThread },
       transferList: [mainThread],
@@ -58,11 +51,17 @@ class LocalThread extends Worker implements Thread {
     this.once('exit', () => running--);
   }
 
+  override postMessage(message: ToWorker): void {
+    super.postMessage(message);
+  }
+
+  /** The CPU time that it has used, ms. */
   async cpuMs(): Promise<number> {
     // Node 23 and the first versions of 24 can only measure all threads together.
     return ((await this.cpuUsage?.())?.user ?? process.cpuUsage().user / running) / 1_000;
   }
 
+  /** Where it hangs. @param program the learner's code that it runs */
   async findEndless(program: Program | undefined): Promise<Hang> {
     const place = program && (await inspector!.findPlace(this, program));
     return { event: Atomics.load(this.#counter, 0), ...(place && { place }) };

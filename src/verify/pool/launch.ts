@@ -8,8 +8,8 @@ import { packagePath } from '../../machine/package-root.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { ComposeModel, Service } from '../../stack/compose/model.ts';
 import { readCompose } from '../../stack/compose/read-compose.ts';
-import { LIVE_ONLY, type NodeProgram } from '../pool/jobs.ts';
-import type { AnyCode } from '../pool/platform.ts';
+import type { AnyCode } from './code.ts';
+import { LIVE_ONLY, type NodeProgram } from './jobs.ts';
 
 /** The command lines that can be simulated, up to the program's own arguments. Other flags could change what runs. */
 const SIMULATED: Record<Language, RegExp> = {

@@ -2,15 +2,15 @@
  * The main thread starts all processes that the other threads need. Only the thread that started a process can reap it,
  * so the child of a thread that has been terminated would stay a zombie until dsc exits.
  */
-import { MessageChannel, type MessagePort } from 'node:worker_threads';
+import { MessageChannel, type MessagePort, workerData } from 'node:worker_threads';
 import type { buildLibrary } from '../../simulator/node/program.ts';
-import type { SpawnInterpreter } from '../../simulator/python/local.ts';
+import type { spawnInterpreter } from '../../simulator/python/interpreter.ts';
 
 /** What a thread can ask the main thread to do. */
 interface Procedures {
   /** It starts esbuild. */
   buildLibrary: typeof buildLibrary;
-  spawnInterpreter: SpawnInterpreter;
+  spawnInterpreter: typeof spawnInterpreter;
 }
 
 interface Call {
@@ -24,7 +24,7 @@ type Reply = { result: unknown } | { error: unknown };
 const PROCEDURES: Procedures = {
   buildLibrary: async (...args) => (await import('../../simulator/node/program.ts')).buildLibrary(...args),
   spawnInterpreter: async (...args) =>
-    (await import('../../simulator/python/local.ts')).spawnInterpreter(...args),
+    (await import('../../simulator/python/interpreter.ts')).spawnInterpreter(...args),
 };
 
 /** Serves one thread's calls, until it ends. @returns the port to give to that thread */
@@ -41,8 +41,9 @@ export function serveCalls(): MessagePort {
   return port2;
 }
 
-/** A function that runs in the main thread. @param port from `serveCalls` */
-export function inMainThread<Name extends keyof Procedures>(port: MessagePort, name: Name): Procedures[Name] {
+/** For code in a `Thread`: a function that runs in the main thread. */
+export function inMainThread<Name extends keyof Procedures>(name: Name): Procedures[Name] {
+  const port: MessagePort = workerData.mainThread;
   const call = async (...args: unknown[]) => {
     const { port1, port2 } = new MessageChannel();
     port.postMessage({ name, args, replyTo: port2 } satisfies Call, [port2]);

@@ -7,8 +7,8 @@ import { readCommands } from '../../../../../src/course/workspace/program-comman
 import type { Plan, Target } from '../../../../../src/verify/engine.ts';
 import { Engine } from '../../../../../src/verify/engine.ts';
 import { loadChecks } from '../../../../../src/verify/load-checks.ts';
-import { readLaunch } from '../../../../../src/verify/local/launch.ts';
-import { LOCAL } from '../../../../../src/verify/local/platform.ts';
+import { readLaunch } from '../../../../../src/verify/pool/launch.ts';
+import { Workers } from '../../../../../src/verify/pool/workers.ts';
 import { writeTree } from '../../../../support/course-fixture.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 import { writtenSolution } from '../../../../support/virtual-time.ts';
@@ -31,7 +31,7 @@ async function starting(
 }
 
 async function simulate(target: Target) {
-  const engine = new Engine({ ...LOCAL, processors: 1 });
+  const engine = new Engine(new Workers(1));
   onTestFinished(() => engine.close());
   const checks = (await loadChecks(1)).slice(0, 1);
   const { signal } = new AbortController();

@@ -1,0 +1,54 @@
+import { existsSync, lstatSync } from 'node:fs';
+import { cp, symlink, writeFile } from 'node:fs/promises';
+import { basename, join } from 'node:path';
+import { writeSolution } from '../../course/derive/write-solution.ts';
+import type { Lesson } from '../../course/lessons/lesson.ts';
+import { composeFile } from '../../course/workspace/compose-folder.ts';
+import { installNodePackages } from '../../course/workspace/node-packages.ts';
+import { createCodeFolder } from '../../machine/files/cache-folder.ts';
+import { removeFolder } from '../../machine/files/files.ts';
+import { packagePath } from '../../machine/package-root.ts';
+import type { Code, Swap } from './code.ts';
+
+/** Folders that can be huge, such as a virtual environment. */
+const NOT_CODE = /^(\..+|node_modules|venv|__pycache__)$/;
+
+/** Temporary code. Nodes read their own files while they run, so all of it stays until `remove`. */
+export class Copies {
+  readonly #parent = createCodeFolder('copies');
+  #count = 0;
+
+  /** The learner's code, with other texts in place of some files. */
+  async of(theirs: Code, swaps: readonly Swap[]): Promise<Code> {
+    const code = await this.#create((folder) => copyCode(theirs, swaps, folder));
+    return { ...theirs, code };
+  }
+
+  /** Our solution, in TypeScript. */
+  async ofSolution(lesson: Lesson): Promise<Code> {
+    const code = await this.#create((folder) => writeSolution(folder, lesson.number));
+    return { lesson, languages: ['typescript'], code, composeFile: composeFile(packagePath(), lesson) };
+  }
+
+  remove(): Promise<void> {
+    return removeFolder(this.#parent);
+  }
+
+  async #create(write: (folder: string) => Promise<void>): Promise<Code['code']> {
+    const folder = join(this.#parent, String(++this.#count));
+    await write(folder);
+    return { typescript: join(folder, 'typescript'), python: join(folder, 'python') };
+  }
+}
+
+async function copyCode(theirs: Code, swaps: readonly Swap[], folder: string): Promise<void> {
+  const filter = (path: string) => !NOT_CODE.test(basename(path)) || lstatSync(path).isFile();
+  for (const each of new Set(theirs.languages))
+    await cp(theirs.code[each], join(folder, each), { recursive: true, dereference: true, filter });
+  for (const { language, file, text } of swaps) await writeFile(join(folder, language, file), text);
+  await installNodePackages(folder);
+  const packages = join(theirs.code.typescript, 'node_modules');
+  if (theirs.languages.includes('typescript') && existsSync(packages)) {
+    await symlink(packages, join(folder, 'typescript', 'node_modules'), 'junction');
+  }
+}
