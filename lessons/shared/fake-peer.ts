@@ -31,7 +31,9 @@ function isWellFormed(message: any, peer: string): boolean {
   if (!hasEnvelope) return false;
   if (!WITH_ENTRIES.includes(message.type)) return true;
   const { entries } = message.data;
-  return Array.isArray(entries) && entries.every(isRecord);
+  return (
+    Array.isArray(entries) && entries.every((entry) => Number.isInteger(entry?.index) && entry.index >= 1)
+  );
 }
 
 function isRecord(value: unknown): boolean {

@@ -14,11 +14,14 @@ export class CheckProxy implements ProxyView {
   readonly #fakePeers: Promise<void>[] = [];
   #firstMessage = 0;
   #isOver = false;
-  /** The first mistake in a fake peer's code. */
-  #bug: unknown;
+  readonly #signal: AbortSignal;
+  /** The mistakes in fake peers' code, in order. */
+  readonly #bugs: unknown[] = [];
 
-  constructor(stack: BareStack) {
+  /** @param signal aborts whatever the check is waiting for, once it ends */
+  constructor(stack: BareStack, signal: AbortSignal) {
     this.#stack = stack;
+    this.#signal = signal;
   }
 
   /** Leaves out all messages sent before now. */
@@ -34,7 +37,7 @@ export class CheckProxy implements ProxyView {
   async end(): Promise<void> {
     this.#isOver = true;
     await Promise.all(this.#fakePeers);
-    if (this.#bug) throw this.#bug;
+    if (this.#bugs.length > 0) throw this.#bugs[0];
   }
 
   async intercept(interceptor: Interceptor): ReturnType<ProxyView['intercept']> {
@@ -70,16 +73,29 @@ export class CheckProxy implements ProxyView {
     while (!this.#isOver) {
       const message = await this.#stack.proxy.nextFakePeerCall(to, POLL_MS);
       if (!message) continue;
-      const response = handler(message);
+      const response = this.#call(handler, message);
       if (response instanceof Promise)
         response.then((late) => this.#respond(message, late)).catch(this.#noteIfBug);
       else await this.#respond(message, response);
     }
   }
 
-  /** Other errors mean that the caller is gone, or that the check is ending, which it notices by itself. */
+  /** Whatever a handler throws is a bug, unless the end of the check has interrupted it. */
+  #call(handler: FakePeerHandler, message: ProxyMessage): ReturnType<FakePeerHandler> {
+    const note = (error: unknown): undefined => {
+      if (!this.#signal.aborted || isBug(error)) this.#bugs.push(error);
+    };
+    try {
+      const response = handler(message);
+      return response instanceof Promise ? response.catch(note) : response;
+    } catch (error) {
+      return note(error);
+    }
+  }
+
+  /** For calls to the proxy. Other errors mean that the caller is gone, or that the check is ending. */
   readonly #noteIfBug = (error: unknown): void => {
-    if (isBug(error)) this.#bug ??= error;
+    if (isBug(error)) this.#bugs.push(error);
   };
 
   async #respond({ seq }: ProxyMessage, response: FakePeerResponse | undefined): Promise<void> {

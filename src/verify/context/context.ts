@@ -81,11 +81,11 @@ export class StackContext implements CheckContext {
     this.faults = recordedFaults(stack, this.record);
     this.virtual = simulation && recordedVirtualFaults(simulation, this.record);
     this.isDeep = seed >= FIRST_DEEP_SEED && check.deepSeeds !== undefined;
-    this.proxy = new CheckProxy(stack);
     this.#timeoutScale = timeoutScale;
     this.#seed = seed;
     this.#simulation = simulation;
     this.#signal = AbortSignal.any([signal, this.#ended.signal]);
+    this.proxy = new CheckProxy(stack, this.#signal);
   }
 
   /**

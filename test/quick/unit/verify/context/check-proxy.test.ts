@@ -1,4 +1,4 @@
-import { setImmediate } from 'node:timers/promises';
+import { setImmediate, setTimeout } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { FollowerLog } from '../../../../../lessons/consensus/follower-log.ts';
 import { playPeer } from '../../../../../lessons/shared/fake-peer.ts';
@@ -8,7 +8,10 @@ import { CheckProxy } from '../../../../../src/verify/context/check-proxy.ts';
 import { CheckEnded } from '../../../../../src/verify/context/endings.ts';
 
 /** Gives a fake peer these messages, and ends the check. @returns the indexes of those that got a response */
-async function deliver(messages: readonly unknown[], play: (proxy: CheckProxy) => void): Promise<number[]> {
+async function deliver(
+  messages: readonly unknown[],
+  play: (proxy: CheckProxy, ended: AbortSignal) => void,
+): Promise<number[]> {
   const calls = messages.map((message, seq) => ({ seq, body: JSON.stringify(message) }));
   const answered: number[] = [];
   const allTaken = Promise.withResolvers<void>();
@@ -18,15 +21,20 @@ async function deliver(messages: readonly unknown[], play: (proxy: CheckProxy) =
     return calls.shift();
   };
   const respondAsFakePeer = async (seq: number) => answered.push(seq);
-  const proxy = new CheckProxy({ proxy: { nextFakePeerCall, respondAsFakePeer } } as unknown as BareStack);
-  play(proxy);
+  const ended = new AbortController();
+  const proxy = new CheckProxy(
+    { proxy: { nextFakePeerCall, respondAsFakePeer } } as unknown as BareStack,
+    ended.signal,
+  );
+  play(proxy, ended.signal);
   await allTaken.promise;
   await setImmediate();
+  ended.abort(new CheckEnded());
   await proxy.end();
   return answered;
 }
 
-const bug = new TypeError('a mistake in the check');
+const bug = new RangeError('a mistake in the check');
 const append = (data: unknown, to = 'node2') => ({ type: 'AppendEntries', term: 1, from: 'node1', to, data });
 const HEARTBEAT = append({ prevLogIndex: 0, prevLogTerm: 0, entries: [] });
 
@@ -43,8 +51,9 @@ test.each<[string, FakePeerHandler]>([
 });
 
 test("a fake peer that's still waiting when the check ends doesn't fail it", async () => {
-  const handler = () => Promise.reject(new CheckEnded());
-  expect(await deliver([HEARTBEAT], (proxy) => proxy.respondAs('node2', handler))).toEqual([]);
+  const play = (proxy: CheckProxy, signal: AbortSignal) =>
+    proxy.respondAs('node2', () => setTimeout(3_600_000, undefined, { signal }));
+  expect(await deliver([HEARTBEAT], play)).toEqual([]);
 });
 
 test("a learner's malformed message gets no response, and isn't a bug in dsc", async () => {
@@ -60,6 +69,8 @@ test("a learner's malformed message gets no response, and isn't a bug in dsc", a
     append(undefined),
     append(position),
     append({ ...position, entries: [null] }),
+    append({ ...position, entries: [{ index: 0, term: 1 }] }),
+    append({ ...position, entries: [{ term: 1 }] }),
     append(HEARTBEAT.data, 'node9'),
   ];
   expect(await deliver([...malformed, HEARTBEAT], follow)).toEqual([malformed.length]);
