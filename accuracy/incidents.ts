@@ -16,7 +16,7 @@ import {
   filesOfDeployment,
   fixedDeployment,
 } from '../src/course/incidents/deployment.ts';
-import type { Edits, Incident } from '../src/course/incidents/incident.ts';
+import type { Incident } from '../src/course/incidents/incident.ts';
 import { incidentIds, type LoadedIncident, loadIncident } from '../src/course/incidents/incidents.ts';
 import { nightScenario } from '../src/course/incidents/night.ts';
 import { type Language, parseLanguages } from '../src/course/lessons/languages.ts';
@@ -34,26 +34,8 @@ import { firstToExplain } from '../src/verify/result.ts';
 import { SCENARIO_SEEDS } from '../src/verify/scenario/scenario-check.ts';
 import { showsImpact } from '../src/verify/virtual/impact.ts';
 import { copyTimeline } from './on-call/copy-timeline.ts';
-import { WRONG_FIXES } from './on-call/wrong-fixes.ts';
+import { REFUSE, WRONG_FIXES } from './on-call/wrong-fixes.ts';
 import { shareOf } from './shard.ts';
-
-/** Nodes that are healthy, but refuse all other HTTP requests. No client can see a wrong value then. */
-const REFUSE: Edits = {
-  typescript: [
-    [
-      'shared/http-server.ts',
-      '    const { params } = match;',
-      "if (path !== '/health') throw new HttpError(503, 'closed', 'No.');\nconst { params } = match;",
-    ],
-  ],
-  python: [
-    [
-      'shared/http_server.py',
-      'route, params = match\n',
-      'route, params = match\n        if path != "/health": raise HttpError(503, "closed", "No.")\n',
-    ],
-  ],
-};
 
 /** A copy of their timeline must not even reproduce them. */
 const TAKE_AN_INFERENCE = ['session-4', 'session-9'];

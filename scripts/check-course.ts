@@ -16,6 +16,7 @@ import { checkHintKeys, checkHints } from './course/hints.ts';
 import { checkMinutes } from './course/minutes.ts';
 import { checkMutants } from './course/mutants.ts';
 import { checkPredictions } from './course/predictions.ts';
+import { checkQuotes } from './course/quotes.ts';
 import { deriveStarters } from './course/starters.ts';
 import { checkTasks } from './course/tasks.ts';
 import { checkTerms } from './course/terms.ts';
@@ -44,6 +45,7 @@ for (const session of sessions) {
 }
 for (const task of await loadTasks(await loadLessons())) report(await checkHelpers(task));
 report(await checkExerciseLabels());
+report(await checkQuotes());
 report(await checkMinutes());
 report(await checkTerms());
 report(await checkTwins());

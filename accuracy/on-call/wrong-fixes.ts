@@ -1,6 +1,24 @@
 /** Fixes that leave an incident's bug in place. For most, that's a setting, a limit, and a special case. */
 import type { Edits } from '../../src/course/incidents/incident.ts';
 
+/** Nodes that are healthy, but refuse all other HTTP requests. No client can see a wrong value then. */
+export const REFUSE: Edits = {
+  typescript: [
+    [
+      'shared/http-server.ts',
+      '    const { params } = match;',
+      "if (path !== '/health') throw new HttpError(503, 'closed', 'No.');\nconst { params } = match;",
+    ],
+  ],
+  python: [
+    [
+      'shared/http_server.py',
+      'route, params = match\n',
+      'route, params = match\n        if path != "/health": raise HttpError(503, "closed", "No.")\n',
+    ],
+  ],
+};
+
 /** By incident, and then by what the fix does. Each is an edit of last night's code. */
 export const WRONG_FIXES: Record<string, Record<string, Edits>> = {
   'session-1': {

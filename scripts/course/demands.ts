@@ -3,6 +3,7 @@ import { loadExerciseTexts } from '../../src/course/derive/exercise-texts.ts';
 import { splitSteps } from '../../src/course/derive/stub.ts';
 import type { Problem } from '../../src/course/lessons/problem.ts';
 import { loadLesson, sessionFolder } from '../../src/course/lessons/sessions.ts';
+import { problemWith } from './mutants.ts';
 import { problemAt } from './problem-at.ts';
 
 /**
@@ -24,8 +25,8 @@ export async function checkDemands(session: number): Promise<Problem[]> {
       const add = `quote it in "ignores" of one in ${mutants}, or make it a question`;
       return problemAt(texts, demand, `no mutant ignores "${plain(demand)}": ${add}`);
     }),
-    ...outdated.map(({ id, ignores }) =>
-      problemAt(mutants, `id: '${id}'`, `${texts} doesn't demand "${ignores}": correct "ignores" here`),
+    ...outdated.map((mutant) =>
+      problemWith(mutant, 'mutants', `${texts} doesn't demand "${mutant.ignores}": correct "ignores" here`),
     ),
   ];
 }

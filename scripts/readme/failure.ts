@@ -1,13 +1,13 @@
 /** The failure that the README shows. The README says what the bug and the command are, and dsc supplies the report. */
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { alter } from '../../accuracy/alteration.ts';
+import { type Alteration, alter } from '../../accuracy/alteration.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 
 export const SESSION = 8;
 export const TERMINAL = { columns: 80, rows: 24 };
 
-const FILE = 'typescript/consensus/election.ts';
+const FILE = 'consensus/election.ts';
 const README = packagePath('README.md');
 const BLOCKS =
   /<!-- failure: .*?```diff\n(?<diff>.*?)\n```.*?`(?<command>npx dsc .*?)`.*?```text\n(?<report>.*?)\n```/s;
@@ -40,14 +40,18 @@ export async function writeReport(report: string): Promise<void> {
  * Puts the bug into a workspace that has the session's solution.
  * @throws Error if the diff no longer fits the solution
  */
-export async function addBug(workspace: string, { diff }: Failure): Promise<void> {
+export async function addBug(workspace: string, failure: Failure): Promise<void> {
+  const file = join(workspace, 'typescript', FILE);
+  await writeFile(file, alter(bugOf(failure), await readFile(file, 'utf8')));
+}
+
+/** The README's diff, as a change to our solution in TypeScript. */
+export function bugOf({ diff }: Failure): Alteration {
   const without = (sign: string) =>
     diff
       .split('\n')
       .filter((line) => !line.startsWith(sign))
       .map((line) => line.slice(1))
       .join('\n');
-  const file = join(workspace, FILE);
-  const bug = { id: "the README's diff", file, replace: [[without('+'), without('-')] as const] };
-  await writeFile(file, alter(bug, await readFile(file, 'utf8')));
+  return { id: "the README's diff", file: FILE, replace: [[without('+'), without('-')]] };
 }

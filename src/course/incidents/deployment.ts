@@ -3,7 +3,7 @@ import { createPatch, OMIT_HEADERS } from 'diff';
 import { solutionOf } from '../derive/derive-tree.ts';
 import type { Sources } from '../derive/our-versions.ts';
 import type { Language } from '../lessons/languages.ts';
-import type { Edits } from './incident.ts';
+import type { Edit, Edits } from './incident.ts';
 import type { LoadedIncident } from './incidents.ts';
 
 /** The file in an incident's folder that has its settings. */
@@ -28,7 +28,18 @@ export function fixedDeployment(incident: LoadedIncident, language: Language): P
   return deploymentWith(edits, incident, language);
 }
 
-/** @throws Error if an edit doesn't fit the solution */
+/** The text that an edit replaces isn't in the code exactly once. */
+export class EditMismatch extends Error {
+  readonly edit: Edit;
+
+  constructor(incidentId: string, edit: Edit) {
+    const [file, text] = edit;
+    super(`${incidentId}: this isn't in ${file} exactly once: ${text}`);
+    this.edit = edit;
+  }
+}
+
+/** @throws EditMismatch */
 export async function deploymentWith(
   edits: readonly Edits[],
   incident: LoadedIncident,
@@ -40,7 +51,7 @@ export async function deploymentWith(
     Object.assign(settings, each.settings);
     for (const [file, text, by] of each[language] ?? []) {
       const parts = code.get(file)?.split(text) ?? [];
-      if (parts.length !== 2) throw new Error(`${incident.id}: this isn't in ${file} exactly once: ${text}`);
+      if (parts.length !== 2) throw new EditMismatch(incident.id, [file, text, by]);
       code.set(file, parts.join(by));
     }
   }

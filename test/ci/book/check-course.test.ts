@@ -1,7 +1,9 @@
-import { rm } from 'node:fs/promises';
+import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { mutantsOf } from '../../../accuracy/alteration.ts';
+import { problemWith } from '../../../scripts/course/mutants.ts';
 import { copyCheckout, replaceIn } from '../../support/checkout.ts';
 
 /** Ways to break the course, and how `npm run check:course` describes each one. */
@@ -126,13 +128,48 @@ const BREAKS = [
     problem:
       /^lessons\/session-01\/checks\/stops-politely.ts:\d+: no mutant .* npm run accuracy -- mutants --session 1 /,
   },
+  {
+    what: "an incident's edit that no longer fits",
+    file: 'python/solutions/chat/connection.py',
+    from: 'self._socket.send(broadcast.text)',
+    to: 'self._socket.send( broadcast.text)',
+    problem: /^lessons\/session-06\/incident.ts:\d+: .* chat\/connection.py .* correct this edit$/,
+  },
+  {
+    what: 'a wrong fix that no longer fits',
+    file: 'accuracy/on-call/wrong-fixes.ts',
+    from: "'/message', traced",
+    to: "'/message', tracked",
+    problem: /^accuracy\/on-call\/wrong-fixes.ts:\d\d: .* tracked: correct this edit$/,
+  },
+  {
+    what: "a mutant's edit of a second file that no longer fits",
+    file: 'python/solutions/shared/http_server.py',
+    from: 'access_log=None)',
+    to: 'access_log = None)',
+    problem: /^accuracy\/mutants\/session-01.ts:\d+: .* correct "elsewhere" here$/,
+  },
+  {
+    what: 'an excuse for a generated mutant that no longer fits',
+    file: 'accuracy/generated/equivalent.ts',
+    from: "'const wasThere =",
+    to: "'const wasMember =",
+    problem: /^accuracy\/generated\/equivalent.ts:\d\d+: chat\/rooms.ts doesn't have "const wasMember/,
+  },
+  {
+    what: 'a bug in the README that no longer fits',
+    file: 'README.md',
+    from: 'node.votes.add(from)',
+    to: 'node.votes.add(voter)',
+    problem: /^README.md:\d\d: .* correct the diff$/,
+  },
 ];
 
 let checkout: string;
 let problems: string[];
 
 beforeAll(async () => {
-  checkout = await copyCheckout(['scripts', 'accuracy', 'python/pyproject.toml']);
+  checkout = await copyCheckout(['scripts', 'accuracy', 'README.md', 'python/pyproject.toml']);
   for (const { file, from, to } of BREAKS) await replaceIn(join(checkout, file), from, to);
   const { stderr, exitCode } = await execa(process.execPath, ['scripts/check-course.ts'], {
     cwd: checkout,
@@ -148,6 +185,16 @@ afterAll(() => rm(checkout, { recursive: true }));
 
 test.each(BREAKS)('$what is reported with its place and how to fix it', ({ problem }) => {
   expect(problems).toContainEqual(expect.stringMatching(problem));
+});
+
+test("a mutant's problem points to its entry in its own language", async () => {
+  const lines = (await readFile('accuracy/mutants/session-06.ts', 'utf8')).split('\n');
+  const pythonFrom = lines.findIndex((line) => line.startsWith('export const python'));
+  for (const mutant of await mutantsOf(6)) {
+    const { line } = problemWith(mutant, 'mutants', '');
+    expect(lines[line - 1]).toContain(mutant.id);
+    expect(line > pythonFrom ? 'python' : 'typescript').toBe(mutant.language);
+  }
 });
 
 test('nothing else in the course is incomplete', () => {
