@@ -27,7 +27,7 @@ class Messages {
     const stack = { proxy: { messages: async (seq: number) => this.#record.after(seq) } };
     const context = {
       services: ['node1', 'node2', 'node3'],
-      proxy: new CheckProxy(stack as unknown as Stack),
+      proxy: new CheckProxy(stack as unknown as Stack, new AbortController().signal),
       expect: (condition: boolean, how: () => { expected: string }) => {
         if (!condition) throw new Error(how().expected);
       },
