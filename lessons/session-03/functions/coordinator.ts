@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import {
   type Answer,
+  type Call,
   create,
   data,
   type FunctionDescription,
@@ -105,7 +106,12 @@ export const coordinator = fc
       ringTimeoutMs: 1_000,
     });
     const entries = new Map(held[0] ? [['x', data(ENTRY, held[0])]] : []);
-    const remembered = data('store/partitioned/journal#Remembered', { entries, conflicts: [], ring: null });
+    const remembered = data('store/partitioned/journal#Remembered', {
+      entries,
+      conflicts: [],
+      ring: null,
+      pending: null,
+    });
     return {
       membership: create(
         'store/partitioned/membership#Membership',
@@ -130,13 +136,13 @@ export const coordinator = fc
     };
   });
 
-/** While the ring is changing, keys can be read, but not written. No client waits until that's over. */
-export const changeRing = {
-  of: 'membership',
-  name: 'prepare',
-  args: [data(`${RING}#RingState`, { epoch: 2, nodes: ['node1', 'node6'] }), 15_000],
-  description: 'the ring begins to change',
-};
+/** While the ring is changing, a key that keeps its owners can be read, but not written. No client waits for the end. */
+export function changeRing(given: TestCase['given']): Call {
+  const [, { nodes }] = (given!.membership as any).args;
+  const ring = data(`${RING}#RingState`, { epoch: 2, nodes });
+  const change = data('store/partitioned/journal#PendingChange', { id: 'a', startedBy: 'node1', ring });
+  return { of: 'membership', name: 'prepare', args: [change], description: 'the ring begins to change' };
+}
 
 /** The owners of the key, with their answers to a read and to a write. */
 export function ownersIn({ given }: TestCase): { node: string; read: Answer; write: Answer }[] {

@@ -27,10 +27,13 @@ export const read: FunctionDescription = {
   id: 'read',
   promise: '`read` returns the best entry it gets, once enough owners have responded',
   testCases: fc
-    .tuple(coordinator, fc.constantFrom([], [], [changeRing], [changeRing], [storeUnsynced]))
+    .tuple(
+      coordinator,
+      fc.constantFrom(null, null, changeRing, changeRing, () => storeUnsynced),
+    )
     .map(([given, before]) => ({
       given,
-      calls: [...before, { of: 'coordinator', name: 'read', args: ['x'] }],
+      calls: [...(before ? [before(given)] : []), { of: 'coordinator', name: 'read', args: ['x'] }],
     })),
   rules: {
     'returns only what is on disk': ({ calls }, testCase) => {
@@ -48,7 +51,7 @@ export const read: FunctionDescription = {
   hintFor: (seen, expected, { calls }) => {
     if (expected.calls.at(-1)!.threw) return seen.calls.at(-1)!.threw ? undefined : '#too-few-respond';
     if (!seen.calls.at(-1)!.threw) return '#not-the-best';
-    return calls[0] === changeRing ? '#read-writes' : '#enough-respond';
+    return calls[0]!.name === 'prepare' ? '#read-writes' : '#enough-respond';
   },
   view: (outcome, { calls }) => (calls[0] === storeUnsynced ? {} : { calls: resultsOf(outcome) }),
 };

@@ -142,7 +142,7 @@ export const write: FunctionDescription = {
       calls:
         later === null
           ? [
-              ...(chance === 4 ? [changeRing] : []),
+              ...(chance === 4 ? [changeRing(given)] : []),
               writing(change),
               { of: 'replica', name: 'get', args: ['x'], probe: true as const },
             ]
@@ -167,7 +167,7 @@ export const write: FunctionDescription = {
   hintFor: (seen, expected, { calls }, path) => {
     const [yours, ours] = [seen, expected].map(({ calls }) => calls[Number(path[1])]!.threw);
     if (seen.calls[Number(path[1])]!.at === undefined) return undefined;
-    if (calls[0] === changeRing) return yours?.status === 504 ? '#ring-is-changing' : undefined;
+    if (calls[0]!.name === 'prepare') return yours?.status === 504 ? '#ring-is-changing' : undefined;
     if (seen.fakes.some(({ args }) => args[0] === NEWCOMER && args[1]?.type !== 'read'))
       return { key: '#not-an-owner', values: { node: NEWCOMER } };
     if (ours?.status === 503) return '#ask-first';

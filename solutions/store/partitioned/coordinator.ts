@@ -139,6 +139,8 @@ export class Coordinator implements Core {
 
   /** Asks all owners of a key. Mode `ap` waits for all of them, and `cp` only for a majority. */
   async #askOwners(key: string): Promise<Replies> {
+    // Its new owners may already have switched, and accepted newer writes.
+    if (this.#membership.isMoving(key)) throw unavailable(`"${key}" is moving to other owners.`);
     const owners = this.#membership.ownersOf(key);
     const ask = (owner: string) => this.#ask(owner, key);
     const answers = await gather(owners, ask, this.#enough(owners.length, owners.length));
@@ -208,7 +210,7 @@ export class Coordinator implements Core {
 
   /** Throws HttpError 503 `no_quorum` while keys are being moved. */
   #requireSettledRing(): void {
-    if (!this.#membership.changing) return;
+    if (this.#membership.pending === null) return;
     throw unavailable('The ring is changing, and writes have to wait until the keys have moved.');
   }
 }

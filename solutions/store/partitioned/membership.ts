@@ -1,6 +1,6 @@
 import { HttpError } from '../../shared/http-error.ts';
-import { anyField, numberField, objectBody, sameJson } from '../../shared/json-body.ts';
-import type { Journal } from './journal.ts';
+import { anyField, numberField, objectBody, stringField } from '../../shared/json-body.ts';
+import type { Journal, PendingChange } from './journal.ts';
 import { buildRing, ownersOf, type Point, type RingState } from './ring.ts';
 
 /** What a node knows about the ring, and whether the ring is changing. */
@@ -11,7 +11,7 @@ export class Membership {
   #ring: RingState;
   /** Built when it's first needed. */
   #points: Point[] | undefined;
-  #next: { ring: RingState; until: number } | undefined;
+  #pending: PendingChange | null = null;
 
   constructor(journal: Journal, ring: RingState, vnodes: number, replicas: number) {
     this.#journal = journal;
@@ -40,30 +40,39 @@ export class Membership {
     return (key) => ownersOf(points, key, this.replicas);
   }
 
-  /** Whether the ring is changing. While it is, there must be no writes. */
-  get changing(): boolean {
-    return this.#next !== undefined && performance.now() < this.#next.until;
+  /** The change that this node takes part in. While there is one, there must be no writes. */
+  get pending(): PendingChange | null {
+    return this.#pending;
+  }
+
+  /** Whether the pending change gives this key other owners. */
+  isMoving(key: string): boolean {
+    if (this.#pending === null) return false;
+    return this.ownersOn(this.#pending.ring)(key).join() !== this.ownersOf(key).join();
   }
 
   /**
-   * Blocks writes until the ring is adopted, or the change is called off or takes too long.
+   * Takes part in a change, until its ring is adopted or it's canceled. A timeout can't end it, because other
+   * nodes may have switched by then. Safe on disk only after the journal's next `sync`.
    *
-   * @returns false if the ring isn't newer than this node's, or another change is in progress
+   * @returns false if its epoch isn't later than this node's, or another change is pending
    */
-  prepare(ring: RingState, withinMs: number): boolean {
-    if (!isNewer(ring, this.#ring) || this.changing) return false;
-    this.#next = { ring, until: performance.now() + withinMs };
+  prepare(change: PendingChange): boolean {
+    if (change.ring.epoch <= this.#ring.epoch || this.#pending !== null) return false;
+    this.#setPending(change);
     return true;
   }
 
-  /** Calls off the change to this ring. */
-  cancel(ring: RingState): void {
-    if (this.#isNext(ring)) this.#next = undefined;
+  /** Ends this change, if it's the pending one. */
+  cancel({ id }: PendingChange): void {
+    if (this.#pending?.id === id) this.#setPending(null);
   }
 
-  /** Whether this node has prepared the change to this ring, and accepted no writes since then. */
-  isPrepared(ring: RingState): boolean {
-    return this.changing && this.#isNext(ring);
+  /** Decides on a new ring. It's on disk before any other node can hear of it, so a crash can't undo it. */
+  async commit(ring: RingState): Promise<void> {
+    this.#journal.append({ ring });
+    await this.#journal.sync();
+    this.adopt(ring);
   }
 
   /** Switches to this ring if it's newer. Safe on disk only after the journal's next `sync`. */
@@ -71,12 +80,13 @@ export class Membership {
     if (!isNewer(ring, this.#ring)) return;
     this.#ring = ring;
     this.#points = undefined;
-    this.#next = undefined;
     this.#journal.append({ ring });
+    if (this.#pending !== null && this.#pending.ring.epoch <= ring.epoch) this.#setPending(null);
   }
 
-  #isNext(ring: RingState): boolean {
-    return this.#next !== undefined && sameJson(this.#next.ring, ring);
+  #setPending(pending: PendingChange | null): void {
+    this.#pending = pending;
+    this.#journal.append({ pending });
   }
 }
 
@@ -84,9 +94,15 @@ export class Membership {
  * Whether a ring is newer than another. If their epochs are equal, the lists of nodes decide, so that all
  * nodes agree.
  */
-export function isNewer(ring: RingState, other: RingState): boolean {
+function isNewer(ring: RingState, other: RingState): boolean {
   if (ring.epoch !== other.epoch) return ring.epoch > other.epoch;
   return ring.nodes.join() > other.nodes.join();
+}
+
+/** Reads a change that another node sent. Throws HttpError 400. */
+export function parseChange(fields: Record<string, unknown>): PendingChange {
+  const ring = parseRing(anyField(fields, 'ring'));
+  return { id: stringField(fields, 'id'), startedBy: stringField(fields, 'startedBy'), ring };
 }
 
 /** Reads a ring that another node sent. Throws HttpError 400. */

@@ -58,6 +58,9 @@ export class RingNode {
     const { journal, remembered } = await Journal.open(dataDir);
     const ring = remembered.ring ?? { epoch: 0, nodes: [nodeId, ...peers].sort() };
     const membership = new Membership(journal, ring, settings.vnodes, settings.replicas);
+    // Another node's change goes on after a crash. This node's own is canceled, unless it was committed.
+    const { pending } = remembered;
+    if (pending !== null && pending.startedBy !== nodeId) membership.prepare(pending);
     const replica = new Replica(journal, remembered, settings.mode, this.#trace);
     // Session 4 replaces all this with a leader and its log, in a separate folder: store/replicated.
     const timestamp = () => this.#timestamp();

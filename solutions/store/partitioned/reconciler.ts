@@ -61,10 +61,7 @@ export class Reconciler {
    */
   async #compareWith(peer: string): Promise<void> {
     try {
-      const sums = this.#arcs.sumsWith(peer);
-      const mine = { from: this.#network.nodeId, ring: this.#membership.ring, sums };
-      const { ring, arcs } = await this.#call(peer, 'sums', mine);
-      this.#membership.adopt(ring);
+      const arcs = await this.#exchangeSums(peer);
       const entries = this.#arcs.sharedWith(peer, arcs);
       for (const some of inBatches(entries, STAMPS_AT_ONCE, () => 1)) {
         const stamps = some.map((entry) => [entry.key, stampOf(entry)]);
@@ -81,6 +78,16 @@ export class Reconciler {
   }
   // ANCHOR_END: reconcile
 
+  /** Finds the arcs in which a peer's entries differ. It's also how a node learns of a step that it missed. */
+  async #exchangeSums(peer: string): Promise<number[]> {
+    const { ring, pending } = this.#membership;
+    const sums = this.#arcs.sumsWith(peer);
+    const reply = await this.#call(peer, 'sums', { from: this.#network.nodeId, ring, sums });
+    this.#membership.adopt(reply.ring);
+    if (pending?.startedBy === peer && reply.pending !== pending.id) this.#membership.cancel(pending);
+    return reply.arcs;
+  }
+
   /** Message `sums`: finds the arcs in which this node's entries differ from the sender's. */
   async onSums(data: Record<string, unknown>): Promise<Record<string, unknown>> {
     const from = stringField(data, 'from');
@@ -90,7 +97,8 @@ export class Reconciler {
     const sums = this.#arcs.sumsWith(from);
     const arcs = sums.flatMap((sum, arc) => (sum === theirs[arc] ? [] : [arc]));
     await this.#replica.sync();
-    return { ring: this.#membership.ring, arcs };
+    const { ring, pending } = this.#membership;
+    return { ring, pending: pending?.id ?? null, arcs };
   }
 
   /** Message `stamps`: finds the keys for which this node has a different version, or none. */
@@ -125,8 +133,9 @@ export class Reconciler {
 
   /** Hands over the entries that this node holds but doesn't own, and drops them once all owners have them. */
   async handOver(): Promise<void> {
-    const { ring, changing } = this.#membership;
-    if (changing) return;
+    const { ring, pending } = this.#membership;
+    // During a change, these may be the very entries that this node is about to own.
+    if (pending !== null) return;
     const strays = this.#arcs.strays();
     const unreached: string[] = [];
     for (const owner of ring.nodes) {
@@ -137,7 +146,7 @@ export class Reconciler {
       });
     }
     // If anything changed in the meantime, the next round will take care of it.
-    if (ring !== this.#membership.ring) return;
+    if (ring !== this.#membership.ring || this.#membership.pending !== null) return;
     for (const stray of strays) {
       const safe = !unreached.some((owner) => this.#isOwner(owner, stray.key));
       if (safe && this.#replica.get(stray.key) === stray) this.#replica.drop(stray.key);

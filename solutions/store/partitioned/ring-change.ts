@@ -1,9 +1,11 @@
+import { randomUUID } from 'node:crypto';
 import { HttpError } from '../../shared/http-error.ts';
-import { anyField, stringField } from '../../shared/json-body.ts';
+import { stringField } from '../../shared/json-body.ts';
 import { NoAnswer } from '../../shared/rpc-client.ts';
 import { everyone, gather } from '../gather.ts';
 import type { Entry } from './entry.ts';
-import { isNewer, type Membership, parseRing } from './membership.ts';
+import type { PendingChange } from './journal.ts';
+import { type Membership, parseChange } from './membership.ts';
 import type { Network } from './messages.ts';
 import type { Reconciler } from './reconciler.ts';
 import type { Replica } from './replica.ts';
@@ -11,11 +13,12 @@ import type { RingState } from './ring.ts';
 import { unavailable } from './unavailable.ts';
 
 /**
- * Lets nodes join and leave the ring, in two steps, so that no reader is told that a key is gone when it has
- * only moved:
+ * Lets nodes join and leave the ring, without losing a write. Each step begins once all nodes have finished the one
+ * before. (Two-phase commit, in which `copy` is the vote.)
  *
- * 1. `copy`: writes stop, and each node copies its keys to their new owners.
- * 2. `switch`: each node switches to the new ring, and drops what it no longer owns.
+ * 1. `prepare`: each node stops accepting writes, and stops dropping keys.
+ * 2. `copy`: each node copies the keys that move to all of their owners on the new ring.
+ * 3. `switch`: each node switches to the new ring, and drops what it no longer owns.
  */
 export class RingChange {
   readonly #network: Network;
@@ -51,15 +54,13 @@ export class RingChange {
   async change(nodes: string[]): Promise<number> {
     const before = this.#membership.ring;
     const ring = { epoch: before.epoch + 1, nodes };
+    const change = { id: randomUUID(), startedBy: this.#network.nodeId, ring };
+    const needed = [...new Set([change.startedBy, ...before.nodes, ...nodes])];
+    await this.#tellOrCancel(needed, 'prepare', change);
+    const copied = await this.#tellOrCancel(needed, 'copy', change);
+    await this.#membership.commit(ring);
     const all = [this.#network.nodeId, ...this.#network.peers];
-    const needed = all.filter((node) => nodes.includes(node) || before.nodes.includes(node));
-    const copied = await this.#tell(all, 'copy', ring, everyone);
-    const silent = needed.filter((node) => !copied.has(node));
-    if (silent.length > 0) {
-      await this.#tell(all, 'cancel', ring, (answers) => answers >= copied.size);
-      throw unavailable(`The ring wasn't changed, because ${silent.join(', ')} can't take part.`);
-    }
-    const switched = await this.#tell([...copied.keys()], 'switch', ring, everyone);
+    const switched = await this.#tell(all, 'switch', change);
     const late = needed.filter((node) => !switched.has(node));
     if (late.length > 0) {
       throw new HttpError(
@@ -74,18 +75,23 @@ export class RingChange {
 
   /** Message `ring`: one step of a change that this node or another one started. */
   async onRing(data: Record<string, unknown>): Promise<{ moved: number }> {
-    const ring = parseRing(anyField(data, 'ring'));
+    const change = parseChange(data);
     const step = stringField(data, 'step');
     switch (step) {
+      case 'prepare':
+        if (!this.#membership.prepare(change)) throw unavailable('The ring has had another change.');
+        await this.#replica.sync();
+        return { moved: 0 };
       case 'copy':
-        return { moved: await this.#copy(ring) };
+        if (this.#membership.pending?.id !== change.id) throw unavailable('This change is over.');
+        return { moved: await this.#copy(change.ring) };
       case 'switch':
-        this.#requirePrepared(ring);
-        this.#membership.adopt(ring);
+        this.#membership.adopt(change.ring);
         await this.#reconciler.handOver();
         return { moved: 0 };
       case 'cancel':
-        this.#membership.cancel(ring);
+        this.#membership.cancel(change);
+        await this.#replica.sync();
         return { moved: 0 };
       default:
         throw new HttpError(400, 'bad_request', `"step" can't be "${step}".`);
@@ -93,26 +99,24 @@ export class RingChange {
   }
 
   /**
-   * Copies this node's keys to the nodes that own them on the new ring but not on the old one.
+   * Copies each key whose owners change to all of its owners on the new ring. Even an owner that stays may have
+   * missed a write, and a majority of the new owners needn't include any node that has it.
    *
-   * @returns how many keys it copied. Each key is counted only by the first of its owners
+   * @returns how many keys get a new owner. Each key is counted only by the first of its owners
    */
   async #copy(ring: RingState): Promise<number> {
-    // Block writes for a little longer than the whole change can take, so that there are none before every
-    // node knows the new ring.
-    if (!this.#membership.prepare(ring, 3 * this.#timeoutMs)) {
-      throw unavailable(`${this.#network.nodeId} knows about another change to the ring.`);
-    }
     const ownersAfter = this.#membership.ownersOn(ring);
-    const gained = new Map<string, Entry[]>(ring.nodes.map((node) => [node, []]));
+    const copies = new Map<string, Entry[]>(ring.nodes.map((node) => [node, []]));
     let moved = 0;
     for (const entry of this.#replica.all()) {
       const before = this.#membership.ownersOf(entry.key);
-      const added = ownersAfter(entry.key).filter((owner) => !before.includes(owner));
-      for (const owner of added) gained.get(owner)!.push(entry);
-      if (added.length > 0 && before[0] === this.#network.nodeId && !entry.deleted) moved += 1;
+      const after = ownersAfter(entry.key);
+      if (after.join() === before.join()) continue;
+      for (const owner of after) copies.get(owner)!.push(entry);
+      const hasNewOwner = after.some((owner) => !before.includes(owner));
+      if (hasNewOwner && before[0] === this.#network.nodeId && !entry.deleted) moved += 1;
     }
-    for (const [owner, entries] of gained) await this.#deliver(owner, entries);
+    for (const [owner, entries] of copies) await this.#deliver(owner, entries);
     return moved;
   }
 
@@ -125,27 +129,30 @@ export class RingChange {
     }
   }
 
-  /**
-   * Checks that no keys have changed here since `copy`, unless this node already got the new ring from
-   * another node.
-   */
-  #requirePrepared(ring: RingState): void {
-    if (!isNewer(ring, this.#membership.ring) || this.#membership.isPrepared(ring)) return;
-    throw unavailable("It's too late for this change to the ring.");
+  /** Like `#tell`, but unless every node does the step, it cancels the change and throws HttpError 503. */
+  async #tellOrCancel(
+    nodes: readonly string[],
+    step: string,
+    change: PendingChange,
+  ): Promise<Map<string, number>> {
+    try {
+      const done = await this.#tell(nodes, step, change);
+      const silent = nodes.filter((node) => !done.has(node));
+      if (silent.length === 0) return done;
+      throw unavailable(`The ring wasn't changed, because ${silent.join(', ')} can't take part.`);
+    } catch (error) {
+      await this.#tell(nodes, 'cancel', change);
+      throw error;
+    }
   }
 
   /** Asks these nodes to do one step. For each one that did it, returns how many keys it moved. */
-  #tell(
-    nodes: readonly string[],
-    step: string,
-    ring: RingState,
-    enough: (answers: number) => boolean,
-  ): Promise<Map<string, number>> {
-    const message = { type: 'ring', data: { step, ring } };
+  #tell(nodes: readonly string[], step: string, change: PendingChange): Promise<Map<string, number>> {
+    const message = { type: 'ring', data: { step, ...change } };
     const tell = async (node: string): Promise<number> => {
       const { moved } = await this.#network.send(node, message, this.#timeoutMs);
       return moved;
     };
-    return gather(nodes, tell, enough);
+    return gather(nodes, tell, everyone);
   }
 }

@@ -142,6 +142,9 @@ class Coordinator:
 
     async def _ask_owners(self, key: str) -> _Replies:
         """Asks all owners of a key. Mode `ap` waits for all of them, and `cp` only for a majority."""
+        # Its new owners may already have switched, and accepted newer writes.
+        if self._membership.is_moving(key):
+            raise unavailable(f'"{key}" is moving to other owners.')
         owners = self._membership.owners_of(key)
         enough = self._enough(len(owners), len(owners))
         answers = await gather(owners, lambda owner: self._ask(owner, key), enough)
@@ -216,7 +219,7 @@ class Coordinator:
 
     def _require_settled_ring(self) -> None:
         """Raises HttpError 503 `no_quorum` while keys are being moved."""
-        if self._membership.changing:
+        if self._membership.pending is not None:
             raise unavailable("The ring is changing, and writes have to wait until the keys have moved.")
 
 

@@ -1,5 +1,5 @@
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from typing import Any
 
 from shared.storage import Storage
@@ -9,8 +9,23 @@ from store.partitioned.ring import RingState
 
 FILE = "store.log"
 
-# A record in the journal: a single change. It has exactly one of "entry", "dropped", "conflict", and "ring".
+# A record in the journal: a single change. Its only key is "entry", "dropped", "conflict", "pending", or "ring".
 JournalRecord = dict[str, Any]
+
+
+@dataclass(slots=True)
+class PendingChange:
+    """A change of the ring that has begun."""
+
+    id: str
+    """Tells it from other attempts at the same ring."""
+    started_by: str
+    """The node that started it. Only that node decides whether it happens."""
+    ring: RingState
+
+
+def change_to_wire(change: PendingChange) -> dict[str, Any]:
+    return {"id": change.id, "startedBy": change.started_by, "ring": asdict(change.ring)}
 
 
 @dataclass(slots=True)
@@ -21,6 +36,7 @@ class Remembered:
     conflicts: list[Conflict]
     ring: RingState | None
     """None if the ring was never changed."""
+    pending: PendingChange | None
 
 
 class Journal:
@@ -49,7 +65,7 @@ class Journal:
 
 def replay(records: Iterable[JournalRecord]) -> Remembered:
     """Rebuilds a node's state from its journal. Only the last line for a key counts."""
-    remembered = Remembered(entries={}, conflicts=[], ring=None)
+    remembered = Remembered(entries={}, conflicts=[], ring=None, pending=None)
     for record in records:
         match record:
             case {"entry": entry}:
@@ -58,6 +74,10 @@ def replay(records: Iterable[JournalRecord]) -> Remembered:
                 remembered.entries.pop(key, None)
             case {"conflict": {"key": key, "kept": kept, "lost": lost, "reason": reason}}:
                 remembered.conflicts.append(Conflict(key, Entry(**kept), Entry(**lost), reason))
+            case {"pending": None}:
+                remembered.pending = None
+            case {"pending": {"id": id, "startedBy": started_by, "ring": ring}}:
+                remembered.pending = PendingChange(id, started_by, RingState(**ring))
             case {"ring": ring}:
                 remembered.ring = RingState(**ring)
     return remembered

@@ -1,18 +1,11 @@
-import time
 from collections.abc import Callable, Sequence
-from dataclasses import asdict, dataclass
+from dataclasses import asdict
 from typing import Any
 
 from shared.http_error import HttpError
-from shared.json_body import any_field, number_field, object_body
-from store.partitioned.journal import Journal
+from shared.json_body import any_field, number_field, object_body, string_field
+from store.partitioned.journal import Journal, PendingChange, change_to_wire
 from store.partitioned.ring import Point, RingState, build_ring, owners_of
-
-
-@dataclass(slots=True)
-class _Next:
-    ring: RingState
-    until: float
 
 
 class Membership:
@@ -25,7 +18,7 @@ class Membership:
         self.replicas = replicas
         # Built when it's first needed.
         self._points: list[Point] | None = None
-        self._next: _Next | None = None
+        self._pending: PendingChange | None = None
 
     @property
     def ring(self) -> RingState:
@@ -47,50 +40,67 @@ class Membership:
         return lambda key: owners_of(points, key, self.replicas)
 
     @property
-    def changing(self) -> bool:
-        """Whether the ring is changing. While it is, there must be no writes."""
-        return self._next is not None and _now_ms() < self._next.until
+    def pending(self) -> PendingChange | None:
+        """The change that this node takes part in. While there is one, there must be no writes."""
+        return self._pending
 
-    def prepare(self, ring: RingState, within_ms: float) -> bool:
-        """Blocks writes until the ring is adopted, or the change is called off or takes too long.
+    def is_moving(self, key: str) -> bool:
+        """Whether the pending change gives this key other owners."""
+        if self._pending is None:
+            return False
+        return self.owners_on(self._pending.ring)(key) != self.owners_of(key)
+
+    def prepare(self, change: PendingChange) -> bool:
+        """Takes part in a change, until its ring is adopted or it's canceled. A timeout can't end it, because other
+        nodes may have switched by then. Safe on disk only after the journal's next `sync`.
 
         Returns:
-            False if the ring isn't newer than this node's, or another change is in progress.
+            False if its epoch isn't later than this node's, or another change is pending.
         """
-        if not is_newer(ring, self._ring) or self.changing:
+        if change.ring.epoch <= self._ring.epoch or self._pending is not None:
             return False
-        self._next = _Next(ring, _now_ms() + within_ms)
+        self._set_pending(change)
         return True
 
-    def cancel(self, ring: RingState) -> None:
-        """Calls off the change to this ring."""
-        if self._is_next(ring):
-            self._next = None
+    def cancel(self, change: PendingChange) -> None:
+        """Ends this change, if it's the pending one."""
+        if self._pending == change:
+            self._set_pending(None)
 
-    def is_prepared(self, ring: RingState) -> bool:
-        """Whether this node has prepared the change to this ring, and accepted no writes since then."""
-        return self.changing and self._is_next(ring)
+    async def commit(self, ring: RingState) -> None:
+        """Decides on a new ring. It's on disk before any other node can hear of it, so a crash can't undo it."""
+        self._journal.append({"ring": asdict(ring)})
+        await self._journal.sync()
+        self.adopt(ring)
 
     def adopt(self, ring: RingState) -> None:
         """Switches to this ring if it's newer. Safe on disk only after the journal's next `sync`."""
-        if not is_newer(ring, self._ring):
+        if not _is_newer(ring, self._ring):
             return
         self._ring = ring
         self._points = None
-        self._next = None
         self._journal.append({"ring": asdict(ring)})
+        if self._pending is not None and self._pending.ring.epoch <= ring.epoch:
+            self._set_pending(None)
 
-    def _is_next(self, ring: RingState) -> bool:
-        return self._next is not None and self._next.ring == ring
+    def _set_pending(self, pending: PendingChange | None) -> None:
+        self._pending = pending
+        self._journal.append({"pending": change_to_wire(pending) if pending else None})
 
 
-def is_newer(ring: RingState, other: RingState) -> bool:
+def _is_newer(ring: RingState, other: RingState) -> bool:
     """Whether a ring is newer than another. If their epochs are equal, the lists of nodes decide, so that all
     nodes agree.
     """
     if ring.epoch != other.epoch:
         return ring.epoch > other.epoch
     return ",".join(ring.nodes) > ",".join(other.nodes)
+
+
+def parse_change(fields: dict[str, Any]) -> PendingChange:
+    """Reads a change that another node sent. Raises HttpError 400."""
+    ring = parse_ring(any_field(fields, "ring"))
+    return PendingChange(string_field(fields, "id"), string_field(fields, "startedBy"), ring)
 
 
 def parse_ring(body: Any) -> RingState:
@@ -107,7 +117,3 @@ def parse_nodes(fields: dict[str, Any]) -> list[str]:
         message = '"nodes" must be a list of at least one node id, without duplicates.'
         raise HttpError(400, "bad_request", message)
     return sorted(nodes)
-
-
-def _now_ms() -> float:
-    return time.monotonic() * 1000

@@ -59,6 +59,10 @@ class RingNode:
         journal, remembered = Journal.open(self._config.data_dir)
         ring = remembered.ring or RingState(epoch=0, nodes=sorted([node_id, *peers]))
         membership = Membership(journal, ring, settings.vnodes, settings.replicas)
+        # Another node's change goes on after a crash. This node's own is canceled, unless it was committed.
+        pending = remembered.pending
+        if pending is not None and pending.started_by != node_id:
+            membership.prepare(pending)
         replica = Replica(journal, remembered, settings.mode, self._trace)
         # Session 4 replaces all this with a leader and its log, in a separate folder: store/replicated.
         coordinator = Coordinator(network, settings, membership, replica, self._timestamp)

@@ -64,17 +64,26 @@ class Reconciler:
         """
         # The peer isn't responding. A later round will try again.
         with contextlib.suppress(NoAnswer):
-            sums = self._arcs.sums_with(peer)
-            mine = {"from": self._network.node_id, "ring": asdict(self._membership.ring), "sums": sums}
-            reply = await self._call(peer, "sums", mine)
-            self._membership.adopt(RingState(**reply["ring"]))
-            entries = self._arcs.shared_with(peer, reply["arcs"])
+            arcs = await self._exchange_sums(peer)
+            entries = self._arcs.shared_with(peer, arcs)
             for some in _in_batches(entries, STAMPS_AT_ONCE, lambda _: 1):
                 stamps = [[entry.key, stamp_of(entry)] for entry in some]
                 wanted = (await self._call(peer, "stamps", {"stamps": stamps}))["wanted"]
                 await self.deliver(peer, [entry for entry in some if entry.key in wanted])
 
     # ANCHOR_END: reconcile
+
+    async def _exchange_sums(self, peer: str) -> list[int]:
+        """Finds the arcs in which a peer's entries differ. It's also how a node learns of a step that it missed."""
+        pending = self._membership.pending
+        sums = self._arcs.sums_with(peer)
+        mine = {"from": self._network.node_id, "ring": asdict(self._membership.ring), "sums": sums}
+        reply = await self._call(peer, "sums", mine)
+        self._membership.adopt(RingState(**reply["ring"]))
+        if pending is not None and pending.started_by == peer and reply["pending"] != pending.id:
+            self._membership.cancel(pending)
+        arcs: list[int] = reply["arcs"]
+        return arcs
 
     async def on_sums(self, data: dict[str, Any]) -> dict[str, Any]:
         """Message `sums`: finds the arcs in which this node's entries differ from the sender's."""
@@ -86,7 +95,8 @@ class Reconciler:
         mine = self._arcs.sums_with(sender)
         arcs = [arc for arc, sum in enumerate(mine) if theirs[arc : arc + 1] != [sum]]
         await self._replica.sync()
-        return {"ring": asdict(self._membership.ring), "arcs": arcs}
+        ring, pending = self._membership.ring, self._membership.pending
+        return {"ring": asdict(ring), "pending": pending.id if pending else None, "arcs": arcs}
 
     async def on_stamps(self, data: dict[str, Any]) -> dict[str, Any]:
         """Message `stamps`: finds the keys for which this node has a different version, or none."""
@@ -119,7 +129,8 @@ class Reconciler:
     async def hand_over(self) -> None:
         """Hands over the entries that this node holds but doesn't own, and drops them once all owners have them."""
         ring = self._membership.ring
-        if self._membership.changing:
+        # During a change, these may be the very entries that this node is about to own.
+        if self._membership.pending is not None:
             return
         strays = self._arcs.strays()
         unreached: list[str] = []
@@ -130,7 +141,7 @@ class Reconciler:
             except NoAnswer:
                 unreached.append(owner)
         # If anything changed in the meantime, the next round will take care of it.
-        if ring is not self._membership.ring:
+        if ring is not self._membership.ring or self._membership.pending is not None:
             return
         for stray in strays:
             safe = not any(self._is_owner(owner, stray.key) for owner in unreached)

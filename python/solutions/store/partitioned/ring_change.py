@@ -1,13 +1,14 @@
-from collections.abc import Callable, Sequence
-from dataclasses import asdict
+import uuid
+from collections.abc import Sequence
 from typing import Any
 
 from shared.http_error import HttpError
-from shared.json_body import any_field, string_field
+from shared.json_body import string_field
 from shared.rpc_client import NoAnswer
 from store.gather import everyone, gather
 from store.partitioned.entry import Entry
-from store.partitioned.membership import Membership, is_newer, parse_ring
+from store.partitioned.journal import PendingChange, change_to_wire
+from store.partitioned.membership import Membership, parse_change
 from store.partitioned.messages import Message, Network
 from store.partitioned.reconciler import Reconciler
 from store.partitioned.replica import Replica
@@ -16,11 +17,12 @@ from store.partitioned.unavailable import unavailable
 
 
 class RingChange:
-    """Lets nodes join and leave the ring, in two steps, so that no reader is told that a key is
-    gone when it has only moved:
+    """Lets nodes join and leave the ring, without losing a write. Each step begins once all nodes have finished the
+    one before. (Two-phase commit, in which `copy` is the vote.)
 
-    1. `copy`: writes stop, and each node copies its keys to their new owners.
-    2. `switch`: each node switches to the new ring, and drops what it no longer owns.
+    1. `prepare`: each node stops accepting writes, and stops dropping keys.
+    2. `copy`: each node copies the keys that move to all of their owners on the new ring.
+    3. `switch`: each node switches to the new ring, and drops what it no longer owns.
     """
 
     def __init__(
@@ -52,15 +54,13 @@ class RingChange:
         """
         before = self._membership.ring
         ring = RingState(before.epoch + 1, nodes)
+        change = PendingChange(str(uuid.uuid4()), self._network.node_id, ring)
+        needed = list(dict.fromkeys([change.started_by, *before.nodes, *nodes]))
+        await self._tell_or_cancel(needed, "prepare", change)
+        copied = await self._tell_or_cancel(needed, "copy", change)
+        await self._membership.commit(ring)
         all_nodes = [self._network.node_id, *self._network.peers]
-        needed = [node for node in all_nodes if node in nodes or node in before.nodes]
-        copied = await self._tell(all_nodes, "copy", ring, everyone)
-        silent = [node for node in needed if node not in copied]
-        if silent:
-            await self._tell(all_nodes, "cancel", ring, lambda answers: answers >= len(copied))
-            who = ", ".join(silent)
-            raise unavailable(f"The ring wasn't changed, because {who} can't take part.")
-        switched = await self._tell(list(copied), "switch", ring, everyone)
+        switched = await self._tell(all_nodes, "switch", change)
         late = [node for node in needed if node not in switched]
         if late:
             message = f"The ring has changed, but {', '.join(late)} may not know that yet."
@@ -71,43 +71,50 @@ class RingChange:
 
     async def on_ring(self, data: dict[str, Any]) -> dict[str, Any]:
         """Message `ring`: one step of a change that this node or another one started."""
-        ring = parse_ring(any_field(data, "ring"))
+        change = parse_change(data)
         step = string_field(data, "step")
         match step:
+            case "prepare":
+                if not self._membership.prepare(change):
+                    raise unavailable("The ring has had another change.")
+                await self._replica.sync()
+                return {"moved": 0}
             case "copy":
-                return {"moved": await self._copy(ring)}
+                if self._membership.pending != change:
+                    raise unavailable("This change is over.")
+                return {"moved": await self._copy(change.ring)}
             case "switch":
-                self._require_prepared(ring)
-                self._membership.adopt(ring)
+                self._membership.adopt(change.ring)
                 await self._reconciler.hand_over()
                 return {"moved": 0}
             case "cancel":
-                self._membership.cancel(ring)
+                self._membership.cancel(change)
+                await self._replica.sync()
                 return {"moved": 0}
             case _:
                 raise HttpError(400, "bad_request", f'"step" can\'t be "{step}".')
 
     async def _copy(self, ring: RingState) -> int:
-        """Copies this node's keys to the nodes that own them on the new ring but not on the old one.
+        """Copies each key whose owners change to all of its owners on the new ring. Even an owner that stays may have
+        missed a write, and a majority of the new owners needn't include any node that has it.
 
         Returns:
-            How many keys it copied. Each key is counted only by the first of its owners.
+            How many keys get a new owner. Each key is counted only by the first of its owners.
         """
-        # Block writes for a little longer than the whole change can take, so that there are none
-        # before every node knows the new ring.
-        if not self._membership.prepare(ring, 3 * self._timeout_ms):
-            raise unavailable(f"{self._network.node_id} knows about another change to the ring.")
         owners_after = self._membership.owners_on(ring)
-        gained: dict[str, list[Entry]] = {node: [] for node in ring.nodes}
+        copies: dict[str, list[Entry]] = {node: [] for node in ring.nodes}
         moved = 0
         for entry in self._replica.all():
             before = self._membership.owners_of(entry.key)
-            added = [owner for owner in owners_after(entry.key) if owner not in before]
-            for owner in added:
-                gained[owner].append(entry)
-            if added and before[0] == self._network.node_id and not entry.deleted:
+            after = owners_after(entry.key)
+            if after == before:
+                continue
+            for owner in after:
+                copies[owner].append(entry)
+            has_new_owner = any(owner not in before for owner in after)
+            if has_new_owner and before[0] == self._network.node_id and not entry.deleted:
                 moved += 1
-        for owner, entries in gained.items():
+        for owner, entries in copies.items():
             await self._deliver(owner, entries)
         return moved
 
@@ -117,22 +124,25 @@ class RingChange:
         except NoAnswer:
             raise unavailable(f"{owner} didn't accept the keys that it would own.") from None
 
-    def _require_prepared(self, ring: RingState) -> None:
-        """Checks that no keys have changed here since `copy`, unless this node already got the new ring from
-        another node.
-        """
-        if is_newer(ring, self._membership.ring) and not self._membership.is_prepared(ring):
-            raise unavailable("It's too late for this change to the ring.")
+    async def _tell_or_cancel(self, nodes: Sequence[str], step: str, change: PendingChange) -> dict[str, int]:
+        """Like `_tell`, but unless every node does the step, it cancels the change and raises HttpError 503."""
+        try:
+            done = await self._tell(nodes, step, change)
+            silent = [node for node in nodes if node not in done]
+            if not silent:
+                return done
+            raise unavailable(f"The ring wasn't changed, because {', '.join(silent)} can't take part.")
+        except Exception:
+            await self._tell(nodes, "cancel", change)
+            raise
 
-    async def _tell(
-        self, nodes: Sequence[str], step: str, ring: RingState, enough: Callable[[int], bool]
-    ) -> dict[str, int]:
+    async def _tell(self, nodes: Sequence[str], step: str, change: PendingChange) -> dict[str, int]:
         """Asks these nodes to do one step. For each one that did it, returns how many keys it moved."""
-        message = Message("ring", {"step": step, "ring": asdict(ring)})
+        message = Message("ring", {"step": step, **change_to_wire(change)})
 
         async def tell(node: str) -> int:
             reply = await self._network.send(node, message, self._timeout_ms)
             moved: int = reply["moved"]
             return moved
 
-        return await gather(nodes, tell, enough)
+        return await gather(nodes, tell, everyone)

@@ -27,7 +27,13 @@ const BAD_REQUESTS: BadRequest[] = [
   ['POST', '/_replica/copy', { entries: [1] }, 400, 'bad_request'],
   ['POST', '/_replica/stamps', { stamps: [1] }, 400, 'bad_request'],
   ['POST', '/_replica/sums', { from: 'node2', sums: [], ring: 1 }, 400, 'bad_request'],
-  ['POST', '/_replica/ring', { step: 'up', ring: { epoch: 1, nodes: ['a'] } }, 400, 'bad_request'],
+  [
+    'POST',
+    '/_replica/ring',
+    { step: 'up', id: 'a', startedBy: 'a', ring: { epoch: 1, nodes: ['a'] } },
+    400,
+    'bad_request',
+  ],
 ];
 
 function ownerOf(key: string, nodes: readonly string[] = NODES): string {
