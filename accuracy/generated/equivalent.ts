@@ -141,8 +141,7 @@ export const EQUIVALENT: readonly Equivalent[] = [
   },
   {
     file: 'consensus/replication.ts',
-    change:
-      'if (earlier >= node.nextIndex.get(from)!) return; → if (earlier > node.nextIndex.get(from)!) return;',
+    change: 'if (next >= node.nextIndex.get(from)!) return; → if (next > node.nextIndex.get(from)!) return;',
     why: SENT_AGAIN,
   },
   {
@@ -201,7 +200,7 @@ export const EQUIVALENT: readonly Equivalent[] = [
   },
   {
     file: 'consensus/replication.py',
-    change: 'if earlier >= node.next_index[peer]: → if earlier > node.next_index[peer]:',
+    change: 'if next_index >= node.next_index[peer]: → if next_index > node.next_index[peer]:',
     why: SENT_AGAIN,
   },
   {

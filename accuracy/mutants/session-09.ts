@@ -210,7 +210,7 @@ export const typescript: Mutant[] = [
     ignores:
       "After a refusal, lower nextIndex by at least one, or to conflictIndex if the peer names one, but never into the part that's known to match.",
     file: REPLICATION,
-    replace: [['    node.nextIndex.set(from, Math.max(known + 1, earlier));\n', '']],
+    replace: [['    node.nextIndex.set(from, next);\n', '']],
   },
   {
     id: 'goes-back-too-far',
@@ -230,7 +230,7 @@ export const typescript: Mutant[] = [
     ignores:
       'A refusal is old if nextIndex has already gone back since its request, and then it changes nothing.',
     file: REPLICATION,
-    replace: [['    if (earlier >= node.nextIndex.get(from)!) return;\n', '']],
+    replace: [['    if (next >= node.nextIndex.get(from)!) return;\n', '']],
   },
   {
     id: 'needs-hints',
@@ -614,13 +614,13 @@ export const python: Mutant[] = [
     id: 'never-goes-back',
     mistake: 'tries the same index again after a refusal',
     file: PY_REPLICATION,
-    replace: [['        node.next_index[peer] = max(known + 1, earlier)\n', '']],
+    replace: [['        node.next_index[peer] = next_index\n', '']],
   },
   {
     id: 'old-refusal-moves-on',
     mistake: 'raises nextIndex after an old refusal, and so skips entries',
     file: PY_REPLICATION,
-    replace: [['        if earlier >= node.next_index[peer]:\n            return\n', '']],
+    replace: [['        if next_index >= node.next_index[peer]:\n            return\n', '']],
   },
   {
     id: 'zero-is-no-hint',

@@ -264,7 +264,6 @@ export const typescript: Variant[] = [
     replace: [
       [
         `    const earlier = Math.min(sent.prevLogIndex, conflictIndex ?? sent.prevLogIndex);
-    if (earlier >= node.nextIndex.get(from)!) return;
 `,
         `    if (sent.prevLogIndex >= node.nextIndex.get(from)!) return;
     const earlier = Math.min(sent.prevLogIndex, conflictIndex ?? known + 1);
@@ -409,8 +408,10 @@ export const typescript: Variant[] = [
     replace: [
       [
         `    const earlier = Math.min(sent.prevLogIndex, conflictIndex ?? sent.prevLogIndex);
-    if (earlier >= node.nextIndex.get(from)!) return;
-    node.nextIndex.set(from, Math.max(known + 1, earlier));
+    const next = Math.max(known + 1, earlier);
+    // Unless the leader goes back, it would only repeat a request, and be refused again.
+    if (next >= node.nextIndex.get(from)!) return;
+    node.nextIndex.set(from, next);
 `,
         `    // An old refusal changes nothing.
     if (sent.prevLogIndex >= node.nextIndex.get(from)!) return;

@@ -10,18 +10,23 @@ const MAX_BYTES = 256 * 1024;
  * Keeps a leader from flooding a peer that's behind. The core puts the missing entries into every heartbeat.
  * If they're large, only one request at a time keeps them, and only while the peer responds. Raft allows
  * that, because a leader can always send fewer entries.
+ *
+ * The core already limits how many requests there are: a new entry waits while its peer is in `inFlight`, and a
+ * response triggers a request only if it brings news. But it knows nothing about bytes or timeouts.
  */
 export class FlowControl {
   /** By peer: the large request that's on its way. */
   readonly #large = new Map<string, RaftMessage>();
   /** The peers whose last request got no response. */
   readonly #silent = new Set<string>();
+  /** By peer: the first entry of its latest large batch. */
+  readonly #largeFrom = new Map<string, LogEntry>();
 
   /** Returns what to send in place of this request. Pass that to `ended` afterward. */
   limit(message: RaftMessage): RaftMessage {
     if (message.type !== 'AppendEntries') return message;
     const { to, data } = message;
-    if (countWithin(data.entries, SMALL_BYTES) === data.entries.length) return message;
+    if (!this.#isLarge(to, data.entries)) return message;
     if (this.#large.has(to) || this.#silent.has(to)) return { ...message, data: { ...data, entries: [] } };
     const count = Math.max(1, countWithin(data.entries, MAX_BYTES));
     const limited = { ...message, data: { ...data, entries: data.entries.slice(0, count) } };
@@ -33,6 +38,16 @@ export class FlowControl {
     if (this.#large.get(sent.to) === sent) this.#large.delete(sent.to);
     if (outcome === 'silence') this.#silent.add(sent.to);
     else this.#silent.delete(sent.to);
+  }
+
+  /** Measures a large batch only once, because that's slow, and every heartbeat brings the same one. */
+  #isLarge(to: string, entries: readonly LogEntry[]): boolean {
+    const [first] = entries;
+    if (first === undefined) return false;
+    if (this.#largeFrom.get(to) === first) return true;
+    if (countWithin(entries, SMALL_BYTES) === entries.length) return false;
+    this.#largeFrom.set(to, first);
+    return true;
   }
 }
 

@@ -60,11 +60,14 @@ export function onAppendEntriesResponse(
     node.matchIndex.set(from, matchIndex);
     node.nextIndex.set(from, matchIndex + 1);
     advanceCommitIndex(node);
+    // An earlier response has confirmed as much, and triggered the next request. Another would be a duplicate.
     if (matchIndex === known) return;
   } else {
     const earlier = Math.min(sent.prevLogIndex, conflictIndex ?? sent.prevLogIndex);
-    if (earlier >= node.nextIndex.get(from)!) return;
-    node.nextIndex.set(from, Math.max(known + 1, earlier));
+    const next = Math.max(known + 1, earlier);
+    // Unless the leader goes back, it would only repeat a request, and be refused again.
+    if (next >= node.nextIndex.get(from)!) return;
+    node.nextIndex.set(from, next);
   }
   if (node.nextIndex.get(from)! <= lastIndex(node.log)) sendAppendEntries(node, from, effects);
 }

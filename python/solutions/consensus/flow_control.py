@@ -16,6 +16,9 @@ class FlowControl:
     """Keeps a leader from flooding a peer that's behind. The core puts the missing entries into every
     heartbeat. If they're large, only one request at a time keeps them, and only while the peer responds.
     Raft allows that, because a leader can always send fewer entries.
+
+    The core already limits how many requests there are: a new entry waits while its peer is in `in_flight`, and a
+    response triggers a request only if it brings news. But it knows nothing about bytes or timeouts.
     """
 
     def __init__(self) -> None:
@@ -23,13 +26,15 @@ class FlowControl:
         self._large: dict[str, RaftMessage] = {}
         # The peers whose last request got no response.
         self._silent: set[str] = set()
+        # By peer: the first entry of its latest large batch.
+        self._large_from: dict[str, LogEntry] = {}
 
     def limit(self, message: RaftMessage) -> RaftMessage:
         """Returns what to send in place of this request. Pass that to `ended` afterward."""
         to, data = message.to, message.data
         if not isinstance(data, AppendEntries):
             return message
-        if _count_within(data.entries, SMALL_BYTES) == len(data.entries):
+        if not self._is_large(to, data.entries):
             return message
         if to in self._large or to in self._silent:
             return replace(message, data=replace(data, entries=[]))
@@ -45,6 +50,15 @@ class FlowControl:
             self._silent.add(sent.to)
         else:
             self._silent.discard(sent.to)
+
+    def _is_large(self, to: str, entries: Sequence[LogEntry]) -> bool:
+        """Measures a large batch only once, because that's slow, and every heartbeat brings the same one."""
+        if entries and self._large_from.get(to) is entries[0]:
+            return True
+        if _count_within(entries, SMALL_BYTES) == len(entries):
+            return False
+        self._large_from[to] = entries[0]
+        return True
 
 
 # @since 10

@@ -64,14 +64,17 @@ def on_append_entries_response(
         node.match_index[peer] = match_index
         node.next_index[peer] = match_index + 1
         advance_commit_index(node)
+        # An earlier response has confirmed as much, and triggered the next request. Another would be a duplicate.
         if match_index == known:
             return
     else:
         hint = sent.data.prev_log_index if data.conflict_index is None else data.conflict_index
         earlier = min(sent.data.prev_log_index, hint)
-        if earlier >= node.next_index[peer]:
+        next_index = max(known + 1, earlier)
+        # Unless the leader goes back, it would only repeat a request, and be refused again.
+        if next_index >= node.next_index[peer]:
             return
-        node.next_index[peer] = max(known + 1, earlier)
+        node.next_index[peer] = next_index
     if node.next_index[peer] <= last_index(node.log):
         send_append_entries(node, peer, effects)
 
