@@ -16,10 +16,10 @@ const SEQUENCING = `  let message = room.find(draft);
 
 export const typescript: Variant[] = [
   {
-    id: 'exits-if-a-sync-fails',
-    style: 'exits if a sync fails, as databases do',
+    id: 'goes-on-if-a-sync-fails',
+    style: 'responds with errors after a sync has failed, instead of exiting',
     file: 'shared/storage.ts',
-    replace: [['this.#file.datasync();', 'this.#file.datasync().catch(() => process.exit(1));']],
+    replace: [['process.exit(1);', 'throw error;']],
   },
   {
     id: 'one-at-a-time',

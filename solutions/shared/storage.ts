@@ -47,8 +47,8 @@ export class Storage {
   }
 
   /**
-   * Resolves when everything appended so far is on disk. Calls made during a write share the next one. After
-   * a failed write, it always rejects, because there's no telling what's on disk.
+   * Resolves when everything appended so far is on disk. Calls made during a write share the next one.
+   * If a write fails, the process exits.
    */
   sync(): Promise<void> {
     if (this.#unwritten !== '' && this.#plannedWrite === undefined) {
@@ -67,8 +67,14 @@ export class Storage {
     const bytes = this.#unwritten;
     this.#unwritten = '';
     this.#plannedWrite = undefined;
-    await this.#file.appendFile(bytes);
-    await this.#file.datasync();
+    try {
+      await this.#file.appendFile(bytes);
+      await this.#file.datasync();
+    } catch (error) {
+      // There's no telling what's on disk now, and a second sync could report success for data that's lost.
+      console.error(`The log can't be written, so this node exits: ${(error as Error).message}`);
+      process.exit(1);
+    }
   }
 }
 

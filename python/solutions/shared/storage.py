@@ -50,7 +50,7 @@ class Storage:
 
     async def sync(self) -> None:
         """Returns when everything appended so far is on disk. Calls made during a write share the
-        next one. After a failed write, it always raises, because there's no telling what's on disk.
+        next one. If a write fails, the process exits.
         """
         if self._unwritten and self._planned_write is None:
             self._planned_write = asyncio.create_task(self._write(after=self._last_write))
@@ -69,7 +69,12 @@ class Storage:
         data = self._unwritten.encode()
         self._unwritten = ""
         self._planned_write = None
-        await asyncio.to_thread(_write_and_sync, self._file, data)
+        try:
+            await asyncio.to_thread(_write_and_sync, self._file, data)
+        except OSError as error:
+            # There's no telling what's on disk now, and a second sync could report success for data that's lost.
+            print(f"The log can't be written, so this node exits: {error}", file=sys.stderr, flush=True)
+            os._exit(1)
 
 
 def read_records(data: bytes, name: str) -> tuple[Iterator[Any], int]:
