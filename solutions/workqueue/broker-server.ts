@@ -33,12 +33,14 @@ export class BrokerServer {
     const broker = new Broker(this.#settings, tasks, () => wallClock(this.#config));
     const trace = new Trace(this.#config);
     this.#tasks = tasks;
-    this.#server = new HttpServer(this.#config, trace, [
+    const routes: Route[] = [
       ...this.#readRoutes(tasks, broker),
       { method: 'POST', path: '/task', handle: (request) => this.receive(request, broker) },
       { method: 'POST', path: '/lease', handle: (request) => this.send(request, broker) },
       ...writeRoutes(broker),
-    ]);
+    ];
+    const waiting = routes.map((route) => refusingAfterSync(route, tasks));
+    this.#server = new HttpServer(this.#config, trace, waiting);
     await this.#server.start();
     trace.say('has started');
     trace.event('state', { status: 'started', tasks: entries.size });
@@ -103,6 +105,19 @@ export class BrokerServer {
       },
     ];
   }
+}
+
+/** A refusal, such as "that task exists," also tells a client something that a crash must not undo. */
+function refusingAfterSync(route: Route, tasks: TaskTable): Route {
+  const handle = async (request: HttpRequest) => {
+    try {
+      return await route.handle(request);
+    } catch (error) {
+      await tasks.sync();
+      throw error;
+    }
+  };
+  return { ...route, handle };
 }
 
 function writeRoutes(broker: Broker): Route[] {

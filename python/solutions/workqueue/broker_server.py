@@ -43,7 +43,8 @@ class BrokerServer:
             Route("POST", "/lease", lambda request: self.send(request, broker)),
             *_write_routes(broker),
         ]
-        self._server = HttpServer(self._config, trace, routes)
+        waiting = [_refusing_after_sync(route, tasks) for route in routes]
+        self._server = HttpServer(self._config, trace, waiting)
         await self._server.start()
         trace.say("has started")
         trace.event("state", {"status": "started", "tasks": len(entries)})
@@ -107,6 +108,19 @@ class BrokerServer:
             Route("GET", "/task/:id", task),
             Route("GET", "/tasks", list_tasks),
         ]
+
+
+def _refusing_after_sync(route: Route, tasks: TaskTable) -> Route:
+    """A refusal, such as "that task exists," also tells a client something that a crash must not undo."""
+
+    async def handle(request: HttpRequest) -> HttpAnswer:
+        try:
+            return await route.handle(request)
+        except Exception:
+            await tasks.sync()
+            raise
+
+    return replace(route, handle=handle)
 
 
 def _write_routes(broker: Broker) -> list[Route]:
