@@ -673,7 +673,7 @@ ${SEQUENCING}`,
     replace: [
       [
         "  connection.send({ type: 'pong' });\n",
-        "  connection.sendLive({ text: JSON.stringify({ type: 'pong' }), message: undefined });\n",
+        "  connection.sendLive({ text: JSON.stringify({ type: 'pong' }), roomId: '', message: undefined });\n",
       ],
     ],
   },

@@ -59,8 +59,8 @@ const joinIsCutOff: Attack = {
     const join = () => client.socket.send({ type: 'join', roomId: ROOM, after: MANY.count });
     const killAfterOneBatch = context.elapse(3 * DELAY_MS).then(() => context.faults.kill('chat1'));
     await Promise.all([client.expectError('room_unavailable', 'a join', join), killAfterOneBatch]);
-    const messages = client.socket.frames.filter(({ body }) => body.type === 'message');
-    context.expectEqual(messages.length, 0, 'the number of messages for a client that was refused');
+    const broadcasts = client.socket.frames.filter(({ body }) => ['message', 'presence'].includes(body.type));
+    context.expectEqual(broadcasts.length, 0, 'the number of broadcasts for a client that was refused');
   },
 };
 

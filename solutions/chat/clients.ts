@@ -57,7 +57,7 @@ export class Clients {
     );
     const text = JSON.stringify({ type: 'message', message });
     // @since 7
-    this.#publish(message.roomId, { text, message });
+    this.#publish(message.roomId, { text, roomId: message.roomId, message });
     // ~ this.#publish(message.roomId, { text });
     // @end
   }
@@ -154,7 +154,7 @@ export class Clients {
     this.#trace.say(`sees ${presence.userId} ${presence.status} in ${presence.roomId}`);
     const text = JSON.stringify({ type: 'presence', ...presence });
     // @since 7
-    this.#publish(presence.roomId, { text, message: undefined });
+    this.#publish(presence.roomId, { text, roomId: presence.roomId, message: undefined });
     // ~ this.#publish(presence.roomId, { text });
     // @end
   }

@@ -26,6 +26,7 @@ export interface Socket {
 export interface Broadcast {
   text: string;
   // @since 7
+  roomId: string;
   /** The message it contains, if any. */
   message: ChatMessage | undefined;
   // @end
@@ -98,9 +99,9 @@ export class Connection {
     this.#catchingUp++;
   }
 
-  /** Drops the messages that were held back for a room that the client failed to join. */
+  /** Drops everything that was held back for a room that the client failed to join. */
   discard(roomId: string): void {
-    this.#held = this.#held.filter(({ message }) => message?.roomId !== roomId);
+    this.#held = this.#held.filter((broadcast) => broadcast.roomId !== roomId);
   }
 
   /** Sends a history, and resolves when it has left this process. */

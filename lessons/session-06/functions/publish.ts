@@ -44,6 +44,7 @@ function newsOf(isMessage: boolean, userId: string, sequenceNumber: number) {
   const frame = isMessage ? { type: 'message', message } : { type: 'presence', ...presence };
   return data('chat/connection#Broadcast', {
     text: JSON.stringify(frame),
+    roomId,
     message: isMessage ? data('chat/message#ChatMessage', message) : undefined,
   });
 }

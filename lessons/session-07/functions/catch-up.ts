@@ -110,6 +110,7 @@ function callsOfJoin(joining: Joining & Omit<Joiner, 'joins'>, begin: number): C
       const description = `message ${sequenceNumber} arrives for ${window}`;
       const broadcast = data('chat/connection#Broadcast', {
         text: `message ${sequenceNumber}`,
+        roomId,
         message: message(sequenceNumber, roomId),
       });
       // Everything else happens at whole milliseconds.

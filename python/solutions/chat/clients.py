@@ -56,7 +56,7 @@ class Clients:
         )
         text = _to_text({"type": "message", "message": message_to_wire(message)})
         # @since 7
-        self._publish(message.room_id, Broadcast(text, message))
+        self._publish(message.room_id, Broadcast(text, message.room_id, message))
         # ~ self._publish(message.room_id, Broadcast(text))
         # @end
 
@@ -164,7 +164,7 @@ class Clients:
         self._trace.say(f"sees {presence.user_id} {presence.status} in {presence.room_id}")
         text = _to_text({"type": "presence", **presence_to_wire(presence)})
         # @since 7
-        self._publish(presence.room_id, Broadcast(text, None))
+        self._publish(presence.room_id, Broadcast(text, presence.room_id, None))
         # ~ self._publish(presence.room_id, Broadcast(text))
         # @end
 

@@ -42,6 +42,7 @@ class Broadcast:
 
     text: str
     # @since 7
+    room_id: str
     message: ChatMessage | None
     """The message it contains, if any."""
     # @end
@@ -105,8 +106,8 @@ class Connection:
         self._catching_up += 1
 
     def discard(self, room_id: str) -> None:
-        """Drops the messages that were held back for a room that the client failed to join."""
-        self._held = [each for each in self._held if each.message is None or each.message.room_id != room_id]
+        """Drops everything that was held back for a room that the client failed to join."""
+        self._held = [each for each in self._held if each.room_id != room_id]
 
     async def send_history(self, frame: Any) -> None:
         """Sends a history, and returns when it has left this process."""
