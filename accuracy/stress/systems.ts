@@ -90,16 +90,7 @@ export const RAFT = store({
 });
 
 export const STORES: readonly Store[] = [
-  ...['cp', 'ap'].map((MODE) =>
-    store({
-      name: `partitioned store in ${MODE}`,
-      session: 3,
-      settings: { MODE, REPLICAS: '3' },
-      prefix: '/',
-      reads: [''],
-      replication: 'leaderless',
-    }),
-  ),
+  ...['cp', 'ap'].map((MODE) => partitionedStore({ MODE, REPLICAS: '3' })),
   store({
     name: 'replicated store',
     session: 5,
@@ -111,6 +102,11 @@ export const STORES: readonly Store[] = [
 ];
 
 export const SYSTEMS: readonly System[] = [QUEUE, ...STORES, CHAT];
+
+export function partitionedStore(settings: Record<string, string>): Store {
+  const name = `partitioned store in ${settings.MODE}`;
+  return store({ name, session: 3, settings, prefix: '/', reads: [''], replication: 'leaderless' });
+}
 
 function store(described: Omit<Store, 'services' | 'connect'>): Store {
   const { prefix, reads, replication } = described;
