@@ -26,6 +26,7 @@ const ONLY_PYTHON = new Set([
   'grantToWire',
   'rpcToWire',
   'lagToWire',
+  'changeToWire',
   'messageFromWire',
   'draftToWire',
   'presenceToWire',
