@@ -1,11 +1,13 @@
-import { solutionOf } from '../../src/course/derive/derive-tree.ts';
+import { deriveTree, solutionOf } from '../../src/course/derive/derive-tree.ts';
 import { findFunction } from '../../src/course/derive/our-versions.ts';
 import { inLanguage } from '../../src/course/derive/stub.ts';
 import { apiOf, isCallable } from '../../src/course/derive/task-api.ts';
 import type { Task } from '../../src/course/derive/tasks.ts';
-import { LANGUAGES, type Language } from '../../src/course/lessons/languages.ts';
+import { exerciseFile, LANGUAGES, type Language } from '../../src/course/lessons/languages.ts';
 import type { Problem } from '../../src/course/lessons/problem.ts';
 import { sessionFolder } from '../../src/course/lessons/sessions.ts';
+import { readOutline } from '../../src/course/source/outline.ts';
+import { wordsOf } from '../../src/course/source/words.ts';
 import { problemAt } from './problem-at.ts';
 
 /**
@@ -42,10 +44,28 @@ async function mistakesIn(line: string, task: Task, language: Language): Promise
       .at(-1)!
       .match(/\w+/g) ?? [];
   const unnamed = entries.filter(({ name }) => returned.includes(name) && !spans.includes(name));
+  // The line can introduce a name itself: "for each `member`".
+  const scope = new Set([...(await namesInStub(task, language)), ...spans]);
+  const undeclared = spans.flatMap(variablesIn).filter((name) => !scope.has(name));
   return [
+    ...undeclared.map((name) => `${name} isn't in scope: use a name that is, or write <${name}>`),
     ...unknown.map((code) => `our version doesn't use ${code} like that`),
     ...unnamed.map(({ name }) => `name the record that it returns, ${name}`),
   ];
+}
+
+/** The names in a function as the starter has it, and those that its file imports. */
+async function namesInStub({ session, name, file }: Task, language: Language): Promise<string[]> {
+  const starter = await deriveTree(language, { session, kind: 'starter' });
+  const stub = findFunction(starter, { id: name, file }, language)!;
+  const { imports } = readOutline(starter.get(exerciseFile(file, language))!, language);
+  const imported = imports.flatMap(({ bindings }) => bindings.map(({ local }) => local));
+  return ['this', ...wordsOf(stub.text, language), ...imported];
+}
+
+/** The object and the arguments of a call, without placeholders: `room.add(<n>, draft.id)` has `room` and `draft`. */
+function variablesIn(code: string): string[] {
+  return code.match(/^[a-z]\w*(?=\.)|(?<=\(|, )[a-z]\w*/g) ?? [];
 }
 
 /** Every use of a name in some code. `room.log.show(n)` also uses `room` and `room.log`. */

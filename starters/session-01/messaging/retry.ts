@@ -64,7 +64,7 @@ export async function sendWithRetry(
   // - Never wait past the deadline, either for a response or in a pause.
   // - If a pause would end after the deadline, give up at once.
   // - Measure time with performance.now(), because someone can set the wall clock back.
-  // Helpers: await attempt(message, timeoutMs), backoffMs(failures, timing), await sleep(ms), and the error
-  // new DeadlinePassed(attempts). Return an object with reply and attempts.
+  // Helpers: await attempt(message, <timeoutMs>), backoffMs(<failures>, timing), await sleep(<ms>), and the
+  // error new DeadlinePassed(<attempts>). Return an object with reply and attempts.
   throw new Error('not implemented: send');
 }

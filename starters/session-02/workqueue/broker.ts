@@ -100,7 +100,8 @@ export class Broker {
     //   nowMs() + pause.
     // - If it has failed more than maxRetries times, bury it instead.
     // - Then call changed and sync, as before.
-    // Helpers: makePending(entry, availableAt), bury(entry), and this.#settings.maxRetries. Return the Task.
+    // Helpers: makePending(entry, <availableAt>), bury(entry), and this.#settings.maxRetries. Return the
+    // Task.
     throw new Error('not implemented: settle');
   }
 
@@ -115,8 +116,8 @@ export class Broker {
     // - For each of expiredEntries, count a failure and set the error to a string with the word "expired".
     // - Then make the task pending from now on, or bury it if it has failed more than maxRetries times.
     // - In both cases, call changed.
-    // Helpers: expiredEntries(this.#tasks.unfinished(), now), makePending(entry, availableAt), bury(entry),
-    // and this.#tasks.changed(entry).
+    // Helpers: expiredEntries(this.#tasks.unfinished(), now), and for each entry, makePending(entry,
+    // <availableAt>), bury(entry), and this.#tasks.changed(entry).
     throw new Error('not implemented: expire-leases');
   }
 

@@ -4,7 +4,7 @@ import type { Connection } from './connection.ts';
 export function onPing(connection: Connection): void {
   // TODO(session 6): After a ping, both ends know that the other is alive. The client expects the frame
   // {"type":"pong"}.
-  // Helpers: connection.heard() and connection.send(frame).
+  // Helpers: connection.heard() and connection.send(<frame>).
   throw new Error('not implemented: heartbeat');
 }
 
@@ -21,6 +21,6 @@ export function sweep(
   giveUp: (silent: Connection) => void,
 ): void {
   // TODO(session 6): Give up on every connection that has been silent for longer than timeoutMs.
-  // Helpers: connection.silentMs() and giveUp(connection).
+  // Helpers: for each connection, connection.silentMs() and giveUp(connection).
   throw new Error('not implemented: heartbeat');
 }

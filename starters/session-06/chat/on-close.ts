@@ -14,6 +14,7 @@ export function onClose(
 ): void {
   // TODO(session 6): Afterward, the connection is in none of its roomIds anymore, and each room that has lost
   // the user has been told once.
-  // Helpers: announce(userId, roomId), and rooms.leave(connection, roomId), which changes connection.roomIds.
+  // Helpers: announce(connection.userId, <roomId>), and rooms.leave(connection, <roomId>), which changes
+  // connection.roomIds.
   throw new Error('not implemented: on-close');
 }

@@ -15,6 +15,6 @@ export function publish(
 ): void {
   // TODO(session 6): Every member gets the broadcast, except those that are already too slow: the server
   // gives up on them, and sends them nothing more. No member holds up another.
-  // Helpers: member.sendLive(broadcast), member.bufferedBytes(), and giveUp(member).
+  // Helpers: for each member, member.sendLive(broadcast), member.bufferedBytes(), and giveUp(member).
   throw new Error('not implemented: publish');
 }

@@ -22,7 +22,7 @@ export class Rooms {
   join(connection: Connection, roomId: string): boolean {
     // TODO(session 6): Afterward, #members and connection.roomIds both know that the connection is in the
     // room, which might not have existed before. A user can have several connections.
-    // Helpers: this.#members and this.#hasUser(userId, roomId).
+    // Helpers: this.#members and this.#hasUser(connection.userId, roomId).
     throw new Error('not implemented: join-leave');
   }
 
@@ -34,7 +34,7 @@ export class Rooms {
   leave(connection: Connection, roomId: string): boolean {
     // TODO(session 6): Afterward, neither #members nor connection.roomIds has the connection in this room,
     // and an empty room takes up no memory. If the connection wasn't there, no user has left.
-    // Helpers: this.#members and this.#hasUser(userId, roomId).
+    // Helpers: this.#members and this.#hasUser(connection.userId, roomId).
     throw new Error('not implemented: join-leave');
   }
 

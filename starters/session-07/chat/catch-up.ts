@@ -21,7 +21,7 @@ export async function catchUp(
   // TODO(session 7): The client gets the history, and then every later message exactly once.
   // - A new message can arrive at any moment, even between two lines of your code.
   // - Afterward, no messages are held back, even if the history couldn't be read.
-  // Helpers: register(), await readHistory(), and await sendHistory(history). connection.hold() keeps new
-  // messages back, and connection.release(roomId, sequenceNumber) sends those that weren't in the history.
+  // Helpers: register(), await readHistory(), and await sendHistory(<history>). connection.hold() keeps new
+  // messages back, and connection.release(roomId, <sequenceNumber>) sends those that weren't in the history.
   throw new Error('not implemented: catch-up');
 }

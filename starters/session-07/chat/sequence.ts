@@ -13,7 +13,7 @@ export async function sequence(room: NumberedRoom, draft: Draft, timestamp: numb
   // - A room's numbers have no gaps and no duplicates, even if many drafts arrive at once.
   // - A repeated draft gets the message that it got the first time.
   // - A caller gets its message only once that's on disk.
-  // Helpers: room.find(draft), room.lastNumber, newMessage(draft, sequenceNumber, timestamp),
-  // room.append(message, draft.clientMessageId), and await room.sync(). Return the ChatMessage.
+  // Helpers: room.find(draft), room.lastNumber, newMessage(draft, <sequenceNumber>, timestamp),
+  // room.append(<message>, draft.clientMessageId), and await room.sync(). Return the ChatMessage.
   throw new Error('not implemented: sequence');
 }

@@ -71,6 +71,6 @@ export function onRequestVoteResponse(
   // - node.votes has the nodes that have said yes so far.
   // - A no changes nothing, and neither does a second yes from the same node.
   // - A response changes nothing if its election is over.
-  // Helpers: hasMajority(count, node.clusterSize) and becomeLeader(node, effects).
+  // Helpers: hasMajority(<count>, node.clusterSize) and becomeLeader(node, effects).
   throw new Error('not implemented: count-votes');
 }

@@ -13,6 +13,6 @@ export function advanceCommitIndex(node: RaftNode): void {
   // TODO(session 9): Afterward, commitIndex is as high as Raft's commit rule allows.
   // - node.matchIndex says how much of the log each peer has.
   // - The leader counts, too, and it has the whole log.
-  // Helpers: lastIndex(node.log), termAt(node.log, index), and hasMajority(count, node.clusterSize).
+  // Helpers: lastIndex(node.log), termAt(node.log, <index>), and hasMajority(<count>, node.clusterSize).
   throw new Error('not implemented: advance-commit-index');
 }

@@ -30,9 +30,9 @@ export function onAppendEntries(
   // - The response's matchIndex is where the message ends, even if this log is longer.
   // - commitIndex catches up with leaderCommit, but only as far as that matchIndex.
   // - commitIndex never goes down.
-  // Helpers: followLeader(node, leader, effects), termAt(node.log, index), cutFrom(node.log, index), and
-  // conflictIndex(node.log, prevLogIndex). If you set the flag effects.persist, the log is saved before the
-  // response leaves. Return an AppendEntriesResponse, with the fields success, matchIndex, and perhaps
+  // Helpers: followLeader(node, from, effects), termAt(node.log, <index>), cutFrom(node.log, <index>), and
+  // conflictIndex(node.log, data.prevLogIndex). If you set the flag effects.persist, the log is saved before
+  // the response leaves. Return an AppendEntriesResponse, with the fields success, matchIndex, and perhaps
   // conflictIndex.
   throw new Error('not implemented: append-entries');
 }
@@ -62,6 +62,6 @@ export function onAppendEntriesResponse(
   // - Even then, nextIndex stays above matchIndex.
   // If the response tells the leader something new, a peer that's still missing entries gets them at once. No
   // other message is sent.
-  // Helpers: advanceCommitIndex(node), sendAppendEntries(node, peer, effects), and lastIndex(node.log).
+  // Helpers: advanceCommitIndex(node), sendAppendEntries(node, from, effects), and lastIndex(node.log).
   throw new Error('not implemented: append-entries-response');
 }

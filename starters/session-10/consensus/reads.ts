@@ -30,7 +30,7 @@ export function confirmReads(node: RaftNode, effects: Effects): void {
   // until both of these are true, and then it's confirmed:
   // - A majority of all nodes have followed this leader since the read arrived.
   // - The state machine has applied everything that the read must see. node.lastApplied says how far it is.
-  // Helpers: hasMajority(count, node.clusterSize). node.answeredRound has each peer's latest round.
+  // Helpers: hasMajority(<count>, node.clusterSize). node.answeredRound has each peer's latest round.
   // effects.reads takes a ReadAnswer, with the fields id and confirmed.
   if (node.reads.length > 0) throw new Error('not implemented: confirm-reads');
 }

@@ -48,8 +48,8 @@ export class StateMachine {
     // - A repeat of the client's latest request gets the original outcome, whatever that was.
     // - An older request gets the result "stale_request", with what the key holds.
     // - A command without "clientId" and "requestId" takes effect every time.
-    // Helpers: this.execute(command, index) and this.get(key). this.#sessions is where you remember each
-    // client's latest request. Return an Outcome, with the fields result and held.
+    // Helpers: this.execute(command, index) and this.get(command.key). this.#sessions is where you remember
+    // each client's latest request. Return an Outcome, with the fields result and held.
     throw new Error('not implemented: apply-once');
   }
 
@@ -65,9 +65,9 @@ export class StateMachine {
     //   not exist.
     // - append adds to a string, starting with an empty one if the key doesn't exist.
     // - If a command doesn't fit, change nothing: the result is "mismatch", with what the key holds.
-    // Helpers: this.get(key), sameJson(a, b), and this.#write(key, held), which returns the outcome of a
-    // write. A Held has the fields value, exists, and version. Return an Outcome, with the fields result and
-    // held.
+    // Helpers: this.get(key), sameJson(<a>, <b>), and this.#write(key, <held>), which returns the outcome of
+    // a write. A Held has the fields value, exists, and version. Return an Outcome, with the fields result
+    // and held.
     throw new Error('not implemented: execute');
   }
 

@@ -73,6 +73,7 @@ async def send_with_retry(
     # - Never wait past the deadline, either for a response or in a pause.
     # - If a pause would end after the deadline, give up at once.
     # - Measure time with time.monotonic(), because someone can set the wall clock back.
-    # Helpers: await attempt(message, timeout_ms), backoff_ms(failures, timing), await asyncio.sleep(seconds),
-    # and the error DeadlinePassed(attempts). Return a tuple of reply and attempts.
+    # Helpers: await attempt(message, <timeout_ms>), backoff_ms(<failures>, timing), await
+    # asyncio.sleep(<seconds>), and the error DeadlinePassed(<attempts>). Return a tuple of reply and
+    # attempts.
     raise NotImplementedError("not implemented: send")

@@ -103,8 +103,8 @@ class Broker:
         #   at now_ms() + pause.
         # - If it has failed more than max_retries times, bury it instead.
         # - Then call changed and sync, as before.
-        # Helpers: make_pending(entry, available_at), bury(entry), and self._settings.max_retries. Return the
-        # Task.
+        # Helpers: make_pending(entry, <available_at>), bury(entry), and self._settings.max_retries. Return
+        # the Task.
         raise NotImplementedError("not implemented: settle")
 
     def expire_leases(self, now: float) -> None:
@@ -119,8 +119,8 @@ class Broker:
         #   "expired".
         # - Then make the task pending from now on, or bury it if it has failed more than max_retries times.
         # - In both cases, call changed.
-        # Helpers: expired_entries(self._tasks.unfinished(), now), make_pending(entry, available_at),
-        # bury(entry), and self._tasks.changed(entry).
+        # Helpers: expired_entries(self._tasks.unfinished(), now), and for each entry, make_pending(entry,
+        # <available_at>), bury(entry), and self._tasks.changed(entry).
         raise NotImplementedError("not implemented: expire-leases")
 
     async def lease_within(self, worker: str, wait_ms: float, gone: Callable[[], bool]) -> Grant | None:

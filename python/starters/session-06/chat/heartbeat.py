@@ -7,7 +7,7 @@ def on_ping(connection: Connection) -> None:
     """A client says that it's alive. It wants to know the same about us, so we respond with a `pong`."""
     # TODO(session 6): After a ping, both ends know that the other is alive. The client expects the frame
     # {"type":"pong"}.
-    # Helpers: connection.heard() and connection.send(frame).
+    # Helpers: connection.heard() and connection.send(<frame>).
     raise NotImplementedError("not implemented: heartbeat")
 
 
@@ -24,5 +24,5 @@ def sweep(
         give_up: What to do with such a connection.
     """
     # TODO(session 6): Give up on every connection that has been silent for longer than timeout_ms.
-    # Helpers: connection.silent_ms() and give_up(connection).
+    # Helpers: for each connection, connection.silent_ms() and give_up(connection).
     raise NotImplementedError("not implemented: heartbeat")

@@ -13,6 +13,6 @@ def on_close(connection: Connection, rooms: Rooms, announce: Callable[[str, str]
     """
     # TODO(session 6): Afterward, the connection is in none of its room_ids anymore, and each room that has
     # lost the user has been told once.
-    # Helpers: announce(user_id, room_id), and rooms.leave(connection, room_id), which changes
+    # Helpers: announce(connection.user_id, <room_id>), and rooms.leave(connection, <room_id>), which changes
     # connection.room_ids.
     raise NotImplementedError("not implemented: on-close")

@@ -18,5 +18,5 @@ def publish(
     """
     # TODO(session 6): Every member gets the broadcast, except those that are already too slow: the server
     # gives up on them, and sends them nothing more. No member holds up another.
-    # Helpers: member.send_live(broadcast), member.buffered_bytes(), and give_up(member).
+    # Helpers: for each member, member.send_live(broadcast), member.buffered_bytes(), and give_up(member).
     raise NotImplementedError("not implemented: publish")

@@ -24,7 +24,7 @@ class Rooms:
         """
         # TODO(session 6): Afterward, _members and connection.room_ids both know that the connection is in the
         # room, which might not have existed before. A user can have several connections.
-        # Helpers: self._members and self._has_user(user_id, room_id).
+        # Helpers: self._members and self._has_user(connection.user_id, room_id).
         raise NotImplementedError("not implemented: join-leave")
 
     def leave(self, connection: Connection, room_id: str) -> bool:
@@ -35,7 +35,7 @@ class Rooms:
         """
         # TODO(session 6): Afterward, neither _members nor connection.room_ids has the connection in this
         # room, and an empty room takes up no memory. If the connection wasn't there, no user has left.
-        # Helpers: self._members and self._has_user(user_id, room_id).
+        # Helpers: self._members and self._has_user(connection.user_id, room_id).
         raise NotImplementedError("not implemented: join-leave")
 
     def _has_user(self, user_id: str, room_id: str) -> bool:

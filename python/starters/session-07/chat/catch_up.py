@@ -26,6 +26,7 @@ async def catch_up(
     # TODO(session 7): The client gets the history, and then every later message exactly once.
     # - A new message can arrive at any moment, even between two lines of your code.
     # - Afterward, no messages are held back, even if the history couldn't be read.
-    # Helpers: register(), await read_history(), and await send_history(history). connection.hold() keeps new
-    # messages back, and connection.release(room_id, sequence_number) sends those that weren't in the history.
+    # Helpers: register(), await read_history(), and await send_history(<history>). connection.hold() keeps
+    # new messages back, and connection.release(room_id, <sequence_number>) sends those that weren't in the
+    # history.
     raise NotImplementedError("not implemented: catch-up")

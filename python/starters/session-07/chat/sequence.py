@@ -18,6 +18,6 @@ async def sequence(room: NumberedRoom, draft: Draft, timestamp: int) -> ChatMess
     # - A room's numbers have no gaps and no duplicates, even if many drafts arrive at once.
     # - A repeated draft gets the message that it got the first time.
     # - A caller gets its message only once that's on disk.
-    # Helpers: room.find(draft), room.last_number, new_message(draft, sequence_number, timestamp),
-    # room.append(message, draft.client_message_id), and await room.sync(). Return the ChatMessage.
+    # Helpers: room.find(draft), room.last_number, new_message(draft, <sequence_number>, timestamp),
+    # room.append(<message>, draft.client_message_id), and await room.sync(). Return the ChatMessage.
     raise NotImplementedError("not implemented: sequence")

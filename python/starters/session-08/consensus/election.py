@@ -33,8 +33,8 @@ def on_election_timeout(node: RaftNode, effects: Effects) -> None:
     # - Every peer gets a RequestVote.
     # - If this election fails, there will be another.
     # Helpers: last_index(node.log), last_term(node.log), the list effects.send, and the flags effects.persist
-    # and effects.reset_election_timer. Send a Message(term, sender, receiver, data), whose data is a
-    # RequestVote(last_log_index, last_log_term).
+    # and effects.reset_election_timer. Send a Message(<term>, <sender>, <receiver>, <data>), whose data is a
+    # RequestVote(<last_log_index>, <last_log_term>).
     raise NotImplementedError("not implemented: election-timeout")
 
 
@@ -63,5 +63,5 @@ def on_request_vote_response(node: RaftNode, message: Message[RequestVoteRespons
     # - node.votes has the nodes that have said yes so far.
     # - A no changes nothing, and neither does a second yes from the same node.
     # - A response changes nothing if its election is over.
-    # Helpers: has_majority(count, node.cluster_size) and become_leader(node, effects).
+    # Helpers: has_majority(<count>, node.cluster_size) and become_leader(node, effects).
     raise NotImplementedError("not implemented: count-votes")

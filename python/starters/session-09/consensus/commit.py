@@ -13,5 +13,5 @@ def advance_commit_index(node: RaftNode) -> None:
     # TODO(session 9): Afterward, commit_index is as high as Raft's commit rule allows.
     # - node.match_index says how much of the log each peer has.
     # - The leader counts, too, and it has the whole log.
-    # Helpers: last_index(node.log), term_at(node.log, index), and has_majority(count, node.cluster_size).
+    # Helpers: last_index(node.log), term_at(node.log, <index>), and has_majority(<count>, node.cluster_size).
     raise NotImplementedError("not implemented: advance-commit-index")

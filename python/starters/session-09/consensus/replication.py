@@ -32,10 +32,10 @@ def on_append_entries(
     # - The response's match_index is where the message ends, even if this log is longer.
     # - commit_index catches up with leader_commit, but only as far as that match_index.
     # - commit_index never goes down.
-    # Helpers: follow_leader(node, leader, effects), term_at(node.log, index), cut_from(node.log, index), and
-    # conflict_index(node.log, prev_log_index). If you set the flag effects.persist, the log is saved before
-    # the response leaves. Return an AppendEntriesResponse, with the fields success, match_index, and perhaps
-    # conflict_index.
+    # Helpers: follow_leader(node, message.from_, effects), term_at(node.log, <index>), cut_from(node.log,
+    # <index>), and conflict_index(node.log, message.data.prev_log_index). If you set the flag
+    # effects.persist, the log is saved before the response leaves. Return an AppendEntriesResponse, with the
+    # fields success, match_index, and perhaps conflict_index.
     raise NotImplementedError("not implemented: append-entries")
 
 
@@ -64,5 +64,6 @@ def on_append_entries_response(
     # - Even then, next_index stays above match_index.
     # If the response tells the leader something new, a peer that's still missing entries gets them at once.
     # No other message is sent.
-    # Helpers: advance_commit_index(node), send_append_entries(node, peer, effects), and last_index(node.log).
+    # Helpers: advance_commit_index(node), send_append_entries(node, message.from_, effects), and
+    # last_index(node.log).
     raise NotImplementedError("not implemented: append-entries-response")

@@ -30,7 +30,7 @@ def confirm_reads(node: RaftNode, effects: Effects) -> None:
     # - A majority of all nodes have followed this leader since the read arrived.
     # - The state machine has applied everything that the read must see. node.last_applied says how far it
     #   is.
-    # Helpers: has_majority(count, node.cluster_size). node.answered_round has each peer's latest round.
+    # Helpers: has_majority(<count>, node.cluster_size). node.answered_round has each peer's latest round.
     # effects.reads takes a ReadAnswer, with the fields id and confirmed.
     if node.reads:
         raise NotImplementedError("not implemented: confirm-reads")

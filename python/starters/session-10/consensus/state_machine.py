@@ -57,8 +57,8 @@ class StateMachine:
         # - A repeat of the client's latest request gets the original outcome, whatever that was.
         # - An older request gets the result "stale_request", with what the key holds.
         # - A command without "clientId" and "requestId" takes effect every time.
-        # Helpers: self.execute(command, entry.index) and self.get(key). self._sessions is where you remember
-        # each client's latest request. Return an Outcome, with the fields result and held.
+        # Helpers: self.execute(command, entry.index) and self.get(command["key"]). self._sessions is where
+        # you remember each client's latest request. Return an Outcome, with the fields result and held.
         raise NotImplementedError("not implemented: apply-once")
 
     def execute(self, command: Command, version: int) -> Outcome:
@@ -71,9 +71,9 @@ class StateMachine:
         #   must not exist.
         # - append adds to a string, starting with an empty one if the key doesn't exist.
         # - If a command doesn't fit, change nothing: the result is "mismatch", with what the key holds.
-        # Helpers: self.get(key), same_json(a, b), and self._write(key, held), which returns the outcome of a
-        # write. A Held has the fields value, exists, and version. Return an Outcome, with the fields result
-        # and held.
+        # Helpers: self.get(command["key"]), same_json(<a>, <b>), and self._write(command["key"], <held>),
+        # which returns the outcome of a write. A Held has the fields value, exists, and version. Return an
+        # Outcome, with the fields result and held.
         raise NotImplementedError("not implemented: execute")
 
     def _write(self, key: str, held: Held) -> Outcome:

@@ -64,8 +64,8 @@ export class Coordinator implements Core {
   async read(key: string): Promise<Entry | undefined> {
     const replies = await this.#askOwners(key);
     // TODO(session 3): A read returns something only if enough owners have responded for this.#settings.mode.
-    // Helpers: canServe(reachable, owners, mode), and the error noQuorum(key, replies). replies has the lists
-    // reachable and owners. The last line returns the best Entry.
+    // Helpers: canServe(<reachable>, <owners>, this.#settings.mode), and the error noQuorum(key, replies).
+    // replies has the lists reachable and owners. The last line returns the best Entry.
     if (replies.owners.length > 1) throw new Error('not implemented: can-serve');
     return this.#best(replies.entries);
   }
@@ -83,9 +83,9 @@ export class Coordinator implements Core {
     // - If too few owners responded in replies, none of them gets the write.
     // - The error noQuorum promises the client that nothing happened.
     // - The error unconfirmed says that the write may have happened.
-    // Helpers: canServe(reachable, owners, mode), this.#nextEntry(key, change, replies), which makes the
-    // Entry to return, and await this.#tellOwners(entry, replies), which returns how many confirmed. The
-    // errors are noQuorum(key, replies) and unconfirmed(key, confirmed, replies.owners).
+    // Helpers: canServe(<reachable>, <owners>, this.#settings.mode), this.#nextEntry(key, change, replies),
+    // which makes the Entry to return, and await this.#tellOwners(entry, replies), which returns how many
+    // confirmed. The errors are noQuorum(key, replies) and unconfirmed(key, <confirmed>, replies.owners).
     if (replies.owners.length > 1) throw new Error('not implemented: can-serve');
     const entry = this.#nextEntry(key, change, replies);
     await this.#tellOwners(entry, replies);

@@ -29,7 +29,7 @@ export function hash32(text: string): number {
 export function buildRing(nodes: readonly string[], vnodes: number): Point[] {
   // TODO(session 3): The ring has vnodes points for each node, clockwise, which means from the lowest hash to
   // the highest.
-  // Helpers: hash32(text). Return a list of Point, with the fields hash and node.
+  // Helpers: hash32(<text>). Return a list of Point, with the fields hash and node.
   throw new Error('not implemented: build-ring');
 }
 

@@ -58,7 +58,7 @@ export class Election {
   observeTerm(term: number): void {
     // TODO(session 4): A node that hears of a later term ends up as a follower in that term, with neither a
     // vote nor a known leader. Any other term changes nothing.
-    // Helpers: this.#state.term, this.#state.enterTerm(term, votedFor), and this.becomeFollower(leader).
+    // Helpers: this.#state.term, this.#state.enterTerm(term, <votedFor>), and this.becomeFollower(<leader>).
     if (term > this.#state.term) throw new Error('not implemented: step-down');
   }
 

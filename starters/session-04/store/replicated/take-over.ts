@@ -26,6 +26,6 @@ export async function takeOver(log: ReplicationLog, currentTerm: number, part: L
   // - The entries are refused unless both logs agree on the entry right before them.
   // - A refusal changes nothing.
   // - Accepted entries survive a power failure.
-  // Helpers: log.termAt(index), log.merge(entries), and await log.sync().
+  // Helpers: log.termAt(<index>), log.merge(<entries>), and await log.sync().
   throw new Error('not implemented: take-over');
 }

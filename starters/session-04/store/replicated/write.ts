@@ -32,7 +32,7 @@ export async function write(
   // - isSafe has returned true for its entry.
   // If isSafe returns false, the client gets the error from mayBeLost.
   // Helpers: leadership.append(key, change), which makes the ReplicationLogEntry to return, await
-  // leadership.store(entry), leadership.sendToFollowers(), await isSafe(index), and mayBeLost(key).
+  // leadership.store(<entry>), leadership.sendToFollowers(), await isSafe(<index>), and mayBeLost(key).
   throw new Error('not implemented: write');
 }
 

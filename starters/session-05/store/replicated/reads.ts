@@ -51,8 +51,8 @@ export class Reads {
     // TODO(session 5): The client has seen the log up to the index token, and must never get anything older.
     // - This node serves the read if it has applied that much within this.#settings.sessionWaitMs.
     // - Otherwise, it returns undefined, which leaves the read to the leader.
-    // Helpers: await this.#keyValues.applied.reaches(index, timeoutMs) says whether an index came in time,
-    // and this.#keyValues.get(key) has the Held to return.
+    // Helpers: await this.#keyValues.applied.reaches(<index>, <timeoutMs>) says whether an index came in
+    // time, and this.#keyValues.get(key) has the Held to return.
     throw new Error('not implemented: weak-reads');
   }
 

@@ -68,8 +68,8 @@ class Coordinator:
         replies = await self._ask_owners(key)
         # TODO(session 3): A read returns something only if enough owners have responded for
         # self._settings.mode.
-        # Helpers: can_serve(reachable, owners, mode), and the error _no_quorum(key, replies). replies has the
-        # lists reachable and owners. The last line returns the best Entry.
+        # Helpers: can_serve(<reachable>, <owners>, self._settings.mode), and the error _no_quorum(key,
+        # replies). replies has the lists reachable and owners. The last line returns the best Entry.
         if len(replies.owners) > 1:
             raise NotImplementedError("not implemented: can-serve")
         return self._best(replies.entries)
@@ -89,9 +89,10 @@ class Coordinator:
         # - If too few owners responded in replies, none of them gets the write.
         # - The error _no_quorum promises the client that nothing happened.
         # - The error _unconfirmed says that the write may have happened.
-        # Helpers: can_serve(reachable, owners, mode), self._next_entry(key, change, replies), which makes the
-        # Entry to return, and await self._tell_owners(entry, replies), which returns how many confirmed. The
-        # errors are _no_quorum(key, replies) and _unconfirmed(key, confirmed, replies.owners).
+        # Helpers: can_serve(<reachable>, <owners>, self._settings.mode), self._next_entry(key, change,
+        # replies), which makes the Entry to return, and await self._tell_owners(entry, replies), which
+        # returns how many confirmed. The errors are _no_quorum(key, replies) and _unconfirmed(key,
+        # <confirmed>, replies.owners).
         if len(replies.owners) > 1:
             raise NotImplementedError("not implemented: can-serve")
         entry = self._next_entry(key, change, replies)

@@ -38,7 +38,7 @@ def build_ring(nodes: Sequence[str], vnodes: int) -> list[Point]:
     """
     # TODO(session 3): The ring has vnodes points for each node, clockwise, which means from the lowest hash
     # to the highest.
-    # Helpers: hash32(text). Return a list of Point, with the fields hash and node.
+    # Helpers: hash32(<text>). Return a list of Point, with the fields hash and node.
     raise NotImplementedError("not implemented: build-ring")
 
 

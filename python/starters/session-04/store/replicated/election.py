@@ -58,8 +58,8 @@ class Election:
         """
         # TODO(session 4): A node that hears of a later term ends up as a follower in that term, with neither
         # a vote nor a known leader. Any other term changes nothing.
-        # Helpers: self._state.term, self._state.enter_term(term, voted_for), and
-        # self.become_follower(leader).
+        # Helpers: self._state.term, self._state.enter_term(term, <voted_for>), and
+        # self.become_follower(<leader>).
         if term > self._state.term:
             raise NotImplementedError("not implemented: step-down")
 

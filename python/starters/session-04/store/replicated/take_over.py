@@ -34,5 +34,5 @@ async def take_over(log: ReplicationLog, current_term: int, part: LogPart) -> bo
     # - The entries are refused unless both logs agree on the entry right before them.
     # - A refusal changes nothing.
     # - Accepted entries survive a power failure.
-    # Helpers: log.term_at(index), log.merge(entries), and await log.sync().
+    # Helpers: log.term_at(<index>), log.merge(<entries>), and await log.sync().
     raise NotImplementedError("not implemented: take-over")

@@ -39,7 +39,8 @@ async def write(
     # - is_safe has returned True for its entry.
     # If is_safe returns False, the client gets the error from _may_be_lost.
     # Helpers: leadership.append(key, change), which makes the ReplicationLogEntry to return, await
-    # leadership.store(entry), leadership.send_to_followers(), await is_safe(index), and _may_be_lost(key).
+    # leadership.store(<entry>), leadership.send_to_followers(), await is_safe(<index>), and
+    # _may_be_lost(key).
     raise NotImplementedError("not implemented: write")
 
 

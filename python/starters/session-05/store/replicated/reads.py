@@ -58,7 +58,7 @@ class Reads:
         # older.
         # - This node serves the read if it has applied that much within self._settings.session_wait_ms.
         # - Otherwise, it returns None, which leaves the read to the leader.
-        # Helpers: await self._key_values.applied.reaches(index, timeout_ms) says whether an index came in
+        # Helpers: await self._key_values.applied.reaches(<index>, <timeout_ms>) says whether an index came in
         # time, and self._key_values.get(key) has the Held to return.
         raise NotImplementedError("not implemented: weak-reads")
 
