@@ -38,7 +38,7 @@ import { REFUSE, WRONG_FIXES } from './on-call/wrong-fixes.ts';
 import { shareOf } from './shard.ts';
 
 /** A copy of their timeline must not even reproduce them. */
-const TAKE_AN_INFERENCE = ['session-4', 'session-9'];
+const TAKE_AN_INFERENCE = ['session-4', 'session-9', 'session-10'];
 
 const { values, positionals } = parseArgs({
   options: { lang: { type: 'string', default: 'ts,py' }, every: { type: 'string', default: '1' } },

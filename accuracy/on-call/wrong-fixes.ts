@@ -1,4 +1,4 @@
-/** Fixes that leave an incident's bug in place. For most, that's a setting, a limit, and a special case. */
+/** Fixes that leave an incident's bug in place. For most, that's a setting, a narrower time window, and a special case. */
 import type { Edits } from '../../src/course/incidents/incident.ts';
 
 /** Nodes that are healthy, but refuse all other HTTP requests. No client can see a wrong value then. */
@@ -19,9 +19,17 @@ export const REFUSE: Edits = {
   ],
 };
 
+function ifAllHeardWithin(ms: number): Edits {
+  const stricter = `if (this.#links.every((link) => performance.now() - link.heardAt < ${ms}))`;
+  return { typescript: [['store/replicated/leadership.ts', 'if (this.#hearsMajority())', stricter]] };
+}
+
 /** By incident, and then by what the fix does. Each is an edit of last night's code. */
 export const WRONG_FIXES: Record<string, Record<string, Edits>> = {
   'session-1': {
+    'changes the id only once a minute': {
+      typescript: [['messaging/node.ts', 'Date.now()}`', 'Math.floor(Date.now() / 60_000)}`']],
+    },
     'retries later': { settings: { BACKOFF_BASE_MS: '1000' } },
     'changes the id only every two seconds': {
       typescript: [['messaging/node.ts', 'Date.now()}`', 'Math.floor(Date.now() / 2000)}`']],
@@ -33,6 +41,15 @@ export const WRONG_FIXES: Record<string, Record<string, Edits>> = {
     },
   },
   'session-2': {
+    'gives up on a job only during its first hour': {
+      typescript: [
+        [
+          'workqueue/broker.ts',
+          '      makePending(entry, now);',
+          '      if (entry.task.retries > 1 && now - entry.task.createdAt < 3_600_000) bury(entry);\n      else makePending(entry, now);',
+        ],
+      ],
+    },
     'retries much later': { settings: { BACKOFF_BASE_MS: '5000' } },
     'gives up only on long jobs': {
       typescript: [
@@ -80,6 +97,8 @@ export const WRONG_FIXES: Record<string, Record<string, Edits>> = {
     },
   },
   'session-4': {
+    'confirms only if all followers have responded within 200 ms': ifAllHeardWithin(200),
+    'confirms only if all followers have responded within 30 ms': ifAllHeardWithin(30),
     'notices a lost majority later': { settings: { HEARTBEAT_MS: '480' } },
     'confirms only if more than five writes are waiting': {
       typescript: [
@@ -101,6 +120,15 @@ export const WRONG_FIXES: Record<string, Record<string, Edits>> = {
     },
   },
   'session-5': {
+    'gives replication a head start of 500 ms': {
+      typescript: [
+        [
+          'shared/http-server.ts',
+          '    const { params } = match;',
+          "if (path === '/profile') await new Promise((resolve) => setTimeout(resolve, 500));\nconst { params } = match;",
+        ],
+      ],
+    },
     'asks a majority': {
       typescript: [['store/replicated/levels.ts', "['profile', 'eventual']", "['profile', 'quorum']"]],
     },
@@ -124,6 +152,15 @@ export const WRONG_FIXES: Record<string, Record<string, Edits>> = {
     },
   },
   'session-6': {
+    'counts traffic only after less than 100 ms of silence': {
+      typescript: [
+        [
+          'chat/connection.ts',
+          '(broadcast.text);\n    this.heard();',
+          '(broadcast.text);\n    if (this.silentMs() < 100) this.heard();',
+        ],
+      ],
+    },
     'times out sooner': { settings: { PRESENCE_TIMEOUT_MS: '1100' } },
     'counts traffic only after less than a second of silence': {
       typescript: [
@@ -190,6 +227,21 @@ export const WRONG_FIXES: Record<string, Record<string, Edits>> = {
     },
   },
   'session-9': {
+    'writes a small batch 10 ms later': {
+      typescript: [
+        [
+          'consensus/storage.ts',
+          'const added = log.length - same < 50 ? [] : log.slice(same);',
+          `const [node, isDue] = arguments;
+    const added = isDue ? log.slice(same) : [];
+    const flush = () => {
+      this.save(node, true);
+      void this.sync();
+    };
+    if (!isDue) setTimeout(flush, 10);`,
+        ],
+      ],
+    },
     'sends one entry at a time': { settings: { MAX_ENTRIES_PER_APPEND: '1' } },
     'writes batches of two': { typescript: [['consensus/storage.ts', '< 50', '< 2']] },
     'writes only orders at once': {
@@ -203,6 +255,20 @@ export const WRONG_FIXES: Record<string, Record<string, Edits>> = {
     },
   },
   'session-10': {
+    'recognizes a retry from another leader only for an hour': {
+      typescript: [
+        [
+          'consensus/state-machine.ts',
+          'const { clientId, requestId } = command;',
+          `const { requestId } = command;
+    const bareId = command.clientId?.replace(/@node\\d$/, '');
+    this.seenAt ??= new Map();
+    const isRecent = Date.now() - (this.seenAt.get(bareId) ?? Date.now()) < 3_600_000;
+    this.seenAt.set(bareId, Date.now());
+    const clientId = isRecent ? bareId : command.clientId;`,
+        ],
+      ],
+    },
     'waits longer for a commit': { settings: { REQUEST_TIMEOUT_MS: '10000' } },
     'cuts the id at its first @': {
       typescript: [
@@ -233,6 +299,15 @@ export const WRONG_FIXES: Record<string, Record<string, Edits>> = {
     },
   },
   finale: {
+    'sends clients away 20 ms after it has stepped down': {
+      typescript: [
+        [
+          'consensus/shell.ts',
+          '      for (const { arrival, effects } of steps)',
+          "      if (this.node.state !== 'leader') setTimeout(() => this.node.state === 'leader' || this.#clients.abandon(), 20);\n      for (const { arrival, effects } of steps)",
+        ],
+      ],
+    },
     'times out before an election ends': { settings: { REQUEST_TIMEOUT_MS: '100' } },
     'compares only with the next term': {
       typescript: [

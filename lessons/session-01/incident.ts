@@ -82,6 +82,16 @@ replies with the total that it has charged. \`GET /inbox\` lists what a node has
     {
       scenario: [
         'cut node2 node1',
+        'call node1 POST /send to=node2 type=add data.n:=12 deadlineMs:=86400000 &',
+        'heal',
+        'wait 5s',
+        'call node2 GET /inbox',
+      ],
+      bulk: { afterLine: 2, summary: '23 hours pass', steps: [], skipMs: 23 * 3_600_000 },
+    },
+    {
+      scenario: [
+        'cut node2 node1',
         'call node1 POST /send to=node2 type=add data.n:=45 &',
         'wait 2500ms',
         'heal',

@@ -100,6 +100,18 @@ keeps extending its lease while it works. With \`data.op=sleep\`, a job takes \`
   variations: [
     {
       scenario: [
+        'call broker POST /task id=backup data.op=sleep data.ms:=9000',
+        'kill worker1',
+        'restart worker1',
+        'wait 1s',
+        'kill worker1',
+        'wait 3s',
+        'call broker GET /task/backup',
+      ],
+      bulk: { afterLine: 2, summary: 'a month passes', steps: [], skipMs: 31 * 24 * 3_600_000 },
+    },
+    {
+      scenario: [
         'call broker POST /task id=resize data.op=sleep data.ms:=2000',
         'kill worker1',
         'wait 5s',

@@ -72,6 +72,33 @@ The shop says thank you only after a \`PUT\` has returned 200. No disk has faile
     'call leader GET /order',
   ],
   variations: [
+    // Responses are still arriving when the leader is replaced.
+    {
+      scenario: [
+        'delay 200ms node1',
+        'wait 1s',
+        'call node1 PUT /parcel value=paid &',
+        'timeout node2',
+        'wait 2s',
+        'heal',
+        'wait 1s',
+        'call node2 GET /parcel',
+      ],
+    },
+    // Both followers respond to a heartbeat just before that.
+    {
+      scenario: [
+        '0 call node1 GET /room',
+        '5 cut node1 node2',
+        '5 cut node1 node3',
+        '5 call node1 PUT /room value=booked',
+        '10 timeout node2',
+        'wait 1s',
+        'heal',
+        'wait 1s',
+        'call leader GET /room',
+      ],
+    },
     {
       scenario: [
         'isolate node1',

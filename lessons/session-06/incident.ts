@@ -80,6 +80,16 @@ after 3 s of silence. Support has shut a laptop to try it, and its user went off
   impactIsDelay: true,
   scenario: ['pause alice', 'wait 1500ms', 'say bob hello', 'wait 2s', 'say bob anyone?', 'wait 2s'],
   variations: [
+    // The room is never quiet for long, even before Alice is gone.
+    {
+      scenario: [...Array.from({ length: 25 }, (_, n) => `${50 * n} say bob ${n + 1}`), '1250 pause alice'],
+      bulk: {
+        afterLine: 26,
+        summary: 'Bob says 120 more things',
+        skipMs: 0,
+        steps: Array.from({ length: 120 }, (_, n) => `say bob ${n + 26}`),
+      },
+    },
     {
       scenario: [
         'pause alice',

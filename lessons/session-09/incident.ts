@@ -84,6 +84,15 @@ writes the timeline runs in the same rack as the nodes.`,
     'call leader GET /log',
   ],
   variations: [
+    // Whenever the power fails, some command has only just been confirmed.
+    {
+      scenario: [
+        ...Array.from({ length: 20 }, (_, n) => `${n} call node1 POST /command key=bid-${n} value=placed`),
+        '20 power-cut',
+        'wait for leader',
+        'call leader GET /log',
+      ],
+    },
     {
       scenario: [
         'call node1 POST /command key=gift value=sent',

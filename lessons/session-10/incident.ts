@@ -103,6 +103,15 @@ A \`POST\` appends an item to the bill, and returns the whole bill.`,
   variations: [
     {
       scenario: [
+        'call node1 POST /kv/rent append=may X-Client-Id:cy X-Request-Id:5',
+        'kill node1',
+        'wait for leader',
+        'call leader POST /kv/rent append=may X-Client-Id:cy X-Request-Id:5',
+      ],
+      bulk: { afterLine: 2, summary: 'a month passes', steps: [], skipMs: 31 * 24 * 3_600_000 },
+    },
+    {
+      scenario: [
         'call node1 PUT /kv/plan value=gold X-Client-Id:shop-7 X-Request-Id:41',
         'isolate node1',
         'wait for leader',
@@ -140,15 +149,15 @@ A \`POST\` appends an item to the bill, and returns the whole bill.`,
       'call follower POST /kv/bill append=chair. X-Client-Id:ann X-Request-Id:2',
       'wait 500ms',
     ],
-    // It comes after an election.
+    // It comes after an election, whose cause leaves no trace in the timeline.
     [
       'restart follower',
       'wait 1s',
       'lose-reply leader client',
       'call node1 POST /kv/bill append=lamp. X-Client-Id:ann X-Request-Id:3',
-      'pause node1',
+      'wait 500ms',
+      'timeout follower',
       'wait for leader',
-      'resume node1',
       'wait 500ms',
       'call node1 POST /kv/bill append=lamp. X-Client-Id:ann X-Request-Id:3',
       'wait 500ms',
