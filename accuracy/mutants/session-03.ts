@@ -610,6 +610,12 @@ export const typescript: Mutant[] = [
 
 export const python: Mutant[] = [
   {
+    id: 'walk-gives-up-early',
+    mistake: 'looks at only four points for each replica',
+    file: 'store/partitioned/ring.py',
+    replace: [['*ring[:start]]:', '*ring[:start]][: 4 * replicas]:']],
+  },
+  {
     id: 'ring-not-sorted',
     mistake: 'leaves the points in the order in which it created them',
     file: 'store/partitioned/ring.py',

@@ -2,6 +2,19 @@ import type { Variant } from '../alteration.ts';
 
 export const typescript: Variant[] = [
   {
+    id: 'entries-list-their-workers',
+    style: 'keeps a list of workers in each entry, which starts over after a restart',
+    file: 'workqueue/broker.ts',
+    replace: [
+      ['leases: 0 }', 'leases: 0, workers: [] }'],
+      ['    const lease = grantLease(', '    entry.workers.push(worker);\n    const lease = grantLease('],
+    ],
+    elsewhere: {
+      'workqueue/lease.ts': [['interface Entry {', 'interface Entry {\n  workers: string[];']],
+      'workqueue/journal.ts': [['{ ...record }', '{ ...record, workers: [] }']],
+    },
+  },
+  {
     id: 'a-timer-for-each-lease',
     style: 'ends each lease with a timer of its own',
     file: 'workqueue/broker.ts',

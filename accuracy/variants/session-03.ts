@@ -2,6 +2,19 @@ import type { Variant } from '../alteration.ts';
 
 export const typescript: Variant[] = [
   {
+    id: 'points-know-their-position',
+    style: "stores each point's position in it, and begins the walk there",
+    file: 'store/partitioned/ring.ts',
+    replace: [
+      ['interface Point {', 'interface Point {\n  position?: number;'],
+      ['a.hash - b.hash);', 'a.hash - b.hash).map((point, position) => ({ ...point, position }));'],
+      [
+        'ring.findIndex((point) => point.hash >= place)',
+        'ring.find((point) => point.hash >= place)?.position ?? -1',
+      ],
+    ],
+  },
+  {
     id: 'majority-by-floor',
     style: 'calculates a majority as half, rounded down, plus one',
     file: 'store/partitioned/coordinator.ts',

@@ -5,6 +5,21 @@ const API = 'consensus/kv-api.ts';
 const READS = 'consensus/reads.ts';
 
 export const typescript: Variant[] = [
+  {
+    id: 'reads-remember-their-term',
+    style: 'stores the term in each waiting read, and refuses a read from another term',
+    file: 'consensus/reads.ts',
+    replace: [
+      ['round: node.round }', 'round: node.round, term: node.currentTerm }'],
+      [
+        "if (node.state !== 'leader') effects",
+        "if (node.state !== 'leader' || read.term !== node.currentTerm) effects",
+      ],
+    ],
+    elsewhere: {
+      'consensus/state.ts': [['interface PendingRead {', 'interface PendingRead {\n  term: number;']],
+    },
+  },
   preVoteAsAFlag,
   staysWithItsLeader,
   {
@@ -210,6 +225,19 @@ export const typescript: Variant[] = [
 ];
 
 export const python: Variant[] = [
+  {
+    id: 'reads-remember-their-term',
+    style: 'stores the term in each waiting read, and refuses a read from another term',
+    file: 'consensus/reads.py',
+    replace: [
+      ['PendingRead(id, ', 'PendingRead(node.current_term, id, '],
+      [
+        '        if node.state != "leader":',
+        '        if node.state != "leader" or read.term != node.current_term:',
+      ],
+    ],
+    elsewhere: { 'consensus/state.py': [['class PendingRead:', 'class PendingRead:\n    term: int']] },
+  },
   preVoteInPython,
   {
     id: 'reads-wait-for-the-heartbeat',

@@ -256,6 +256,9 @@ class Performance:
         def call(*args: Any, **named: Any) -> Any:
             all_args = [*args, *named.values()]
             shown = self._values.plain(all_args)
+            if self._watched:
+                # A dict is on its way to the disk or the network, so its fields say nothing about records.
+                self._types.note([arg for arg in all_args if type(arg) is not dict], name)
             recorded = {"name": name, "serial": serial, "at": self._now, "args": shown, "begun": self._begun}
             self._note("fake", len(self.outcome["fakes"]))
             self.outcome["fakes"].append(recorded)

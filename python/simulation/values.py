@@ -19,7 +19,7 @@ import re
 import sys
 import types
 import typing
-from collections import deque
+from collections import defaultdict, deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from typing import Any
@@ -150,6 +150,8 @@ class Values:
         fields = {in_python(key): self.make(item) for key, item in value.items() if key[0] != "$"}
         for name, path in value.get("$enums", {}).items():
             fields[name] = _creator(path)(fields[name])
+        if "$like" in value:
+            fields = self._sample_at(value["$like"]) | fields
         if "$base" in value:
             made = _with_fields(self.make(value["$base"]), fields)
         else:
@@ -157,6 +159,28 @@ class Values:
         if self._read is not None and _is_learners(made.__class__):
             _watch(type(made), self._read)
         return made
+
+    def _make_sample(self, value: dict[str, Any]) -> Any:
+        read_before = len(self._read or ())
+        args = self.make(value["args"])
+        try:
+            return {"returned": _creator(value["name"])(*args), "args": args}
+        except Exception:
+            # That function's own check reports this.
+            return {}
+        finally:
+            if self._read:
+                del self._read[read_before:]
+
+    def _sample_at(self, path: list[Any]) -> dict[str, Any]:
+        found: Any = self.given
+        try:
+            for key in path:
+                is_item = isinstance(key, int) or isinstance(found, Mapping)
+                found = found[key] if is_item else getattr(found, in_python(key))
+        except (LookupError, AttributeError, TypeError):
+            return {}
+        return dict(_fields_of(found) or ())
 
     def _make_new(self, value: dict[str, Any]) -> Any:
         return self._create(value["class"], self.make(value["args"]), {})
@@ -231,34 +255,46 @@ class Types:
     """What JSON doesn't say about values. See `PythonTypes` in src/verify/functions/test-case.ts."""
 
     def __init__(self) -> None:
-        self._dicts: set[tuple[str, ...]] = set()
+        self._classes: defaultdict[str, set[str]] = defaultdict(set)
         self._collections: dict[str, str] = {}
 
     def note(self, value: Any, holder: str = "", around: tuple[int, ...] = ()) -> None:
-        """Notes the collections in a value. `holder` names its field, or the function that returned it."""
+        """Notes the types in a value. `holder` names its field, or the function that returned it."""
         if address_of(value) in around:
             return
         kind: Any = type(value)
         inner: list[tuple[str, Any]] = []
         if kind is not dict and (fields := _fields_of(value)) is not None:
             inner = [(in_test_case(name), item) for name, item in fields]
+            self._classes[holder.removesuffix("[]")].add(kind.__name__)
         elif isinstance(value, dict):
             inner = [(str(key), item) for key, item in value.items()]
-            self._dicts.add(tuple(key for key, _ in inner))
         elif isinstance(value, (list, tuple)):
-            inner = [("", item) for item in value]
+            inner = [(f"{holder}[]", item) for item in value]
         if holder and kind in (dict, set, tuple):
             self._collections[holder] = kind.__name__
         for name, item in inner:
             self.note(item, name, (*around, address_of(value)))
 
     def describe(self) -> dict[str, Any]:
-        """What has been noted, and the learner's classes of records."""
-        records = [("dict", list(keys)) for keys in sorted(self._dicts)]
-        for kind in _learners_classes():
-            if (names := _declared_fields(kind)) is not None:
-                records.append((kind.__name__, [in_test_case(name) for name in names]))
-        return {"records": records, "collections": self._collections}
+        """What has been noted, and what the learner's type hints say."""
+        declared = {kind.__name__: _declared_fields(kind) for kind in _learners_classes()}
+        fields = {name: list(map(in_test_case, names)) for name, names in declared.items() if names}
+        for holder, hint in _type_hints():
+            self._classes[in_test_case(holder)].update(re.findall(r"\w+", str(hint)))
+        classes = {holder: sorted(names & fields.keys()) for holder, names in self._classes.items()}
+        return {"fields": fields, "classes": classes, "collections": self._collections}
+
+
+def _type_hints() -> Iterator[tuple[str, object]]:
+    """The names of the learner's fields and functions, each with the type that it holds or returns."""
+    modules = [each for each in list(sys.modules.values()) if _is_in_folder(each, os.getcwd())]
+    for owner in [*modules, *_learners_classes()]:
+        for name, member in list(vars(owner).items()):
+            if inspect.isfunction(member):
+                yield name, inspect.signature(member, **_AS_TEXT).return_annotation
+        if dataclasses.is_dataclass(owner):
+            yield from ((field.name, field.type) for field in dataclasses.fields(owner))
 
 
 def read_floats(fields: dict[str, Any]) -> Any:

@@ -1,5 +1,6 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { expect } from 'vitest';
 import { writeSolution } from '../../src/course/derive/write-solution.ts';
 import type { Language } from '../../src/course/lessons/languages.ts';
 import { loadLesson } from '../../src/course/lessons/sessions.ts';
@@ -8,10 +9,12 @@ import { GUIDED } from '../../src/course/workspace/track.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import type { Target } from '../../src/verify/engine.ts';
 import type { FunctionCheck } from '../../src/verify/functions/function-check.ts';
+import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
 import type { Code } from '../../src/verify/pool/code.ts';
 import type { Setup } from '../../src/verify/pool/jobs.ts';
 import { prepare } from '../../src/verify/pool/prepare.ts';
 import type { Workers } from '../../src/verify/pool/workers.ts';
+import { evidenceOf, outcomeWords } from '../../src/verify/report/wording.ts';
 import type { VerifyResult } from '../../src/verify/result.ts';
 import { verifySimulated } from '../../src/verify/virtual/virtual-phase.ts';
 import { temporaryFolder } from './temporary-folder.ts';
@@ -69,4 +72,15 @@ export async function writtenSolution(
     code,
     composeFile: composeFile(packagePath(), lesson),
   };
+}
+
+/** @returns what dsc says about each function that doesn't pass */
+export async function complaintsAbout(code: Code, workers: Workers): Promise<string[][]> {
+  const functions = await loadFunctions(code.lesson.number, code.languages[0]!);
+  const { signal } = new AbortController();
+  const run = { track: GUIDED, checks: [], inputs: 20, seed: 1, all: true, onEvent() {}, signal, workers };
+  const { results } = await verifySimulated({ ...code, ...run, functions });
+  expect(results).toHaveLength(functions.length);
+  const others = results.filter(({ outcome }) => outcome.kind !== 'kept');
+  return others.map(({ id, outcome }) => [id, ...outcomeWords(outcome), ...evidenceOf(outcome)]);
 }

@@ -8,7 +8,9 @@ import {
   type Facts,
   fake,
   given,
+  like,
   method,
+  sample,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { LONGEST_WAIT_MS, MONTH_MS } from '../../shared/inputs.ts';
@@ -61,7 +63,9 @@ export function remembered(
 
 function withClasses({ task, ...entry }: any): unknown {
   const $enums = { status: 'workqueue/task#TaskStatus' };
-  return data('workqueue/lease#Entry', { task: data('workqueue/task#Task', { ...task, $enums }), ...entry });
+  const replayed = ['replayed', 'returned', task.id] as const;
+  const ownTask = like([...replayed, 'task'], data('workqueue/task#Task', { ...task, $enums }));
+  return like(replayed, data('workqueue/lease#Entry', { task: ownTask, ...entry }));
 }
 
 /** A call of one of the broker's methods. @param at when it begins, ms */
@@ -76,7 +80,9 @@ export function brokerWith(
   sync: Answer[],
 ): Record<string, unknown> {
   const { leaseMs, maxRetries, stepMs } = settings;
+  const records = entries.map(([, entry]) => entry);
   return {
+    replayed: sample('workqueue/journal#replay', records, NOW),
     storage: storage(...sync),
     journal: create('workqueue/journal#Journal', given('storage')),
     tasks: create(

@@ -64,7 +64,7 @@ const rules: Rules = {
   },
 };
 
-const TASK_FIELDS = 'id payload retries status createdAt availableAt worker result error'.split(' ');
+export const TASK_FIELDS = 'id payload retries status createdAt availableAt worker result error'.split(' ');
 
 /**
  * Hides what the contract leaves open: additional fields, whether a task keeps an earlier error when it's completed,
@@ -107,10 +107,10 @@ function view(outcome: CallResults, testCase: TestCase): { calls: any[]; [record
   const records = outcome.fakes
     .filter(({ name, at }) => name === 'append' && at < fullAt)
     .map(({ args }) => args[0]);
-  const last = records.map(({ task, ...rest }) => [
+  const last = records.map(({ task, leases, completedBy }) => [
     `the journal's last record of "${task.id}"`,
     // A result of null isn't the same as no result.
-    { task: determined(task, syncMs), ...rest, 'whether it has a result': 'result' in task },
+    { task: determined(task, syncMs), leases, completedBy, 'whether it has a result': 'result' in task },
   ]);
   return { calls: results, ...Object.fromEntries(last) };
 }

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { type FunctionDescription, resultsOf } from '../../../src/verify/authoring.ts';
-import { int } from '../../shared/inputs.ts';
+import { int, withOnly } from '../../shared/inputs.ts';
+import { TASK_FIELDS } from './broker.ts';
 import { NOW } from './broker-test-cases.ts';
 
 /** A task's leases only get more, and once it's completed or set aside, it stays that way. */
@@ -41,6 +42,16 @@ const records = fc.array(
   { maxLength: 8 },
 );
 
+/** Leaves out the fields that a learner has added to the entries, or to their tasks. */
+function withOurFields(result: any): unknown {
+  if (!result.returned) return result;
+  const entries = Object.entries<any>(result.returned).map(([id, { task, leases, lease, completedBy }]) => [
+    id,
+    { task: withOnly(task, TASK_FIELDS), leases, lease, completedBy },
+  ]);
+  return { returned: Object.fromEntries(entries) };
+}
+
 export const replay: FunctionDescription = {
   id: 'replay',
   file: 'workqueue/journal',
@@ -56,7 +67,7 @@ export const replay: FunctionDescription = {
     return path.at(-1) === 'status' || path.at(-1) === 'availableAt' ? '#after-a-restart' : undefined;
   },
   view: (outcome) => ({
-    calls: resultsOf(outcome),
+    calls: resultsOf(outcome).map(withOurFields),
     'the order of the tasks': Object.keys(outcome.calls[0]!.returned ?? {}),
   }),
 };

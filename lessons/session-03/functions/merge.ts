@@ -1,5 +1,6 @@
 import { type FunctionDescription, resultsOf } from '../../../src/verify/authoring.ts';
 import { mostly } from '../../shared/inputs.ts';
+import { RING_RECORDS } from '../../shared/records.ts';
 import { entries, MERGE } from './inputs.ts';
 
 /** Two copies of one write. One of them has taken over the version of a write that lost to it. */
@@ -11,6 +12,7 @@ export const merge: FunctionDescription = {
   file: MERGE,
   promise: '`merge` keeps the later write, and all nodes keep the same one',
   chapter: 'data-store/05-cap-theorem.md#last-write-wins',
+  records: RING_RECORDS,
   testCases: mostly(entries, copies).map((args) => ({ calls: [{ of: MERGE, name: 'merge', args }] })),
   hintFor: (seen, expected, { calls }) => {
     const [a, b] = calls[0]!.args as any[];

@@ -1,4 +1,5 @@
 import type { FunctionDescription } from '../../../src/verify/authoring.ts';
+import { RING_RECORDS } from '../../shared/records.ts';
 import { entries, MERGE } from './inputs.ts';
 
 export const newer: FunctionDescription = {
@@ -6,5 +7,6 @@ export const newer: FunctionDescription = {
   file: MERGE,
   promise: '`newer` keeps the higher version',
   chapter: 'data-store/05-cap-theorem.md#copies',
+  records: RING_RECORDS,
   testCases: entries.map((args) => ({ calls: [{ of: MERGE, name: 'newer', args }] })),
 };

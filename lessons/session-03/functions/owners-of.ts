@@ -1,16 +1,47 @@
 import * as fc from 'fast-check';
-import { data, type FunctionDescription, resultsOf } from '../../../src/verify/authoring.ts';
+import {
+  data,
+  type FunctionDescription,
+  like,
+  resultsOf,
+  sample,
+  type TestCase,
+} from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
 import { hash32, node, nodes, RING } from './inputs.ts';
 
-const ring = fc.tuple(nodes, int(1, 6)).map(([nodes, vnodes]) => {
+/** How many points each node has by default. */
+const DEFAULT_VNODES = 64;
+
+function ringOf(nodes: readonly string[], vnodes: number) {
   const points = nodes.flatMap((node) =>
     Array.from({ length: vnodes }, (_, index) =>
       data(`${RING}#Point`, { hash: hash32(`${node}#${index}`), node }),
     ),
   );
   return points.sort((a, b) => a.hash - b.hash);
-});
+}
+
+function lookUp(nodes: readonly string[], vnodes: number, key: string, replicas: number): TestCase {
+  const ring = ringOf(nodes, vnodes).map((point, index) => like(['built', 'returned', index], point));
+  return {
+    given: { built: sample(`${RING}#buildRing`, nodes, vnodes) },
+    calls: [{ of: RING, name: 'ownersOf', args: [ring, key, replicas] }],
+  };
+}
+
+/** On the default ring, the key from which it takes the most points to meet every node. */
+function longestWalk(nodes: readonly string[]): TestCase {
+  const ring = ringOf(nodes, DEFAULT_VNODES);
+  const lengthFrom = (key: string) => {
+    const place = hash32(key);
+    const clockwise = [...ring.filter(({ hash }) => hash >= place), ...ring];
+    return Math.max(...nodes.map((name) => clockwise.findIndex((point) => point.node === name)));
+  };
+  const keys = nodes.flatMap((name) => Array.from({ length: DEFAULT_VNODES }, (_, n) => `${name}#${n}`));
+  const lengths = keys.map(lengthFrom);
+  return lookUp(nodes, DEFAULT_VNODES, keys[lengths.indexOf(Math.max(...lengths))]!, nodes.length);
+}
 
 /**
  * Some keys are exactly on a point of the ring, some are after the last point, and some aren't ASCII. An ë can
@@ -29,9 +60,8 @@ export const ownersOf: FunctionDescription = {
   file: RING,
   promise: '`ownersOf` finds the next different nodes, clockwise',
   chapter: 'data-store/04-data-partitioning.md#the-ring',
-  testCases: fc
-    .tuple(ring, key, int(1, 4))
-    .map((args) => ({ calls: [{ of: RING, name: 'ownersOf', args }] })),
+  testCases: fc.tuple(nodes, int(1, 6), key, int(1, 4)).map((args) => lookUp(...args)),
+  largest: longestWalk(['node1', 'node2', 'node3']),
   rules: {
     'leaves the ring as it is': ({ calls: [ended] }, { calls }) => {
       const before = (calls[0]!.args[0] as unknown[]).length;

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import { data, type FunctionDescription, resultsOf } from '../../../src/verify/authoring.ts';
+import { RING_RECORDS } from '../../shared/records.ts';
 import { DISK_MS, isBefore } from '../../store/scenes.ts';
 import { changeRing, coordinating, coordinator } from './coordinator.ts';
 import { ENTRY } from './inputs.ts';
@@ -26,6 +27,7 @@ export const read: FunctionDescription = {
   ...coordinating,
   id: 'read',
   promise: '`read` returns the best entry it gets, once enough owners have responded',
+  records: RING_RECORDS,
   testCases: fc
     .tuple(
       coordinator,

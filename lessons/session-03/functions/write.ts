@@ -12,6 +12,7 @@ import {
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
+import { RING_RECORDS } from '../../shared/records.ts';
 import { change, isBefore } from '../../store/scenes.ts';
 import { changeRing, coordinating, coordinator, NEWCOMER, ownersIn } from './coordinator.ts';
 
@@ -135,6 +136,7 @@ export const write: FunctionDescription = {
   ...coordinating,
   id: 'write',
   promise: '`write` refuses before anything happens, or admits that it does not know',
+  records: RING_RECORDS,
   testCases: fc
     .tuple(coordinator, change, fc.option(int(0, 3), { freq: 2 }), int(0, 4))
     .map(([given, change, later, chance]) => ({

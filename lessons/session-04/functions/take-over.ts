@@ -13,6 +13,7 @@ import {
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
+import { STORE_RECORDS } from '../../shared/records.ts';
 import { DISK_MS, isBefore } from '../../store/scenes.ts';
 import { ENTRY, log, MANY } from './inputs.ts';
 import { withLog } from './objects.ts';
@@ -149,6 +150,7 @@ export const takeOver: FunctionDescription = {
   file: TAKE_OVER,
   promise: "`takeOver` accepts only entries that fit its log, and only from this term's leader",
   chapter: 'data-store/06-replication.md#catching-up',
+  records: STORE_RECORDS,
   testCases: fc
     .tuple(fc.constantFrom(1, 3, 3, 3), diskWrite, logs)
     .map(([count, write, { own, currentTerm, part }]) => copying(own, currentTerm, part, write, count)),

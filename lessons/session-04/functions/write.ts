@@ -17,6 +17,7 @@ import {
 } from '../../../src/verify/authoring.ts';
 import { count } from '../../shared/count.ts';
 import { int, mostly } from '../../shared/inputs.ts';
+import { STORE_RECORDS } from '../../shared/records.ts';
 import { change, isBefore } from '../../store/scenes.ts';
 import { ENTRY, GRACE_MS, MANY, WRITE } from './inputs.ts';
 import { leadership, withKeys } from './objects.ts';
@@ -160,6 +161,7 @@ export const write: FunctionDescription = {
   file: WRITE,
   promise: "`write` returns once the entry is on the leader's disk and safe elsewhere",
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
+  records: STORE_RECORDS,
   testCases: fc
     .record({
       changes: fc

@@ -9,8 +9,8 @@ import { type Move, membership, moves, ofMoves, possible, testCaseOf } from './m
 const announced = ({ fakes }: CallResults) =>
   fakes
     .filter(({ name }) => name === 'announce')
-    .map(({ args: [userId, roomId] }) => ({ userId, roomId }))
-    .sort((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1));
+    .map(({ args: [userId, roomId] }) => `${userId} in ${roomId}`)
+    .sort();
 
 const ANNOUNCED = 'the users that it announces';
 

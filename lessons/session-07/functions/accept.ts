@@ -11,6 +11,7 @@ import {
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { int, MONTH_MS } from '../../shared/inputs.ts';
+import { CHAT_RECORDS } from '../../shared/records.ts';
 import { message } from './messages.ts';
 
 /** The numbers of arriving messages, relative to the last one that was already released. */
@@ -75,6 +76,7 @@ export const accept: FunctionDescription = {
   file: 'chat/ordering-buffer',
   promise: '`accept` releases messages in order, each one once',
   chapter: 'real-time/10-chat-system.md#ordering-buffer',
+  records: CHAT_RECORDS,
   testCases: fc
     .tuple(
       fc.constantFrom(0, 7, 97, 254, 2 ** 31 - 3),

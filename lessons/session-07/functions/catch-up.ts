@@ -26,6 +26,7 @@ import {
 } from '../../chat/connections.ts';
 import { silenceOf, staysSilent } from '../../session-06/functions/clients.ts';
 import { int, LONGEST_WAIT_MS, mostly } from '../../shared/inputs.ts';
+import { CHAT_RECORDS } from '../../shared/records.ts';
 import { message } from './messages.ts';
 
 /** A client joins a room. The other server or the client may be so slow that it takes many seconds. */
@@ -288,6 +289,7 @@ export const catchUp: FunctionDescription = {
   file: 'chat/catch-up',
   promise: '`catchUp` sends the history first, and loses nothing that arrives meanwhile',
   chapter: 'real-time/10-chat-system.md#what-did-i-miss',
+  records: CHAT_RECORDS,
   testCases: fc
     .tuple(
       fc.constantFrom(0, 0, 255, 2 ** 31),

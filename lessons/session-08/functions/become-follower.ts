@@ -8,6 +8,7 @@ import {
   raftCall,
   raftView,
 } from '../../consensus/raft-nodes.ts';
+import { RAFT_RECORDS } from '../../shared/records.ts';
 import { file, hintForPersist, voter } from './election.ts';
 
 type Effects = typeof noEffects;
@@ -42,6 +43,7 @@ export const becomeFollower: FunctionDescription = {
   file,
   promise: '`becomeFollower` makes a follower with no leader, and in a later term, no vote',
   chapter: 'consensus/12-raft-algorithm.md#terms',
+  records: RAFT_RECORDS,
   testCases: fc
     .tuple(alsoInNewTerm(calls), fc.constantFrom(false, false, true))
     .map(([testCase, isReset]) => (isReset ? afterReset(testCase) : testCase)),

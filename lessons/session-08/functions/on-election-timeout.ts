@@ -3,6 +3,7 @@ import { type FunctionDescription, type Hint, isPreVote, type Rules } from '../.
 import { raftCall, raftCalls, raftNode, raftView } from '../../consensus/raft-nodes.ts';
 import { count } from '../../shared/count.ts';
 import { int, mostly } from '../../shared/inputs.ts';
+import { RAFT_RECORDS } from '../../shared/records.ts';
 import { file } from './election.ts';
 
 /** A node that can't reach the others starts one election after another. */
@@ -77,6 +78,7 @@ export const onElectionTimeout: FunctionDescription = {
   file,
   promise: '`onElectionTimeout` starts an election in the next term, with a vote for itself',
   chapter: 'consensus/13-raft-leader-election.md#an-election',
+  records: RAFT_RECORDS,
   testCases: mostly(
     raftNode('follower', 'candidate').map((node) => raftCall('election', 'onElectionTimeout', node)),
     fc.oneof(elections, beginner),

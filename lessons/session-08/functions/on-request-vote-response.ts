@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { type RaftNode, raftCall, raftCalls, raftNode, raftView } from '../../consensus/raft-nodes.ts';
 import { int, mostly } from '../../shared/inputs.ts';
+import { RAFT_RECORDS } from '../../shared/records.ts';
 import { anyNode, file, message } from './election.ts';
 
 /** All peers refuse, some of them more than once. */
@@ -20,6 +21,7 @@ export const onRequestVoteResponse: FunctionDescription = {
     '`onRequestVoteResponse` makes a node the leader when more than half of all nodes have voted for it',
   chapter: 'consensus/13-raft-leader-election.md#counting-votes',
   parameters: ['node', 'message'],
+  records: RAFT_RECORDS,
   testCases: mostly(
     fc
       .record({

@@ -10,6 +10,7 @@ import {
   raftView,
 } from '../../consensus/raft-nodes.ts';
 import { int, MONTH_MS, mostly } from '../../shared/inputs.ts';
+import { RAFT_RECORDS } from '../../shared/records.ts';
 import { file, hintForPersist, message, voter } from './election.ts';
 
 /** A candidate asks for a vote. Its log can be ahead of the voter's, or behind it. */
@@ -57,6 +58,7 @@ export const onRequestVote: FunctionDescription = {
   promise: '`onRequestVote` votes once per term, and only for a candidate whose log is up to date',
   chapter: 'consensus/13-raft-leader-election.md#one-vote-a-term',
   parameters: ['node', 'message'],
+  records: RAFT_RECORDS,
   testCases: alsoInNewTerm(requests),
   largest: lateRival(),
   rules: {

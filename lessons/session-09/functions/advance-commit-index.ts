@@ -1,5 +1,6 @@
 import type { FunctionDescription, HintFor, TestCase } from '../../../src/verify/authoring.ts';
 import { largeNode, type RaftNode, raftNode } from '../../consensus/raft-nodes.ts';
+import { RAFT_RECORDS } from '../../shared/records.ts';
 
 const advance = (node: RaftNode): TestCase => ({
   calls: [{ of: 'consensus/commit', name: 'advanceCommitIndex', args: [node] }],
@@ -26,6 +27,7 @@ export const advanceCommitIndex: FunctionDescription = {
   promise:
     '`advanceCommitIndex` commits what a majority has, as soon as that includes an entry from this term',
   chapter: 'consensus/14-log-replication.md#entries-of-earlier-terms',
+  records: RAFT_RECORDS,
   testCases: raftNode('leader').map(advance),
   largest: advance({ ...many, matchIndex: new Map(many.peers.map((peer) => [peer, many.log.length])) }),
   view: ({ calls: [ended] }) => ({

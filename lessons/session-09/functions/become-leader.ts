@@ -1,11 +1,13 @@
 import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { raftCall, raftNode, raftView } from '../../consensus/raft-nodes.ts';
+import { RAFT_RECORDS } from '../../shared/records.ts';
 
 export const becomeLeader: FunctionDescription = {
   id: 'becomeLeader',
   file: 'consensus/leader',
   promise: '`becomeLeader` assumes nothing about the logs of its peers',
   chapter: 'consensus/14-log-replication.md#one-log',
+  records: RAFT_RECORDS,
   testCases: raftNode('candidate').map((node) => raftCall('leader', 'becomeLeader', node)),
   view: (outcome, testCase) => {
     const { node, effects } = raftView(outcome, testCase);

@@ -17,6 +17,7 @@ import {
   termOfMessage,
 } from '../../consensus/raft-nodes.ts';
 import { int } from '../../shared/inputs.ts';
+import { RAFT_RECORDS } from '../../shared/records.ts';
 import { anyIn, file, fromAnEarlierTerm } from './replication.ts';
 
 /**
@@ -178,6 +179,7 @@ export const onAppendEntriesResponse: FunctionDescription = {
   promise: "`onAppendEntriesResponse` remembers how far each peer's log matches, and never goes back",
   chapter: 'consensus/14-log-replication.md#old-responses',
   parameters: ['node', 'sent', 'message'],
+  records: RAFT_RECORDS,
   testCases: responses,
   rules: { 'sends nothing to a peer that has everything': sendsNoEcho },
   view: viewOfResponse,

@@ -24,6 +24,7 @@ import {
 } from '../../consensus/raft-nodes.ts';
 import { hintForPersist } from '../../session-08/functions/election.ts';
 import { int, json, mostly } from '../../shared/inputs.ts';
+import { RAFT_RECORDS } from '../../shared/records.ts';
 import { anyIn, file, fromAnEarlierTerm } from './replication.ts';
 
 /**
@@ -243,6 +244,7 @@ export const onAppendEntries: FunctionDescription = {
   promise: "`onAppendEntries` makes the log match the leader's, and removes only what differs",
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
   parameters: ['node', 'message'],
+  records: RAFT_RECORDS,
   testCases: mostly(alsoInNewTerm(appendEntries), fc.oneof(sentAgain, replacing)),
   largest: allEntries,
   rules: { 'has only entries in its log': hasOnlyEntries, 'keeps the entries that match': keepsWhatMatches },

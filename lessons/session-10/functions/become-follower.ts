@@ -2,9 +2,10 @@ import type { FunctionDescription, TestCase } from '../../../src/verify/authorin
 import type { RaftNode } from '../../consensus/raft-nodes.ts';
 import { pendingRead } from '../../consensus/raft-nodes.ts';
 import { becomeFollower as before } from '../../session-08/functions/become-follower.ts';
+import { withOwnReads } from './readers.ts';
 
 /** A read that waits while its leader steps down. Either `becomeFollower` or `confirmReads` refuses it. */
-const waitingRead = pendingRead(5, 0, 0);
+const waitingRead = pendingRead(5, 0, 1);
 
 function whileReading({ calls: [call] }: TestCase): TestCase {
   const [node, ...others] = call!.args as [RaftNode];
@@ -14,7 +15,7 @@ function whileReading({ calls: [call] }: TestCase): TestCase {
 
 export const becomeFollower: FunctionDescription = {
   ...before,
-  testCases: before.testCases.map(whileReading),
+  testCases: before.testCases.map(whileReading).map(withOwnReads),
   rules: {
     'keeps the waiting reads': ({ calls: [ended] }, { calls: [call] }) => {
       const [node, effects] = [ended!.args[0], ended!.args.at(-1)];

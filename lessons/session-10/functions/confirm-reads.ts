@@ -1,13 +1,15 @@
 import type { FunctionDescription, Hint, Rules, TestCase } from '../../../src/verify/authoring.ts';
 import { data } from '../../../src/verify/authoring.ts';
 import { noEffects, type RaftNode } from '../../consensus/raft-nodes.ts';
-import { busy, busyReader, READS, reading } from './readers.ts';
+import { busy, busyReader, READS, reading, withOwnReads } from './readers.ts';
 
 const confirm = (node: RaftNode): TestCase => {
   // confirmReads is called after every step, so a node that doesn't lead may have just refused a read.
   const hasRefused = node.state !== 'leader' && node.reads.length === 0;
   const reads = hasRefused ? [data('consensus/effects#ReadAnswer', { id: 7, confirmed: false })] : [];
-  return { calls: [{ of: READS, name: 'confirmReads', args: [node, { ...noEffects, reads }] }] };
+  return withOwnReads({
+    calls: [{ of: READS, name: 'confirmReads', args: [node, { ...noEffects, reads }] }],
+  });
 };
 
 type Fate = 'confirm' | 'refuse' | 'keep';

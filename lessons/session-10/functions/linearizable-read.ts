@@ -8,7 +8,7 @@ import {
 } from '../../../src/verify/authoring.ts';
 import { type RaftNode, raftCall } from '../../consensus/raft-nodes.ts';
 import { int } from '../../shared/inputs.ts';
-import { busyReader, READS, reading } from './readers.ts';
+import { busyReader, READS, reading, withOwnReads } from './readers.ts';
 
 /** A new read, and what a node did with it. */
 interface Read {
@@ -107,8 +107,8 @@ export const linearizableRead: FunctionDescription = {
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
   testCases: fc
     .tuple(reading, int(7, 9))
-    .map(([node, id]) => raftCall('reads', 'linearizableRead', node, id)),
-  largest: raftCall('reads', 'linearizableRead', busyReader, 7),
+    .map(([node, id]) => withOwnReads(raftCall('reads', 'linearizableRead', node, id))),
+  largest: withOwnReads(raftCall('reads', 'linearizableRead', busyReader, 7)),
   rules: {
     'refuses the read, or lets it wait long enough': (outcome, testCase) => {
       const read = readOf(outcome, testCase);

@@ -1,9 +1,11 @@
 /** Nodes with reads that are waiting. */
 
 import * as fc from 'fast-check';
+import { like, sample, type TestCase } from '../../../src/verify/authoring.ts';
 import {
   afterCommitting,
   largeNode,
+  noEffects,
   pendingRead,
   type RaftNode,
   raftNode,
@@ -11,6 +13,29 @@ import {
 import { int } from '../../shared/inputs.ts';
 
 export const READS = 'consensus/reads';
+
+/** Any further reads of a node are modeled on the last of these, because each sample needs a node of its own. */
+const MAX_SAMPLES = 3;
+
+/** Gives each waiting read the fields that the learner's `linearizableRead` would have added to it. */
+export function withOwnReads({ calls: [call] }: TestCase): TestCase {
+  const [node, ...others] = call!.args as [RaftNode];
+  const samples = node.reads.slice(0, MAX_SAMPLES).map(({ id, readIndex, round }, n) => {
+    const leader = {
+      ...node,
+      state: 'leader',
+      leader: node.id,
+      commitIndex: readIndex,
+      round: round - 1,
+      reads: [],
+    };
+    return [`read${n}`, sample(`${READS}#linearizableRead`, leader, id, noEffects)];
+  });
+  const reads = node.reads.map((read, n) =>
+    like([`read${Math.min(n, MAX_SAMPLES - 1)}`, 'args', 0, 'reads', 0], read),
+  );
+  return { given: Object.fromEntries(samples), calls: [{ ...call!, args: [{ ...node, reads }, ...others] }] };
+}
 
 /** A node with reads that wait for different rounds. Each one began after the one before. */
 export const reading = fc

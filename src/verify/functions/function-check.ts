@@ -21,6 +21,11 @@ export interface FunctionDescription extends Omit<Property, 'hints'> {
   testCases: Arbitrary<TestCase>;
   /** The largest input that the contract allows. It's tried once, because only it reveals slow algorithms. */
   largest?: TestCase;
+  /**
+   * The fields of each record that's compared as a whole, because learners can add their own. Before the rules and the
+   * view see an object that has all fields of one of these, it loses any others. The first list that fits counts.
+   */
+  records?: readonly (readonly string[])[];
   /** Assertions for what a comparison with our solution can't judge, such as random results. They run first. */
   rules?: Rules;
   /**

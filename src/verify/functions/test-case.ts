@@ -49,6 +49,11 @@ export interface Call {
 export type Special =
   /** What a class or a function in the learner's folder creates: `messaging/inbox#Inbox`. */
   | { $: 'new'; class: string; args: unknown[] }
+  /**
+   * Calls one of the learner's functions only to see what its records look like (`Recipe.$like`). It becomes
+   * `{ returned, args }`, or nothing if that function throws, as it does until it's written.
+   */
+  | { $: 'sample'; name: string; args: unknown[] }
   /** Takes the place of something that the function shouldn't need. Using it sets `CallResults.lacking`. */
   | { $: 'dummy'; name: string }
   | { $: 'given'; name: string }
@@ -72,6 +77,9 @@ export type Special =
 
 export type SpecialOf<Kind extends Special['$']> = Extract<Special, { $: Kind }>;
 
+/** The name of a given sample, and the keys that lead to a record in it: `['ring', 'returned', 0]`. */
+type SamplePath = readonly [given: string, ...keys: (string | number)[]];
+
 /** Says how a record becomes one of the learner's own objects. These keys are in the record, beside its fields. */
 export interface Recipe {
   /** Its class in Python: `store/replicated/vote#Voter`. Without one, it's a dict. */
@@ -80,6 +88,8 @@ export interface Recipe {
   $enums?: Record<string, string>;
   /** The object on which the fields are set. It keeps all others, including those that the learner has added. */
   $base?: Special;
+  /** A record that the learner's code has made. If it exists, this one gets the fields that they've added to it. */
+  $like?: SamplePath;
 }
 
 /** How a fake responds to a call. */
@@ -118,8 +128,13 @@ export interface CallResults {
 
 /** What JSON doesn't say about Python's values. Names are spelled as in TypeScript. */
 export interface PythonTypes {
-  /** The dicts that the calls took or returned, and then all classes of records in the learner's folder. */
-  records: [name: string, fields: string[]][];
+  /** The fields of each class of records in the learner's folder. */
+  fields: Record<string, string[]>;
+  /**
+   * The classes that a field holds, that a function returns, or that a fake gets, by that one's name. They can be
+   * inside a list. Type hints count, too.
+   */
+  classes: Record<string, string[]>;
   /** By the name of the field that holds one, or of the function that returns one. */
   collections: Record<string, 'dict' | 'set' | 'tuple'>;
 }
@@ -204,6 +219,10 @@ export const data = <T extends object>($class: string, fields: T): T => ({ ...fi
 /** The learner's own object, with these values or fakes in place of some of its fields or methods. */
 export const overlay = <T extends object>($base: Special, fields: T): T => ({ ...fields, $base });
 
+export const sample = (name: string, ...args: unknown[]): Special => ({ $: 'sample', name, args });
+
+export const like = <T extends object>($like: SamplePath, record: T): T => ({ ...record, $like });
+
 export const dummy = (name: string): Special => ({ $: 'dummy', name });
 
 export const float = (value: number): Special => ({ $: 'float', value });
@@ -234,7 +253,7 @@ export function isSpecial(value: unknown): value is Special {
  * `Object.fromEntries` would noticeably delay the verdict.
  */
 export function mapFields(record: object, convert = (value: unknown) => value): Record<string, unknown> {
-  const { $class, $enums, $base, ...copy } = record as Record<string, unknown>;
+  const { $class, $enums, $base, $like, ...copy } = record as Record<string, unknown>;
   for (const key of Object.keys(copy)) copy[key] = convert(copy[key]);
   return copy;
 }

@@ -10,27 +10,12 @@ import { findFunction, nameIn, type Sources } from '../../../src/course/derive/o
 import { visibleIn } from '../../../src/course/derive/task-api.ts';
 import { loadTasks, type Task } from '../../../src/course/derive/tasks.ts';
 import { exerciseFile, LANGUAGES } from '../../../src/course/lessons/languages.ts';
-import { GUIDED } from '../../../src/course/workspace/track.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
-import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
-import type { Code } from '../../../src/verify/pool/code.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
-import { evidenceOf, outcomeWords } from '../../../src/verify/report/wording.ts';
-import { verifySimulated } from '../../../src/verify/virtual/virtual-phase.ts';
+import { complaintsAbout } from '../../support/virtual-time.ts';
 
 const workers = new Workers(1);
 afterAll(() => Promise.all([workers.close(), endSimulations()]));
-
-/** @returns what dsc says about each function that doesn't pass */
-async function complaintsAbout(code: Code): Promise<string[][]> {
-  const functions = await loadFunctions(code.lesson.number, code.languages[0]!);
-  const { signal } = new AbortController();
-  const run = { track: GUIDED, checks: [], inputs: 20, seed: 1, all: true, onEvent() {}, signal, workers };
-  const { results } = await verifySimulated({ ...code, ...run, functions });
-  expect(results).toHaveLength(functions.length);
-  const others = results.filter(({ outcome }) => outcome.kind !== 'kept');
-  return others.map(({ id, outcome }) => [id, ...outcomeWords(outcome), ...evidenceOf(outcome)]);
-}
 
 /** TypeScript that throws unless a value has every public member of its type, and so on for those members. */
 function reading(value: string, type: string, file: string, sources: Sources): string {
@@ -91,7 +76,7 @@ test.for(
         const rewrite = language === 'python' ? readingInPython : readingInTypeScript;
         await writeFile(path, await rewrite(task, await readFile(path, 'utf8')));
       }
-      expect(await complaintsAbout(code)).toEqual([]);
+      expect(await complaintsAbout(code, workers)).toEqual([]);
     }),
 );
 
@@ -104,7 +89,7 @@ test('a function can use lodash', () =>
       path,
       `import _ from 'lodash';\n${source.replace('Math.random()', '_.random(0, 1, true)')}`,
     );
-    expect(await complaintsAbout(code)).toEqual([]);
+    expect(await complaintsAbout(code, workers)).toEqual([]);
   }));
 
 test.for([

@@ -55,7 +55,8 @@ export class Inputs {
     if (value instanceof Map) return new Map([...value].map(([key, item]) => [key, this.make(item)]));
     if (isSpecial(value)) return this.#makeSpecial(value);
     const fields = mapFields(value, (item) => this.make(item));
-    const { $base } = value as Recipe;
+    const { $base, $like } = value as Recipe;
+    if ($like) Object.assign(fields, { ...this.#sampleAt($like), ...fields });
     const made = $base ? withFields(this.make($base), fields) : fields;
     if (this.#testCase.watched) this.#watch(made, { ...fields });
     return made;
@@ -88,6 +89,8 @@ export class Inputs {
     switch (value.$) {
       case 'new':
         return this.#create(value);
+      case 'sample':
+        return this.#takeSample(value);
       case 'dummy':
         return this.#makeDummy(value.name);
       case 'given':
@@ -117,6 +120,27 @@ export class Inputs {
     } catch (error) {
       throw new NotCallable(`${name} throws ${error}`);
     }
+  }
+
+  #takeSample(sample: SpecialOf<'sample'>): object {
+    const [file, name] = sample.name.split('#') as [string, string];
+    const { read } = this.#notes;
+    const readBefore = read.length;
+    const args = this.make(sample.args);
+    try {
+      return { returned: this.#load(file)[name](...args), args };
+    } catch {
+      // That function's own check reports this.
+      return {};
+    } finally {
+      read.length = readBefore;
+    }
+  }
+
+  #sampleAt([name, ...keys]: NonNullable<Recipe['$like']>): object {
+    let found = this.#given.get(name);
+    for (const key of keys) found = found instanceof Map ? found.get(key) : found?.[key];
+    return Object.fromEntries(this.#unwatchedEntries(found ?? {}));
   }
 
   /** A function that notes if it's called, or if any of its fields is read. */

@@ -120,6 +120,8 @@ function haveSameType(ours: any, theirs: any): boolean {
 /** Tries the rules, and then compares with our solution. */
 function findWrongResult(comparison: Comparison): Misbehavior | undefined {
   const { check, testCase, expected, seen } = comparison;
+  if (check.records)
+    removeAddedFields([seen.calls, seen.fakes, expected.calls, expected.fakes], check.records);
   const ours = viewOf(expected, comparison);
   try {
     const violation = firstViolation(check.rules ?? {}, seen, testCase);
@@ -131,6 +133,16 @@ function findWrongResult(comparison: Comparison): Misbehavior | undefined {
     const difference = compareRawResults(comparison, fieldsIn(ours));
     if (!difference) throw error;
     return difference;
+  }
+}
+
+/** See `FunctionDescription.records`. */
+function removeAddedFields(value: unknown, records: readonly (readonly string[])[]): void {
+  if (typeof value !== 'object' || value === null) return;
+  const ours = records.find((fields) => fields.every((field) => field in value));
+  for (const [key, item] of Object.entries(value)) {
+    if (ours && !ours.includes(key)) Reflect.deleteProperty(value, key);
+    else removeAddedFields(item, records);
   }
 }
 

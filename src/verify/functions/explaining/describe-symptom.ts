@@ -110,12 +110,13 @@ function describeWrongType(about: number, context: Context): Finding {
   const ours = context.expected.calls[about]!.returned;
   const theirs = context.seen.calls[about]!.returned;
   const isTuple = returnsTuple && context.language === 'python';
+  const options = { ...context, holder: name };
   return {
     about,
     complaint: { kind: 'type', subject: name },
     title: `Wrong type of result from ${titleOf(about, context)}`,
-    expected: `returns ${isTuple ? `a tuple (${Object.keys(ours).join(', ')})` : formatType(ours, context)}`,
-    seen: `returns ${typeof theirs === 'object' ? formatType(theirs, context) : formatValue(theirs, context)}`,
+    expected: `returns ${isTuple ? `a tuple (${Object.keys(ours).join(', ')})` : formatType(ours, options)}`,
+    seen: `returns ${typeof theirs === 'object' ? formatType(theirs, options) : formatValue(theirs, context)}`,
   };
 }
 
@@ -169,11 +170,17 @@ function describePart(
   const inItem = path.slice(outer.length + 1);
   const isFieldOfItem = inItem.length > 0 && path.findLastIndex(leadsToList) === firstList;
   const shown = isFieldOfItem ? path : outer;
-  const [expected, seen] = formatBoth(valuesAt(shown, values), context, holderAt(shown));
+  const holderOf = (keys: readonly string[]) =>
+    holderAt(keys) ?? context.testCase.calls[lastCallOf(context)]?.name;
+  const [expected, seen] = formatBoth(valuesAt(shown, values), context, holderOf(shown));
   const places = [isFieldOfItem && `${formatPlace(inItem, context)} in an item`, formatPlace(outer, context)];
   const title = [what, places.filter(Boolean).join(' of ')].filter(Boolean).join(': ');
   if (!isFieldOfItem) return { title, expected, seen };
-  const [, item] = formatBoth(valuesAt(path.slice(0, firstList + 1), values), context);
+  const [, item] = formatBoth(
+    valuesAt(path.slice(0, firstList + 1), values),
+    context,
+    `${holderOf(outer)}[]`,
+  );
   return { title, expected, seen, rows: [{ label: 'Your item', text: item }] };
 }
 

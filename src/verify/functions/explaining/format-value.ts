@@ -2,7 +2,7 @@ import type { Language } from '../../../course/lessons/languages.ts';
 import { EPOCH } from '../../../simulator/index.ts';
 import { formatMs } from '../../report/wording.ts';
 import { formatName } from '../names.ts';
-import { isSpecial, mapFields, type PythonTypes, type Special } from '../test-case.ts';
+import { isSpecial, mapFields, type PythonTypes, type Recipe, type Special } from '../test-case.ts';
 
 const PYTHON_WORDS: Record<string, string> = {
   null: 'None',
@@ -16,15 +16,12 @@ export interface FormatOptions {
   /** The fields to show. A record that has none of them is shown whole. By default, all fields are shown. */
   fields?: ReadonlySet<string> | undefined;
   types?: PythonTypes | undefined;
-  /** The name of the field that holds the value, or of the function that returned it. */
+  /** The name of the field that holds the value, or of the function that returned it. For an item of a list, `[]` follows. */
   holder?: string | undefined;
 }
 
 /** The same options, but with all fields shown. */
 export const inFull = (options: FormatOptions): FormatOptions => ({ ...options, fields: undefined });
-
-/** A record belongs to a class if they have at least this share of their fields in common. */
-const LEAST_LIKENESS = 0.4;
 
 /** Combining accents. They're shown escaped, because an e followed by one looks just like an é. */
 const COMBINING = /[\u0300-\u036f]/g;
@@ -76,8 +73,7 @@ function formatRecord(value: object, options: FormatOptions, other: any): string
   const isMap = value instanceof Map;
   const entries: [string, unknown][] = isMap ? [...value] : Object.entries(mapFields(value));
   const isDict = isMap || collectionIn(options.holder, options) === 'dict';
-  const keys = entries.map(([key]) => key);
-  const dataclass = isDict ? undefined : dataclassOf(keys, options);
+  const dataclass = isDict ? undefined : dataclassOf(value, options);
   // TypeScript's records can have fields that Python's don't, such as a message's type.
   const all = entries.filter(([key]) => dataclass?.fields.includes(key) ?? true);
   const matter = all.filter(([key]) => options.fields?.has(key));
@@ -94,18 +90,21 @@ function formatRecord(value: object, options: FormatOptions, other: any): string
 }
 
 /**
- * The dataclass whose fields are most like these keys. Test cases and our solution's results have no classes, and a
- * view can leave fields out, so the keys are all there is to go by.
- * @returns undefined if none is close, or if a dict is closer
+ * A record's class in Python. A test case's record names it, and for any other, Python says what its holder holds.
+ * @returns undefined for a dict, and for an object that a view has made up
  */
-function dataclassOf(keys: readonly string[], { types }: FormatOptions) {
-  const candidates = (types?.records ?? []).map(([name, fields]) => {
-    const common = keys.filter((key) => fields.includes(key)).length;
-    return { name, fields, likeness: common / (keys.length + fields.length - common) };
-  });
-  const close = candidates.filter(({ likeness }) => likeness >= LEAST_LIKENESS);
-  const [closest] = close.sort((a, b) => b.likeness - a.likeness);
-  return closest?.name === 'dict' ? undefined : closest;
+function dataclassOf(record: Recipe, { types, holder = '' }: FormatOptions) {
+  if (!types) return undefined;
+  const creator = record.$base?.$ === 'new' ? record.$base.class : record.$class;
+  const source = creator?.split('#')[1] ?? holder.replace('[]', '');
+  const held = Object.hasOwn(types.classes, source) ? types.classes[source]! : [];
+  const names = Object.hasOwn(types.fields, source) ? [source] : held;
+  const classes = names.map((name) => ({ name, fields: types.fields[name]! }));
+  if (creator) return classes[0];
+  // Fields in different records can have the same name, such as `reads`. Only TypeScript's messages have a type.
+  const keys = Object.keys(record).filter((key) => key !== 'type');
+  const possible = classes.filter(({ fields }) => keys.every((key) => fields.includes(key)));
+  return possible.length === 1 && keys.length > 0 ? possible[0] : undefined;
 }
 
 /** Names a value's type: `a list`, `a Grant`, or `an object with id and worker`. */
@@ -113,7 +112,7 @@ export function formatType(value: unknown, options: FormatOptions): string {
   const isPython = options.language === 'python';
   if (typeof value !== 'object' || value === null) return `a ${typeof value}`;
   if (Array.isArray(value)) return isPython ? 'a list' : 'an array';
-  const name = dataclassOf(Object.keys(value), options)?.name;
+  const name = dataclassOf(value, options)?.name;
   if (name) return `${/^[AEIOU]/.test(name) ? 'an' : 'a'} ${name}`;
   const fields = Object.keys(value).map((field) => formatField(field, options.language));
   return `an object with ${new Intl.ListFormat('en').format(fields) || 'no fields'}`;
@@ -134,8 +133,8 @@ export function formatError(threw: { error: string; message: string }, options: 
   if (Object.keys(fields).length === 0) return message ? `${error}: ${message}` : error;
   const shown = message ? fields : { ...fields, message };
   if (options.language === 'typescript') return `${error} ${formatValue(shown, inFull(options))}`;
-  const types: PythonTypes = { records: [[error, Object.keys(shown)]], collections: {} };
-  return formatValue(shown, { language: 'python', types });
+  const types: PythonTypes = { fields: { [error]: Object.keys(shown) }, classes: {}, collections: {} };
+  return formatValue({ ...shown, $class: `#${error}` }, { language: 'python', types });
 }
 
 export const throwVerb = ({ language }: FormatOptions): string => (language === 'python' ? 'raise' : 'throw');
@@ -167,7 +166,7 @@ function formatList(items: any[], options: FormatOptions, other: any): string {
   if (terms && (options.fields || other) && !hasMoreToSay) return terms;
   const differs = Array.isArray(other) ? items.findIndex((item, n) => !isSame(item, other[n])) : 0;
   const format = (item: unknown, n: number) =>
-    formatValue(item, { ...options, holder: undefined }, other?.[n]);
+    formatValue(item, { ...options, holder: `${options.holder}[]` }, other?.[n]);
   return `[${around(items, differs < 0 ? items.length : differs, format).join(', ')}]`;
 }
 

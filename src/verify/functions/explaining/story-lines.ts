@@ -77,7 +77,7 @@ function formatTimer({ name, args, ms }: TimerCall, context: StoryContext): Word
 }
 
 function formatFake(call: FakeCall, context: StoryContext): Words {
-  const args = call.args.map((arg) => formatOutput(arg, context));
+  const args = call.args.map((arg) => formatOutput(arg, { ...context, holder: call.name }));
   const text = `it calls ${formatName(call.name, context.language)}(${args.join(', ')})`;
   if (call.isNeverAwaited) return { text, result: ', but never awaits it' };
   const parts = [formatAnswer(call, context), formatCallback(call, context)].filter(Boolean);

@@ -27,18 +27,28 @@ test('values that are not the same never look the same', () => {
 
 test("in Python, a dataclass's fields are respelled, but a dict's keys aren't", () => {
   const types: PythonTypes = {
-    records: [
-      ['dict', ['clientId', 'votedFor']],
-      ['Vote', ['votedFor', 'from', 'rooms', 'pair']],
-    ],
+    fields: { Vote: ['votedFor', 'from', 'rooms', 'pair'] },
+    classes: { votes: ['Vote'] },
     collections: { pair: 'tuple' },
   };
-  const format = (value: unknown) => formatValue(value, { ...python, types });
+  const format = (value: unknown) => formatValue(value, { ...python, types, holder: 'votes' });
   const rooms = new Map([['myRoom', { R1: true }]]);
   expect(format({ type: 'vote', votedFor: null, from: 'node1', rooms, pair: [[1]] })).toBe(
     'Vote(voted_for=None, from_="node1", rooms={"myRoom": {"R1": True}}, pair=([1],))',
   );
   expect(format({ clientId: 'c1', votedFor: 1 })).toBe('{"clientId": "c1", "votedFor": 1}');
+});
+
+test("an object isn't shown as a class just because it has that class's fields", () => {
+  const types: PythonTypes = {
+    fields: { Page: ['type', 'text'] },
+    classes: { pages: ['Page'] },
+    collections: {},
+  };
+  const format = (value: unknown, holder: string) => formatValue(value, { ...python, types, holder });
+  expect(format([{ type: 'pong', text: '' }], 'send')).toBe('[{"type": "pong", "text": ""}]');
+  expect(format([{ type: 'css', text: '' }], 'pages')).toBe('[Page(type="css", text="")]');
+  expect(format({ type: 'css', $class: 'chat/page#Page' }, 'send')).toBe('Page(type="css")');
 });
 
 test("a time in seconds doesn't look like 0", () => {
