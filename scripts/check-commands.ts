@@ -1,6 +1,6 @@
 /**
  * Makes sure that the commands for learners work as printed in PowerShell 5.1, cmd, zsh, and bash: in the README, the
- * book, the quizzes, and dsc's own messages. Part of `npm run lint`. test/ci/platforms/shells.test.ts gives the commands
+ * book, the quizzes, and dsc's own messages. Part of `npm run lint`. test/matrix/platforms/shells.test.ts gives the commands
  * that pass to real shells.
  */
 import { globSync, readFileSync } from 'node:fs';

@@ -2,7 +2,7 @@
  * Runs the matrix (testing/pieces.ts), and ends with a line `N passed, N failed`, which counts pieces.
  *   npm run test:matrix -- [start of a name...] [--rig]
  *   npm run test:matrix -- --changed-since <commit> [--rig]
- *   npm run test:matrix -- --list [--json]
+ *   npm run test:matrix -- --list [--json] [--changed-since <commit>]
  * It skips the pieces that have already passed with the same code, so you can interrupt it and run it again.
  * `--changed-since` runs those that a change touches, within CI's budget. `--rig` runs the Docker tests in test/rig.
  */
@@ -36,20 +36,35 @@ const version = await codeVersion();
 const passedWith = (await readCache(PASSED_FILE, v.record(v.string(), v.string()))) ?? {};
 const hasPassed = ({ name }: Piece) => passedWith[name] === version;
 
-if (args.list) list();
-else if (args['changed-since'] !== undefined) await runTouched(args['changed-since']);
+const since = args['changed-since'];
+if (args.list) list(since === undefined ? PIECES : await allTouchedSince(since));
+else if (since !== undefined) await runTouched(since);
 else await runAll(names.length > 0 ? [...new Set(names.flatMap(piecesNamed))] : PIECES);
 
-function list(): void {
-  const rows = PIECES.map((piece) => [piece.name, `${piece.minutes} min`, hasPassed(piece) ? 'passed' : '']);
-  console.log(args.json ? JSON.stringify(PIECES.map(({ name }) => name)) : renderTable(rows).join('\n'));
+function list(pieces: readonly Piece[]): void {
+  const rows = pieces.map((piece) => [piece.name, `${piece.minutes} min`, hasPassed(piece) ? 'passed' : '']);
+  console.log(args.json ? JSON.stringify(pieces.map(({ name }) => name)) : renderTable(rows).join('\n'));
+}
+
+/** @returns undefined if git doesn't know that commit */
+async function changedSince(commit: string): Promise<string[] | undefined> {
+  const diff = await git({ reject: false, lines: true })`git diff --name-only --no-renames ${commit} --`;
+  return diff.failed ? undefined : [...diff.stdout, ...(await untrackedFiles())];
+}
+
+/** Without a budget. If the change is unknown, it could have touched any piece. */
+async function allTouchedSince(commit: string): Promise<readonly Piece[]> {
+  const changed = await changedSince(commit);
+  if (!changed) return PIECES;
+  const { chosen, overBudget } = touchedBy(changed);
+  return [...chosen, ...overBudget];
 }
 
 async function runTouched(commit: string): Promise<void> {
-  const diff = await git({ reject: false, lines: true })`git diff --name-only --no-renames ${commit} --`;
-  if (diff.failed)
+  const changed = await changedSince(commit);
+  if (!changed)
     return runAll([], `git can't tell what has changed since ${commit}, so no piece counts as touched`);
-  const { chosen, overBudget } = touchedBy([...diff.stdout, ...(await untrackedFiles())]);
+  const { chosen, overBudget } = touchedBy(changed);
   const left = overBudget.map(({ name }) => name).join(' ');
   const why = `for lack of time (${BUDGET_MINUTES} minutes), although the change touches them`;
   await runAll(chosen, left && `${why}: npm run test:matrix -- ${left}`);
@@ -72,7 +87,7 @@ async function runAll(pieces: readonly Piece[], note = ''): Promise<void> {
   for (const { name } of failed) console.log(`FAILED npm run test:matrix -- ${name}`);
   const left = PIECES.filter((piece) => !hasPassed(piece) && !failed.includes(piece));
   const amount = `${left.length} of the matrix's ${PIECES.length} pieces, about ${Math.round(minutesOf(left))} minutes`;
-  if (left.length > 0) console.log(`NOT RUN ${amount}: npm run test:matrix`);
+  if (left.length > 0) console.log(`NOT RUN ${amount}: ${left.map(({ name }) => name).join(' ')}`);
   if (note) console.log(`NOT RUN ${note}`);
   console.log(`${pieces.length - failed.length} passed, ${failed.length} failed`);
   process.exitCode = failed.length > 0 ? 1 : 0;
@@ -83,7 +98,7 @@ async function passes({ name, command }: Piece): Promise<boolean> {
   const inRig = args.rig && name.startsWith('docker/') ? [...npmRun, 'rig', '--'] : [];
   const [program = '', ...words] = [...inRig, ...npmRun, ...command];
   // A piece hasn't passed if this machine can't run all of it.
-  const env = { DSC_REQUIRE_ALL: '1' };
+  const env = { DSC_REQUIRE_ALL: '1', DSC_REPEATS: 'all' };
   const { failed } = await execa(program, words, {
     cwd: packagePath(),
     env,

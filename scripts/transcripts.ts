@@ -1,7 +1,8 @@
 /**
  * Runs the commands in `book/transcripts/`, each file in a new cluster with the complete solution, as local processes.
- *   node scripts/transcripts.ts [--check] [--lang ts|py] [name...]
+ *   node scripts/transcripts.ts [--check] [--lang ts|py] [--every n] [name...]
  * Updates outputs that have changed. With `--check`, a changed output is an error. Ignores durations, times, ids, and ports.
+ * `--every 3` takes a third of them (accuracy/shard.ts says which).
  */
 
 import { chmod, mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
@@ -10,6 +11,7 @@ import { delimiter, dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { execa } from 'execa';
 import { sideBySide } from '../accuracy/batch.ts';
+import { shareOf } from '../accuracy/shard.ts';
 import { fileOf, mask, type Transcript, writeTranscript } from '../src/book/directives/transcript.ts';
 import { readTranscripts } from '../src/book/pages/sources.ts';
 import { writeSolution } from '../src/course/derive/write-solution.ts';
@@ -27,6 +29,7 @@ const { values: args, positionals } = parseArgs({
   options: {
     check: { type: 'boolean', default: false },
     lang: { type: 'string', default: 'ts' },
+    every: { type: 'string', default: '1' },
   },
   allowPositionals: true,
 });
@@ -34,7 +37,8 @@ const languages = parseLanguages(args.lang);
 const available = await availableSessions();
 // Skips sessions that aren't finished yet.
 const all = [...(await readTranscripts()).values()].filter(({ session }) => available.includes(session));
-const chosen = all.filter(({ name }) => positionals.length === 0 || positionals.includes(name));
+const named = all.filter(({ name }) => positionals.length === 0 || positionals.includes(name));
+const chosen = shareOf(named, Number(args.every));
 let stale = 0;
 let broken = 0;
 await sideBySide(chosen, renew);

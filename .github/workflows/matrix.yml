@@ -1,11 +1,15 @@
-# Runs every piece of the matrix (scripts/testing/pieces.ts), each in a job of its own.
+# Runs the pieces of the matrix (scripts/testing/pieces.ts), each in a job of its own. Every night, that's all of them.
 name: Matrix
 
 on:
   schedule:
-    - cron: "17 3 * * 0"
+    - cron: "17 3 * * *"
   workflow_dispatch:
   workflow_call:
+    inputs:
+      changed-since:
+        description: A commit. Only the pieces that later changes touch will run.
+        type: string
 
 permissions:
   contents: read
@@ -20,28 +24,23 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+          fetch-depth: 0
       - run: npm ci
       - id: list
-        run: echo "pieces=$(npm run --silent test:matrix -- --list --json)" >> "$GITHUB_OUTPUT"
+        run: |
+          pieces=$(npm run --silent test:matrix -- --list --json ${SINCE:+--changed-since "$SINCE"})
+          echo "pieces=$pieces" >> "$GITHUB_OUTPUT"
+        env:
+          SINCE: ${{ inputs.changed-since }}
 
   piece:
     needs: list
+    if: needs.list.outputs.pieces != '[]'
     strategy:
       fail-fast: false
       matrix:
         piece: ${{ fromJSON(needs.list.outputs.pieces) }}
-    runs-on: ubuntu-latest
-    timeout-minutes: 60
-    # .ci/run needs Debian and root. It starts its own Docker engines, which keep their files in /tmp.
-    container:
-      image: node:24-bookworm
-      options: --privileged --init --volume /tmp
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
-      - run: git config --global safe.directory "$PWD"
-      - run: bash .ci/run matrix "$PIECE"
-        env:
-          PIECE: ${{ matrix.piece }}
+    uses: ./.github/workflows/job.yml
+    with:
+      job: matrix
+      piece: ${{ matrix.piece }}

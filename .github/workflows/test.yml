@@ -10,30 +10,37 @@ on:
 permissions:
   contents: read
 
+# A newer push replaces a pull request's run. Any other run has a group of its own, so that it's never canceled.
 concurrency:
-  group: test-${{ github.ref }}
+  group: test-${{ github.event.pull_request.number || github.run_id }}
   cancel-in-progress: true
 
 jobs:
+  quick:
+    uses: ./.github/workflows/job.yml
+    with:
+      job: quick
+
   tests:
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    # .ci/run needs Debian and root. It starts its own Docker engines, which keep their files in /tmp.
-    container:
-      image: node:24-bookworm
-      options: --privileged --init --volume /tmp
-    steps:
-      - uses: actions/checkout@v7
-        with:
-          persist-credentials: false
-          fetch-depth: 0
-      - uses: mamba-org/setup-micromamba@v2
-      - run: git config --global safe.directory "$PWD"
-      - run: bash .ci/run
-        env:
-          DSC_BASE: ${{ github.event.pull_request.base.sha || github.event.before }}
+    needs: quick
+    strategy:
+      fail-fast: false
+      matrix:
+        job: [local, docker, searches]
+    uses: ./.github/workflows/job.yml
+    with:
+      job: ${{ matrix.job }}
+
+  touched:
+    needs: quick
+    # A release runs the whole matrix.
+    if: github.ref_type != 'tag'
+    uses: ./.github/workflows/matrix.yml
+    with:
+      changed-since: ${{ github.event.pull_request.base.sha || github.event.before }}
 
   first-steps:
+    needs: quick
     strategy:
       fail-fast: false
       matrix:

@@ -29,7 +29,7 @@ const NEEDS: readonly Need[] = [
   programs(/\/platforms\/podman\./, 'podman'),
   programs(/\/platforms\/shells\./, 'pwsh', 'zsh'),
   programs(/\/platforms\/other-laptops\./, 'micromamba'),
-  programs(/\/platforms\/windows\./, 'wine', 'ld', 'micromamba'),
+  programs(/\/platforms\/windows/, 'wine', 'ld', 'micromamba'),
   programs(/\/platforms\/(bad-networks|older-engines)\./, 'apt-get', 'dockerd', 'go', 'ip', 'micromamba'),
   {
     files: /\/docker\/(builds|compose-up|docker-project|docker-runtime)\./,
@@ -39,7 +39,7 @@ const NEEDS: readonly Need[] = [
     },
   },
   programs(/\/browser\/other-browsers\./, 'firefox', 'geckodriver', 'WebKitWebDriver', 'xvfb-run'),
-  programs(/\/matrix\/live\/frameworks\./, 'mvn', 'cargo'),
+  programs(/\/live\/other-frameworks\./, 'mvn', 'cargo'),
   programs(/\/(docker\/grade-class|virtual\/grade-roster)\./, 'zip', 'tar'),
   programs(/\/virtual\/(formatters|steady-blame)\./, 'ruff'),
   programs(/\/live\/python-tools\./, 'uv'),

@@ -18,6 +18,7 @@ import {
 } from '../../support/cluster-page.ts';
 import { everythingIn, readStory, runTo } from '../../support/page-cluster.ts';
 import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
+import { repeats } from '../../support/repeats.ts';
 
 /** The most that a page's clusters can add to it, bytes with gzip. */
 const MAX_BYTES = 62_000;
@@ -230,7 +231,7 @@ describe('an incident in a page', () => {
     return own.locator('.cluster-verdict', { hasNotText: 'Not reproduced' }).textContent();
   }
 
-  test.for(INCIDENTS)('%s can be reproduced', async (id) => {
+  test.for(repeats(INCIDENTS))('%s can be reproduced', async (id) => {
     expect(await verdictAfter(id, (await loadIncident(id)).scenario)).toContain('✔ Reproduced');
   });
 

@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { availableSessions, loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { until } from '../../../src/machine/wait.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import { repeats } from '../../support/repeats.ts';
 
 /** For each session, faults, and what dsc has to measure while they last. The first is the lesson's own. */
 const FAULTS: Readonly<Record<number, { fault: string; right: RegExp[] }[]>> = {
@@ -46,7 +47,7 @@ const CAUGHT_UP: Readonly<Record<string, string>> = {
   'dsc call node1 GET /log': '"movie"',
 };
 
-test.each(await availableSessions())(
+test.each(repeats(await availableSessions()))(
   'session %d can be used as its lesson says, measures what a fault does, and undoes it',
   async (session) => {
     const folder = await realpath(await mkdtemp(join(tmpdir(), 'dsc-predictions-')));

@@ -13,6 +13,7 @@ import { packagePath } from '../../../src/machine/package-root.ts';
 import { pythonEnvironment } from '../../../src/machine/python.ts';
 import { until } from '../../../src/machine/wait.ts';
 import { httpRequest } from '../../../src/stack/http.ts';
+import { repeats } from '../../support/repeats.ts';
 
 let directory: string;
 let running: ChildProcess[] = [];
@@ -95,7 +96,7 @@ async function chatStatuses(url: string, headers: Record<string, string>): Promi
   return [status, await upgraded.finally(() => webSocket.terminate())];
 }
 
-describe.each(LANGUAGES)('the nodes in %s', (language) => {
+describe.each(repeats(LANGUAGES))('the nodes in %s', (language) => {
   it('name a missing variable and exit with 2', async () => {
     const { child, stderr } = await run(language, SOLUTIONS[language], ['messaging'], {
       NODE_ID: 'n1',

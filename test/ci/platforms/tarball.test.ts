@@ -75,6 +75,7 @@ test("on the oldest Node, the instructors' page installs it without a warning, a
   await run(folder)`npx dsc start session-3 --yes --runtime process --no-book`;
   await writeSolution(course, 3);
   expect((await run(course)`npx dsc verify`).stderr).not.toMatch(/warning/i);
+  expect((await run(course)`npx dsc chaos kill-leader`).stdout).toContain('killed');
   // These simulate their clusters, with files that no other command needs.
   for (const { path } of await listPages()) {
     const page = basename(path, '.md');

@@ -1,4 +1,5 @@
 /** A learner can add a field to any of our records. */
+
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -10,6 +11,7 @@ import { availableSessions } from '../../../src/course/lessons/sessions.ts';
 import { readOutline } from '../../../src/course/source/outline.ts';
 import { parseTypeScript } from '../../../src/course/source/typescript-tree.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
+import { repeats } from '../../support/repeats.ts';
 import { complaintsAbout } from '../../support/virtual-time.ts';
 
 const workers = new Workers(1);
@@ -49,7 +51,7 @@ function addInPython(sources: Sources): Sources {
 
 const sessions = await availableSessions();
 
-test.for(LANGUAGES.flatMap((language) => sessions.map((session) => ({ session, language }))))(
+test.for(repeats(LANGUAGES.flatMap((language) => sessions.map((session) => ({ session, language })))))(
   'in session $session in $language, all functions pass with another field in each record',
   ({ session, language }) =>
     withCode({ session, languages: [language] }, async (code) => {

@@ -6,6 +6,7 @@ import { prepare } from '../../../src/verify/pool/prepare.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { compare } from '../../../src/verify/virtual/benchmark.ts';
 import { Reference } from '../../../src/verify/virtual/reference.ts';
+import { repeats } from '../../support/repeats.ts';
 
 const workers = new Workers(1);
 const reference = new Reference();
@@ -25,7 +26,7 @@ function comparison(session: number, change?: Omit<Alteration, 'id'>) {
   });
 }
 
-test.each(await availableSessions())(
+test.each(repeats(await availableSessions()))(
   'in session %i, the same code gets the same figures',
   async (session) => {
     const { yours, ours } = await comparison(session);

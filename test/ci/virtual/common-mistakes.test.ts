@@ -8,6 +8,7 @@ import { Workers } from '../../../src/verify/pool/workers.ts';
 import { helpWith } from '../../../src/verify/report/help.ts';
 import { COMMON_MISTAKES } from '../../support/common-mistakes.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
+import { repeats } from '../../support/repeats.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
 const workers = new Workers(1);
@@ -15,7 +16,7 @@ afterAll(() => workers.close());
 
 const texts = parseHints(await readFile(packagePath('lessons/shared/common-mistakes.md'), 'utf8'));
 
-describe.each(LANGUAGES)('a slip in %s', (language) => {
+describe.each(repeats(LANGUAGES))('a slip in %s', (language) => {
   /** The heading of the common mistake that has this nudge, with its gaps filled. */
   const headingOf = (nudge = '') =>
     [...texts].find(([, hints]) => {

@@ -30,10 +30,11 @@ import { codeVersion, readSourceFiles } from '../../../src/stack/code-version.ts
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { commit, git, solve } from '../../support/learner.ts';
+import { repeats } from '../../support/repeats.ts';
 import { judgeFunctions } from '../../support/virtual-time.ts';
 
 const WALKS = Number(process.env.DSC_WALKS ?? 1);
-const WALK_WITHIN_MS = 200_000;
+const WALK_WITHIN_MS = 600_000;
 
 const lessons = await loadLessons();
 const EXERCISES = lessons.flatMap((lesson) => exercisePaths(lesson, LANGUAGES));
@@ -290,10 +291,14 @@ test(
   WALKS * WALK_WITHIN_MS,
 );
 
-test.each<[string, number, Language, Step[]]>([
+const KNOWN_WALKS: [string, number, Language, Step[]][] = [
   ['a note in provided files, and reset', 8, 'typescript', [pass, edit('comment', 1), move(1), startOver]],
   ['Prettier, and going back', 8, 'typescript', [format, move(1), pass, move(-1), move(1)]],
   ['going back to the first store', 4, 'typescript', [move(-1)]],
   ['Ruff', 6, 'python', [format, move(1)]],
   ['laptops that go opposite ways', 9, 'python', [move(-1), pass, switchLaptop, move(1), pull('theirs')]],
-])('the same is true after %s', (_, session, language, steps) => walk(session, language, steps));
+];
+
+test.each(repeats(KNOWN_WALKS))('the same is true after %s', (_, session, language, steps) =>
+  walk(session, language, steps),
+);

@@ -10,6 +10,7 @@ import { lessonsPath } from '../../../src/machine/package-root.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { replaceIn } from '../../support/checkout.ts';
+import { repeats } from '../../support/repeats.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
@@ -19,23 +20,26 @@ const workers = new Workers();
 afterAll(() => workers.close());
 
 /** Learners write one exercise after the other, in this order. If a function needs a later one, dsc says so. */
-test.each(SESSIONS)('in session %i, no function fails because a later one is missing', async (session) => {
-  const exercises = await exercisesOf(session);
-  const functions = await loadFunctions(session, 'typescript');
-  for (const [index, exercise] of exercises.entries()) {
-    const own = functions.filter((each) => each.exercise === exercise);
-    const code = await solutionWithout(session, exercises.slice(index + 1));
-    const { results } = await judgeFunctions(code, own, workers);
-    expect(results).toHaveLength(own.length);
-    const wrong = results.filter(({ outcome }) => outcome.kind !== 'kept' && outcome.kind !== 'to-write');
-    expect(wrong).toEqual([]);
-  }
-});
+test.each(repeats(SESSIONS))(
+  'in session %i, no function fails because a later one is missing',
+  async (session) => {
+    const exercises = await exercisesOf(session);
+    const functions = await loadFunctions(session, 'typescript');
+    for (const [index, exercise] of exercises.entries()) {
+      const own = functions.filter((each) => each.exercise === exercise);
+      const code = await solutionWithout(session, exercises.slice(index + 1));
+      const { results } = await judgeFunctions(code, own, workers);
+      expect(results).toHaveLength(own.length);
+      const wrong = results.filter(({ outcome }) => outcome.kind !== 'kept' && outcome.kind !== 'to-write');
+      expect(wrong).toEqual([]);
+    }
+  },
+);
 
 /** With these, a timer reaches the stub of expireLeases first. */
 const SEEDS = { typescript: 1, python: 258625 };
 
-test.each(SESSIONS.flatMap((session) => LANGUAGES.map((language) => ({ session, language }))))(
+test.each(repeats(SESSIONS.flatMap((session) => LANGUAGES.map((language) => ({ session, language })))))(
   'in session $session in $language, a stub is never called wrong, even if provided code catches its error',
   async ({ session, language }) => {
     const functions = await loadFunctions(session, language);

@@ -1,4 +1,5 @@
 /** What a function gets in its check is what its signature promises. */
+
 import { copyFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -12,6 +13,7 @@ import { loadTasks, type Task } from '../../../src/course/derive/tasks.ts';
 import { exerciseFile, LANGUAGES } from '../../../src/course/lessons/languages.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
+import { repeats } from '../../support/repeats.ts';
 import { complaintsAbout } from '../../support/virtual-time.ts';
 
 const workers = new Workers(1);
@@ -62,7 +64,11 @@ function readingInPython({ name }: Task, source: string): string {
 }
 
 test.for(
-  LANGUAGES.flatMap((language) => [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].map((session) => ({ session, language }))),
+  repeats(
+    LANGUAGES.flatMap((language) =>
+      [1, 2, 3, 4, 5, 6, 7, 8, 9, 10].map((session) => ({ session, language })),
+    ),
+  ),
 )(
   'in session $session in $language, each task can read every public field of every argument',
   ({ session, language }) =>

@@ -8,6 +8,7 @@ import { filesBelow } from '../../support/files-below.ts';
 import { COMPILED_WITH_TSC, NODE_SERVER } from '../../support/programs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
+gradeWithPackages('express');
 gradeWithPackages('fastapi');
 
 test.for([

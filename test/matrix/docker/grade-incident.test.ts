@@ -1,30 +1,24 @@
-import { cp, mkdir, writeFile } from 'node:fs/promises';
+import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { dsc, json } from '../../support/dsc.ts';
 import { fix, reproduce } from '../../support/incidents.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-test('a scenario and a fix each earn their points', async () => {
+test("an incident's scenario and its fix earn their points, but not those of the session", async () => {
   const cwd = await temporaryFolder();
-  const folderOf = (name: string) => join(cwd, name, 'on-call/session-6');
-  for (const [name, lang] of Object.entries({ both: 'py', fixed: 'ts', reproduced: 'ts', untouched: 'ts' })) {
-    await mkdir(join(cwd, name));
-    await dsc(['oncall', '6', '--lang', lang], join(cwd, name));
-  }
-  for (const name of ['both', 'reproduced']) await reproduce(folderOf(name), '6');
-  await fix(folderOf('both'), '6', 'python');
-  await fix(folderOf('fixed'), '6');
-  await writeFile(join(folderOf('fixed'), 'scenario.txt'), 'no idea');
-  await cp(join(folderOf('both'), 'scenario.txt'), join(cwd, 'loose_1_11_scenario-1.txt'));
-  await cp(join(folderOf('fixed'), 'typescript/chat/connection.ts'), join(cwd, 'loose_1_12_connection.ts'));
+  await mkdir(join(cwd, 'ann'));
+  await dsc(['oncall', '6'], join(cwd, 'ann'));
+  const incident = join(cwd, 'ann/on-call/session-6');
+  const grade = async (...words: string[]) =>
+    json(await dsc(['grade', '6', 'ann', ...words, '--json'], cwd)).submissions;
 
-  const { submissions } = json(await dsc(['grade', '6', '*', '--oncall', '--json'], cwd));
-  expect(submissions).toMatchObject([
-    { name: 'both', points: 6 },
-    { name: 'fixed', points: 3, reasons: { reproduced: expect.stringContaining('line 1') } },
-    { name: 'loose', points: 6 },
-    { name: 'reproduced', points: 3, reasons: { fixed: expect.stringContaining('alice has been gone') } },
-    { name: 'untouched', points: 0 },
+  await reproduce(incident, '6');
+  expect(await grade('--oncall')).toMatchObject([
+    { points: 3, reasons: { fixed: expect.stringContaining('alice has been gone') } },
   ]);
+  await fix(incident, '6');
+  expect(await grade('--oncall')).toMatchObject([{ notes: [], status: 'graded', points: 6 }]);
+  // An incident's folder has the session's solution, which isn't the learner's work.
+  expect(await grade()).toMatchObject([{ points: null }]);
 }, 600_000);

@@ -6,6 +6,7 @@ import {
   minutesOf,
   PIECES,
   type Piece,
+  testsOf,
   touchedBy,
 } from '../../../../../scripts/testing/pieces.ts';
 import { packagePath } from '../../../../../src/machine/package-root.ts';
@@ -17,27 +18,33 @@ const namesOf = (pieces: readonly Piece[]) => pieces.map(({ name }) => name);
 test('every test is in a tier, and each one in the matrix is in exactly one piece', () => {
   for (const file of pathsLike('test/**/*.test.ts')) {
     expect(file).toMatch(/^test\/(quick|ci|matrix)\/\w+\//);
-    const pieces = PIECES.filter(({ command }) => file.startsWith(command.at(-1)!));
-    expect(pieces, file).toHaveLength(file.startsWith('test/matrix/') ? 1 : 0);
+    const pieces = PIECES.filter((piece) => testsOf(piece).some((start) => file.startsWith(start)));
+    if (file.startsWith('test/matrix/')) expect(pieces, file).toHaveLength(1);
   }
 });
 
 test('every path in the table matches a file', () => {
-  const starts = new Set(PIECES.flatMap(({ paths }) => paths));
+  const starts = new Set(PIECES.flatMap((piece) => [...piece.paths, ...testsOf(piece)]));
   expect([...starts].filter((start) => pathsLike(`${start}*`).length === 0)).toEqual([]);
 });
 
-test("a session's folder runs its mutants and variants, and a chapter runs nothing", () => {
+test("a session's folder runs its mutants and variants, and the docs run nothing", () => {
   expect(namesOf(touchedBy(['lessons/session-01/checks/deadline.ts']).chosen)).toEqual([
     'mutants-1',
     'variants-1',
+    'virtual/repeats',
   ]);
-  expect(touchedBy(['book/src/introduction.md'])).toEqual({ chosen: [], overBudget: [] });
+  expect(touchedBy(['docs/WRITING.md'])).toEqual({ chosen: [], overBudget: [] });
+});
+
+test('a changed session runs its mutants, even if changed tests could fill the budget', () => {
+  const { chosen } = touchedBy(['solutions/shared/storage.ts', ...pathsLike('test/matrix/*/*')]);
+  expect(namesOf(chosen).filter((name) => name.startsWith('mutants-'))).toHaveLength(10);
 });
 
 test("a changed test runs itself first, and what doesn't fit in the budget is named", () => {
   const { chosen, overBudget } = touchedBy(['src/grade/points.ts', 'test/matrix/platforms/windows.test.ts']);
-  expect(namesOf(chosen)).toEqual(['platforms/windows']);
+  expect(namesOf(chosen)[0]).toBe('platforms/windows');
   expect(minutesOf(chosen)).toBeLessThanOrEqual(BUDGET_MINUTES);
   expect(namesOf(overBudget)).toContain('docker/grade-class');
 });

@@ -45,7 +45,7 @@ describe.each(Object.values(STYLES))('after $name', ({ language, apply }) => {
     }
   });
 
-  test('every stub is recognized, has an editor of its own, and can be replaced', async () => {
+  test('every stub is recognized, and can be replaced', async () => {
     const starter = await exerciseFiles(language, 'starter');
     const ours = await exerciseFiles(language, 'snapshot');
     const theirs = await apply(starter);

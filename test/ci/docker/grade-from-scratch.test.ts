@@ -1,3 +1,0 @@
-import { gradeWithPackages } from '../../suites/grade-packages.ts';
-
-gradeWithPackages('express');
