@@ -132,11 +132,11 @@ writes the timeline runs in the same rack as the nodes.`,
       'wait 1s',
       'call leader GET /log',
     ],
-    // Two more leaders crash, one after the other.
+    // It leads again, and crashes again. In a copy of the timeline, other nodes can lead, and a follower that restarts
+    // stays empty. That's why only node1 crashes alone, and no client reads there.
     [
       'call leader POST /command key=order-2 value=paid',
-      'restart leader',
-      'wait for leader',
+      'timeout node1',
       'wait 1s',
       'restart leader',
       'wait for leader',
@@ -172,7 +172,7 @@ writes the timeline runs in the same rack as the nodes.`,
       'wait for leader',
       'heal',
       'wait 1s',
-      'call leader GET /log',
+      'call node2 GET /log',
     ],
   ],
   hints: {
