@@ -84,6 +84,28 @@ const refusalWaits: Attack = {
   },
 };
 
+const responseShowsNoLaterChange: Attack = {
+  system: { ...QUEUE, services: ['broker'] },
+  name: "a response that waits for the disk doesn't show a later change",
+  async run(context) {
+    const broker = context.node('broker');
+    await broker.call('POST', '/task', { id: 'a', data: 1 });
+    const { leaseId } = (await broker.call('POST', '/lease', { worker: 'w' })).body;
+    context.virtual!.slowDisk('broker', 1_000);
+    const keepsDiskBusy = broker.try('POST', '/task', { id: 'b', data: 1 });
+    await context.elapse(5);
+    const waiting = Promise.all([
+      broker.call('POST', '/task', { id: 'a', data: 1 }),
+      broker.call('POST', '/task/a/extend', { leaseId }),
+    ]);
+    await context.elapse(5);
+    await broker.call('POST', '/task/a/complete', { leaseId });
+    await keepsDiskBusy;
+    const shown = (await waiting).map(({ body }) => body.status);
+    context.expectEqual(shown, ['processing', 'processing'], 'the status in the earlier responses');
+  },
+};
+
 /** @param write the method and the path of a write */
 function followerIsWiped(system: System, [method, path]: [string, string]): Attack {
   return {
@@ -115,6 +137,7 @@ export const DISKS: Attack[] = [
   ...SYSTEMS.flatMap((system) => [diskFails(system, 'node', 'for good'), diskFails(system, 'node', 'once')]),
   ...STORES.map((store) => diskFails(store, 'spare', 'for good')),
   refusalWaits,
+  responseShowsNoLaterChange,
   ...STORES.filter(({ replication }) => replication === 'leader').map((store) =>
     followerIsWiped(store, ['PUT', `${store.prefix}k`]),
   ),

@@ -61,8 +61,11 @@ export class BrokerServer {
     const fields = objectBody(body);
     const payload = anyField(fields, 'data');
     const id = 'id' in fields ? parseId(stringField(fields, 'id')) : randomUUID();
+    // A known task can change while `enqueue` waits, and that change wouldn't be on disk yet.
+    const known = this.#tasks?.get(id);
+    const before = known && { ...known.task };
     const { task, added } = await broker.enqueue(id, payload);
-    return { status: added ? 201 : 200, body: task };
+    return { status: added ? 201 : 200, body: before ?? task };
   }
 
   /** Sends a task to a worker. The broker never calls anyone, so the task travels in a response. */

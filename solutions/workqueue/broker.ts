@@ -153,8 +153,10 @@ export class Broker {
     const entry = this.#tasks.find(id);
     const lease = requireLease(entry, leaseId);
     lease.expiresAt = nowMs() + this.#settings.leaseMs;
+    // A change during the wait wouldn't be on disk yet, so respond with a copy.
+    const task = { ...entry.task };
     await this.#tasks.sync();
-    return entry.task;
+    return task;
   }
 
   /**
@@ -169,8 +171,9 @@ export class Broker {
     entry.task.retries = 0;
     makePending(entry, nowMs());
     this.#tasks.changed(entry);
+    const task = { ...entry.task };
     await this.#tasks.sync();
-    return entry.task;
+    return task;
   }
 
   /** Calls `expireLeases` if any lease has run out: on a timer, and before requests that depend on it. */

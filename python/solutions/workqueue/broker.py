@@ -160,8 +160,10 @@ class Broker:
         entry = self._tasks.find(id)
         lease = require_lease(entry, lease_id)
         lease.expires_at = now_ms() + self._settings.lease_ms
+        # A change during the wait wouldn't be on disk yet, so respond with a copy.
+        task = replace(entry.task)
         await self._tasks.sync()
-        return entry.task
+        return task
 
     async def revive(self, id: str) -> Task:
         """Takes a task out of the dead letters, and gives it all its retries back. Raises HttpError
@@ -173,8 +175,9 @@ class Broker:
         entry.task.retries = 0
         make_pending(entry, now_ms())
         self._tasks.changed(entry)
+        task = replace(entry.task)
         await self._tasks.sync()
-        return entry.task
+        return task
 
     def expire_due(self) -> None:
         """Calls `expire_leases` if any lease has run out: on a timer, and before requests that depend on it."""

@@ -65,8 +65,11 @@ class BrokerServer:
         fields = object_body(request.body)
         payload = any_field(fields, "data")
         id = parse_id(string_field(fields, "id")) if "id" in fields else str(uuid.uuid4())
+        # A known task can change while `enqueue` waits, and that change wouldn't be on disk yet.
+        known = self._tasks.get(id) if self._tasks else None
+        before = replace(known.task) if known else None
         task, added = await broker.enqueue(id, payload)
-        return HttpAnswer(201 if added else 200, task_to_wire(task))
+        return HttpAnswer(201 if added else 200, task_to_wire(before or task))
 
     async def send(self, request: HttpRequest, broker: Broker) -> HttpAnswer:
         """Sends a task to a worker. The broker never calls anyone, so the task travels in a response."""
