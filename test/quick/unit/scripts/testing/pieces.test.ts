@@ -43,8 +43,11 @@ test('a changed session runs its mutants, even if changed tests could fill the b
 });
 
 test("a changed test runs itself first, and what doesn't fit in the budget is named", () => {
-  const { chosen, overBudget } = touchedBy(['src/grade/points.ts', 'test/matrix/platforms/windows.test.ts']);
-  expect(namesOf(chosen)[0]).toBe('platforms/windows');
+  const { chosen, overBudget } = touchedBy([
+    'src/grade/points.ts',
+    'test/matrix/platforms/windows-basics.test.ts',
+  ]);
+  expect(namesOf(chosen)[0]).toBe('platforms/windows-basics');
   expect(minutesOf(chosen)).toBeLessThanOrEqual(BUDGET_MINUTES);
   expect(namesOf(overBudget)).toContain('docker/grade-class');
 });
