@@ -28,7 +28,7 @@ function diskFails(system: System | Store, victim: 'node' | 'spare', failure: Fa
 
       const { response } = await context.node(node).try('GET', '/health');
       context.expect(!response, { expected: `${node} exits`, seen: 'it looks healthy' });
-      const saysWhy = (await context.output(node)).some((line) => line.includes("can't be written"));
+      const saysWhy = (await context.output(node)).some((line) => /EIO|Errno 5/.test(line));
       context.expect(saysWhy, { expected: `${node} says why it exits`, seen: "it doesn't" });
       if ('replication' in system) await expectOthersServe(context, system, node);
 

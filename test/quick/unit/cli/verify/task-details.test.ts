@@ -65,8 +65,8 @@ test("every function has its own title and its own task, in the learner's langua
 });
 
 test.each([
-  ['python', 'asyncio.sleep(seconds)', 'self._forget_oldest()'],
-  ['typescript', 'sleep(ms)', 'this.#forgetOldest()'],
+  ['python', 'asyncio.sleep(<seconds>)', 'self._forget_oldest()'],
+  ['typescript', 'sleep(<ms>)', 'this.#forgetOldest()'],
 ] as const)('in %s, helpers are spelled as a learner calls them', async (language, error, method) => {
   const { report } = await learner(1, language);
   expect(await report('sendWithRetry')).toContain(error);
