@@ -6,7 +6,6 @@ from types import FrameType
 from simulation.channel import Channel
 from simulation.watchdog import MAX_CPU_S, OnStuck
 
-0 * 2**20
 # A slow laptop's Python counts this far in LAPTOP_S. A slower machine gets up to MAX_SLOWNESS times as much time.
 COUNT, LAPTOP_S, MAX_SLOWNESS = 500_000, 0.03, 20
 # A line that was stuck before gets only this share of the time. Otherwise, every node would take as long again.
