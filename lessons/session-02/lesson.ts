@@ -1,4 +1,5 @@
 import type { Lesson } from '../../src/verify/authoring.ts';
+import { WORK_QUEUE } from '../shared/projects.ts';
 
 export const lesson: Lesson = {
   number: 2,
@@ -42,6 +43,7 @@ export const lesson: Lesson = {
       symbol: 'expireLeases',
     },
   ],
+  project: WORK_QUEUE,
   survived: ['promised-is-on-disk', 'worker-dies', 'silent-worker'],
   useIt: {
     text: 'Give your broker a task, and then ask what became of it. Three workers are waiting to lease it.',

@@ -1,4 +1,5 @@
 import type { Lesson } from '../../src/verify/authoring.ts';
+import { REPLICATED_STORE } from '../shared/projects.ts';
 
 export const lesson: Lesson = {
   number: 4,
@@ -43,6 +44,7 @@ export const lesson: Lesson = {
       symbol: 'takeOver',
     },
   ],
+  project: REPLICATED_STORE,
   survived: ['leader-dies', 'far-behind', 'power-failure'],
   useIt: {
     text: 'Write the same key through two nodes. Both writes go to the leader that your nodes elected, which puts them in order.',

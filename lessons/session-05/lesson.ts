@@ -1,4 +1,5 @@
 import type { Lesson } from '../../src/verify/authoring.ts';
+import { REPLICATED_STORE } from '../shared/projects.ts';
 
 export const lesson: Lesson = {
   number: 5,
@@ -38,6 +39,7 @@ export const lesson: Lesson = {
       symbol: 'isAcknowledged',
     },
   ],
+  project: REPLICATED_STORE,
   survived: ['one-copy', 'session-follows-its-client', 'bad-day'],
   useIt: {
     text: 'Write a key, and read it at two levels. An eventual read stays on the node that you ask, but a strong read needs the leader and a majority.',

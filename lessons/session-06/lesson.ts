@@ -1,4 +1,5 @@
 import type { Lesson } from '../../src/verify/authoring.ts';
+import { CHAT } from '../shared/projects.ts';
 
 export const lesson: Lesson = {
   number: 6,
@@ -29,6 +30,7 @@ export const lesson: Lesson = {
     { id: 'join-leave', title: 'Who is in which room', file: 'chat/rooms', symbol: 'join' },
     { id: 'on-close', title: 'Clean up after a connection', file: 'chat/on-close', symbol: 'onClose' },
   ],
+  project: CHAT,
   survived: ['slow-reader', 'half-open', 'many-come-and-go'],
   useIt: {
     text: 'Open your chat in two browser windows, join the room, and talk to yourself:\n  {chat1}/?userId=alice&roomId=garden\n  {chat1}/?userId=bob&roomId=garden\nYou can join them from this terminal, too. Ctrl-C leaves the room.',

@@ -1,4 +1,5 @@
 import type { Lesson } from '../../src/verify/authoring.ts';
+import { CHAT } from '../shared/projects.ts';
 
 export const lesson: Lesson = {
   number: 7,
@@ -27,6 +28,7 @@ export const lesson: Lesson = {
       symbol: 'accept',
     },
   ],
+  project: CHAT,
   survived: ['server-dies', 'cut-apart', 'power-failure'],
   useIt: {
     text: 'Open your chat in two browser windows, one on each server, and talk across them:\n  {chat1}/?userId=alice&roomId=garden\n  {chat2}/?userId=bob&roomId=garden\nThen join from this terminal, and see what you missed. Ctrl-C leaves the room.',

@@ -1,4 +1,5 @@
 import type { Lesson } from '../../src/verify/authoring.ts';
+import { RAFT } from '../shared/projects.ts';
 
 export const lesson: Lesson = {
   number: 8,
@@ -46,6 +47,7 @@ export const lesson: Lesson = {
       symbol: 'onRequestVoteResponse',
     },
   ],
+  project: RAFT,
   survived: ['leader-dies', 'power-failure', 'bad-day'],
   useIt: {
     text: 'Your nodes have held an election. Ask each of them how it went.',

@@ -1,4 +1,5 @@
 import type { Lesson } from '../../src/verify/authoring.ts';
+import { RAFT } from '../shared/projects.ts';
 
 export const lesson: Lesson = {
   number: 9,
@@ -37,6 +38,7 @@ export const lesson: Lesson = {
       symbol: 'onAppendEntriesResponse',
     },
   ],
+  project: RAFT,
   survived: ['leader-dies', 'far-behind', 'power-failure'],
   useIt: {
     text: "Offer a command to each node. Only the leader accepts it, and then it's in the others' logs, too.",

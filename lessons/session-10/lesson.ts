@@ -1,4 +1,5 @@
 import type { Lesson } from '../../src/verify/authoring.ts';
+import { RAFT } from '../shared/projects.ts';
 
 export const lesson: Lesson = {
   number: 10,
@@ -43,6 +44,7 @@ export const lesson: Lesson = {
       symbol: 'apply',
     },
   ],
+  project: RAFT,
   survived: ['nothing-twice-over-leaders', 'one-copy', 'bad-day'],
   useIt: {
     text: 'Use your store as a lock. Ann and Bob ask different nodes for it, and only one of them can have it.',

@@ -6,7 +6,7 @@ export type {
   ImpactDetector,
   Incident,
 } from '../course/incidents/incident.ts';
-export type { Lesson } from '../course/lessons/lesson.ts';
+export type { Lesson, Project } from '../course/lessons/lesson.ts';
 export { type RandomChoices, type RandomFault, randomFaultsOn } from '../stack/faults/fault.ts';
 export { chatClient } from '../systems/chat/client.ts';
 export { describeFrame, runs } from '../systems/chat/frames.ts';

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { findServer } from '../../book/server/served-book.ts';
 import { courseLanguages, folderOfNode, languageOf } from '../../course/lessons/languages.ts';
-import { FIRST_FILES } from '../../course/workspace/empty-programs.ts';
+import { FIRST_FILES } from '../../course/workspace/programs.ts';
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { openStack, type SessionTarget } from '../../session/session-target.ts';

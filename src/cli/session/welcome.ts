@@ -8,7 +8,7 @@ import {
 } from '../../course/lessons/languages.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
 import { describeIgnored } from '../../course/workspace/compose-folder.ts';
-import { FIRST_FILES } from '../../course/workspace/empty-programs.ts';
+import { FIRST_FILES } from '../../course/workspace/programs.ts';
 import type { Scaffolded } from '../../course/workspace/scaffold.ts';
 import { formatTrack } from '../../course/workspace/track.ts';
 import { shellWord } from '../../machine/shell-word.ts';

@@ -1,7 +1,8 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join, posix, sep } from 'node:path';
 import { packagePath } from '../../machine/package-root.ts';
-import { type Language, languageOfFile } from '../lessons/languages.ts';
+import { exerciseFile, type Language, languageOfFile } from '../lessons/languages.ts';
+import type { Project } from '../lessons/lesson.ts';
 import { loadLesson } from '../lessons/sessions.ts';
 import { anchorNames, derive, isExercise, snippet, type View } from './derive.ts';
 import { loadExerciseTexts } from './exercise-texts.ts';
@@ -12,6 +13,8 @@ const ALWAYS = new Set(['shared', 'data']);
 
 /** Caches and installed packages, which appear once the code has run. */
 const LEFTOVERS = /(^|\/)(node_modules|__pycache__|\.(mypy|ruff|pytest)_cache)(\/|$)/;
+
+const SKELETON = /[-_]skeleton\.\w+$/;
 
 type Tree = ReadonlyMap<string, string>;
 
@@ -39,6 +42,20 @@ export function solutionOf(language: Language, session: number): Promise<Tree> {
   return deriveTree(language, { session, kind: 'snapshot' });
 }
 
+/** The code that a project begins with: its skeleton, and the files of our solution that run it. Like `deriveTree`. */
+export async function projectTree(language: Language, { sessions, files }: Project): Promise<Tree> {
+  const { number, system } = await loadLesson(sessions.at(-1)!);
+  const tree = new Map(await solutionOf(language, number));
+  for (const file of files) {
+    const skeleton = packagePath(solutionsFolder(language), exerciseFile(`${file}-skeleton`, language));
+    tree.set(exerciseFile(file, language), await readFile(skeleton, 'utf8'));
+  }
+  dropUnusedCode(tree, system, language);
+  // The rest is only for the guided course's image.
+  const folders = [system, 'shared', exerciseFile('main', language)];
+  return new Map([...tree].filter(([path]) => folders.includes(path.split('/')[0]!)));
+}
+
 async function deriveFrom(source: string, language: Language, view: View): Promise<Tree> {
   const { system } = await loadLesson(view.session);
   const tree = new Map<string, string>();
@@ -49,13 +66,17 @@ async function deriveFrom(source: string, language: Language, view: View): Promi
     const content = isCode(path) ? derive(text, view, path, texts) : text;
     tree.set(path, content);
   }
-  const extension = language === 'python' ? 'py' : 'ts';
-  const needed = importedFrom(`${system}/main.${extension}`, tree, language);
+  dropUnusedCode(tree, system, language);
+  return tree;
+}
+
+/** Removes the system's code that its `main` doesn't import. */
+function dropUnusedCode(tree: Map<string, string>, system: string, language: Language): void {
+  const needed = importedFrom(exerciseFile(`${system}/main`, language), tree, language);
   for (const path of [...tree.keys()].filter((path) => path.startsWith(`${system}/`))) {
     const isNeeded = path.endsWith('/__init__.py') ? needsPackage(needed, path) : needed.has(path);
     if (isCode(path) && !isNeeded) tree.delete(path);
   }
-  return tree;
 }
 
 /** Before session 7, `topics-until-7.ts` replaces `topics.ts`. */
@@ -108,7 +129,7 @@ export async function deriveRegions(language: Language): Promise<Map<string, Cod
   for (const [path, source] of await solutionFiles(language)) {
     if (!isCode(path)) continue;
     for (const anchor of anchorNames(source)) {
-      const file = `${language === 'python' ? 'python/solutions' : 'solutions'}/${path}`;
+      const file = `${solutionsFolder(language)}/${path}`;
       if (regions.has(anchor)) {
         const line = source.split('\n').findIndex((text) => text.endsWith(` ANCHOR: ${anchor}`)) + 1;
         throw new Error(`${file}:${line}: another file also has an ANCHOR: ${anchor}`);
@@ -122,21 +143,25 @@ export async function deriveRegions(language: Language): Promise<Map<string, Cod
   return regions;
 }
 
-/** The text of every file in a language's solutions, by path (with `/`), sorted by path. */
+/** The text of every file in a language's solutions, except for skeletons, by path (with `/`), sorted by path. */
 export async function solutionFiles(
   language: Language,
   source = packagePath(),
 ): Promise<Map<string, string>> {
-  const folder = join(source, language === 'python' ? 'python/solutions' : 'solutions');
+  const folder = join(source, solutionsFolder(language));
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const paths = entries
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name).slice(folder.length + 1))
     .map((path) => path.split(sep).join('/'))
-    .filter((path) => !LEFTOVERS.test(path))
+    .filter((path) => !LEFTOVERS.test(path) && !SKELETON.test(path))
     .sort();
   const read = async (path: string) => [path, await readFile(join(folder, path), 'utf8')] as const;
   return new Map(await Promise.all(paths.map(read)));
+}
+
+function solutionsFolder(language: Language): string {
+  return language === 'python' ? 'python/solutions' : 'solutions';
 }
 
 function isCode(path: string): boolean {

@@ -14,6 +14,8 @@ export interface Lesson {
   steps: Record<ClassActivity, string>;
   /** In the order in which the chapters and dsc ask for them. */
   exercises: Exercise[];
+  /** Absent if a program from scratch always begins empty. */
+  project?: Project;
   /** The three checks whose facts a pass shows. Each fact has to make sense without its promise. */
   survived: [string, string, string];
   /** After the pass: something to do with the learner's running nodes. */
@@ -27,6 +29,17 @@ export interface Lesson {
     /** What to try while it's dead. It must make sense on an untouched starter, too. */
     tryNow: string;
   };
+}
+
+/** A system's whole protocol, which learners write on our plumbing. */
+export interface Project {
+  title: string;
+  /** The sessions whose stages judge it, in order. The plumbing is from our solution of the last one. */
+  sessions: [number, ...number[]];
+  /** What the learner writes, to follow "You write". */
+  task: string;
+  /** The learner's files, like `Exercise.file`. Each has a skeleton next to our version: `queue-skeleton.ts`. */
+  files: [string, ...string[]];
 }
 
 export interface ToTry {

@@ -44,7 +44,7 @@ export const ManifestSchema = v.object({
   format: v.literal(FORMAT),
   /** Missing until a session's files have been written. */
   dsc: v.exactOptional(DscOriginSchema),
-  /** In such a folder, the learner writes whole programs (`empty-programs.ts`). */
+  /** In such a folder, the learner writes whole programs (`programs.ts`). */
   fromScratch: v.exactOptional(v.literal(true)),
   /** Set if the folder is for this incident. */
   incident: v.exactOptional(v.string()),

@@ -19,9 +19,9 @@ import {
 import { rememberInstallation, withDscCommand } from './dsc-command.ts';
 import { otherVersion, recordOrigin } from './dsc-origin.ts';
 import { editorFiles, fillNodeModules } from './editor-files.ts';
-import { programLanguage, writeEmptyProgram } from './empty-programs.ts';
 import { isOnlyReformatted } from './formatting.ts';
 import { incidentFiles } from './incident-files.ts';
+import { type ProgramKind, programLanguage, projectFiles, writeProgram } from './programs.ts';
 import { type Progress, readProgress, updateProgress } from './progress.ts';
 import { readme } from './readme.ts';
 import { exercisePaths, type Track, trackOf } from './track.ts';
@@ -31,6 +31,8 @@ import { type GivenFile, type WrittenFiles, writeFiles } from './write-files.ts'
 export interface ScaffoldOptions {
   /** Moves the files that the learner writes in this session to a backup first. From scratch, that's the whole program. */
   fresh?: boolean;
+  /** What a new program from scratch begins as. Default: a project, if there is one. */
+  program?: ProgramKind;
   /** The package's root folder. */
   source?: string;
 }
@@ -83,7 +85,7 @@ export async function scaffold(
   const written = await writeFiles(workspace, files, backup);
   if (!track.hasProvidedCode) {
     const language = languageOf(chosen, 0);
-    written.created.push(...(await writeEmptyProgram(workspace, lesson.system, language)));
+    written.created.push(...(await writeProgram(workspace, lesson, language, options.program ?? 'project')));
   } else {
     await updateProgress(workspace, ({ setUpFor }) => {
       for (const [folder, part] of parts) setUpFor[folder] = part.lesson.number;
@@ -126,7 +128,9 @@ export async function reset(
 ): Promise<Scaffolded> {
   const progress = await readProgress(workspace);
   const languages = trackOf(progress).languages(workspace, lesson, progress.languages);
-  return scaffold(workspace, lesson, languages, { ...options, fresh: true });
+  const isProject = projectFiles(join(workspace, lesson.system), lesson).length > 0;
+  const program = isProject ? 'project' : 'empty';
+  return scaffold(workspace, lesson, languages, { ...options, program, fresh: true });
 }
 
 /** The provided files that a session uses and the learner has edited, by their paths in the workspace. */

@@ -3,7 +3,7 @@ import type { AnyLanguage, Language } from '../lessons/languages.ts';
 import { exerciseFile, formatLanguages } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { FROM_SCRATCH_PAGE } from '../lessons/sessions.ts';
-import { isEmptyProgram, programLanguage } from './empty-programs.ts';
+import { isEmptyProgram, programLanguage } from './programs.ts';
 
 export type Track = GuidedTrack | FromScratchTrack | OnCallTrack;
 

@@ -4,9 +4,9 @@ import type { AnyLanguage } from '../../course/lessons/languages.ts';
 import { LANGUAGES } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
-import { FIRST_FILES, isChanged } from '../../course/workspace/empty-programs.ts';
 import { COMMANDS_FILE, LANGUAGE_BY_FILE } from '../../course/workspace/program-commands.ts';
 import { emptyProgram } from '../../course/workspace/program-templates.ts';
+import { FIRST_FILES, isChanged } from '../../course/workspace/programs.ts';
 import type { Assignment } from '../assignment.ts';
 import {
   type Copy,

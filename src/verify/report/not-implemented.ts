@@ -1,7 +1,7 @@
-/** The error that an exercise throws until it's written, with the exercise's id. */
-export const NOT_IMPLEMENTED = /not implemented: ([a-z-]+)/;
+/** The error that a stub throws: with an exercise's id, or in a project, with the function's name. */
+export const NOT_IMPLEMENTED = /not implemented: ([\w-]+)/;
 
-/** The exercise ids in any "not implemented" errors in these texts; undefined if there are none. */
+/** The ids and names in any "not implemented" errors in these texts; undefined if there are none. */
 export function stubsIn(texts: readonly string[]): string[] | undefined {
   const ids = texts.flatMap((text) => NOT_IMPLEMENTED.exec(text)?.[1] ?? []);
   return ids.length > 0 ? [...new Set(ids)] : undefined;

@@ -5,13 +5,16 @@ import { join, posix } from 'node:path';
 import { removeLeftovers, temporaryName } from '../../machine/files/atomic-write.ts';
 import { move, writeTree } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import type { AnyLanguage } from '../lessons/languages.ts';
-import type { SystemName } from '../lessons/lesson.ts';
+import { type AnyLanguage, exerciseFile, isCourseLanguage } from '../lessons/languages.ts';
+import type { Lesson, SystemName } from '../lessons/lesson.ts';
 import { LAUNCHER, withDscCommand } from './dsc-command.ts';
 import { COMMANDS_FILE, languageOfFolder } from './program-commands.ts';
 import { emptyProgram, MANIFESTS } from './program-templates.ts';
 
-/** Where the learner begins. */
+/** A project begins with our plumbing and a skeleton. */
+export type ProgramKind = 'project' | 'empty';
+
+/** Where the learner begins in an empty program. */
 export const FIRST_FILES: Readonly<Record<AnyLanguage, string>> = {
   go: 'main.go',
   java: 'src/main/java/Main.java',
@@ -27,7 +30,32 @@ export function programLanguage(workspace: string, system: SystemName): AnyLangu
   return existsSync(folder) ? languageOfFolder(folder) : undefined;
 }
 
-/** Whether the learner hasn't begun to write this system's program. */
+/** The files that the learner writes in a project, by their paths in the program's folder. None if it isn't a project. */
+export function projectFiles(folder: string, { project }: Lesson): string[] {
+  const language = languageOfFolder(folder);
+  if (!project || !isCourseLanguage(language)) return [];
+  const hasPlumbing = existsSync(join(folder, exerciseFile('shared/http-server', language)));
+  return hasPlumbing ? project.files.map((file) => exerciseFile(file, language)) : [];
+}
+
+/**
+ * The files that a program begins with. It's empty if the session or the language has no project.
+ * @returns each file's text, by its path in the program's folder
+ */
+export async function newProgram(
+  { system, project }: Lesson,
+  language: AnyLanguage,
+  kind: ProgramKind,
+): Promise<Map<string, string>> {
+  const empty = Object.entries(emptyProgram(system, language));
+  if (kind === 'empty' || !project || !isCourseLanguage(language)) return new Map(empty);
+  const { projectTree } = await import('../derive/derive-tree.ts');
+  // The plumbing has its own copy of the chat's page.
+  const atTop = empty.filter(([path]) => !path.includes('/'));
+  return new Map([...atTop, ...(await projectTree(language, project))]);
+}
+
+/** Whether this system's program began empty, and still is. */
 export function isEmptyProgram(workspace: string, system: SystemName): boolean {
   const language = programLanguage(workspace, system) ?? 'other';
   const files = Object.entries(emptyProgram(system, language));
@@ -50,17 +78,19 @@ export function isEmptyProgram(workspace: string, system: SystemName): boolean {
  * Creates the program's folder with all its files at once, unless it exists. From then on, it's the learner's.
  * @returns the new files' paths in the workspace
  */
-export async function writeEmptyProgram(
+export async function writeProgram(
   workspace: string,
-  system: SystemName,
+  lesson: Lesson,
   language: AnyLanguage,
+  kind: ProgramKind,
 ): Promise<string[]> {
+  const { system } = lesson;
   const folder = join(workspace, system);
   if (existsSync(folder)) return [];
   await removeLeftovers(folder);
   const aside = join(workspace, temporaryName(system));
   const files = await withDscCommand(
-    Object.entries(emptyProgram(system, language)).map(([name, content]) => ({
+    [...(await newProgram(lesson, language, kind))].map(([name, content]) => ({
       path: `${system}/${name}`,
       content,
       role: { kind: 'optional' },

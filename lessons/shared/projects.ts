@@ -1,0 +1,29 @@
+import type { Project } from '../../src/verify/authoring.ts';
+
+export const WORK_QUEUE: Project = {
+  title: 'A work queue',
+  sessions: [2],
+  task: "the broker, with its leases, retries, and recovery, and the worker's loop",
+  files: ['workqueue/queue', 'workqueue/work-loop'],
+};
+
+export const REPLICATED_STORE: Project = {
+  title: 'A replicated store',
+  sessions: [4, 5],
+  task: 'the election, replication, and the consistency levels',
+  files: ['store/replicated/protocol'],
+};
+
+export const CHAT: Project = {
+  title: 'A chat',
+  sessions: [6, 7],
+  task: 'rooms, presence, ordering, catch-up, and the link between servers',
+  files: ['chat/chat'],
+};
+
+export const RAFT: Project = {
+  title: 'Raft',
+  sessions: [8, 9, 10],
+  task: 'elections, log replication, reads, and the state machine',
+  files: ['consensus/core', 'consensus/state-machine'],
+};
