@@ -12,7 +12,10 @@ from typing import Any
 
 sys.path.insert(0, str(Path(__file__).parent.parent / "solutions"))
 
-from consensus.core import (
+from consensus.basic_state import PersistentState
+from consensus.core import step
+from consensus.effects import Effects
+from consensus.inputs import (
     ElectionTimeout,
     HeartbeatTimeout,
     Input,
@@ -20,11 +23,9 @@ from consensus.core import (
     Read,
     Request,
     Response,
-    step,
 )
-from consensus.effects import Effects
 from consensus.messages import LogEntry, RaftMessage, message_to_wire, parse_message
-from consensus.state import PersistentState, RaftNode, create_state
+from consensus.state import RaftNode, create_state
 from consensus.state_machine import StateMachine
 
 

@@ -11,8 +11,7 @@ const MAX_BYTES = 256 * 1024;
  * If they're large, only one request at a time keeps them, and only while the peer responds. Raft allows
  * that, because a leader can always send fewer entries.
  *
- * The core already limits how many requests there are: a new entry waits while its peer is in `inFlight`, and a
- * response triggers a request only if it brings news. But it knows nothing about bytes or timeouts.
+ * Limiting the number of requests is up to the core, which knows nothing about bytes or timeouts.
  */
 export class FlowControl {
   /** By peer: the large request that's on its way. */

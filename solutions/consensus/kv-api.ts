@@ -24,6 +24,7 @@ export function kvRoutes(shell: Shell, forwarder: Forwarder): Route[] {
   const change = async (request: HttpRequest, command: Command): Promise<HttpAnswer> => {
     const committed = await shell.propose({ ...command, ...parseClient(request.headers) });
     if (committed === null) return forward(request);
+    if (!committed.outcome) throw new Error(`apply returned no outcome for entry ${committed.index}`);
     return outcomeAnswer(command.key, committed.outcome);
   };
 

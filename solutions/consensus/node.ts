@@ -5,12 +5,12 @@ import { HttpServer, type Route } from '../shared/http-server.ts';
 import { NoAnswer, RpcClient } from '../shared/rpc-client.ts';
 import { Trace } from '../shared/trace.ts';
 import { commandRoutes } from './command-api.ts';
+import { createState } from './core.ts';
 import { kvRoutes } from './kv-api.ts';
 import { lastIndex, lastTerm } from './log.ts';
 import { parseMessage, type RaftMessage } from './messages.ts';
 import type { RaftSettings } from './settings.ts';
 import { Shell } from './shell.ts';
-import { createState } from './state.ts';
 import { RaftStorage } from './storage.ts';
 
 /** A single message can have many entries, each with a value of up to 1 MiB, or more when escaped. */
@@ -74,9 +74,12 @@ export class ConsensusNode {
 
   /** Handles a request from another node and returns the response. */
   async receive(message: RaftMessage): Promise<RaftMessage> {
+    if (message.type === 'RequestVoteResponse' || message.type === 'AppendEntriesResponse') {
+      throw new HttpError(400, 'bad_request', `"${message.type}" is a response, but there was no request.`);
+    }
     const answer = await this.#shell?.receive(message);
     if (answer) return answer;
-    throw new HttpError(400, 'bad_request', `"${message.type}" is a response, but there was no request.`);
+    throw new HttpError(501, 'not_implemented', `step has no reply to ${message.type}.`);
   }
 
   health(): Record<string, unknown> {

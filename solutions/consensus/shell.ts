@@ -1,11 +1,11 @@
 import { NoAnswer } from '../shared/rpc-client.ts';
 import type { Trace } from '../shared/trace.ts';
-import { type Input, step } from './core.ts';
+import { type RaftNode, step } from './core.ts';
 import type { Effects } from './effects.ts';
 import { dropOlderRequests, FlowControl } from './flow-control.ts';
+import type { Input } from './inputs.ts';
 import type { Command, LogEntry, RaftMessage } from './messages.ts';
 import type { RaftSettings } from './settings.ts';
-import type { RaftNode } from './state.ts';
 import { StateMachine } from './state-machine.ts';
 import type { RaftStorage } from './storage.ts';
 import { type Committed, WaitingClients } from './waiting-clients.ts';
@@ -236,7 +236,7 @@ export class Shell {
     // @since 10
     try {
       const outcome = this.stateMachine.apply(entry);
-      if (outcome !== null) this.#clients.committed({ index, term, outcome });
+      this.#clients.committed({ index, term, outcome });
     } catch (error) {
       console.error(error);
       this.#clients.failed(index, error);

@@ -1,7 +1,7 @@
 import { Storage } from '../shared/storage.ts';
+import type { PersistentState } from './basic-state.ts';
 import { lastIndex } from './log.ts';
 import type { LogEntry } from './messages.ts';
-import type { PersistentState } from './state.ts';
 
 const FILE = 'raft.log';
 

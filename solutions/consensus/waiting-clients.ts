@@ -7,7 +7,7 @@ export interface Committed {
   index: number;
   term: number;
   // @since 10
-  outcome: Outcome;
+  outcome: Outcome | null;
   // @end
 }
 

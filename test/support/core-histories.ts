@@ -1,4 +1,5 @@
-import { createState, type Input, step } from '../../solutions/consensus/core.ts';
+import { createState, step } from '../../solutions/consensus/core.ts';
+import type { Input } from '../../solutions/consensus/inputs.ts';
 import type { LogEntry } from '../../solutions/consensus/messages.ts';
 import type { RaftNode } from '../../solutions/consensus/state.ts';
 import { seededRandom } from '../../src/stack/proxy/random.ts';

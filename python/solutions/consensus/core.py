@@ -1,5 +1,3 @@
-from dataclasses import dataclass
-
 # @since 9
 # ~ from consensus.heartbeat import on_append_entries
 # @end
@@ -11,11 +9,11 @@ from consensus.election import (
     on_request_vote_response,
 )
 from consensus.follower import check_quorum
+from consensus.inputs import ElectionTimeout, HeartbeatTimeout, Input, Propose, Read, Request, Response
 from consensus.leader import note_response, propose, send_to_all
 from consensus.messages import (
     AppendEntries,
     AppendEntriesResponse,
-    Command,
     Message,
     RaftMessage,
     RequestVote,
@@ -23,52 +21,10 @@ from consensus.messages import (
 )
 from consensus.reads import confirm_reads, linearizable_read
 from consensus.replication import on_append_entries, on_append_entries_response  # @since 9
-from consensus.state import RaftNode
+from consensus.state import RaftNode, create_state
 
-
-# ANCHOR: raft-input
-@dataclass(slots=True)
-class ElectionTimeout:
-    """The election timer fired. A leader uses it to check that its followers still respond."""
-
-
-@dataclass(slots=True)
-class HeartbeatTimeout:
-    """It's time for the leader's next heartbeat."""
-
-
-@dataclass(slots=True)
-class Request:
-    """A request from another node arrived."""
-
-    message: RaftMessage
-
-
-@dataclass(slots=True)
-class Response:
-    """A response to one of this node's requests arrived."""
-
-    sent: RaftMessage
-    message: RaftMessage
-
-
-@dataclass(slots=True)
-class Propose:
-    """A client has sent a command."""
-
-    command: Command
-
-
-@dataclass(slots=True)
-class Read:
-    """A client wants to read. The id identifies the read in the effects."""
-
-    id: int
-
-
-# What can happen to a node.
-Input = ElectionTimeout | HeartbeatTimeout | Request | Response | Propose | Read
-# ANCHOR_END: raft-input
+# The shell needs only these.
+__all__ = ["RaftNode", "create_state", "step"]
 
 
 # ANCHOR: raft-step

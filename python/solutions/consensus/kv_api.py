@@ -30,6 +30,8 @@ def kv_routes(shell: Shell, forwarder: Forwarder) -> list[Route]:
         committed = await shell.propose({**command, **parse_client(request.headers)})
         if committed is None:
             return await forward(request)
+        if committed.outcome is None:
+            raise RuntimeError(f"apply returned no outcome for entry {committed.index}")
         return outcome_answer(command["key"], committed.outcome)
 
     def outcome_answer(key: str, outcome: Outcome) -> HttpAnswer:

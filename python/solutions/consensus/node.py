@@ -4,12 +4,12 @@ from dataclasses import asdict
 from typing import Any
 
 from consensus.command_api import command_routes
+from consensus.core import create_state
 from consensus.kv_api import kv_routes
 from consensus.log import last_index, last_term
-from consensus.messages import RaftMessage, message_to_wire, parse_message
+from consensus.messages import AppendEntries, RaftMessage, RequestVote, message_to_wire, parse_message
 from consensus.settings import RaftSettings
 from consensus.shell import Shell
-from consensus.state import create_state
 from consensus.storage import RaftStorage
 from shared.config import Config
 from shared.forwarder import Forwarder
@@ -74,11 +74,13 @@ class ConsensusNode:
 
     async def receive(self, message: RaftMessage) -> RaftMessage:
         """Handles a request from another node and returns the response."""
+        kind = type(message.data).__name__
+        if not isinstance(message.data, RequestVote | AppendEntries):
+            raise HttpError(400, "bad_request", f'"{kind}" is a response, but there was no request.')
         answer = await self._shell.receive(message) if self._shell else None
         if answer is not None:
             return answer
-        kind = type(message.data).__name__
-        raise HttpError(400, "bad_request", f'"{kind}" is a response, but there was no request.')
+        raise HttpError(501, "not_implemented", f"step has no reply to {kind}.")
 
     def health(self) -> dict[str, Any]:
         uptime_ms = round((time.monotonic() - self._started_at) * 1000)

@@ -7,12 +7,12 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any
 
-from consensus.core import ElectionTimeout, HeartbeatTimeout, Input, Propose, Read, Request, Response, step
+from consensus.core import RaftNode, step
 from consensus.effects import Effects
 from consensus.flow_control import FlowControl, drop_older_requests
+from consensus.inputs import ElectionTimeout, HeartbeatTimeout, Input, Propose, Read, Request, Response
 from consensus.messages import Command, LogEntry, RaftMessage
 from consensus.settings import RaftSettings
-from consensus.state import RaftNode
 from consensus.state_machine import StateMachine
 from consensus.storage import RaftStorage
 from consensus.waiting_clients import Committed, WaitingClients
@@ -247,8 +247,7 @@ class Shell:
         # @since 10
         try:
             outcome = self.state_machine.apply(entry)
-            if outcome is not None:
-                self._clients.committed(Committed(entry.index, entry.term, outcome))
+            self._clients.committed(Committed(entry.index, entry.term, outcome))
         except Exception as error:
             _print_error(error)
             self._clients.failed(entry.index, error)

@@ -2,9 +2,9 @@ from collections.abc import Iterable
 from dataclasses import asdict
 from typing import Any
 
+from consensus.basic_state import PersistentState
 from consensus.log import last_index
 from consensus.messages import LogEntry
-from consensus.state import PersistentState
 from shared.storage import Storage
 
 FILE = "raft.log"

@@ -13,7 +13,7 @@ class Committed:
     index: int
     term: int
     # @since 10
-    outcome: Outcome
+    outcome: Outcome | None
     # @end
 
 

@@ -18,6 +18,8 @@ const DROPPED_GROUP = /(?<=\n)\n\0+(?=\n)/g;
  */
 export function dropUnusedImports(source: string, complete: string, language: Language): string {
   const used = usedNames(complete, language);
+  const exported = /^__all__ = (.*)/m.exec(complete)?.[1] ?? '[]';
+  for (const name of JSON.parse(exported)) used.add(name);
   let text = source;
   for (const statement of importsAtTop(source, language).toReversed()) {
     const bindings = statement.bindings.filter(({ local }) => used.has(local.split('.')[0]!));

@@ -1,0 +1,65 @@
+/**
+ * Your Raft: elections (session 8), log replication (session 9), and reads (session 10).
+ *
+ * The plumbing does this for you:
+ * - It serves HTTP, refuses malformed requests, and forwards requests for /kv/ to `node.leader`.
+ * - It runs both timers, and chooses each random election timeout.
+ * - It calls `step` with one input at a time, and carries out the effects that you return.
+ * - It keeps a client waiting until you apply its entry, and gives up if that takes too long or you step down.
+ *
+ * It doesn't know any of Raft's rules:
+ * - It never changes your node, compares terms, or counts votes.
+ * - It saves nothing until you set `persist`.
+ * - The election timer starts with the node, and fires once. Only `resetElectionTimer` starts it again.
+ * - It sends each request at most once, and doesn't tell you if there's no response.
+ *
+ * To avoid flooding a peer, it may send fewer entries than you asked for, even none, and it may drop a request
+ * in favor of a newer one of the same type. So when a response arrives, look at `sent`, which is what really left.
+ *
+ * Read inputs.ts, effects.ts, and messages.ts first. log.ts has a few helpers, and figure 2 of the Raft paper has
+ * most of the rules.
+ */
+import type { PersistentState, VolatileState } from './basic-state.ts';
+import { Effects } from './effects.ts';
+import type { Input } from './inputs.ts';
+
+/** A node's state. Keep these fields, because the plumbing reads them, and add your own. */
+export interface RaftNode extends PersistentState, VolatileState {
+  readonly id: string;
+  /** The leader of this term, as far as this node knows. A leader names itself. */
+  leader: string | null;
+}
+
+/**
+ * The state of a node when it starts.
+ *
+ * @param peers the ids of the other nodes
+ * @param saved what's on its disk
+ * @param maxEntriesPerAppend the most entries to put into one request
+ */
+export function createState(
+  id: string,
+  peers: readonly string[],
+  saved: PersistentState,
+  maxEntriesPerAppend: number,
+): RaftNode {
+  return { ...saved, id, state: 'follower', leader: null, commitIndex: 0, lastApplied: 0 };
+}
+
+/**
+ * Handles one input: changes the node, and returns what the shell has to do. It never waits, and uses no clock,
+ * network, or disk.
+ *
+ * - Session 8: the two timeouts, requests, and responses. Only a leader gets a heartbeat timeout. Every request
+ *   needs a `reply`.
+ * - Session 9: a client's command. A leader returns the new entry in `proposed`. After any input, return newly
+ *   committed entries in `apply`, each only once.
+ * - Session 10: a client's read. In this step or a later one, return its id in `reads`. If it's confirmed, the
+ *   shell reads the state machine, after applying that step's entries. A node that doesn't lead refuses it.
+ *   Until then, the `round` of an AppendEntries can be 0.
+ *
+ * Add and remove entries only at the end of the log, and never change one.
+ */
+export function step(node: RaftNode, input: Input): Effects {
+  throw new Error('not implemented: step');
+}
