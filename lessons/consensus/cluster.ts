@@ -3,6 +3,7 @@ import type { CheckContext } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { LogCluster } from '../shared/cluster.ts';
 import { expectFigure3, type Statement } from '../shared/figure-3.ts';
+import { APPLIES_COMMITTED, COMMITTED_IS_FINAL } from '../shared/invariants.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import type { LogEntry, Status } from './messages.ts';
 import { NODES } from './nodes.ts';
@@ -40,6 +41,7 @@ export class RaftCluster extends LogCluster<LogEntry> {
       {
         expected: `${node} applies only what is committed, and commits only what is in its log`,
         seen: `lastApplied ${status.lastApplied}, commitIndex ${status.commitIndex}, lastLogIndex ${status.lastLogIndex}`,
+        invariant: APPLIES_COMMITTED,
         conclusive: true,
       },
     );
@@ -80,6 +82,7 @@ export class RaftCluster extends LogCluster<LogEntry> {
           seen: `${known!.node} had ${brief(known!.entry)}, ${node} has ${brief(entry)}`,
           impact: `entry ${entry.index} was committed at ${known!.node}, but ${node} has committed a different one`,
           about: { nodes: [known!.node, node], fields: { index: entry.index } },
+          invariant: COMMITTED_IS_FINAL,
           conclusive: true,
         }));
         this.#committed.set(entry.index, known ?? { entry, node });

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { CheckContext } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
+import { LOGS_MATCH, ONE_LEADER } from './invariants.ts';
 import type { Position } from './position.ts';
 
 /** How soon a running node responds to GET /health, ms. */
@@ -117,6 +118,7 @@ export class Cluster {
       seen: `${known} and ${node} both did`,
       impact: `${known} and ${node} both lead in term ${term}`,
       about: { nodes: [known, node], fields: { term } },
+      invariant: ONE_LEADER,
       conclusive: true,
     });
     this.#leaders.set(term, node);
@@ -167,6 +169,7 @@ export class LogCluster<Entry extends Position> extends Cluster {
       this.context.expect(entry?.index === from + position && entry.term >= term, () => ({
         expected: `in ${what}, the next entry has index ${from + position} and a term no earlier than the one before`,
         seen: brief(entries.slice(Math.max(0, position - 1), position + 1)),
+        invariant: LOGS_MATCH,
         conclusive: true,
       }));
       term = entry.term;
@@ -205,6 +208,7 @@ export class LogCluster<Entry extends Position> extends Cluster {
           seen: `${nodes[0]} has ${brief(other)}, ${nodes[n]} has ${brief(entry)}`,
           impact: `${nodes[0]} and ${nodes[n]} disagree about what entry ${entry.index} is`,
           about: { nodes: [nodes[0]!, nodes[n]!], fields: { index: entry.index } },
+          invariant: LOGS_MATCH,
           conclusive: true,
         });
       }

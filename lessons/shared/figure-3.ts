@@ -1,6 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type CheckContext, isPreVote, type Subject } from '../../src/verify/authoring.ts';
+import { type CheckContext, type Invariant, isPreVote, type Subject } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
+import {
+  COMMITTED_BY_MAJORITY,
+  COMMITTED_IS_FINAL,
+  ELECTED_BY_MAJORITY,
+  LOGS_MATCH,
+  ONE_LEADER,
+  ONE_VOTE,
+  REMEMBERS_VOTE,
+} from './invariants.ts';
 import { parseJson } from './parse-json.ts';
 import type { Position } from './position.ts';
 
@@ -79,6 +88,7 @@ export async function expectFigure3(
     const votes = type === 'RequestVote' ? [from, ...(vote ? [to] : [])] : [];
     for (const voter of votes) {
       settled.once(
+        ONE_VOTE,
         `${voter}'s vote in term ${number}`,
         from,
         at,
@@ -93,6 +103,7 @@ export async function expectFigure3(
     }
     if (!['AppendEntries', 'Replicate', 'Heartbeat'].includes(type)) continue;
     settled.once(
+      ONE_LEADER,
       `the leader of term ${number}`,
       from,
       at,
@@ -109,9 +120,15 @@ export async function expectFigure3(
     if (!term.commits.has(commitIndex)) term.commits.set(commitIndex, at);
     let previous = { index: data.prevLogIndex ?? data.prevIndex, term: data.prevLogTerm ?? data.prevTerm };
     for (const entry of data.entries ?? []) {
-      settled.once(`entry ${entry.index} of term ${entry.term}`, { ...entry, after: previous.term }, at, {
-        fields: { index: entry.index },
-      });
+      settled.once(
+        LOGS_MATCH,
+        `entry ${entry.index} of term ${entry.term}`,
+        { ...entry, after: previous.term },
+        at,
+        {
+          fields: { index: entry.index },
+        },
+      );
       if (term.entries.get(entry.index)?.entry.term !== entry.term)
         term.entries.set(entry.index, { entry, at });
       previous = entry;
@@ -143,6 +160,7 @@ function expectRemembered(
       impact: vote && `${id} votes for ${vote} in term ${term}, and then forgets it, so it could vote twice`,
       about: { nodes: [id], fields: { term } },
       at,
+      invariant: REMEMBERS_VOTE,
       conclusive: true,
     });
   }
@@ -161,6 +179,7 @@ function expectLeadersComplete(context: CheckContext, terms: readonly [number, T
         impact: `entry ${index} was committed, and then the leader of term ${number} replaced it`,
         about: { fields: { index } },
         at,
+        invariant: COMMITTED_IS_FINAL,
         conclusive: true,
       }));
       if (index <= commitIndex && !known) committed.set(index, { entry, by: number });
@@ -184,6 +203,7 @@ function expectMajorities(context: CheckContext, terms: readonly [number, Term][
       impact: `${leader} leads in term ${number} with only ${voters.length} of ${size} votes`,
       about: { nodes: [leader], fields: { type: 'RequestVote', term: number } },
       at: ledAt,
+      invariant: ELECTED_BY_MAJORITY,
       conclusive: true,
     }));
     for (const index of confirmed.values()) {
@@ -200,6 +220,7 @@ function expectMajorities(context: CheckContext, terms: readonly [number, Term][
         impact: `${leader} commits entry ${commitIndex} before a majority has it, so one crash could lose it`,
         about: { nodes: [leader], fields: { index: commitIndex } },
         at,
+        invariant: COMMITTED_BY_MAJORITY,
         conclusive: true,
       }));
     }
@@ -219,7 +240,14 @@ class Settled {
    * @param what names the fact: "the leader of term 3"
    * @param at when a message showed it, epoch ms
    */
-  once(what: string, value: unknown, at: number, about: Subject, impact?: (before: unknown) => string): void {
+  once(
+    invariant: Invariant,
+    what: string,
+    value: unknown,
+    at: number,
+    about: Subject,
+    impact?: (before: unknown) => string,
+  ): void {
     if (!this.#facts.has(what)) this.#facts.set(what, value);
     const before = this.#facts.get(what);
     // The fields of an entry can be in any order.
@@ -229,6 +257,7 @@ class Settled {
       impact: impact?.(before),
       about,
       at,
+      invariant,
       conclusive: true,
     }));
   }

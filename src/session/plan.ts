@@ -8,7 +8,7 @@ import {
   parseLanguages,
   parseProgramLanguage,
 } from '../course/lessons/languages.ts';
-import { loadLessons, sessionNumber } from '../course/lessons/sessions.ts';
+import { sessionNumber } from '../course/lessons/sessions.ts';
 import { readProgress } from '../course/workspace/progress.ts';
 import { trackOf } from '../course/workspace/track.ts';
 import { findWorkspace } from '../course/workspace/workspace.ts';
@@ -62,12 +62,7 @@ export async function planVerify(options: PlanOptions, cwd: string): Promise<Ses
   const { number } = target.lesson;
   const whole = names.length === 0;
   const [language] = courseLanguages(target.languages);
-  const suite = await loadSuite(
-    target.track,
-    number,
-    language,
-    solution ? undefined : await firstOpenBefore(target),
-  );
+  const suite = await loadSuite(target.track, number, language);
   if (solution && !whole) {
     // Learners who build from scratch can try any of their stages on our solution.
     const steps = (await loadStages(number)).filter(({ isStep }) => isStep);
@@ -96,16 +91,6 @@ async function sessionAndNames({ session, check, only = [] }: PlanOptions, cwd: 
 function phasesOf({ live, simulated }: PlanOptions): Plan['phases'] {
   if (live) return 'live';
   return simulated ? 'virtual' : 'both';
-}
-
-/** The first earlier session of the same system that the learner hasn't passed. Only stages mention it. */
-async function firstOpenBefore({ workspace, lesson, track }: SessionTarget): Promise<number | undefined> {
-  if (track.suite !== 'stages') return undefined;
-  const { sessions } = await readProgress(workspace);
-  const earlier = (await loadLessons()).filter(
-    ({ system, number }) => system === lesson.system && number < lesson.number,
-  );
-  return earlier.find(({ number }) => !sessions[number]?.passedAt)?.number;
 }
 
 async function sessionOf(check: string, cwd: string): Promise<string> {

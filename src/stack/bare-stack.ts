@@ -202,8 +202,14 @@ export class BareStack {
 
   /** The error in a node's own code that the node reported in these lines. */
   async codeError(name: string, lines: readonly string[]): Promise<CodeError | undefined> {
+    const code = await this.ownCode(name);
+    return code && findCodeError(lines, code);
+  }
+
+  /** Undefined if the node runs an image that isn't built from a folder. */
+  async ownCode(name: string): Promise<OwnCode | undefined> {
     const { build } = this.#service(name);
-    return build && findCodeError(lines, await OwnCode.of(build));
+    return build && OwnCode.of(build);
   }
 
   /** What a node's image lacks, if it has one. @param printed the node's output */

@@ -21,6 +21,7 @@ export type {
   FailureDetails,
   FakePeerResponse,
   Frame,
+  Invariant,
   NodeClient,
   NodeResponse,
   Subject,

@@ -190,6 +190,16 @@ export interface FailureDetails {
   conclusive?: boolean;
   /** Help that fits this cause better than the check's own hints. */
   hints?: Hints;
+  /** Set if what broke holds in every check. A stage then shows this in place of its own title and hint. */
+  invariant?: Invariant;
+}
+
+/** A rule that holds at all times, such as one leader for each term. */
+export interface Invariant {
+  /** A single line in the learner's words. */
+  promise: string;
+  /** It has to fit a program of any design. */
+  hint: string;
 }
 
 /** Two hints: a gentle one, and then one that says where to look. */
@@ -356,8 +366,6 @@ export interface Stage {
   task: string;
   /** Lines that show what dsc sends and what it expects. */
   example: string[];
-  /** The session to go back to, if the learner hasn't passed those that this one builds on. */
-  comesFirst?: number | undefined;
 }
 
 /** A promise of the contract, and how to find out whether the nodes keep it. Its id is in kebab case. */

@@ -21,17 +21,16 @@ export async function loadChecks(session: number, lessons = lessonsPath()): Prom
 /**
  * The stages of the from-scratch track: the two that every session begins with, and then the session's checks,
  * including those with `isStep`. The `chapter` of each is its section of the contract.
- * @param comesFirst see `Stage`
  * @throws like `loadChecks`
  */
-export async function loadStages(session: number, comesFirst?: number): Promise<Check[]> {
+export async function loadStages(session: number): Promise<Check[]> {
   const listed = await loadListed(session, lessonsPath());
   const shared = await importFrom<{ firstStages(like: Check): Listed[] }>(lessonsPath(), 'shared/stages');
   const all = [...shared.firstStages(listed[0]!.check), ...listed];
   const stages = all.map(async ({ check, section }, index) => ({
     ...check,
     chapter: `promises/${section}`,
-    stage: { number: index + 1, of: all.length, ...(await readSection(section)), comesFirst },
+    stage: { number: index + 1, of: all.length, ...(await readSection(section)) },
   }));
   return Promise.all(stages);
 }

@@ -1,7 +1,7 @@
 /** The outcome of judging one promise. It's plain JSON, and every report switches on its `kind`. */
 
 import type { StartFailure } from '../stack/startup/start-failure.ts';
-import type { Hints } from './check.ts';
+import type { Hints, Invariant } from './check.ts';
 import type { Bar } from './linearizability/explain.ts';
 import type { Timeline } from './report/timeline.ts';
 
@@ -40,10 +40,12 @@ export interface ToWrite {
   order: number;
 }
 
-/** A stage that the program doesn't seem to attempt yet: nothing listens, or a new route gets a 404. */
+/** A stage that the program doesn't seem to attempt yet: nothing listens, a new route gets a 404, or a stub is called. */
 export interface ToBuild {
   kind: 'to-build';
   cause: NotStarted | BrokenPromise;
+  /** The function of a project's skeleton that has to be written. */
+  stub?: { name: string; place: NodeError['place'] };
 }
 
 /** The code doesn't build, or its nodes never became ready. */
@@ -84,6 +86,19 @@ export interface BrokenPromise extends Mismatch {
   blame?: Blame;
   /** Help for this particular mistake. */
   hints?: Hints | undefined;
+  /** Only for a stage: set if a general rule broke, rather than the stage's own promise. */
+  invariant?: Invariant | undefined;
+  /** Only for a stage: an exception that probably explains the failure. */
+  error?: NodeError | undefined;
+}
+
+/** An exception that a node printed. */
+export interface NodeError {
+  node: string;
+  /** `TypeError: x is not a function` */
+  message: string;
+  /** An absolute path and a line, if the stack trace has one in the node's own code. */
+  place: string | undefined;
 }
 
 /** The check ran, but it says nothing about the code. */

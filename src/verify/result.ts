@@ -5,7 +5,7 @@ import type { CheckStatus, NotJudged, Outcome, Verdict } from './outcome.ts';
 import { blameOf, isProblem, statusOf, verdictOf } from './outcome.ts';
 import type { IncidentReport } from './scenario/scenario-plan.ts';
 
-/** A promise with its outcome. If the outcome has hints or a chapter of its own, they replace the promise's. */
+/** A promise with its outcome. If the outcome has a title, hints, or a chapter of its own, they replace the promise's. */
 export interface CheckResult extends Property {
   outcome: Outcome;
   ms: number;

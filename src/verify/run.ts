@@ -10,6 +10,7 @@ import type { TimeoutScale } from './context/timeout-scale.ts';
 import type { Outcome, ToBuild, ToWrite } from './outcome.ts';
 import { blameOf, causeOf, NOT_REACHED } from './outcome.ts';
 import { helpWith } from './report/help.ts';
+import { NOT_IMPLEMENTED } from './report/not-implemented.ts';
 import { findToWrite } from './report/to-write.ts';
 import { type CheckResult, overallVerdict, type VerifyResult } from './result.ts';
 
@@ -131,7 +132,7 @@ export async function judgeInOrder<Judged extends Property>(
   return result;
 }
 
-/** Gives a promise its outcome, along with the hints and the chapter that fit it. */
+/** Gives a promise its outcome, along with the title, the hints, and the chapter that fit it. */
 export function resultOf(
   property: Property,
   outcome: Outcome,
@@ -139,12 +140,14 @@ export function resultOf(
 ): CheckResult {
   const { id, promise, stage } = property;
   const cause = causeOf(outcome);
+  const invariant = outcome.kind === 'broken' ? outcome.invariant : undefined;
+  const hints = helpWith(property, 'hints' in cause ? cause : undefined, courseLanguages(languages));
   const chapter = outcome.kind === 'to-write' ? outcome.chapter : blameOf(outcome)?.culprit?.chapter;
   return {
     id,
-    promise,
+    promise: invariant?.promise ?? promise,
     chapter: chapter ?? property.chapter,
-    hints: helpWith(property, 'hints' in cause ? cause : undefined, courseLanguages(languages)),
+    hints: invariant ? [invariant.hint, ''] : hints,
     ...(stage && { stage }),
     outcome,
     ms: 0,
@@ -158,6 +161,11 @@ async function classify(
   { stage }: Property,
   options: RunOptions,
 ): Promise<Outcome> {
+  if (outcome.kind === 'broken' && outcome.error) {
+    const { message, place } = outcome.error;
+    const name = NOT_IMPLEMENTED.exec(message)?.[1];
+    if (name) return { kind: 'to-build', cause: { ...outcome, invariant: undefined }, stub: { name, place } };
+  }
   if (stage && looksMissing && (outcome.kind === 'broken' || outcome.kind === 'not-started')) {
     return { kind: 'to-build', cause: outcome };
   }

@@ -13,17 +13,15 @@ export interface Suite {
 
 /**
  * @param language the language whose naming style the functions' ids and texts use
- * @param comesFirst an earlier session that the learner should pass first. Stages mention it.
  * @throws UserError if there's no such session
  */
 export async function loadSuite(
   track: Track,
   session: number,
   language: Language = 'typescript',
-  comesFirst?: number,
 ): Promise<Suite> {
   return {
-    checks: track.suite === 'stages' ? await loadStages(session, comesFirst) : await loadChecks(session),
+    checks: track.suite === 'stages' ? await loadStages(session) : await loadChecks(session),
     functions: track.hasExercises ? await loadFunctions(session, language) : [],
   };
 }

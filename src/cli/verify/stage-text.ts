@@ -1,6 +1,7 @@
 /** Lays out the stage that someone who builds from scratch has reached. */
 import type { Stage } from '../../verify/check.ts';
-import type { BrokenPromise, Mismatch, NotStarted, ToBuild } from '../../verify/outcome.ts';
+import type { BrokenPromise, NotStarted, ToBuild } from '../../verify/outcome.ts';
+import { errorWords } from '../../verify/report/wording.ts';
 import type { CheckResult } from '../../verify/result.ts';
 import { bookCommand } from '../output/book-command.ts';
 import { inline } from '../output/inline.ts';
@@ -17,7 +18,8 @@ type StageResult = CheckResult & { stage: Stage };
 
 interface Card {
   title: string;
-  mismatch: Mismatch;
+  /** The rows that say what dsc found. */
+  found: string[];
   /** Dropped if the card doesn't fit even without its empty lines. */
   hint: string[];
   footer: readonly string[];
@@ -29,12 +31,16 @@ interface Card {
  */
 export function stageToBuild(
   check: StageResult,
-  { cause }: ToBuild,
+  { cause, stub }: ToBuild,
   room: number,
   page: StartFailuresPage & { hasKeys?: boolean },
 ): string[] {
+  const found = stub
+    ? [row('Write', stub.name, page), ...whereRow(stub.place, page)]
+    : expectedAndSeen(cause, page);
+  const card = { title: page.paint.bold(titleOf(check, '▸ ', page)), found, hint: [], footer: [] };
+  if (stub) return fittedCard(check, card, room, 0, page);
   const printed = cause.kind === 'broken' ? cause.output : (cause.nodes[0]?.printed ?? []);
-  const card = { title: page.paint.bold(titleOf(check, '▸ ', page)), mismatch: cause, hint: [], footer: [] };
   const groups = [block('Your program printed', printed, page), fittedCard(check, card, room, 0, page)];
   return stacked(...(page.hasKeys ? groups.toReversed() : groups));
 }
@@ -53,21 +59,26 @@ export function failedStage(
 ): string[] {
   const { paint } = page;
   const [nudge] = check.hints;
-  const hint = nudge && !check.stage.comesFirst ? [row('Hint', inline(nudge, paint), page)] : [];
+  const hint = nudge ? [row('Hint', inline(nudge, paint), page)] : [];
   const title = paint.red.bold(titleOf(check, '✖ ', page));
-  const card = fittedCard(
-    check,
-    { title, mismatch: failure, hint, footer: footer ?? [] },
-    room,
-    STORY_LINES,
-    page,
-  );
+  const error = failure.kind === 'broken' && failure.error;
+  const errorRows = error ? [row('Error', errorWords(error), page), ...whereRow(error.place, page)] : [];
+  const found = [...errorRows, ...expectedAndSeen(failure, page)];
+  if (failure.kind === 'broken' && failure.invariant) {
+    // The stage's own task would lead to code that works.
+    return withStory([title, ...found, ...hint, ...(footer ?? [])], failure, footer ? room : Infinity, page);
+  }
+  const card = fittedCard(check, { title, found, hint, footer: footer ?? [] }, room, STORY_LINES, page);
   if (failure.kind === 'not-started') {
     // A program that doesn't compile or load fails stage 1, even if it passed before, so don't show the stage then.
     const isAboutStage = check.stage.number > 1 && !failure.nodes.some(({ isBuild }) => isBuild);
     return stacked(startFailures(failure.nodes, page), isAboutStage ? card : []);
   }
   return withStory(card, failure, footer ? room : Infinity, page);
+}
+
+function whereRow(place: string | undefined, page: StartFailuresPage): string[] {
+  return place ? [row('Where', unbroken(page.shownPath(place)), page)] : [];
 }
 
 function titleOf({ stage, promise }: StageResult, mark: string, { paint, width }: Page): string {
@@ -86,20 +97,14 @@ function fittedCard(
   page: Page & { hasKeys?: boolean },
 ): string[] {
   const { paint, width } = page;
-  const { task, example, comesFirst } = stage;
-  const goBack = `This session builds on session ${comesFirst}, which you haven't passed here. Begin there: dsc start session-${comesFirst}`;
+  const { task, example } = stage;
   const toBuild = [
     [paragraph('  ', inline(task, paint), width)],
     example.map((line) => `    ${paint.cyan(line)}`),
   ];
-  const mismatch = expectedAndSeen(card.mismatch, page);
-  const next = [
-    row('Read', unbroken(`${bookCommand(chapter)} --terminal`), page),
-    ...(comesFirst ? [row('First', goBack, page)] : []),
-    ...card.footer,
-  ];
-  if (page.hasKeys) return [card.title, ...mismatch, ...card.hint, FOLD, ...stacked(...toBuild, next)];
-  const groups = (hint: string[]) => [[card.title], ...toBuild, [...mismatch, ...hint, ...next]];
+  const next = [row('Read', unbroken(`${bookCommand(chapter)} --terminal`), page), ...card.footer];
+  if (page.hasKeys) return [card.title, ...card.found, ...card.hint, FOLD, ...stacked(...toBuild, next)];
+  const groups = (hint: string[]) => [[card.title], ...toBuild, [...card.found, ...hint, ...next]];
   const spacious = stacked(...groups(card.hint));
   if (heightOf(spacious, width) + spare <= room) return spacious;
   const compact = groups(card.hint).flat();

@@ -36,8 +36,13 @@ export type IsOwn = (path: string) => boolean;
  * @param lines oldest first
  */
 export function findError(lines: readonly string[], isOwn: IsOwn): PrintedError | undefined {
-  const errors = [...nodeErrors(lines, isOwn), ...pythonErrors(lines, isOwn)];
+  const errors = findErrors(lines, isOwn);
   return errors.find(({ place }) => place) ?? errors[0];
+}
+
+/** All errors that Node.js or Python printed. They and the lines are oldest first. */
+export function findErrors(lines: readonly string[], isOwn: IsOwn): PrintedError[] {
+  return [...nodeErrors(lines, isOwn), ...pythonErrors(lines, isOwn)];
 }
 
 /** `    at async main (file:///course/main.ts:18:29)`, with or without parentheses. */

@@ -19,6 +19,8 @@ export class CheckRecord {
   readonly events: NoteEvent[] = [];
   /** Nodes that the check stopped on purpose and hasn't started again. */
   readonly stopped = new Set<string>();
+  /** The nodes whose disks have failed, and that are therefore right to exit. */
+  readonly failedDisks = new Set<string>();
   /** Whether the check is made of random steps. */
   isRandom = false;
   /** Whether the check has injected a fault. Asking a node to shut down isn't one. */

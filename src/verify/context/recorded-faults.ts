@@ -43,13 +43,18 @@ export function recordedFaults(stack: BareStack, record: CheckRecord): Faults {
   };
 }
 
+function roughDuration(ms: number): string {
+  if (ms < 2_000) return `${Math.round(ms)} ms`;
+  if (ms < 120_000) return `${Math.round(ms / 1_000)} s`;
+  const minutes = Math.round(ms / 60_000);
+  return minutes < 120 ? `${minutes} min` : `${Math.round(minutes / 60)} hours`;
+}
+
 /** Like `recordedFaults`, for those that only virtual time has. */
 export function recordedVirtualFaults(faults: VirtualFaults, record: CheckRecord): VirtualFaults {
   return {
     skip(ms) {
-      const minutes = Math.round(ms / 60_000);
-      const time = minutes < 120 ? `${minutes} min` : `${Math.round(minutes / 60)} hours`;
-      record.fault(`all machines sleep for ${time}`);
+      record.fault(`all machines sleep for ${roughDuration(ms)}`);
       record.skippedMs += ms;
       faults.skip(ms);
     },
@@ -59,6 +64,7 @@ export function recordedVirtualFaults(faults: VirtualFaults, record: CheckRecord
     },
     failDisk(node, fails) {
       record.fault(`${node}'s disk ${fails ? 'fails' : 'works again'}`, node);
+      if (fails) record.failedDisks.add(node);
       faults.failDisk(node, fails);
     },
     fireElectionTimer(node) {

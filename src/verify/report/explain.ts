@@ -12,6 +12,7 @@ import type { PromiseBroken } from '../context/endings.ts';
 import { formatSettings } from '../context/recorded-faults.ts';
 import type { BrokenPromise, NotStarted } from '../outcome.ts';
 import type { Attempt, Run } from '../run.ts';
+import { findCrash } from './crash.ts';
 import { stubsIn } from './not-implemented.ts';
 import { buildTimeline } from './timeline.ts';
 
@@ -78,17 +79,22 @@ export async function explain(
       lines.filter(({ text }) => !parseTrace(text)).map(({ node, text }) => `${node} | ${text}`),
     ),
   };
-  return { outcome, unwritten, looksMissing: trouble.length === 0 && looksMissing(record) };
+  if (!context.check.stage) return { outcome, unwritten };
+  const crash = await findCrash(context, lesson, error instanceof NodeDidNotStart ? error.node : undefined);
+  const failure = { ...outcome, invariant: how.invariant, ...crash };
+  const isBug = trouble.length > 0 || failure.invariant || failure.error;
+  return { outcome: failure, looksMissing: !isBug && looksMissing(record) };
 }
 
 /**
- * Whether the failure looks like a route that isn't implemented yet: the last request got a generic 404, 405, or 501,
- * or the check failed on its first request without a 5xx. After a fault, or on a route that has worked before, the same
- * response is a bug.
+ * Whether the failure looks like a route that isn't implemented yet: the last request got a 501, or a generic 404 or 405,
+ * or the check failed on its first request without a 5xx. After a fault, the same response is a bug, and so is a 404 or
+ * 405 on a route that has worked before.
  */
 export function looksMissing({ messages: requests, events }: CheckRecord): boolean {
   const last = requests.at(-1);
   if (!last || events.some(({ kind }) => kind === 'fault')) return false;
+  if (last.status === 501) return true;
   // A segment with a digit is an id.
   const routeOf = ({ method, path }: ClientMessage) => method + path.replace(/\?.*|[^/?]*\d[^/?]*/g, '');
   const hasWorked = (each: ClientMessage) => (each.status ?? 400) < 400 && routeOf(each) === routeOf(last);
@@ -97,8 +103,7 @@ export function looksMissing({ messages: requests, events }: CheckRecord): boole
   if (requests.length === 1 && (status ?? 0) < 500) return true;
   // A system's own 404, such as `no_such_key`, comes from code that exists.
   return (
-    [404, 405, 501].includes(status ?? 0) &&
-    !/"error":\s*"(?!not_found|method_not_allowed)/.test(response ?? '')
+    [404, 405].includes(status ?? 0) && !/"error":\s*"(?!not_found|method_not_allowed)/.test(response ?? '')
   );
 }
 

@@ -1,7 +1,7 @@
 /** The sentences of a verdict, which the terminal and the panel each lay out in their own way. */
 
 import { drawHistory } from '../linearizability/draw.ts';
-import type { CheckStatus, Inconclusive, Outcome, StoryEvent } from '../outcome.ts';
+import type { CheckStatus, Inconclusive, NodeError, Outcome, StoryEvent } from '../outcome.ts';
 import { causeOf, statusOf } from '../outcome.ts';
 import { type CheckResult, factsOf, notJudgedIn, type VerifyResult } from '../result.ts';
 import type { Timeline } from './timeline.ts';
@@ -136,6 +136,10 @@ export function countWords({ results }: VerifyResult): string {
   return parts.join(', ');
 }
 
+export function errorWords({ node, message }: NodeError): string {
+  return `${node} printed ${message}`;
+}
+
 /** An outcome in a line or two, for places without room for its evidence. */
 export function outcomeWords(outcome: Outcome): string[] {
   switch (outcome.kind) {
@@ -144,13 +148,15 @@ export function outcomeWords(outcome: Outcome): string[] {
     case 'to-write':
       return [`To write: ${outcome.promise.replaceAll('`', '')}`];
     case 'to-build':
-      return outcomeWords(outcome.cause);
+      return outcome.stub ? [`To write: ${outcome.stub.name}`] : outcomeWords(outcome.cause);
     case 'not-started':
       return [`Seen: ${outcome.seen}`];
     case 'wrong-function':
       return [outcome.title, `Expected: ${outcome.expected}`, `Yours: ${outcome.seen}`];
-    case 'broken':
-      return [`Expected: ${outcome.expected}`, `Seen: ${outcome.seen}`];
+    case 'broken': {
+      const error = outcome.error ? [`Error: ${errorWords(outcome.error)}`] : [];
+      return [...error, `Expected: ${outcome.expected}`, `Seen: ${outcome.seen}`];
+    }
     case 'inconclusive':
     case 'not-judged':
       return outcome.next ? [outcome.why, outcome.next] : [outcome.why];

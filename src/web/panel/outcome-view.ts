@@ -14,7 +14,13 @@ import type {
   WrongFunction,
 } from '../../verify/outcome.ts';
 import { blameOf } from '../../verify/outcome.ts';
-import { inconclusiveWords, sameProblemWords, storyTimes, TITLES } from '../../verify/report/wording.ts';
+import {
+  errorWords,
+  inconclusiveWords,
+  sameProblemWords,
+  storyTimes,
+  TITLES,
+} from '../../verify/report/wording.ts';
 import type { CheckResult } from '../../verify/result.ts';
 import { firstHintOf, subjectOf } from '../../verify/result.ts';
 import { element } from '../widgets/dom.ts';
@@ -35,8 +41,13 @@ export function outcomeView(check: CheckResult, run: string): Part[] {
       const link = element('a', { href: pageOf(outcome.chapter) }, element('code', {}, outcome.name));
       return [element('p', {}, 'To write: ', link), element('p', {}, withCode(outcome.promise))];
     }
-    case 'to-build':
-      return [rows([['To build', check.stage && prose(check.stage.task)], ...mismatch(outcome.cause), read])];
+    case 'to-build': {
+      const { stub, cause } = outcome;
+      const found: Row[] = stub
+        ? [['Write', element('code', {}, stub.name)], where(stub.place)]
+        : mismatch(cause);
+      return [rows([['To build', check.stage && prose(check.stage.task)], ...found, read])];
+    }
     case 'not-started':
       return foldFailures(outcome.nodes).flatMap((failure) => notStarted(failure));
     case 'wrong-function':
@@ -65,6 +76,10 @@ function mismatch({ expected, seen }: Mismatch): Row[] {
     ['Expected', expected],
     ['Seen', seen],
   ];
+}
+
+function where(place: string | undefined): Row {
+  return ['Where', place && element('code', {}, shortPlace(place))];
 }
 
 function lookAt(blame: Blame | undefined): Row {
@@ -109,9 +124,11 @@ function wrongFunction(failure: WrongFunction): Part[] {
 }
 
 function brokenPromise(check: CheckResult, failure: BrokenPromise, run: string): Part[] {
-  const { evidence, history, settings, output, timeline } = failure;
+  const { evidence, history, settings, output, timeline, error } = failure;
   const hasPrints = timeline.rows.some(({ kind }) => kind === 'print');
   const facts = rows([
+    ['Error', error && errorWords(error)],
+    where(error?.place),
     ...mismatch(failure),
     [
       TITLES.history,

@@ -14,7 +14,7 @@ createServer((request, response) => {
 
 test("what isn't built yet is the next step, and only a bug gets a timeline", async () => {
   const own = await temporaryFolder();
-  await dsc(['start', '9', '--from-scratch', '--yes', '--runtime', 'process', '--no-book'], own);
+  await dsc(['start', '9', '--empty', '--yes', '--runtime', 'process', '--no-book'], own);
   const verify = async (program: string, ...words: string[]) => {
     await writeFile(join(own, 'consensus', 'main.ts'), program);
     return dsc(['verify', '--simulated', ...words], own);
@@ -23,14 +23,12 @@ test("what isn't built yet is the next step, and only a bug gets a timeline", as
   const listening = json(await verify(serving({}), '--json'));
   expect(listening.results.slice(0, 2)).toMatchObject([
     { id: 'listens', verdict: 'pass' },
-    { id: 'health', stage: { number: 2, comesFirst: 8 }, outcome: { kind: 'to-build' } },
+    { id: 'health', stage: { number: 2 }, outcome: { kind: 'to-build' } },
   ]);
 
   const health = { id: 'node1', status: 'ok' };
   const { stdout: missing } = await verify(serving({ '/health': health }));
-  expect(missing).toMatch(
-    /▸ Stage 3 of \d+.*client: GET \/log.*Seen +404.*consensus#get-log.*start session-8/s,
-  );
+  expect(missing).toMatch(/▸ Stage 3 of \d+.*client: GET \/log.*Seen +404.*consensus#get-log/s);
   expect(missing).not.toMatch(/Timeline|✖/);
 
   const numbers = { currentTerm: 0, commitIndex: 0, lastApplied: 0, lastLogIndex: 0, lastLogTerm: 0 };

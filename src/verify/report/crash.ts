@@ -1,0 +1,75 @@
+/** Finds the exceptions and exits behind a failed stage. They say more than the promise that happened to break. */
+import type { Lesson } from '../../course/lessons/lesson.ts';
+import { projectFiles } from '../../course/workspace/programs.ts';
+import { describeExit } from '../../stack/startup/explain-failure.ts';
+import { findErrors } from '../../stack/startup/printed-error.ts';
+import type { Invariant } from '../check.ts';
+import type { StackContext } from '../context/context.ts';
+import type { BrokenPromise, NodeError } from '../outcome.ts';
+import { NOT_IMPLEMENTED } from './not-implemented.ts';
+
+const KEEPS_RUNNING: Invariant = {
+  promise: 'A node never crashes',
+  hint: 'Fix this first, because everything else may follow from it. Any request to another node can fail, even one that your code never waits for.',
+};
+
+const STARTS_AGAIN: Invariant = {
+  promise: 'A node starts again after it has been stopped',
+  hint: "What did the node find in `DATA_DIR`? After a crash, whatever it hadn't synced can be missing or cut off.",
+};
+
+const HANDLES_REQUESTS: Invariant = {
+  promise: 'A node handles a request without crashing',
+  hint: 'Fix this error first, because everything else may follow from it.',
+};
+
+/**
+ * @param notRestarted the node that didn't start again, if that's why the check ended
+ * @returns the fields to replace in the failure; none if no node has exited or printed an error from its own code
+ */
+export async function findCrash(
+  context: StackContext,
+  lesson: Lesson,
+  notRestarted: string | undefined,
+): Promise<Partial<BrokenPromise>> {
+  const { record, stack, services } = context;
+  const suspects = services.filter((node) => !record.failedDisks.has(node));
+  const errors = (await Promise.all(suspects.map((node) => errorsOf(node, context, lesson)))).flat();
+  const lastOf = (node: string) => errors.findLast((error) => error.node === node);
+  if (notRestarted) return { invariant: STARTS_AGAIN, error: lastOf(notRestarted) };
+
+  for (const node of suspects) {
+    const state = await stack.state(node);
+    if (state.status !== 'exited' || record.stopped.has(node)) continue;
+    const seen = `it exited on its own${describeExit(state)}`;
+    return { invariant: KEEPS_RUNNING, expected: `${node} keeps running`, seen, error: lastOf(node) };
+  }
+
+  const stub = errors.find(({ message }) => NOT_IMPLEMENTED.test(message));
+  if (stub) return { error: stub };
+  const request = record.messages.at(-1);
+  const inHandler = request?.status === 500 && lastOf(request.to);
+  if (inHandler) return { invariant: HANDLES_REQUESTS, error: inHandler };
+  // The node might have caught and logged this one, so the failure stays what it is.
+  return { error: errors.find(({ place }) => place) };
+}
+
+/** Oldest first. In a project, the place is in the learner's files whenever the stack trace has one there. */
+async function errorsOf(node: string, context: StackContext, lesson: Lesson): Promise<NodeError[]> {
+  const code = await context.stack.ownCode(node);
+  if (!code) return [];
+  const lines = await context.output(node);
+  const files = projectFiles(code.folder, lesson);
+  const inProject = findErrors(
+    lines,
+    (path) => code.isOwn(path) && files.includes(code.within(code.find(path)!)),
+  );
+  return findErrors(lines, code.isOwn).map((error, index) => {
+    const place = inProject[index]?.place ?? error.place;
+    return {
+      node,
+      message: [error.name, code.shorten(error.message)].filter(Boolean).join(': '),
+      place: place && `${code.find(place.file)}:${place.line}`,
+    };
+  });
+}
