@@ -1,6 +1,6 @@
 import type { PersistentState, VolatileState } from '../../solutions/consensus/basic-state.ts';
-import type { Input } from '../../solutions/consensus/core.ts';
 import type { Effects } from '../../solutions/consensus/effects.ts';
+import type { Input } from '../../solutions/consensus/inputs.ts';
 import type { Command, LogEntry, RaftMessage } from '../../solutions/consensus/messages.ts';
 import type { Outcome } from '../../solutions/consensus/state-machine.ts';
 

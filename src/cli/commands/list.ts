@@ -11,7 +11,7 @@ import { shownPath } from '../output/shown-path.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { nextStep } from '../session/course-entries.ts';
 import { type CourseReport, courseReport } from '../session/course-report.ts';
-import { progressText, renderProgressTable } from '../session/progress-text.ts';
+import { progressText, renderProgressTable, renderProjects } from '../session/progress-text.ts';
 
 /**
  * `dsc list`: the sessions, and what the learner has done in each; with a session, also its chapters and checks. In an
@@ -31,17 +31,18 @@ export async function run(options: OptionsOf<'list'>, context: Context): Promise
   return ExitCode.ok;
 }
 
-/** Without a course folder, there are only the sessions. */
-function asJson({ workspace, progress, sessions }: CourseReport): object {
-  if (!progress) return { sessions };
+/** Without a course folder, there are only the sessions and projects. */
+function asJson({ workspace, progress, sessions, projects }: CourseReport): object {
+  if (!progress) return { sessions, projects };
   const { fromScratch = false, incident, languages, session, quizzes } = progress;
-  return { workspace, fromScratch, incident, languages, session, sessions, quizzes };
+  return { workspace, fromScratch, incident, languages, session, sessions, projects, quizzes };
 }
 
 async function courseLines(report: CourseReport, context: Context): Promise<string[]> {
   const { sessions } = report;
   return stacked(
     [...(await trackLines(report, context)), ...renderProgressTable(sessions, context)],
+    renderProjects(report.projects, context),
     [...passedLines(report, context), ...(await nextStep(sessions, context))],
   );
 }

@@ -33,7 +33,7 @@ export async function run(options: OptionsOf<'reset'>, context: Context): Promis
   context.say(
     ...describeChangedFiles(written, workspace),
     isWholeProgram
-      ? `Your ${lesson.system} program is empty again.`
+      ? `Your ${lesson.system} program is back to how it began.`
       : `Session ${number} is back to its starter code.`,
   );
   const edited = await editedProvidedFiles(workspace, lesson);

@@ -1,4 +1,4 @@
-/** The steps that follow a passed session: use it, break it, the quiz, an incident, and the next session. */
+/** The steps that follow a passed session: use it, break it, the quiz, an incident, a project, and the next session. */
 
 import { FINALE, loadIncident } from '../../course/incidents/incidents.ts';
 import { chapterNumbers } from '../../course/lessons/sessions.ts';
@@ -16,7 +16,7 @@ import { asTyped } from '../output/as-typed.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
 import { stacked } from '../output/rows.ts';
 import { commandLine } from '../program/program.ts';
-import { courseEntries, courseFinished, entryAfter, offerFromScratch } from '../session/course-entries.ts';
+import { courseEntries, courseFinished, entryAfter, offerProject } from '../session/course-entries.ts';
 import { runDsc } from './foreground.ts';
 
 export interface Activity {
@@ -53,6 +53,7 @@ export async function currentActivity(
   ];
   const hasFinale = (await loadIncident(FINALE)).lesson.number === lesson.number;
   if (hasFinale) steps.push({ name: 'finale', load: incidentStep(FINALE) });
+  if (offerProject(target)) steps.push({ name: 'project', load: project });
   const done = (await readProgress(workspace)).sessions[lesson.number]?.stepsDone ?? 0;
   const at = Math.max(0, Math.min(done, steps.length) - stepsBack);
   const place = { steps: [...steps.map(({ name }) => name), "what's next"], at, stepsBack };
@@ -114,6 +115,14 @@ function incidentStep(id: string) {
   };
 }
 
+function project(target: SessionTarget, done: Done): Content {
+  const { title, task, command } = offerProject(target)!;
+  const lines = linesOf(
+    `Now build it yourself. We provide the plumbing, and you write ${task}. It's several hours of homework in a folder of its own. If you skip it, npx dsc list shows how to begin later.`,
+  );
+  return { title: `Project: ${title}`, lines, enter: running('set it up', [`${command} --yes`], done) };
+}
+
 async function nextSession(target: SessionTarget, context: Context): Promise<Content> {
   const entries = await courseEntries(target.workspace);
   const next = entryAfter(entries, target.lesson.number);
@@ -123,12 +132,10 @@ async function nextSession(target: SessionTarget, context: Context): Promise<Con
     return { title: 'The end', lines: () => ending };
   }
   const start = commandLine('start', { session: `session-${next.number}` });
-  const offer = offerFromScratch(entries, target);
-  const or = offer ? `\n\nOr build this whole system yourself, in any language:\n  ${asTyped(offer)}` : '';
   return {
     title: `Session ${next.number}: ${next.title}`,
     lines: linesOf(
-      `Its nodes replace the ones that are running now, and you keep all the code you've written.${or}`,
+      "Its nodes replace the ones that are running now, and you keep all the code you've written.",
     ),
     enter: running(`start session ${next.number}`, [start], async () => {}),
   };

@@ -1,4 +1,5 @@
 import { formatLanguages, LANGUAGE_NAMES, LANGUAGES } from '../../course/lessons/languages.ts';
+import type { Project } from '../../course/lessons/lesson.ts';
 import { chapterNumbers, loadLessons } from '../../course/lessons/sessions.ts';
 import { type Progress, readProgress } from '../../course/workspace/progress.ts';
 import { trackOf } from '../../course/workspace/track.ts';
@@ -62,14 +63,15 @@ export async function nextStep(
   return next ? [asTyped(`Next: dsc start session-${next.number}`)] : courseFinished(context);
 }
 
-/** After a guided system's last session, the command that starts that system from scratch. Otherwise, undefined. */
-export function offerFromScratch(
-  entries: readonly CourseEntry[],
-  { lesson, track }: SessionTarget,
-): string | undefined {
-  const sessions = entries.filter(({ system }) => system === lesson.system);
-  if (track.kind === 'from-scratch' || sessions.at(-1)?.number !== lesson.number) return undefined;
-  return `dsc start session-${sessions[0]!.number} --from-scratch`;
+/** After a guided system's last session, its project, and the command that begins it. Otherwise, undefined. */
+export function offerProject({ lesson, track }: SessionTarget): (Project & { command: string }) | undefined {
+  const { project, number } = lesson;
+  if (track.kind !== 'guided' || project?.sessions.at(-1) !== number) return undefined;
+  return { ...project, command: projectCommand(project) };
+}
+
+export function projectCommand({ sessions }: Pick<Project, 'sessions'>): string {
+  return `dsc start session-${sessions[0]} --from-scratch`;
 }
 
 /** Congratulates a learner who has passed all sessions, and suggests what to do next. */

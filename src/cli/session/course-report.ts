@@ -8,12 +8,14 @@ import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { type IncidentProgress, startedIncidents } from '../../session/on-call/incident-progress.ts';
 import { readProgressWithRuns } from '../../session/saved-results.ts';
 import { type CourseEntry, courseEntries } from './course-entries.ts';
+import { type ProjectProgress, projectProgress } from './project-progress.ts';
 
 export interface CourseReport {
   /** This and `progress` are undefined if there's no course folder. */
   workspace: string | undefined;
   progress: Progress | undefined;
   sessions: SessionReport[];
+  projects: ProjectProgress[];
 }
 
 /** The fields of `SessionProgress` are missing until the session is started. */
@@ -40,7 +42,7 @@ export async function courseReport(cwd: string): Promise<CourseReport> {
       incidents: incidents.filter(({ session }) => session === entry.number),
     };
   });
-  return { workspace, progress, sessions };
+  return { workspace, progress, sessions, projects: await projectProgress(cwd) };
 }
 
 /** How many hints were shown in all of these sessions and incidents. */

@@ -1,14 +1,16 @@
-/** How `dsc list` shows the sessions, and what the learner has done in them. */
+/** How `dsc list` shows the sessions and projects, and what the learner has done in them. */
 import widthOf from 'fast-string-width';
 import { FINALE } from '../../course/incidents/incidents.ts';
 import type { Score } from '../../course/lessons/quiz.ts';
 import type { SessionProgress } from '../../course/workspace/progress-log.ts';
+import { asTyped } from '../output/as-typed.ts';
 import { cut } from '../output/cut.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
 import { row } from '../output/rows.ts';
 import { renderTable } from '../output/table.ts';
-import type { CourseEntry } from './course-entries.ts';
+import { type CourseEntry, projectCommand } from './course-entries.ts';
 import { countHints, type SessionReport } from './course-report.ts';
+import type { ProjectProgress } from './project-progress.ts';
 
 /** The columns after a session's title, by their headings. */
 const COLUMNS = {
@@ -55,6 +57,23 @@ export function renderProgressTable(sessions: readonly SessionReport[], page: Pa
     columns = columns.filter((column) => column !== next);
   }
   return renderEntries(sessions, page);
+}
+
+/** A heading, and for each project, how far it has come or how to begin it. */
+export function renderProjects(projects: readonly ProjectProgress[], { paint, width }: Page): string[] {
+  const rows = projects.map(({ title, sessions, state, stages }) => [
+    ` ${markOfState(state, paint)}`,
+    title,
+    stages
+      ? `${stages.passed} of ${stages.of} stages passed`
+      : paint.dim(asTyped(projectCommand({ sessions }))),
+  ]);
+  const table = renderTable(rows);
+  const fits = table.every((line) => widthOf(line) <= width);
+  const lines = fits
+    ? table
+    : rows.map(([mark, title, text]) => paragraph(`${mark}  `, `${title}: ${text}`, width));
+  return [paint.bold('Projects'), ...lines];
 }
 
 /** A row each for the session, its quizzes, and its incidents, if the learner has started them. */
@@ -105,8 +124,11 @@ function hasBegun({ startedAt, incidents }: SessionReport): boolean {
 
 /** The session's mark and number. */
 function labelOf({ state, number }: CourseEntry, paint: Page['paint']): string {
-  const marks = { open: ' ', started: paint.yellow('▸'), passed: paint.green('✔') };
-  return ` ${marks[state]}  ${String(number).padStart(2)}`;
+  return ` ${markOfState(state, paint)}  ${String(number).padStart(2)}`;
+}
+
+function markOfState(state: CourseEntry['state'], paint: Page['paint']): string {
+  return { open: ' ', started: paint.yellow('▸'), passed: paint.green('✔') }[state];
 }
 
 /** `ch. 11-13` */

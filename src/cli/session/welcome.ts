@@ -2,13 +2,14 @@ import { join } from 'node:path';
 import {
   courseLanguages,
   exerciseFile,
+  isCourseLanguage,
   LANGUAGE_NAMES,
   type Language,
   languageOf,
 } from '../../course/lessons/languages.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
 import { describeIgnored } from '../../course/workspace/compose-folder.ts';
-import { FIRST_FILES } from '../../course/workspace/programs.ts';
+import { FIRST_FILES, projectFiles } from '../../course/workspace/programs.ts';
 import type { Scaffolded } from '../../course/workspace/scaffold.ts';
 import { formatTrack } from '../../course/workspace/track.ts';
 import { shellWord } from '../../machine/shell-word.ts';
@@ -18,7 +19,7 @@ import { asTyped } from '../output/as-typed.ts';
 import { bookCommand } from '../output/book-command.ts';
 import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
 
-export interface Started extends Pick<SessionTarget, 'lesson' | 'languages' | 'track'> {
+export interface Started extends Pick<SessionTarget, 'workspace' | 'lesson' | 'languages' | 'track'> {
   /** The languages of the session that was started last. */
   before: readonly Language[];
   /** The course folder's path, as a person would type it. */
@@ -87,16 +88,43 @@ function nodeLines(stack: Stack, started: Started, { paint, width }: Page): stri
 }
 
 async function programLines(started: Started, { width }: Page): Promise<string[]> {
-  const { lesson, here, written } = started;
-  const sessions = (await loadLessons()).filter(({ system }) => system === lesson.system);
-  const numbers = new Intl.ListFormat('en').format(sessions.map(({ number }) => String(number)));
-  const first = FIRST_FILES[languageOf(started.languages, 0)];
-  const isNew = written.created.includes(`${lesson.system}/${first}`);
-  const about = isNew
-    ? "The whole program. It's empty, so no nodes are running yet."
-    : 'Your program, as you left it.';
-  const carried = sessions.length > 1 ? ` It goes with you through sessions ${numbers}.` : '';
-  return [`  ${join(here, lesson.system, isNew ? first : '')}`, paragraph('    ', about + carried, width)];
+  const { workspace, lesson, here, written } = started;
+  const { system, project } = lesson;
+  const folder = join(workspace, system);
+  const describe = (files: string[], ...sentences: string[]) => [
+    ...files.map((file) => `  ${join(here, system, file)}`),
+    paragraph('    ', sentences.join(' '), width),
+  ];
+  const language = languageOf(started.languages, 0);
+  const isNew = written.created.includes(`${system}/${FIRST_FILES[language]}`);
+  const files = projectFiles(folder, lesson);
+  if (project && files.length > 0) {
+    const about = `Your project: ${project.task}. The other files are our plumbing.`;
+    return describe(files, about, ...carriedThrough(project.sessions));
+  }
+
+  const lessons = (await loadLessons()).filter((each) => each.system === system);
+  const carried = carriedThrough(lessons.map(({ number }) => number));
+  if (isNew) {
+    return describe(
+      [FIRST_FILES[language]],
+      "The whole program. It's empty, so no nodes are running yet.",
+      ...carried,
+    );
+  }
+  const fresh = unbroken(`npx dsc start session-${lesson.number} --from-scratch --fresh`);
+  if (lessons.some((each) => projectFiles(folder, each).length > 0)) {
+    const misfit = "This is your project for the later sessions, which can't pass this one.";
+    return describe([''], misfit, `To move it to a backup and begin an empty program: ${fresh}`);
+  }
+  const hasProject = project?.sessions[0] === lesson.number && isCourseLanguage(language);
+  const offer = hasProject ? [`To move it to a backup and begin on our plumbing: ${fresh}`] : [];
+  return describe([''], 'Your program, as you left it.', ...carried, ...offer);
+}
+
+function carriedThrough(sessions: readonly number[]): string[] {
+  const numbers = new Intl.ListFormat('en').format(sessions.map(String));
+  return sessions.length > 1 ? [`The program goes with you through sessions ${numbers}.`] : [];
 }
 
 /** If the learner changed the language, says which files are new, and what's in them. */

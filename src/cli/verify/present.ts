@@ -15,7 +15,7 @@ import { paragraph } from '../output/paragraph.ts';
 import { row } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
 import type { OptionsOf } from '../program/program.ts';
-import { courseEntries, entryAfter, offerFromScratch } from '../session/course-entries.ts';
+import { courseEntries, entryAfter, offerProject } from '../session/course-entries.ts';
 import { loadTaskDetails } from './task-details.ts';
 import type { TypedCommand } from './typed-command.ts';
 import { typedCommand } from './typed-command.ts';
@@ -83,8 +83,8 @@ async function afterPassing(target: SessionTarget, context: Context): Promise<st
   const next = entryAfter(entries, session);
   const noted = (command: string, note: string) => `${command} ${context.paint.dim(`(${note})`)}`;
   const after = next ? `dsc start session-${next.number}` : noted('dsc next', "you've finished the course");
-  const offer = offerFromScratch(entries, target);
-  const or = offer ? [row('Or', noted(offer, 'build it all yourself'), context)] : [];
+  const offer = offerProject(target);
+  const or = offer ? [row('Or', noted(offer.command, 'the project'), context)] : [];
   if (!entries.some(({ number, current }) => current && number === session))
     return [row('Next', after, context), ...or];
   const loop = noted('npx dsc', 'use what you built, break it, and take the quiz');

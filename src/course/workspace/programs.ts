@@ -42,7 +42,7 @@ export function projectFiles(folder: string, { project }: Lesson): string[] {
  * The files that a program begins with. It's empty if the session or the language has no project.
  * @returns each file's text, by its path in the program's folder
  */
-export async function newProgram(
+async function newProgram(
   { system, project }: Lesson,
   language: AnyLanguage,
   kind: ProgramKind,

@@ -1,5 +1,6 @@
 /** Finds a program that was built from scratch in an upload. */
 import { posix } from 'node:path';
+import { projectTree } from '../../course/derive/derive-tree.ts';
 import type { AnyLanguage } from '../../course/lessons/languages.ts';
 import { LANGUAGES } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
@@ -41,9 +42,13 @@ export async function findPrograms(
   noteVersions([...named, ...unnamed.filter((folder) => !foldersAbove(folder).some(isNamed))], lesson.system);
   const found = named.length > 0 ? named : unnamed;
   if (found.length > MAX_COPIES) throw tooManyCopies();
+  const { project } = lesson;
+  const projects = project
+    ? await Promise.all(LANGUAGES.map((language) => projectTree(language, project)))
+    : [];
   return found.map((folder) => {
     const own = filesBelow(folder, files);
-    const isEdited = !isEmpty(own, lesson);
+    const isEdited = !isEmpty(own, lesson) && !projects.some((tree) => isUntouched(own, tree));
     // A large file without an extension is the compiled program.
     const isNeeded = (path: string) => path.startsWith(folder) && posix.extname(path) !== '';
     const doubts = describeSkipped(skipped.filter(({ path }) => !isEdited || isNeeded(path)));
@@ -70,6 +75,11 @@ function programFolders(paths: readonly string[], system: string): string[] {
     return above.some((each) => described.has(each)) || near.some((each) => bare.has(each));
   };
   return [...new Set([...described, ...[...bare].filter((folder) => !isPart(folder))])];
+}
+
+/** Whether these files have a project's code as dsc wrote it. */
+function isUntouched(files: Files, tree: ReadonlyMap<string, string>): boolean {
+  return [...tree].every(([path, text]) => hasSameWords(files.get(path) ?? '', text));
 }
 
 /** Whether these files are the empty program of some language. */

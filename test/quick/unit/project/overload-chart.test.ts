@@ -1,7 +1,7 @@
 import { cp, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import type { Input } from '../../../../solutions/consensus/core.ts';
+import type { Input } from '../../../../solutions/consensus/inputs.ts';
 import { packagePath } from '../../../../src/machine/package-root.ts';
 import { replaceIn } from '../../../support/checkout.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';

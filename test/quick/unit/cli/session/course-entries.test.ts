@@ -209,6 +209,7 @@ test.each<[string, number, Language[], string[], string]>([
   const started = {
     lesson: await loadLesson(session),
     before,
+    workspace: '',
     here: '.',
     stack,
     written,
