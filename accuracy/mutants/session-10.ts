@@ -730,6 +730,24 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'reads-share-a-round',
+    mistake: 'starts a new round only if no other read is waiting',
+    file: 'consensus/reads.ts',
+    replace: [['  node.round += 1;', '  if (node.reads.length === 0) node.round += 1;']],
+  },
+  {
+    id: 'missing-key-needs-no-majority',
+    mistake: "as a leader, says that a key doesn't exist without asking a majority",
+    chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
+    file: 'consensus/kv-api.ts',
+    replace: [
+      [
+        'if (!parseLocal(request.query)) {',
+        "if (!parseLocal(request.query) && (node.state !== 'leader' || stateMachine.get(key).exists)) {",
+      ],
+    ],
+  },
 ];
 
 const PY_MACHINE = 'consensus/state_machine.py';
@@ -1066,6 +1084,24 @@ export const python: Mutant[] = [
       [
         '        if held.exists:\n            self._held[key] = held',
         '        if held.exists:\n            known = self._held.setdefault(key, held)\n            known.value, known.version = held.value, held.version\n            held = known',
+      ],
+    ],
+  },
+  {
+    id: 'reads-share-a-round',
+    mistake: 'starts a new round only if no other read is waiting',
+    file: 'consensus/reads.py',
+    replace: [['    node.round += 1', '    if not node.reads:\n        node.round += 1']],
+  },
+  {
+    id: 'missing-key-needs-no-majority',
+    mistake: "as a leader, says that a key doesn't exist without asking a majority",
+    chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
+    file: 'consensus/kv_api.py',
+    replace: [
+      [
+        'if not parse_local(request.query):',
+        'if not parse_local(request.query) and (node.state != "leader" or state_machine.get(key).exists):',
       ],
     ],
   },

@@ -4,6 +4,7 @@ import { withElections } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
 import { NODE_UNDER_TEST } from '../../shared/peer.ts';
 
+/** Long enough for a read to arrive, ms. */
 const WAITS_MS = 100;
 
 export const check: Check = {
@@ -31,46 +32,76 @@ export const check: Check = {
     await store.write(NODE_UNDER_TEST, key, 'old');
     await store.expectValue(NODE_UNDER_TEST, key, 'old', 'all others follow it');
 
-    // All followers got a heartbeat, and their responses are on the way. Messages sent from now on get no
-    // response.
-    const later = Promise.withResolvers<void>();
-    const held = new Set<string>();
-    let wasRequested = false;
-    let responded = 0;
-    voters.onAppend = async ({ message }) => {
-      if (wasRequested) return undefined;
-      held.add(message.to);
-      const data = voters.handle(message);
-      await later.promise;
-      responded += 1;
-      return { data };
-    };
-    await context.eventually('all others get a heartbeat', () => held.size === voters.names.length);
-    const { currentTerm } = await voters.status();
-    wasRequested = true;
-    const reading = context
-      .node(NODE_UNDER_TEST)
-      .try('GET', pathOf(key), undefined, { timeoutMs: context.scaleTimeout(3_000) });
-    await context.elapse(WAITS_MS);
-    later.resolve();
-    await context.eventually(
-      'the responses to heartbeats from before the read arrive',
-      () => responded >= held.size,
-    );
-    const { response, silence } = await reading;
-    context.expect(response?.status !== 200, {
-      expected: `${NODE_UNDER_TEST}, which leads in term ${currentTerm} as far as it knows, returns no value for a read, because it has heard nothing since the read arrived, and another node may have been elected`,
-      seen: `200 ${JSON.stringify(response?.body)}`,
-      about: { message: response },
-    });
-    context.expect(silence === undefined, {
-      expected: "a read that can't be confirmed gets a 503 or 504 before long",
-      seen: `no response (${silence?.kind})`,
-    });
-    voters.onAppend = ({ message }) => ({ data: voters.handle(message) });
-    await store.expectValue(NODE_UNDER_TEST, key, 'old', 'all others follow it again');
+    const situations: Situation[] = [
+      { key, what: 'a read' },
+      { key: context.unique('missing'), what: "a read of a key that it doesn't have" },
+      { key, what: 'a read that arrives while another one is waiting', earlierKey: key },
+    ];
+    const statuses: number[] = [];
+    for (const situation of situations) {
+      statuses.push(await expectUnconfirmed(context, voters, situation));
+      voters.onAppend = ({ message }) => ({ data: voters.handle(message) });
+      await store.expectValue(NODE_UNDER_TEST, key, 'old', 'all others follow it again');
+    }
     context.fact(
-      `responses to heartbeats from before the read proved nothing, and the read got a ${response?.status}`,
+      `responses to heartbeats from before the read proved nothing, and the read got a ${statuses[0]}`,
     );
   },
 };
+
+interface Situation {
+  key: string;
+  what: string;
+  /** The key of another read that arrives first, and that the responses do confirm. */
+  earlierKey?: string;
+}
+
+/**
+ * Sends a read while the responses to earlier heartbeats are on their way. Later messages get theirs only
+ * once the read is over.
+ * @returns the status of the read's response
+ */
+async function expectUnconfirmed(
+  context: CheckContext,
+  voters: Voters,
+  { key, what, earlierKey }: Situation,
+): Promise<number> {
+  const read = (key: string) =>
+    context
+      .node(NODE_UNDER_TEST)
+      .try('GET', pathOf(key), undefined, { timeoutMs: context.scaleTimeout(3_000) });
+  const later = Promise.withResolvers<void>();
+  const over = Promise.withResolvers<void>();
+  const held = new Set<string>();
+  let wasRequested = false;
+  voters.onAppend = async ({ message }) => {
+    if (wasRequested) return over.promise.then(() => ({ data: voters.handle(message) }));
+    held.add(message.to);
+    const data = voters.handle(message);
+    await later.promise;
+    return { data };
+  };
+  if (earlierKey) {
+    // If the check is aborted, the other read finds out, too.
+    read(earlierKey).catch(() => {});
+    await context.elapse(WAITS_MS);
+  }
+  await context.eventually('all others get a heartbeat', () => held.size === voters.names.length);
+  const { currentTerm } = await voters.status();
+  wasRequested = true;
+  const [{ response, silence }] = await Promise.all([
+    read(key),
+    context.elapse(WAITS_MS).then(later.resolve),
+  ]);
+  over.resolve();
+  context.expect(response?.status !== 200 && response?.status !== 404, {
+    expected: `${NODE_UNDER_TEST}, which leads in term ${currentTerm} as far as it knows, doesn't serve ${what}, because no message that it has sent since then got a response, and another node may have been elected`,
+    seen: `${response?.status} ${JSON.stringify(response?.body)}`,
+    about: { message: response },
+  });
+  context.expect(response !== undefined, {
+    expected: "a read that can't be confirmed gets a 503 or 504 before long",
+    seen: `no response (${silence?.kind})`,
+  });
+  return response.status;
+}
