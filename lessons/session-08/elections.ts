@@ -16,8 +16,11 @@ const LASTS = 3;
 const LASTING_WITHIN_MS = 20_000;
 /** How many terms to skip: enough for elections that are under way, or more than fit into 32 bits. */
 const SKIPS = [20, 90, 3_000_000_000];
-/** Logs that earlier leaders may have left behind. For each entry, how many terms ago it was written. */
-const LOGS = [[], [2], [2, 1], [2, 1, 1], Array<number>(1_200).fill(2)];
+/**
+ * Logs that earlier leaders may have left behind. For each entry, how many terms ago it was written. They're short
+ * enough for a leader that goes back one entry at a time.
+ */
+const LOGS = [[], [2], [2, 1], [2, 1, 1], Array<number>(70).fill(2)];
 
 /** Watches the elections of a cluster, and judges them. */
 export class Elections {

@@ -16,7 +16,7 @@ export async function expectVotesForNewerLogs<Entry extends Position>(
   await peer.expectAccepted('three entries that follow its own', end, entries, { term: term + 1 });
   const last = { index: end.index + 3, term: term + 1 };
   const candidates: [log: Position, granted: boolean, why: string][] = [
-    [{ index: last.index + 10, term }, false, 'is longer, but its last entry is from an earlier term'],
+    [{ index: last.index + 2_000_000, term }, false, 'is longer, but its last entry is from an earlier term'],
     [{ index: last.index - 1, term: last.term }, false, 'ends in the same term, but is shorter'],
     [EMPTY_LOG, false, 'is empty'],
     [last, true, 'is equal to its own'],

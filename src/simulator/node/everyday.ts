@@ -62,7 +62,7 @@ function outputOf(node: Node): Writable {
   let printed = 0;
   const write = (data: string | Uint8Array, ...rest: unknown[]) => {
     printed += data.length;
-    if (printed > MAX_OUTPUT) node.leave('a flood of output');
+    if (printed > MAX_OUTPUT) node.leave('more output than a simulation can handle');
     node.print(typeof data === 'string' ? data : Buffer.from(data).toString());
     const done = rest.at(-1);
     if (typeof done === 'function') process.nextTick(done);

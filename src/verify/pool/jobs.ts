@@ -89,7 +89,7 @@ export const LIVE_ONLY = 'live-only';
  * @param isFunction whether the promise is about a function, which live nodes can't judge
  */
 export function leftSimulation(
-  { node, what, place, isPlatformLimit, package: name }: Unsimulated,
+  { node, what, place, isPlatformLimit, package: name, advice }: Unsimulated,
   isFunction = false,
 ): NotJudged {
   const line = place && `${place.file}:${place.line}`;
@@ -105,7 +105,8 @@ export function leftSimulation(
     const next = `A guided session needs virtual time, so do without ${name} here. From scratch, you can use any package.`;
     return { kind: 'not-judged', reason, why, next, package: name };
   }
-  const next = `Change ${line ?? 'your code'} to do without ${what}, so that dsc can judge every promise.`;
+  const next =
+    advice ?? `Change ${line ?? 'your code'} to do without ${what}, so that dsc can judge every promise.`;
   return { kind: 'not-judged', reason, why, next };
 }
 

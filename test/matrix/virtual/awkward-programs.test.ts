@@ -136,7 +136,7 @@ test('a storm of messages can only be judged live', async () => {
   );
   expect({ outcome, unsimulated }).toMatchObject({
     outcome: { kind: 'not-judged', reason: 'not-simulated' },
-    unsimulated: { node: expect.any(String), what: 'a flood of messages or timers' },
+    unsimulated: { node: expect.any(String), what: 'more messages and timers than a simulation can handle' },
   });
 });
 
