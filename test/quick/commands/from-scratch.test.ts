@@ -47,7 +47,7 @@ test('a program goes with the learner, and only --fresh replaces it, with a back
   const program = await readTree(join(own, 'consensus'));
 
   expect((await start(own, '10', '--lang', 'other')).exitCode).toBe(2);
-  expect(json(await start(own, '6', '--lang', 'ts')).languages).toEqual(['typescript']);
+  expect(json(await start(own, '6', '--empty', '--lang', 'ts')).languages).toEqual(['typescript']);
   expect(await readTree(join(own, 'consensus'))).toEqual(program);
 
   // Without its dsc.json, the folder must not become a guided one.

@@ -1,0 +1,64 @@
+import { existsSync } from 'node:fs';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { dsc, json } from '../../support/dsc.ts';
+import { projectFolder } from '../../support/projects.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+test('a project names its files, runs, and is replaced only on request', async () => {
+  const course = await temporaryFolder();
+  onTestFinished(async () => void (await dsc(['stop'], course)));
+  const start = (...words: string[]) => dsc(['start', ...words, '--yes', '--runtime', 'process'], course);
+  const core = join(course, 'consensus', 'consensus', 'core.ts');
+
+  expect((await start('8', '--from-scratch')).stdout).toMatch(
+    /node3 .*You write.*core.ts.*state-machine.ts/s,
+  );
+  expect(existsSync(join(core, '..', 'election.ts'))).toBe(false);
+  const { stdout } = await dsc(['verify'], course);
+  expect(stdout).toMatch(/▸ Stage 4 of.*Write +step\n +Where .*core.ts:\d+/s);
+  expect(stdout).not.toMatch(/✖|Error/);
+  expect((await dsc(['list'], course)).stdout).toMatch(/session-6 --from-scratch\n.*Raft +3 of \d+ stages/);
+
+  await writeFile(core, 'mine');
+  expect((await start('--empty')).exitCode).toBe(2);
+  await dsc(['reset', '--yes'], course);
+  expect(await readFile(core, 'utf8')).toContain('not implemented: step');
+  expect(json(await start('--empty', '--fresh', '--json')).projectFiles).toEqual([]);
+  await dsc(['reset', '--yes'], course);
+  expect(existsSync(core)).toBe(false);
+});
+
+test.each([
+  {
+    what: 'an exit',
+    step: "void Promise.reject(new Error('oops')); return new Effects();",
+    stage: 'waits-a-random-time',
+    report:
+      /✖ Stage \d+ of \d+: A node never crashes\n +Error +node1 printed Error: oops\n +Where .*core.ts:\d+/,
+  },
+  {
+    what: 'an exception in a request',
+    step: 'return node.missing.size;',
+    stage: 'one-vote-a-term',
+    report: /without crashing\n +Error +node1 printed TypeError.*\n +Where .*core.ts:\d+/,
+  },
+  {
+    what: 'an exception after a timeout',
+    step: 'return node.missing.size;',
+    stage: 'runs-for-leader',
+    report: /✖.*Error +node1 printed TypeError.*core.ts:\d+\n +Expected/s,
+  },
+  {
+    what: 'a broken invariant',
+    step: "Object.assign(node, { state: 'leader', leader: node.id, currentTerm: 1 }); return new Effects();",
+    stage: 'hears-no-majority',
+    report: /✖ Stage \d+ of \d+: No term has two leaders\n.*Hint +Two majorities/s,
+  },
+])('$what is reported as that, whichever stage was running', async ({ step, stage, report }) => {
+  const { course, program } = await projectFolder(8, 'typescript');
+  const core = join(program, 'consensus', 'core.ts');
+  await writeFile(core, (await readFile(core, 'utf8')).replace(/throw .*not implemented.*/, step));
+  expect((await dsc(['verify', stage, '--simulated', '--seed', '1'], course)).stdout).toMatch(report);
+});

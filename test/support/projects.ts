@@ -1,0 +1,19 @@
+import { join } from 'node:path';
+import { LANGUAGES, type Language } from '../../src/course/lessons/languages.ts';
+import { loadLesson, loadLessons } from '../../src/course/lessons/sessions.ts';
+import { scaffold } from '../../src/course/workspace/scaffold.ts';
+import { createWorkspace } from '../../src/course/workspace/workspace.ts';
+import { temporaryFolder } from './temporary-folder.ts';
+
+/** Each session that has a project, in each language. */
+export const PROJECT_SESSIONS = (await loadLessons()).flatMap(({ number, project }) =>
+  project ? LANGUAGES.map((language) => ({ session: number, language, project })) : [],
+);
+
+/** A from-scratch folder with a project's skeleton, and without nodes. `program` is the system's folder. */
+export async function projectFolder(session: number, language: Language) {
+  const lesson = await loadLesson(session);
+  const course = await createWorkspace(await temporaryFolder(), [language], { fromScratch: true });
+  await scaffold(course, lesson, [language]);
+  return { course, program: join(course, lesson.system) };
+}
