@@ -748,6 +748,12 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'appends-to-zero',
+    mistake: 'appends to 0 or null as if it were an empty string',
+    file: 'consensus/state-machine.ts',
+    replace: [["held.exists ? held.value : ''", "held.value || ''"]],
+  },
 ];
 
 const PY_MACHINE = 'consensus/state_machine.py';

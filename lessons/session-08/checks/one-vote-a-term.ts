@@ -3,6 +3,9 @@ import { RaftPeer } from '../../consensus/peer.ts';
 import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { EMPTY_LOG, position } from '../../shared/position.ts';
 
+/** Long enough for a vote to expire by mistake, but not for an election, ms. */
+const MUCH_LATER_MS = Number(noElections.ELECTION_MIN_MS) / 2;
+
 export const check: Check = {
   id: 'one-vote-a-term',
   promise: 'A node votes for only one candidate per term, and remembers its vote after a crash',
@@ -39,6 +42,8 @@ export const check: Check = {
       { nodes: ['node1'], fields: { term: second } },
     );
     await peer.expectVote(true, third, 'node2', 'the first to ask in a new term', equal);
+    context.virtual?.skip(MUCH_LATER_MS);
+    await peer.expectVote(false, third, 'node3', 'however long ago it voted for node2', equal);
     context.fact(`three terms, three votes, and node1 remembered one of them after it was killed`);
   },
 };

@@ -2,7 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import type { LogEntry } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
-import { position } from '../../shared/position.ts';
+import { type Position, position } from '../../shared/position.ts';
 
 const ROUNDS = 2;
 
@@ -39,6 +39,29 @@ export const check: Check = {
       });
       await peer.expectAccepted(`a heartbeat that follows entry ${entry.index}`, position(entry), []);
     }
+    await expectTermOnDisk(context, peer, position(kept.at(-1)!));
     context.fact(`${ROUNDS} entries accepted, node1 killed after each of them, and all were there`);
   },
 };
+
+/** A message can bring a new term without changing the log. @param end where node1's log ends */
+async function expectTermOnDisk(context: CheckContext, peer: RaftPeer, end: Position): Promise<void> {
+  const heartbeats = [
+    { term: peer.term + 1, prev: end, what: 'a heartbeat' },
+    { term: peer.term + 2, prev: { ...end, index: end.index + 1 }, what: "a heartbeat that didn't fit" },
+  ];
+  for (const { term, prev, what } of heartbeats) {
+    await peer.append(prev, [], { term });
+    await context.faults.restart(NODE_UNDER_TEST);
+    const { currentTerm } = await peer.status();
+    context.expect(currentTerm === term, {
+      expected: `after a restart, node1 is still in term ${term}, which it entered because of ${what}`,
+      seen: `it's in term ${currentTerm}`,
+      about: { nodes: [NODE_UNDER_TEST], fields: { term } },
+      hints: [
+        'This message added nothing to the log. What else did it change that has to be on disk?',
+        'Entering a later term sets effects.persist. Nothing may set it back.',
+      ],
+    });
+  }
+}

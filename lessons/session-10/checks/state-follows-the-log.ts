@@ -72,6 +72,15 @@ function commandsAndCopies(key: string, gone: string): Steps {
     [{ op: 'append', key, value: 'c', ...numbered, requestId: 2 }, 'abc', undefined],
     [{ op: 'cas', key, expected: 'abc', value: 'd' }, 'd', undefined],
     [{ op: 'append', key: gone, value: 'e' }, 'd', 'e'],
+    // Empty values are values, too.
+    [{ op: 'put', key, value: null }, null, 'e'],
+    [{ op: 'cas', key, expected: null, value: 'wrong' }, null, 'e'],
+    [{ op: 'append', key, value: 'wrong' }, null, 'e'],
+    [{ op: 'put', key, value: 0 }, 0, 'e'],
+    [{ op: 'append', key, value: 'wrong' }, 0, 'e'],
+    [{ op: 'cas', key, expected: false, value: 'wrong' }, 0, 'e'],
+    [{ op: 'cas', key, expected: 0, value: '' }, '', 'e'],
+    [{ op: 'cas', key, expected: '', value: 'f' }, 'f', 'e'],
   ];
 }
 
