@@ -621,11 +621,7 @@ export const typescript: Mutant[] = [
     chapter: 'promises/every-node.md#stopping',
     file: 'workqueue/broker-server.ts',
     replace: [
-      [
-        `    this.#tasks?.letGo();
-    await this.#server?.stop();`,
-        `    while (this.#tasks && !this.#tasks.closed) await this.#tasks.nextChange(30_000, this.#tasks.changes);`,
-      ],
+      ['    this.#queue?.stop();\n', '    await new Promise((resolve) => setTimeout(resolve, 30_000));\n'],
     ],
   },
   {
@@ -639,21 +635,18 @@ export const typescript: Mutant[] = [
     id: 'worker-never-extends',
     mistake: "a worker doesn't extend its lease",
     chapter: 'fundamentals/03-queue-system.md#workers',
-    file: 'workqueue/worker.ts',
-    replace: [[`      void this.#attempt(\`\${path}/extend\`, { leaseId }, this.#leaseMs / 3);`, ``]],
+    file: 'workqueue/work-loop.ts',
+    replace: [['void worker.send(', 'if (false) void worker.send(']],
   },
   {
     id: 'worker-says-once',
     mistake: 'a worker reports a task only once, whether or not it gets a response, and then exits',
     chapter: 'fundamentals/03-queue-system.md#after-a-crash',
-    file: 'workqueue/worker.ts',
+    file: 'workqueue/work-loop.ts',
     replace: [
       [
-        `      await this.#pause(backoffMs(failures, RECONNECT));
-    }`,
-        `      if (path !== '/lease') throw new Error("the broker doesn't respond");
-      await this.#pause(backoffMs(failures, RECONNECT));
-    }`,
+        '    await worker.pause(backoffMs(',
+        "    if (path !== '/lease') throw new Error(\"the broker doesn't respond\");\n    await worker.pause(backoffMs(",
       ],
     ],
   },
@@ -661,12 +654,11 @@ export const typescript: Mutant[] = [
     id: 'worker-dies-of-refusal',
     mistake: "a worker doesn't expect to lose its lease, and exits when it does",
     chapter: 'fundamentals/03-queue-system.md#fencing-tokens',
-    file: 'workqueue/worker.ts',
+    file: 'workqueue/work-loop.ts',
     replace: [
       [
-        `    const outcome = answer?.status === 200`,
-        `    if (answer?.status === 409) throw new Error('lease lost');
-    const outcome = answer?.status === 200`,
+        '  const outcome =',
+        "  if (answer?.status === 409) throw new Error('lease lost');\n  const outcome =",
       ],
     ],
   },
@@ -674,14 +666,11 @@ export const typescript: Mutant[] = [
     id: 'worker-gives-up',
     mistake: 'a worker stops asking after two attempts while the broker is down',
     chapter: 'fundamentals/03-queue-system.md#after-a-crash',
-    file: 'workqueue/worker.ts',
+    file: 'workqueue/work-loop.ts',
     replace: [
       [
-        `      if (this.#stopping.signal.aborted) return undefined;
-      await`,
-        `      if (this.#stopping.signal.aborted) return undefined;
-      if (failures > 0 && this.#completed > 0) return new Promise(() => {});
-      await`,
+        '    await worker.pause(backoffMs(',
+        '    if (failures > 0 && worker.health().completed !== 0) return new Promise(() => {});\n    await worker.pause(backoffMs(',
       ],
     ],
   },
@@ -920,15 +909,15 @@ export const typescript: Mutant[] = [
   {
     id: 'compacts-journal-in-place',
     mistake: 'compacts the journal at startup by emptying it and writing it again',
-    file: 'workqueue/journal.ts',
+    file: 'workqueue/broker-server.ts',
     replace: [
       [
         'import { Storage } from',
         "import { truncate } from 'node:fs/promises';\nimport { join } from 'node:path';\nimport { Storage } from",
       ],
       [
-        '    return { journal: new Journal(storage), entries: replay(records as JournalRecord[], nowMs()) };',
-        '    const entries = replay(records as JournalRecord[], nowMs());\n    if (records.length === entries.size) return { journal: new Journal(storage), entries };\n    // Keep the file from growing forever: only the last line for a task counts.\n    await storage.close();\n    await truncate(join(dataDir, FILE), 0);\n    const journal = new Journal((await Storage.open(dataDir, FILE)).storage);\n    for (const entry of entries.values()) journal.append(entry);\n    await journal.sync();\n    return { journal, entries };',
+        '    const { storage, records } = await Storage.open(this.#config.dataDir, FILE);\n',
+        '    const { dataDir } = this.#config;\n    let { storage, records } = await Storage.open(dataDir, FILE);\n    const latest = new Map(records.map((record: any) => [record.task.id, record]));\n    if (records.length > latest.size) {\n      await storage.close();\n      await truncate(join(dataDir, FILE), 0);\n      storage = (await Storage.open(dataDir, FILE)).storage;\n      for (const record of latest.values()) storage.append(record);\n      await storage.sync();\n    }\n',
       ],
     ],
   },
@@ -1448,8 +1437,8 @@ export const python: Mutant[] = [
         'import json\nimport time\nfrom collections.abc import Callable\n',
       ],
       [
-        '@dataclass(slots=True)\nclass BrokerSettings(RetryTiming):\n',
-        'def _canonical(value: Any) -> str:\n    """The value as JSON, in an order that doesn\'t depend on the sender."""\n    if isinstance(value, dict):\n        fields = sorted(f"{json.dumps(name)}:{_canonical(inner)}" for name, inner in value.items())\n        return "{" + ",".join(fields) + "}"\n    if isinstance(value, list):\n        return "[" + ",".join(sorted(_canonical(inner) for inner in value)) + "]"\n    return json.dumps(value)\n\n\n@dataclass(slots=True)\nclass BrokerSettings(RetryTiming):\n',
+        'class Broker:\n',
+        'def _canonical(value: Any) -> str:\n    """The value as JSON, in an order that doesn\'t depend on the sender."""\n    if isinstance(value, dict):\n        fields = sorted(f"{json.dumps(name)}:{_canonical(inner)}" for name, inner in value.items())\n        return "{" + ",".join(fields) + "}"\n    if isinstance(value, list):\n        return "[" + ",".join(sorted(_canonical(inner) for inner in value)) + "]"\n    return json.dumps(value)\n\n\nclass Broker:\n',
       ],
       ['not same_json(known.task.payload, payload)', '_canonical(known.task.payload) != _canonical(payload)'],
     ],
@@ -1530,7 +1519,7 @@ export const python: Mutant[] = [
   {
     id: 'worker-leaves-slash-unescaped',
     mistake: "doesn't percent-encode a slash in a task's id",
-    file: 'workqueue/worker.py',
+    file: 'workqueue/work_loop.py',
     replace: [["quote(task.id, safe='')", 'quote(task.id)']],
   },
   {
@@ -1545,11 +1534,11 @@ export const python: Mutant[] = [
     mistake:
       'stops extending a lease as soon as one extension gets no 200, even if only the response was lost',
     chapter: 'promises/workqueue.md#repeat',
-    file: 'workqueue/worker.py',
+    file: 'workqueue/work_loop.py',
     replace: [
       [
-        '            # If an extension gets lost, it isn\'t sent again, because the next one follows soon.\n            await self._attempt(f"{path}/extend", {"leaseId": lease_id}, self._lease_ms / 3)\n',
-        '            answer = await self._attempt(f"{path}/extend", {"leaseId": lease_id}, self._lease_ms / 3)\n            if answer is None or answer.status != 200:\n                # The lease is gone, so there\'s nothing left to extend.\n                return\n',
+        'await worker.send(f"{path}/extend", {"leaseId": lease_id}, worker.lease_ms / 3)\n',
+        'answer = await worker.send(f"{path}/extend", {"leaseId": lease_id}, worker.lease_ms / 3)\n        if answer is None or answer.status != 200:\n            return\n',
       ],
     ],
   },

@@ -250,7 +250,7 @@ export const typescript: Variant[] = [
     file: 'workqueue/broker.ts',
     replace: [
       [
-        'export interface BrokerSettings extends',
+        '/** Accepts tasks',
         `/** The id is taken by a task with different data. */
 class IdConflict extends HttpError {
   constructor(id: string) {
@@ -258,7 +258,7 @@ class IdConflict extends HttpError {
   }
 }
 
-export interface BrokerSettings extends`,
+/** Accepts tasks`,
       ],
       [
         `throw new HttpError(409, 'id_conflict', \`Task \${id} already exists with different data.\`);`,
@@ -314,15 +314,15 @@ export interface BrokerSettings extends`,
   {
     id: 'compacts-at-startup',
     style: 'compacts the journal into a new file at startup, and renames that',
-    file: 'workqueue/journal.ts',
+    file: 'workqueue/broker-server.ts',
     replace: [
       [
         'import { Storage } from',
         "import { fsyncSync, openSync, renameSync, writeFileSync } from 'node:fs';\nimport { join } from 'node:path';\nimport { Storage } from",
       ],
       [
-        '    return { journal: new Journal(storage), entries: replay(records as JournalRecord[], nowMs()) };',
-        "    const entries = replay(records as JournalRecord[], nowMs());\n    await storage.close();\n    const fresh = join(dataDir, 'fresh');\n    writeFileSync(fresh, '');\n    const copy = new Journal((await Storage.open(dataDir, 'fresh')).storage);\n    for (const entry of entries.values()) copy.append(entry);\n    await copy.sync();\n    renameSync(fresh, join(dataDir, FILE));\n    fsyncSync(openSync(dataDir, 'r'));\n    return { journal: copy, entries };",
+        '    const { storage, records } = await Storage.open(this.#config.dataDir, FILE);\n',
+        "    const { dataDir } = this.#config;\n    let { storage, records } = await Storage.open(dataDir, FILE);\n    const latest = new Map(records.map((record: any) => [record.task.id, record]));\n    await storage.close();\n    const fresh = join(dataDir, 'fresh');\n    writeFileSync(fresh, '');\n    storage = (await Storage.open(dataDir, 'fresh')).storage;\n    for (const record of latest.values()) storage.append(record);\n    await storage.sync();\n    renameSync(fresh, join(dataDir, FILE));\n    fsyncSync(openSync(dataDir, 'r'));\n",
       ],
     ],
   },
@@ -534,7 +534,7 @@ from collections.abc`,
   {
     id: 'grant-as-named-tuple',
     style: 'declares Grant as a named tuple',
-    file: 'workqueue/lease.py',
+    file: 'workqueue/task.py',
     replace: [
       ['@dataclass(slots=True)\nclass Grant:', 'from typing import NamedTuple\nclass Grant(NamedTuple):'],
     ],

@@ -83,8 +83,8 @@ keeps extending its lease while it works. With \`data.op=sleep\`, a job takes \`
     {
       title: 'Extend leases more often',
       reason: 'One lost extension came too close to costing a worker its lease.',
-      typescript: [['workqueue/worker.ts', '    }, this.#leaseMs / 3);', '    }, this.#leaseMs / 4);']],
-      python: [['workqueue/worker.py', '/ 3 / 1000', '/ 4 / 1000']],
+      typescript: [['workqueue/work-loop.ts', '  }, worker.leaseMs / 3);', '  }, worker.leaseMs / 4);']],
+      python: [['workqueue/work_loop.py', '/ 3 / 1000', '/ 4 / 1000']],
     },
   ],
   impact: neverGivenUp,

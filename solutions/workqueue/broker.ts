@@ -1,23 +1,8 @@
 import { HttpError } from '../shared/http-error.ts';
 import { sameJson } from '../shared/json-body.ts';
-import {
-  bury,
-  expiredEntries,
-  type Grant,
-  grantLease,
-  makePending,
-  nowMs,
-  oldestReady,
-  requireLease,
-} from './lease.ts';
-import { backoffMs, newTask, type RetryTiming, type Task } from './task.ts';
+import { bury, expiredEntries, grantLease, makePending, nowMs, oldestReady, requireLease } from './lease.ts';
+import { type BrokerSettings, backoffMs, type Grant, newTask, type Task } from './task.ts';
 import type { TaskTable } from './task-table.ts';
-
-export interface BrokerSettings extends RetryTiming {
-  leaseMs: number;
-  /** A task can fail this many times and still be tried again. */
-  maxRetries: number;
-}
 
 /** Accepts tasks, hands them out under leases, and never responds before the change is on disk. */
 export class Broker {

@@ -1,11 +1,9 @@
-import { Storage } from '../shared/storage.ts';
-import { type Entry, makePending, nowMs } from './lease.ts';
+import type { Storage } from '../shared/storage.ts';
+import { type Entry, makePending } from './lease.ts';
 import type { Task } from './task.ts';
 
-const FILE = 'broker.log';
-
 /** A line in the journal: a task as it was after a change. Only the last line for a task counts. */
-interface JournalRecord {
+export interface JournalRecord {
   task: Task;
   leases: number;
   completedBy?: string;
@@ -15,14 +13,8 @@ interface JournalRecord {
 export class Journal {
   readonly #storage: Storage;
 
-  private constructor(storage: Storage) {
+  constructor(storage: Storage) {
     this.#storage = storage;
-  }
-
-  /** Opens the journal and rebuilds the tasks from it, in order of arrival. */
-  static async open(dataDir: string): Promise<{ journal: Journal; entries: Map<string, Entry> }> {
-    const { storage, records } = await Storage.open(dataDir, FILE);
-    return { journal: new Journal(storage), entries: replay(records as JournalRecord[], nowMs()) };
   }
 
   /** Records the entry as it is now. It's safe only after `sync`. */
@@ -37,16 +29,12 @@ export class Journal {
   sync(): Promise<void> {
     return this.#storage.sync();
   }
-
-  close(): Promise<void> {
-    return this.#storage.close();
-  }
 }
 
 /**
- * Rebuilds the tasks from the journal's records. Leases from before the restart are void, because no broker
- * was running to watch the time. Their tasks are available again at once, and that doesn't count as a failed
- * delivery.
+ * Rebuilds the tasks from the journal's records, in order of arrival. Leases from before the restart are void,
+ * because no broker was running to watch the time. Their tasks are available again at once, and that doesn't
+ * count as a failed delivery.
  *
  * @param now epoch ms
  */

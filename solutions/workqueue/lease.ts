@@ -24,13 +24,6 @@ export interface Entry {
   completedBy?: string;
 }
 
-/** What a worker gets when it leases a task. */
-export interface Grant {
-  task: Task;
-  leaseId: string;
-  expiresAt: number;
-}
-
 /** This machine's time in epoch ms, for timers. CLOCK_SKEW_MS doesn't affect it. */
 export function nowMs(): number {
   return Date.now();

@@ -1,6 +1,7 @@
 import { ConfigError, count, type Environment, milliseconds, readConfig } from '../shared/config.ts';
 import { BrokerServer } from './broker-server.ts';
 import { Producer } from './producer.ts';
+import { workLoop } from './work-loop.ts';
 import { Worker } from './worker.ts';
 
 /** Creates the broker, a worker, or the producer from the environment. Throws ConfigError. */
@@ -18,7 +19,7 @@ export function create([role = '']: string[], env: Environment): BrokerServer | 
         backoffMaxMs: milliseconds(env, 'BACKOFF_MAX_MS', 5000),
       });
     case 'worker':
-      return new Worker(config, milliseconds(env, 'LEASE_MS', 5000));
+      return new Worker(config, milliseconds(env, 'LEASE_MS', 5000), workLoop);
     case 'producer':
       return new Producer(config, {
         tasks: count(env, 'PRODUCER_TASKS', 5),

@@ -100,11 +100,6 @@ export class TaskTable {
     this.#wakeAll();
   }
 
-  /** Call this when there are no more changes. */
-  async close(): Promise<void> {
-    await this.#journal.close();
-  }
-
   #track(id: string): void {
     const entry = this.#entries.get(id);
     if (entry && entry.task.status !== 'completed') this.#unfinished.set(id, entry);

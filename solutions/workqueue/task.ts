@@ -25,9 +25,22 @@ export interface Task {
 }
 // ANCHOR_END: task
 
+/** What a worker gets when it leases a task. */
+export interface Grant {
+  task: Task;
+  leaseId: string;
+  expiresAt: number;
+}
+
 export interface RetryTiming {
   backoffBaseMs: number;
   backoffMaxMs: number;
+}
+
+export interface BrokerSettings extends RetryTiming {
+  leaseMs: number;
+  /** A task can fail this many times and still be tried again. */
+  maxRetries: number;
 }
 
 export function newTask(id: string, payload: unknown, createdAt: number, availableAt: number): Task {

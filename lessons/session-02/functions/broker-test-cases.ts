@@ -93,7 +93,7 @@ export function brokerWith(
     ),
     broker: create(
       'workqueue/broker#Broker',
-      data('workqueue/broker#BrokerSettings', {
+      data('workqueue/task#BrokerSettings', {
         leaseMs,
         maxRetries,
         backoffBaseMs: PAUSES.base * stepMs,

@@ -1,13 +1,12 @@
 import time
 from collections.abc import Callable
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from typing import Any
 
 from shared.http_error import HttpError
 from shared.json_body import same_json
 from workqueue.lease import (
     Entry,
-    Grant,
     bury,
     expired_entries,
     grant_lease,
@@ -16,15 +15,8 @@ from workqueue.lease import (
     oldest_ready,
     require_lease,
 )
-from workqueue.task import ABSENT, RetryTiming, Task, TaskStatus, backoff_ms, new_task
+from workqueue.task import ABSENT, BrokerSettings, Grant, Task, TaskStatus, backoff_ms, new_task
 from workqueue.task_table import TaskTable
-
-
-@dataclass(slots=True)
-class BrokerSettings(RetryTiming):
-    lease_ms: float
-    max_retries: int
-    """A task can fail this many times and still be tried again."""
 
 
 class Broker:

@@ -2,10 +2,8 @@ from collections.abc import Iterable
 from typing import Any
 
 from shared.storage import Storage
-from workqueue.lease import Entry, make_pending, now_ms
+from workqueue.lease import Entry, make_pending
 from workqueue.task import TaskStatus, task_from_wire, task_to_wire
-
-FILE = "broker.log"
 
 
 class Journal:
@@ -13,12 +11,6 @@ class Journal:
 
     def __init__(self, storage: Storage) -> None:
         self._storage = storage
-
-    @staticmethod
-    def open(data_dir: str) -> tuple["Journal", dict[str, Entry]]:
-        """Opens the journal and rebuilds the tasks from it, in order of arrival."""
-        storage, records = Storage.open(data_dir, FILE)
-        return Journal(storage), replay(records, now_ms())
 
     def append(self, entry: Entry) -> None:
         """Records the entry as it is now. It's safe only after `sync`."""
@@ -31,13 +23,10 @@ class Journal:
         """Returns when everything recorded so far is on disk."""
         await self._storage.sync()
 
-    async def close(self) -> None:
-        await self._storage.close()
-
 
 def replay(records: Iterable[dict[str, Any]], now: float) -> dict[str, Entry]:
-    """Rebuilds the tasks from the journal's records. Each is a task as it was after a change, and
-    only the last one for a task counts.
+    """Rebuilds the tasks from the journal's records, in order of arrival. Each record is a task as it was after a
+    change, and only the last one for a task counts.
 
     Leases from before the restart are void, because no broker was running to watch the time. Their tasks are
     available again at once, and that doesn't count as a failed delivery.

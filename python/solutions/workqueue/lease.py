@@ -1,10 +1,9 @@
 import time
 from collections.abc import Iterable
 from dataclasses import dataclass
-from typing import Any
 
 from shared.http_error import HttpError
-from workqueue.task import Task, TaskStatus, task_to_wire
+from workqueue.task import Task, TaskStatus
 
 
 @dataclass(slots=True)
@@ -31,15 +30,6 @@ class Entry:
     """Set while the task is `processing`."""
     completed_by: str | None = None
     """The lease under which it was completed."""
-
-
-@dataclass(slots=True)
-class Grant:
-    """What a worker gets when it leases a task."""
-
-    task: Task
-    lease_id: str
-    expires_at: float
 
 
 def now_ms() -> int:
@@ -110,7 +100,3 @@ def next_due(entries: Iterable[Entry], now: float) -> float | None:
         if due is not None and (entry.lease is not None or due > now):
             soonest = due if soonest is None else min(soonest, due)
     return soonest
-
-
-def grant_to_wire(grant: Grant) -> dict[str, Any]:
-    return {"task": task_to_wire(grant.task), "leaseId": grant.lease_id, "expiresAt": grant.expires_at}

@@ -1,7 +1,8 @@
 from shared.config import ConfigError, Environment, count, milliseconds, read_config
-from workqueue.broker import BrokerSettings
 from workqueue.broker_server import BrokerServer
 from workqueue.producer import Producer, ProducerSettings
+from workqueue.task import BrokerSettings
+from workqueue.work_loop import work_loop
 from workqueue.worker import Worker
 
 
@@ -21,7 +22,7 @@ def create(args: list[str], env: Environment) -> BrokerServer | Worker | Produce
             )
             return BrokerServer(config, settings)
         case "worker":
-            return Worker(config, milliseconds(env, "LEASE_MS", 5000))
+            return Worker(config, milliseconds(env, "LEASE_MS", 5000), work_loop)
         case "producer":
             tasks = count(env, "PRODUCER_TASKS", 5)
             interval_ms = milliseconds(env, "TASK_INTERVAL_MS", 1000)

@@ -44,9 +44,25 @@ class Task:
 
 
 @dataclass(slots=True)
+class Grant:
+    """What a worker gets when it leases a task."""
+
+    task: Task
+    lease_id: str
+    expires_at: float
+
+
+@dataclass(slots=True)
 class RetryTiming:
     backoff_base_ms: float
     backoff_max_ms: float
+
+
+@dataclass(slots=True)
+class BrokerSettings(RetryTiming):
+    lease_ms: float
+    max_retries: int
+    """A task can fail this many times and still be tried again."""
 
 
 def new_task(id: str, payload: Any, created_at: int, available_at: float) -> Task:
@@ -114,6 +130,10 @@ def task_from_wire(wire: dict[str, Any]) -> Task:
         result=wire.get("result", ABSENT),
         error=wire.get("error"),
     )
+
+
+def grant_to_wire(grant: Grant) -> dict[str, Any]:
+    return {"task": task_to_wire(grant.task), "leaseId": grant.lease_id, "expiresAt": grant.expires_at}
 
 
 def parse_id(id: str) -> str:

@@ -93,10 +93,6 @@ class TaskTable:
             self._alarm.cancel()
         self._wake_all()
 
-    async def close(self) -> None:
-        """Call this when there are no more changes."""
-        await self._journal.close()
-
     def _track(self, id: str) -> None:
         entry = self._entries.get(id)
         if entry and entry.task.status != TaskStatus.COMPLETED:

@@ -1,8 +1,9 @@
 import asyncio
 import contextlib
 import time
+import traceback
+from collections.abc import Awaitable, Callable, Coroutine
 from typing import Any
-from urllib.parse import quote
 
 from shared.background import in_background
 from shared.config import Config
@@ -10,23 +11,19 @@ from shared.http_server import HttpAnswer, HttpRequest, HttpServer, Route
 from shared.rpc_client import NoAnswer, PeerAnswer, RpcClient
 from shared.trace import Trace
 from workqueue.handler import handle_task
-from workqueue.task import RetryTiming, Task, backoff_ms, task_from_wire
+from workqueue.task import Task
 
-# How long the broker can hold a request while no task is ready.
-WAIT_MS = 2000
-ANSWER_TIMEOUT_MS = 2000
-# Pauses between attempts while the broker isn't responding.
-RECONNECT = RetryTiming(backoff_base_ms=100, backoff_max_ms=2000)
 # How long a worker has to finish its task when it's told to stop.
 STOP_GRACE_MS = 1500
 
 
 class Worker:
-    """Gets tasks from the broker, and does one after another."""
+    """A worker's process. It serves `GET /health`, and runs the loop that decides what to send to the broker."""
 
-    def __init__(self, config: Config, lease_ms: float) -> None:
-        self._config = config
-        self._lease_ms = lease_ms
+    def __init__(self, config: Config, lease_ms: float, loop: Callable[["Worker"], Awaitable[None]]) -> None:
+        self.id = config.node_id
+        self.lease_ms = lease_ms
+        self._loop = loop
         self._trace = Trace(config)
         self._server = HttpServer(config, self._trace, [Route("GET", "/health", self._answer_health)])
         self._broker = RpcClient(config, self._trace)
@@ -35,6 +32,11 @@ class Worker:
         # Done when the current task is done.
         self._working: asyncio.Task[None] | None = None
         self._completed = 0
+
+    @property
+    def stopping(self) -> bool:
+        """Whether the worker has been told to stop."""
+        return self._stopping.is_set()
 
     async def start(self) -> None:
         await self._server.start()
@@ -51,7 +53,7 @@ class Worker:
     def health(self) -> dict[str, Any]:
         uptime_ms = round((time.monotonic() - self._started_at) * 1000)
         return {
-            "id": self._config.node_id,
+            "id": self.id,
             "status": "ok",
             "role": "worker",
             "uptimeMs": uptime_ms,
@@ -61,64 +63,36 @@ class Worker:
     async def _answer_health(self, _: HttpRequest) -> HttpAnswer:
         return HttpAnswer(200, self.health())
 
-    async def _run(self) -> None:
-        while not self._stopping.is_set():
-            request = {"worker": self._config.node_id, "waitMs": WAIT_MS}
-            answer = await self.send("/lease", request, WAIT_MS + ANSWER_TIMEOUT_MS)
-            if answer is not None and answer.status == 200:
-                task = task_from_wire(answer.body["task"])
-                self._working = asyncio.create_task(self.receive(task, answer.body["leaseId"]))
-                await self._working
-            elif answer is not None and answer.status != 204:
-                await self._pause(RECONNECT.backoff_max_ms)
-
-    async def receive(self, task: Task, lease_id: str) -> None:
-        """Does a task that the broker has handed out, and reports how it went."""
-        path = f"/task/{quote(task.id, safe='')}"
+    async def receive(self, task: Task, lease_id: str) -> Any:
+        """Does a task that the broker has handed out, and returns its result. Raises if the work failed."""
         if task.retries > 0:
             self._trace.say(f"retries task {task.id}: {task.error}")
-        print(f"{self._config.node_id} starts task {task.id} (lease {lease_id}, retries {task.retries})")
-        extending = asyncio.create_task(self._extend(path, lease_id))
-        try:
-            result = await handle_task(task)
-            done = {"leaseId": lease_id, "result": result}
-            answer = await self.send(f"{path}/complete", done, ANSWER_TIMEOUT_MS)
-        except Exception as error:
-            failed = {"leaseId": lease_id, "error": str(error)}
-            answer = await self.send(f"{path}/fail", failed, ANSWER_TIMEOUT_MS)
-        finally:
-            extending.cancel()
-        body = answer.body if answer is not None else {}
-        outcome = body.get("status") or body.get("error") or "unknown"
-        if outcome == "completed":
-            self._completed += 1
-        print(f"{self._config.node_id} ends task {task.id}: {outcome}")
-
-    async def _extend(self, path: str, lease_id: str) -> None:
-        while True:
-            await asyncio.sleep(self._lease_ms / 3 / 1000)
-            # If an extension gets lost, it isn't sent again, because the next one follows soon.
-            await self._attempt(f"{path}/extend", {"leaseId": lease_id}, self._lease_ms / 3)
+        print(f"{self.id} starts task {task.id} (lease {lease_id}, retries {task.retries})")
+        return await handle_task(task)
 
     async def send(self, path: str, body: Any, timeout_ms: float) -> PeerAnswer | None:
-        """Repeats a request until the broker responds; None if the worker is stopped first."""
-        failures = 0
-        while True:
-            answer = await self._attempt(path, body, timeout_ms)
-            if answer is not None and answer.status < 500:
-                return answer
-            if self._stopping.is_set():
-                return None
-            await self._pause(backoff_ms(failures, RECONNECT))
-            failures += 1
-
-    async def _attempt(self, path: str, body: Any, timeout_ms: float) -> PeerAnswer | None:
-        """Sends a request once. Returns None if there was no response."""
+        """Posts to the broker once. Returns its response, whatever the status, or None if none came in time."""
         try:
-            return await self._broker.post("broker", path, body, timeout_ms)
+            answer = await self._broker.post("broker", path, body, timeout_ms)
         except NoAnswer:
             return None
+        if answer.body and answer.body.get("status") == "completed":
+            self._completed += 1
+        return answer
 
-    async def _pause(self, ms: float) -> None:
+    async def pause(self, ms: float) -> None:
+        """Waits for `ms`, or until the worker is told to stop."""
         with contextlib.suppress(TimeoutError):
             await asyncio.wait_for(self._stopping.wait(), ms / 1000)
+
+    async def finish_before_exit(self, work: Coroutine[Any, Any, None]) -> None:
+        """Waits for `work`. If the worker is told to stop in the meantime, the work gets a moment to finish."""
+        self._working = asyncio.create_task(work)
+        await self._working
+
+    async def _run(self) -> None:
+        try:
+            await self._loop(self)
+        except NotImplementedError:
+            # If the loop isn't written yet, the worker stays up. Any other error ends the process.
+            traceback.print_exc()
