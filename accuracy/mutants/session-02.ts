@@ -432,13 +432,15 @@ export const typescript: Mutant[] = [
     id: 'backoff-without-jitter',
     mistake: 'always waits as long as the ceiling allows',
     file: 'workqueue/task.ts',
-    replace: [[`return ceiling / 2 + (Math.random() * ceiling) / 2;`, `return ceiling;`]],
+    replace: [[`return Math.round(ceiling / 2 + (Math.random() * ceiling) / 2);`, `return ceiling;`]],
   },
   {
     id: 'backoff-full-jitter',
     mistake: 'picks the pause between zero and the ceiling',
     file: 'workqueue/task.ts',
-    replace: [[`return ceiling / 2 + (Math.random() * ceiling) / 2;`, `return Math.random() * ceiling;`]],
+    replace: [
+      [`return Math.round(ceiling / 2 + (Math.random() * ceiling) / 2);`, `return Math.random() * ceiling;`],
+    ],
   },
   {
     id: 'fails-with-any-lease',

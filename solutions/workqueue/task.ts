@@ -52,11 +52,11 @@ export function newTask(id: string, payload: unknown, createdAt: number, availab
  * time between half the ceiling and the ceiling).
  *
  * @param failures how many times the task had failed before: 0, 1, 2, ...
- * @returns a pause in ms
+ * @returns a pause in whole ms, because timers and clocks drop fractions
  */
 export function backoffMs(failures: number, timing: RetryTiming): number {
   const ceiling = Math.min(timing.backoffBaseMs * 2 ** failures, timing.backoffMaxMs);
-  return ceiling / 2 + (Math.random() * ceiling) / 2;
+  return Math.round(ceiling / 2 + (Math.random() * ceiling) / 2);
 }
 
 /** Reads a query's `status=`. Throws HttpError 400 `bad_request`. */

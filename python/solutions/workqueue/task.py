@@ -77,10 +77,10 @@ def backoff_ms(failures: int, timing: RetryTiming) -> float:
         failures: How many times the task had failed before: 0, 1, 2, ...
 
     Returns:
-        A pause in ms.
+        A pause in whole ms, like a task's other times.
     """
     ceiling: float = min(timing.backoff_base_ms * 2**failures, timing.backoff_max_ms)
-    return random.uniform(ceiling / 2, ceiling)
+    return round(random.uniform(ceiling / 2, ceiling))
 
 
 def parse_status(text: str | None) -> TaskStatus | None:
