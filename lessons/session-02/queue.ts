@@ -79,7 +79,7 @@ export class Queue {
     const tasks = new Map((await this.tasks()).map((task) => [task.id, task]));
     const lost = ids.filter((id) => !tasks.has(id));
     this.#context.expect(lost.length === 0, () => ({
-      expected: `${when}, the broker has all ${ids.length} tasks that got a 201`,
+      expected: `${when}, the broker still has every task that it accepted`,
       seen:
         lost.length === 1 ? `${lost[0]} is gone` : `${lost.length} of them are gone, for example ${lost[0]}`,
       impact: `${lost[0]} was accepted, and then lost`,

@@ -33,6 +33,10 @@ export const check: Check = {
     context.expect(grants.length >= TASKS, {
       expected: `all ${TASKS} tasks are given out`,
       seen: `${grants.length} were, and then POST /lease returned 204`,
+      hints: [
+        'A worker got a 204 although there was a task for it. Can its time run out while its lease is being written to disk?',
+        'Once a task is taken for a worker, that worker has to get it. Respond with a 204 only if no task is ready.',
+      ],
     });
     context.fact(
       `${WORKERS} workers asked at once, and each of the ${grants.length} tasks went to one of them`,
