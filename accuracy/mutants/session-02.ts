@@ -930,6 +930,87 @@ export const typescript: Mutant[] = [
     file: 'workqueue/broker.ts',
     replace: [['while (!gone()) {', 'while (true) {']],
   },
+  {
+    id: 'reads-without-sync',
+    mistake: "lets a read show a change that isn't on disk yet",
+    file: 'workqueue/queue.ts',
+    replace: [['takeCopy();\n    await this.#tasks.sync();', 'takeCopy();']],
+  },
+  {
+    id: 'reads-after-sync',
+    mistake: 'waits for the disk before it reads, so a read shows a change that came in the meantime',
+    file: 'workqueue/queue.ts',
+    replace: [['return copy;', 'return takeCopy();']],
+  },
+  {
+    id: 'refuses-without-sync',
+    mistake: "refuses other data for a task that isn't on disk yet",
+    file: 'workqueue/queue.ts',
+    replace: [['      await this.#tasks.sync();\n      throw', '      throw']],
+  },
+  {
+    id: 'no-timer-after-restart',
+    mistake: 'starts no timer for a pause that began before a restart',
+    file: 'workqueue/task-table.ts',
+    replace: [['this.#track(id);\n    this.#setAlarm();', 'this.#track(id);']],
+  },
+  {
+    id: 'retry-wakes-no-one',
+    mistake: "doesn't tell waiting workers about a dead letter that is retried",
+    file: 'workqueue/task-table.ts',
+    replace: [
+      [
+        'entry.task.id);\n    this.#reschedule();',
+        "entry.task.id);\n    if (entry.task.status === 'pending' && entry.task.retries === 0 && entry.leases > 0) return;\n    this.#reschedule();",
+      ],
+    ],
+  },
+  {
+    id: 'waits-only-once',
+    mistake: 'gives a waiting worker a 204 as soon as another one has taken a new task',
+    file: 'workqueue/broker.ts',
+    replace: [
+      [
+        '      await this.#tasks.nextChange(timeLeft, changes);\n',
+        '      const known = [...this.#tasks.all()].length;\n      await this.#tasks.nextChange(timeLeft, changes);\n      if ([...this.#tasks.all()].length > known && !gone()) return this.lease(worker);\n',
+      ],
+    ],
+  },
+  {
+    id: 'limits-before-filtering',
+    mistake: 'applies the limit of GET /tasks before the status',
+    file: 'workqueue/task-table.ts',
+    replace: [['[...this.all()].filter', '[...this.all()].slice(0, limit).filter']],
+  },
+  {
+    id: 'retry-of-unknown-is-500',
+    mistake: "doesn't expect a retry of a task that doesn't exist",
+    file: 'workqueue/broker.ts',
+    replace: [
+      [
+        'revive(id: string): Promise<Task> {\n    const entry = this.#tasks.find(id);',
+        'revive(id: string): Promise<Task> {\n    const entry = this.#tasks.get(id)!;',
+      ],
+    ],
+  },
+  {
+    id: 'worker-drops-empty-result',
+    mistake: 'a worker treats a result of 0, false, or "" as missing',
+    file: 'workqueue/work-loop.ts',
+    replace: [['{ leaseId, result }', '{ leaseId, result: result || undefined }']],
+  },
+  {
+    id: 'worker-omits-the-error',
+    mistake: 'a worker reports a failure without its error, so the broker refuses the report',
+    file: 'workqueue/work-loop.ts',
+    replace: [['error: reason }', 'reason }']],
+  },
+  {
+    id: 'worker-reports-failure-once',
+    mistake: 'a worker repeats its other requests, but not the report of a failure',
+    file: 'workqueue/work-loop.ts',
+    replace: [['if (worker.stopping) return', "if (worker.stopping || path.endsWith('/fail')) return"]],
+  },
 ];
 
 export const python: Mutant[] = [
@@ -1543,5 +1624,81 @@ export const python: Mutant[] = [
         'answer = await worker.send(f"{path}/extend", {"leaseId": lease_id}, worker.lease_ms / 3)\n        if answer is None or answer.status != 200:\n            return\n',
       ],
     ],
+  },
+  {
+    id: 'reads-without-sync',
+    mistake: "lets a read show a change that isn't on disk yet",
+    file: 'workqueue/queue.py',
+    replace: [['take_copy()\n        await self._tasks.sync()', 'take_copy()']],
+  },
+  {
+    id: 'reads-after-sync',
+    mistake: 'waits for the disk before it reads, so a read shows a change that came in the meantime',
+    file: 'workqueue/queue.py',
+    replace: [['return copy', 'return take_copy()']],
+  },
+  {
+    id: 'refuses-without-sync',
+    mistake: "refuses other data for a task that isn't on disk yet",
+    file: 'workqueue/queue.py',
+    replace: [['            await self._tasks.sync()\n            raise', '            raise']],
+  },
+  {
+    id: 'no-timer-after-restart',
+    mistake: 'starts no timer for a pause that began before a restart',
+    file: 'workqueue/task_table.py',
+    replace: [['False\n        self._set_alarm()', 'False']],
+  },
+  {
+    id: 'retry-wakes-no-one',
+    mistake: "doesn't tell waiting workers about a dead letter that is retried",
+    file: 'workqueue/task_table.py',
+    replace: [
+      [
+        'entry.task.id)\n        self._reschedule()',
+        'entry.task.id)\n        if entry.task.status == "pending" and entry.task.retries == 0 and entry.leases > 0:\n            return\n        self._reschedule()',
+      ],
+    ],
+  },
+  {
+    id: 'waits-only-once',
+    mistake: 'gives a waiting worker a 204 as soon as another one has taken a new task',
+    file: 'workqueue/broker.py',
+    replace: [
+      [
+        '            await self._tasks.next_change(time_left, changes)\n',
+        '            known = len([*self._tasks.all()])\n            await self._tasks.next_change(time_left, changes)\n            if len([*self._tasks.all()]) > known and not gone():\n                return await self.lease(worker)\n',
+      ],
+    ],
+  },
+  {
+    id: 'limits-before-filtering',
+    mistake: 'applies the limit of GET /tasks before the status',
+    file: 'workqueue/task_table.py',
+    replace: [['in self.all() if', 'in [*self.all()][:limit] if']],
+  },
+  {
+    id: 'retry-of-unknown-is-500',
+    mistake: "doesn't expect a retry of a task that doesn't exist",
+    file: 'workqueue/broker.py',
+    replace: [['find(id)\n        if entry.task.status !=', 'get(id)\n        if entry.task.status !=']],
+  },
+  {
+    id: 'worker-drops-empty-result',
+    mistake: 'a worker treats a result of 0, false, or "" as missing',
+    file: 'workqueue/work_loop.py',
+    replace: [['"result": result}', '"result": result or None}']],
+  },
+  {
+    id: 'worker-omits-the-error',
+    mistake: 'a worker reports a failure without its error, so the broker refuses the report',
+    file: 'workqueue/work_loop.py',
+    replace: [['"error": str(error)', '"reason": str(error)']],
+  },
+  {
+    id: 'worker-reports-failure-once',
+    mistake: 'a worker repeats its other requests, but not the report of a failure',
+    file: 'workqueue/work_loop.py',
+    replace: [['if worker.stopping:', 'if worker.stopping or path.endswith("/fail"):']],
   },
 ];

@@ -19,6 +19,7 @@ export const check: Check = {
     const grants: Grant[] = [];
     for (const worker of ['w1', 'w2']) grants.push(await leaseNow(queue, worker));
     await queue.expectViewsAgree();
+    await expectLimitAfterFilter(context, queue);
     grants.push(await leaseNow(queue, 'w3'));
     context.expectEqual(
       grants.map(({ task }) => task.id),
@@ -47,3 +48,16 @@ export const check: Check = {
     }
   },
 };
+
+async function expectLimitAfterFilter(context: CheckContext, queue: Queue): Promise<void> {
+  const path = '/tasks?status=pending&limit=1';
+  const { body } = await queue.broker.call('GET', path);
+  context.expect(body?.length === 1, {
+    expected: `GET ${path} lists the one task that is still pending`,
+    seen: `it lists ${body?.length} tasks`,
+    hints: [
+      'Does the limit count all tasks, or only those that have this status?',
+      'Filter by status first, and then apply the limit.',
+    ],
+  });
+}

@@ -28,12 +28,21 @@ export const check = stageCheck({
     await context.faults.restart('worker1');
     await queue.expectCompleted(`worker1 completes ${id}, although its first report gets a 500`, [id]);
 
+    const failing = context.unique('fails-once');
+    const path = `/task/${failing}/fail`;
+    await context.proxy.intercept({ from: 'worker1', to: 'broker', path, action: 'fake-peer', times: 1 });
+    await queue.add({ op: 'fail', times: 1 }, failing);
+    await queue.expectCompleted(
+      `worker1 completes ${failing} in the end, although its report of a failure gets a 500`,
+      [failing],
+    );
+
     await context.faults.restart('producer');
     let added = 0;
     await context.eventually(
       `the producer adds its ${settings.PRODUCER_TASKS} tasks, although its first request gets a 500`,
       async () => {
-        added = (await queue.tasks()).filter((task) => task.id !== id).length;
+        added = (await queue.tasks()).filter((task) => task.id !== id && task.id !== failing).length;
         return added >= Number(settings.PRODUCER_TASKS);
       },
       { seen: () => `the broker has ${added} of them`, about: { nodes: ['producer'] } },

@@ -10,10 +10,10 @@ export const check = stageCheck({
   settings: longTimeouts,
   async run(context: CheckContext) {
     const queue = new Queue(context, longTimeouts);
-    for (const dish of ['soup', ODD_ID]) {
-      const { id } = await queue.add(dish, context.unique(dish));
+    for (const payload of ['soup', ODD_ID, 0, false, '', null]) {
+      const { id } = await queue.add(payload, context.unique(payload === ODD_ID ? ODD_ID : 'task'));
       const done = await queue.expectCompleted(`worker1 completes ${id}`, [id]);
-      context.expectEqual(done.get(id)?.result, dish, `the result of ${id}`);
+      context.expectEqual(done.get(id)?.result ?? null, payload, `the result of ${id}`);
     }
   },
 });
