@@ -97,7 +97,7 @@ export class QueueProbe implements Probe<QueueView> {
 export function queueTable({ responds, stats, tasks }: QueueView): SystemTable {
   const title = 'Tasks';
   const heads = ['Status', 'Count', ''];
-  if (!responds) return { title, about: "The broker isn't responding.", heads, rows: [] };
+  if (!responds) return { title, about: "The broker isn't listing its tasks.", heads, rows: [] };
   const item = ({ id, status, worker, retries }: Task) => {
     const where = status === 'processing' && worker ? ` at ${worker}` : '';
     return { text: `${shortId(id)}${where}${retries > 0 ? ` (retry ${retries})` : ''}`, title: id };
