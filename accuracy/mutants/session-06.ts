@@ -4,7 +4,6 @@ const ROOMS = 'chat/rooms.ts';
 const PUBLISH = 'chat/publish.ts';
 const HEARTBEAT = 'chat/heartbeat.ts';
 const ON_CLOSE = 'chat/on-close.ts';
-const CLIENTS = 'chat/clients.ts';
 
 export const typescript: Mutant[] = [
   {
@@ -188,15 +187,15 @@ export const typescript: Mutant[] = [
     id: 'gone-when-noticed',
     mistake: 'sets lastSeen to the moment when it noticed the silence',
     chapter: 'real-time/09-pub-sub.md#presence-is-an-opinion',
-    file: CLIENTS,
+    file: 'chat/chat.ts',
     replace: [[', connection.silentMs()', '']],
   },
   {
     id: 'anybody-may-speak',
     mistake: "doesn't check whether the sender has joined the room",
     chapter: 'real-time/09-pub-sub.md#who-is-in-the-room',
-    file: CLIENTS,
-    replace: [['if (!connection.roomIds.has(frame.roomId)) {', "if (frame.roomId === '') {"]],
+    file: 'chat/chat.ts',
+    replace: [['    checkJoined(connection, draft.roomId);\n', '']],
   },
   {
     id: 'one-count-for-all-rooms',
@@ -289,8 +288,8 @@ export const typescript: Mutant[] = [
     id: 'users-in-lower-case',
     mistake: 'converts the names of users to lowercase',
     chapter: 'promises/chat.md#names',
-    file: 'chat/clients.ts',
-    replace: [['new Connection(userId, socket)', 'new Connection(userId.toLowerCase(), socket)']],
+    file: 'chat/client-sockets.ts',
+    replace: [['this.userId = userId;', 'this.userId = userId.toLowerCase();']],
   },
   {
     id: 'one-delivery-a-user',
@@ -319,9 +318,7 @@ export const typescript: Mutant[] = [
     mistake: 'starts the timeout with the first ping, so it never gives up on a client that sends none',
     chapter: 'real-time/08-websockets.md#the-heartbeat',
     file: 'chat/connection.ts',
-    replace: [
-      ['#lastHeard = performance.now();\n  #lastTurn', '#lastHeard = Number.POSITIVE_INFINITY;\n  #lastTurn'],
-    ],
+    replace: [['  #lastHeard = performance.now();', '  #lastHeard = Number.POSITIVE_INFINITY;']],
   },
   {
     id: 'counts-what-was-ever-sent',
@@ -362,43 +359,41 @@ export const typescript: Mutant[] = [
     mistake: 'lists no rooms',
     chapter: 'promises/chat.md#http-api',
     file: 'chat/client-api.ts',
-    replace: [
-      [
-        "    { method: 'GET', path: '/rooms', handle: () => ok(listRooms(clients)) },\n",
-        "    { method: 'GET', path: '/rooms', handle: () => ok((listRooms, [])) },\n",
-      ],
-    ],
+    replace: [['ok(chat.listRooms())', 'ok([])']],
   },
   {
     id: 'error-for-all',
     mistake: "sends one client's error to everyone",
     chapter: 'real-time/08-websockets.md#frames-and-close-codes',
-    file: 'chat/clients.ts',
+    file: 'chat/server.ts',
     replace: [
+      ['  #chat!: Chat;\n', '  #chat!: Chat;\n  readonly #all: Socket[] = [];\n'],
       [
-        '      connection.send(errorFrame(error, frame));\n',
-        '      for (const each of this.#connections) each.send(errorFrame(error, frame));\n',
+        '    this.#chat.onConnect(socket);\n',
+        '    this.#chat.onConnect(socket);\n    this.#all.push(socket);\n',
       ],
+      ['this.send(socket, errorFrame', 'for (const each of this.#all) this.send(each, errorFrame'],
     ],
   },
   {
     id: 'count-ends-with-the-room',
     mistake: "forgets a room's count when its last member leaves, so the next message is number 1 again",
     chapter: 'real-time/09-pub-sub.md#fan-out',
-    file: CLIENTS,
+    file: 'chat/chat.ts',
     replace: [
-      ['  topics!: Topics;\n', '  topics!: Topics;\n  readonly #byRoom = new Map<string, Topics>();\n'],
-      ['this.topics.lastNumber(roomId)', 'this.#topicsOf(roomId).lastNumber(roomId)'],
-      ['this.topics.publish(draft)', 'this.#topicsOf(roomId).publish(draft)'],
       [
-        '  constructor(config: Config, settings: ChatSettings, trace: Trace) {\n',
-        '  #topicsOf: (roomId: string) => Topics;\n\n  constructor(config: Config, settings: ChatSettings, trace: Trace) {\n    this.#topicsOf = (roomId) => {\n      const topics = this.#byRoom.get(roomId) ?? new (this.topics.constructor as any)(config, this);\n      this.#byRoom.set(roomId, topics);\n      return topics;\n    };\n',
-      ],
-      [
-        '  #exit(connection: Connection, roomId: string): void {\n    if (this.rooms.leave(connection, roomId)) this.presence.announce(connection.userId, roomId);\n',
-        '  #exit(connection: Connection, roomId: string): void {\n    if (this.rooms.leave(connection, roomId)) this.presence.announce(connection.userId, roomId);\n    if (this.rooms.membersOf(roomId).length === 0) this.#byRoom.delete(roomId);\n',
+        "    connection.send({ type: 'left'",
+        "    if (this.#rooms.membersOf(roomId).length === 0) this.#topics.forget(roomId);\n    connection.send({ type: 'left'",
       ],
     ],
+    elsewhere: {
+      'chat/topics.ts': [
+        [
+          '  /** Gives a message',
+          '  forget(roomId: string): void {\n    this.#last.delete(roomId);\n  }\n\n  /** Gives a message',
+        ],
+      ],
+    },
   },
   {
     id: 'skips-the-silent',
@@ -593,8 +588,8 @@ export const python: Mutant[] = [
   {
     id: 'forgets-to-await',
     mistake: 'creates the coroutine and forgets to await it, so nothing happens',
-    file: 'chat/connection.py',
-    replace: [['            await work()\n', '            work()\n']],
+    file: 'chat/server.py',
+    replace: [['await self._handle_in_turn(', 'self._handle_in_turn(']],
   },
   {
     id: 'seconds-for-milliseconds',

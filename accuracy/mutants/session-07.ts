@@ -225,8 +225,8 @@ export const typescript: Mutant[] = [
     id: 'each-server-counts',
     mistake: 'numbers messages on the server where they were sent',
     chapter: 'real-time/10-chat-system.md#sequencer',
-    file: TOPICS,
-    replace: [['return sequencerOf(this.#ring, roomId);', 'return roomId && this.#config.nodeId;']],
+    file: 'chat/servers.ts',
+    replace: [['return sequencerOf(this.#ring, roomId);', 'return roomId && this.#nodeId;']],
   },
   {
     id: 'tells-its-own-at-once',
@@ -314,8 +314,12 @@ export const typescript: Mutant[] = [
         '    const room = this.#numbered.get(roomId.toLowerCase()) ?? new NumberedRoom(this.#journal);\n    this.#numbered.set(roomId.toLowerCase(), room);',
       ],
       ['return this.#numbered.get(roomId)?.log', 'return this.#numbered.get(roomId.toLowerCase())?.log'],
-      ['return sequencerOf(this.#ring, roomId);', 'return sequencerOf(this.#ring, roomId.toLowerCase());'],
     ],
+    elsewhere: {
+      'chat/servers.ts': [
+        ['return sequencerOf(this.#ring, roomId);', 'return sequencerOf(this.#ring, roomId.toLowerCase());'],
+      ],
+    },
   },
   {
     id: 'keys-run-together',
@@ -497,25 +501,16 @@ export const typescript: Mutant[] = [
   {
     id: 'pong-in-turn',
     mistake: "sends the pong only when the client's earlier frames are done",
-    file: 'chat/heartbeat.ts',
-    replace: [
-      [
-        "  connection.send({ type: 'pong' });\n",
-        "  void connection.inTurn(async () => connection.send({ type: 'pong' }));\n",
-      ],
-    ],
+    chapter: 'real-time/08-websockets.md#the-heartbeat',
+    file: 'chat/server.ts',
+    replace: [["if (frame.type === 'ping') await this.#handle(socket, frame);\n      else await", 'await']],
   },
   {
     id: 'frames-at-once',
     mistake: "handles a client's frames at the same time, so a quick one overtakes a slow one",
     chapter: 'real-time/08-websockets.md#the-heartbeat',
-    file: 'chat/clients.ts',
-    replace: [
-      [
-        'await connection.inTurn(() => this.#receive(connection, parsed));',
-        'await this.#receive(connection, parsed);',
-      ],
-    ],
+    file: 'chat/server.ts',
+    replace: [['await this.#handleInTurn(', 'await this.#handle(']],
   },
   {
     id: 'releases-twice',
@@ -969,21 +964,16 @@ export const python: Mutant[] = [
   {
     id: 'pong-in-turn',
     mistake: "sends the pong only when the client's earlier frames are done",
-    file: 'chat/heartbeat.py',
-    replace: [
-      [
-        '    connection.send({"type": "pong"})\n',
-        '\n    async def respond() -> None:\n        connection.send({"type": "pong"})\n\n    asyncio.ensure_future(connection.in_turn(respond))\n',
-      ],
-      ['from collections.abc', 'import asyncio\nfrom collections.abc'],
-    ],
+    chapter: 'real-time/08-websockets.md#the-heartbeat',
+    file: 'chat/server.py',
+    replace: [['if frame.type == "ping":', 'if False:']],
   },
   {
     id: 'frames-at-once',
     mistake: "handles a client's frames at the same time, so a quick one overtakes a slow one",
     chapter: 'real-time/08-websockets.md#the-heartbeat',
-    file: 'chat/connection.py',
-    replace: [['        async with self._turn:\n            await work()\n', '        await work()\n']],
+    file: 'chat/server.py',
+    replace: [['await self._handle_in_turn(', 'await self._handle(']],
   },
   {
     id: 'releases-twice',
@@ -1209,8 +1199,8 @@ export const python: Mutant[] = [
         'import asyncio\nfrom collections.abc import Awaitable, Callable\n',
       ],
       [
-        'from chat.room_log import Excerpt\n',
-        "from chat.room_log import Excerpt\n\n# Keeps the tasks alive until they're done.\n_sending: set[asyncio.Task[None]] = set()\n",
+        'from chat.message import Excerpt\n',
+        "from chat.message import Excerpt\n\n# Keeps the tasks alive until they're done.\n_sending: set[asyncio.Task[None]] = set()\n",
       ],
       [
         '    last = 0\n    try:\n        history = await read_history()\n        await send_history(history)\n        last = history.sequence_number\n    finally:\n        connection.release(room_id, last)\n',
@@ -1239,7 +1229,7 @@ export const python: Mutant[] = [
     mistake: 'releases the connection after a FrameError, but not after any other error',
     file: 'chat/catch_up.py',
     replace: [
-      ['from chat.room_log import', 'from chat.frames import FrameError\nfrom chat.room_log import'],
+      ['from chat.message import', 'from chat.frames import FrameError\nfrom chat.message import'],
       [
         '    finally:\n        connection.release(room_id, last)',
         '    except FrameError:\n        connection.release(room_id, 0)\n        raise\n    connection.release(room_id, last)',

@@ -1,7 +1,6 @@
 import type { Variant } from '../alteration.ts';
 
 const PUBLISH = 'chat/publish.ts';
-const CLIENTS = 'chat/clients.ts';
 
 const PUBLISHING = `  for (const member of members) {
     if (member.bufferedBytes() > maxBufferBytes) giveUp(member);
@@ -82,9 +81,12 @@ export const typescript: Variant[] = [
   {
     id: 'every-frame-is-a-sign-of-life',
     style: 'treats every frame as a sign of life, not just pings',
-    file: CLIENTS,
+    file: 'chat/chat.ts',
     replace: [
-      ["      if (parsed.type === 'ping')", "      connection.heard();\n      if (parsed.type === 'ping')"],
+      [
+        '    if (connection.bufferedBytes() >',
+        '    connection.heard();\n    if (connection.bufferedBytes() >',
+      ],
     ],
   },
   {
@@ -152,13 +154,8 @@ export const typescript: Variant[] = [
     id: 'pings-in-turn',
     style:
       "responds to pings in turn, which takes no longer, because a single server doesn't wait for anything",
-    file: 'chat/clients.ts',
-    replace: [
-      [
-        "      if (parsed.type === 'ping') onPing(connection);\n      else await connection.inTurn(() => this.#receive(connection, parsed));",
-        "      await connection.inTurn(async () => {\n        if (parsed.type === 'ping') onPing(connection);\n        else await this.#receive(connection, parsed);\n      });",
-      ],
-    ],
+    file: 'chat/server.ts',
+    replace: [["if (frame.type === 'ping') await this.#handle(socket, frame);\n      else await", 'await']],
   },
   {
     id: 'leave-trusts-its-caller',

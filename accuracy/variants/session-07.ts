@@ -114,11 +114,11 @@ export const typescript: Variant[] = [
   {
     id: 'another-ring',
     style: 'assigns rooms to servers by a different rule, the same on both',
-    file: 'chat/topics.ts',
+    file: 'chat/servers.ts',
     replace: [
       [
         'return sequencerOf(this.#ring, roomId);',
-        'const names = [this.#config.nodeId, ...this.#servers.names].sort();\n    const sum = [...roomId].reduce((n, each) => n + each.codePointAt(0)!, 0);\n    return names[sum % names.length]!;',
+        'const names = [this.#nodeId, ...this.names].sort();\n    const sum = [...roomId].reduce((n, each) => n + each.codePointAt(0)!, 0);\n    return names[sum % names.length]!;',
       ],
     ],
   },
@@ -148,11 +148,11 @@ export const typescript: Variant[] = [
   {
     id: 'acks-last',
     style: 'acknowledges a message a moment after everyone got it',
-    file: 'chat/clients.ts',
+    file: 'chat/chat.ts',
     replace: [
       [
-        "    connection.send({ type: 'ack', clientMessageId, message });\n",
-        "    setTimeout(() => connection.send({ type: 'ack', clientMessageId, message }), 5);\n",
+        "connection.send({ type: 'ack', clientMessageId: draft.clientMessageId, message })",
+        "setTimeout(() => connection.send({ type: 'ack', clientMessageId: draft.clientMessageId, message }), 5)",
       ],
     ],
   },

@@ -6,13 +6,14 @@ import sys
 import unittest
 from contextlib import redirect_stderr
 from pathlib import Path
-from typing import Any
+from unittest.mock import Mock
 
 sys.path.insert(0, str(Path(__file__).parent.parent / "solutions"))
 
-from chat.clients import Clients
+from chat.chat import Chat
+from chat.context import ChatContext
 from chat.message import ChatMessage
-from chat.room_log import Excerpt
+from chat.servers import Servers
 from chat.settings import read_settings
 from shared.config import read_config
 from shared.trace import Trace
@@ -28,15 +29,14 @@ ENVIRONMENT = {
 }
 
 
-class Topics:
-    async def read(self, room_id: str, after: int | None) -> Excerpt:
-        return Excerpt([], 0)
-
-
 class Socket:
     """A client that has stopped reading once `waiting` isn't 0."""
 
     waiting = 0
+
+    def __init__(self, user_id: str) -> None:
+        self.user_id = user_id
+        self.is_open = True
 
     def buffered_bytes(self) -> int:
         return Socket.waiting
@@ -54,21 +54,22 @@ class Socket:
 class SlowReaders(unittest.IsolatedAsyncioTestCase):
     async def test_hundreds_at_once(self) -> None:
         config = read_config(ENVIRONMENT)
-        clients = Clients(config, read_settings(ENVIRONMENT), Trace(config))
-        topics: Any = Topics()
-        clients.topics = topics
+        trace = Trace(config)
+        servers = Servers(config, trace, 1000)
+        settings = read_settings(ENVIRONMENT)
+        chat = Chat(ChatContext(config, settings, trace, servers, journal=Mock(), records=[]))
         for number in range(READERS):
-            listener = clients.accept(f"reader{number}", Socket())
-            assert listener is not None
-            await listener.on_frame(b'{"type":"join","roomId":"r1"}', False)
+            socket = Socket(f"reader{number}")
+            chat.on_connect(socket)
+            await chat.on_join(socket, "r1", None)
         Socket.waiting = 10**9
         errors = io.StringIO()
         with redirect_stderr(errors):
-            clients.tell(ChatMessage("1", "r1", "alice", "hi", 1, 1))
+            chat.send(ChatMessage("1", "r1", "alice", "hi", 1, 1))
             for _ in range(READERS):
                 await asyncio.sleep(0)
         self.assertNotIn("RecursionError", errors.getvalue())
-        self.assertEqual(clients.rooms.members_of("r1"), [])
+        self.assertEqual(chat.presence_in("r1"), [])
 
 
 if __name__ == "__main__":

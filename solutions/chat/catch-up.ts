@@ -1,5 +1,5 @@
 import type { Connection } from './connection.ts';
-import type { Excerpt } from './room-log.ts';
+import type { Excerpt } from './message.ts';
 
 // ANCHOR: chat-catch-up
 /**

@@ -2,7 +2,7 @@ import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { refuseUpgrade } from '../shared/http-server.ts';
-import { CLOSE_CODES, type Socket } from './connection.ts';
+import { CLOSE_CODES, type Socket } from './web-socket.ts';
 
 /** The maximum size of a frame, in bytes. */
 const MAX_FRAME_BYTES = 64 * 1024;
@@ -23,11 +23,11 @@ export interface Listener {
 
 /** Turns HTTP connections into WebSockets (RFC 6455), and serves them. */
 export class ClientSockets {
-  readonly #accept: (userId: string, socket: Socket) => Listener | undefined;
+  readonly #accept: (socket: Socket) => Listener | undefined;
   readonly #server = new WebSocketServer({ noServer: true, maxPayload: MAX_FRAME_BYTES });
 
   /** @param accept called for each new client; may close the socket at once and ignore its frames */
-  constructor(accept: (userId: string, socket: Socket) => Listener | undefined) {
+  constructor(accept: (socket: Socket) => Listener | undefined) {
     this.#accept = accept;
   }
 
@@ -57,7 +57,8 @@ export class ClientSockets {
   #serve(userId: string, webSocket: WebSocket): void {
     // If a frame violates the protocol or is too large, the library closes the connection by itself.
     webSocket.on('error', () => {});
-    const listener = this.#accept(userId, new ClientSocket(webSocket));
+    const socket = new ClientSocket(userId, webSocket);
+    const listener = this.#accept(socket);
     if (listener === undefined) return;
     let atWork = 0;
     webSocket.on('message', async (data: Buffer, isBinary) => {
@@ -65,32 +66,45 @@ export class ClientSockets {
       await listener.onFrame(data, isBinary);
       if (atWork-- === MAX_FRAMES_AT_WORK) webSocket.resume();
     });
-    webSocket.on('close', () => listener.onClose());
+    webSocket.on('close', () => {
+      socket.isOpen = false;
+      listener.onClose();
+    });
   }
 }
 
 class ClientSocket implements Socket {
+  readonly userId: string;
+  isOpen = true;
   readonly #webSocket: WebSocket;
+  #bytesSinceHistory = 0; // @since 7
 
-  constructor(webSocket: WebSocket) {
+  constructor(userId: string, webSocket: WebSocket) {
+    this.userId = userId;
     this.#webSocket = webSocket;
   }
 
   bufferedBytes(): number {
-    return this.#webSocket.bufferedAmount;
+    // @since 7
+    return Math.min(this.#webSocket.bufferedAmount, this.#bytesSinceHistory);
+    // ~ return this.#webSocket.bufferedAmount;
+    // @end
   }
 
   send(text: string): void {
+    this.#bytesSinceHistory += Buffer.byteLength(text); // @since 7
     this.#webSocket.send(text, () => {});
   }
 
   // @since 7
   sendAndWait(text: string): Promise<void> {
+    this.#bytesSinceHistory = 0;
     return new Promise((resolve) => this.#webSocket.send(text, () => resolve()));
   }
 
   // @end
   close(code: number, reason: string): void {
+    this.isOpen = false;
     this.#webSocket.close(code, reason);
     setTimeout(() => this.#webSocket.terminate(), GOODBYE_MS).unref();
   }

@@ -1,26 +1,5 @@
 import type { ChatMessage } from './message.ts';
-/** Why a server closes a connection. Source: RFC 6455, section 7.4; codes from 4000 on are ours. */
-export const CLOSE_CODES = {
-  serverStopping: 1001,
-  noUserId: 1008,
-  tooLarge: 1009,
-  heartbeatTimeout: 4001,
-  slowReader: 4002,
-};
-
-/** The connection to a client, as the WebSocket library provides it. */
-export interface Socket {
-  /** How many bytes were sent but haven't left this process yet. */
-  bufferedBytes(): number;
-  /** Queues a text frame to be sent. Never waits, and never throws. */
-  send(text: string): void;
-  // @since 7
-  /** Like `send`, but resolves when the frame has left this process, or never will. */
-  sendAndWait(text: string): Promise<void>;
-  // @end
-  /** Says goodbye. A client that doesn't respond is cut off after a few seconds. */
-  close(code: number, reason: string): void;
-}
+import type { Socket } from './web-socket.ts';
 
 /** Something to send to everyone in a room. It's converted to text only once, not for each member. */
 export interface Broadcast {
@@ -39,7 +18,6 @@ export class Connection {
   readonly roomIds = new Set<string>();
   readonly #socket: Socket;
   #lastHeard = performance.now();
-  #lastTurn: Promise<void> = Promise.resolve();
   // @since 7
   /** How many histories are being read or sent. */
   #catchingUp = 0;
@@ -128,13 +106,6 @@ export class Connection {
     this.#held = [];
   }
   // @end
-
-  /** Handles the client's frames one at a time, in the order they arrived. */
-  inTurn(work: () => Promise<void>): Promise<void> {
-    const turn = this.#lastTurn.then(work);
-    this.#lastTurn = turn.catch(() => {});
-    return turn;
-  }
 
   close(code: number, reason: string): void {
     this.#socket.close(code, reason);

@@ -1,4 +1,5 @@
 import { parseJson } from '../shared/json-body.ts';
+import type { ChatMessage, Draft, Presence } from './message.ts';
 
 /** What a client can send. */
 export type ClientFrame =
@@ -6,6 +7,16 @@ export type ClientFrame =
   | { type: 'leave'; roomId: string }
   | { type: 'message'; roomId: string; content: string; clientMessageId: string }
   | { type: 'ping' };
+
+/** What a server can send. */
+export type ServerFrame =
+  | { type: 'pong' }
+  | { type: 'joined'; roomId: string; sequenceNumber: number; messages: ChatMessage[]; presence: Presence[] }
+  | { type: 'left'; roomId: string }
+  | { type: 'ack'; clientMessageId: string; message: ChatMessage }
+  | { type: 'message'; message: ChatMessage }
+  | ({ type: 'presence' } & Presence)
+  | { type: 'error'; code: string; message: string; [detail: string]: unknown };
 
 /** A frame that can't be handled. The client gets an `error` frame, and its connection stays open. */
 export class FrameError extends Error {
@@ -46,6 +57,23 @@ export function parseFrame(data: Uint8Array): ClientFrame {
   }
 }
 // ANCHOR_END: parse-frame
+
+/** The text to send for a frame. */
+export function toText(frame: ServerFrame): string {
+  return JSON.stringify(frame);
+}
+
+/** @param frame what the client sent, if it could be read */
+export function errorFrame(error: unknown, frame: ClientFrame | undefined): ServerFrame {
+  const { roomId, clientMessageId } = (frame ?? {}) as Partial<Draft>;
+  if (error instanceof FrameError) {
+    const { code, message, details } = error;
+    return { type: 'error', code, message, roomId, clientMessageId, ...details };
+  }
+  // A bug in the server's own code.
+  console.error(error);
+  return { type: 'error', code: 'internal', message: (error as Error).message, roomId, clientMessageId };
+}
 
 /** Whether this can be the name of a user or a room: a non-empty string that's not too long. */
 export function isName(value: unknown): value is string {

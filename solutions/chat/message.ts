@@ -36,6 +36,26 @@ export interface Presence {
 }
 // ANCHOR_END: presence
 
+// @since 7
+/** Some of a room's messages. */
+export interface Excerpt {
+  messages: ChatMessage[];
+  /** The number of the room's last message. If that message isn't in `messages`, there are more to read. */
+  sequenceNumber: number;
+}
+
+// @end
+/** An entry of `GET /rooms`. */
+export interface RoomSummary {
+  roomId: string;
+  /** How many different users are in it. */
+  users: number;
+  /** From session 7 on: the number of the last message that this server knows, or 0. */
+  sequenceNumber?: number;
+  /** From session 7 on: the server that numbers its messages. */
+  sequencer?: string;
+}
+
 /** @param timestamp epoch ms */
 export function newMessage(draft: Draft, sequenceNumber: number, timestamp: number): ChatMessage {
   const { roomId, userId, content } = draft;

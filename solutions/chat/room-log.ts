@@ -1,14 +1,7 @@
-import type { ChatMessage } from './message.ts';
+import type { ChatMessage, Excerpt } from './message.ts';
 
 /** How many messages a client gets if it doesn't say which ones it has. */
 const LATEST = 50;
-
-/** Some of a room's messages. */
-export interface Excerpt {
-  messages: ChatMessage[];
-  /** The number of the room's last message. If that message isn't in `messages`, there are more to read. */
-  sequenceNumber: number;
-}
 
 /** All messages of a room, in order. */
 export class RoomLog {

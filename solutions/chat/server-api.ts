@@ -2,16 +2,17 @@ import type { Config } from '../shared/config.ts';
 import { HttpError } from '../shared/http-error.ts';
 import type { HttpRequest, Route } from '../shared/http-server.ts';
 import { anyField, numberField, objectBody, stringField } from '../shared/json-body.ts';
+import type { Chat } from './chat.ts';
+import type { ChatContext } from './context.ts';
 import { isName } from './frames.ts';
 import type { ChatMessage, Draft, Presence } from './message.ts';
-import type { PresenceBoard } from './presence.ts';
-import type { Topics } from './topics.ts';
 
 /** A single request between servers can carry many messages. */
 const MAX_BODY_BYTES = 64 * 1024 * 1024;
 
 /** The requests that servers send each other. */
-export function serverRoutes(config: Config, topics: Topics, presence: PresenceBoard): Route[] {
+export function serverRoutes(context: ChatContext, chat: Chat): Route[] {
+  const { config } = context;
   const post = (
     path: string,
     handle: (body: Record<string, unknown>) => Promise<unknown> | unknown,
@@ -24,26 +25,33 @@ export function serverRoutes(config: Config, topics: Topics, presence: PresenceB
   return [
     post('/_publish', async (body) => {
       const draft = parseDraft(body);
-      topics.checkNumbered(draft.roomId);
-      return { message: await topics.onPublish(draft) };
+      checkSequencer(context, draft.roomId);
+      return { message: await chat.onPublish(draft) };
     }),
     post('/_subscribe', (body) => {
       const roomId = nameField(body, 'roomId');
       const server = peerField(body, config);
-      topics.checkNumbered(roomId);
-      return topics.onSubscribe(roomId, server, wholeField(body, 'after'));
+      checkSequencer(context, roomId);
+      return chat.onSubscribe(roomId, server, wholeField(body, 'after'));
     }),
     post('/_deliver', (body) => {
       const messages = listField(body, 'messages').map(parseMessage);
-      if (topics.onDeliver(messages)) return {};
+      if (chat.onDeliver(messages)) return {};
       throw new HttpError(404, 'not_subscribed', 'This room has no members here anymore.');
     }),
     post('/_presence', (body) => {
       const present = listField(body, 'presence').map(parsePresence);
-      presence.onPresence(peerField(body, config), wholeField(body, 'version'), present);
+      chat.onPresence(peerField(body, config), wholeField(body, 'version'), present);
       return {};
     }),
   ];
+}
+
+/** Throws HttpError 400 `wrong_node` unless this server numbers the room's messages. */
+function checkSequencer({ config, servers }: ChatContext, roomId: string): void {
+  const sequencer = servers.sequencerOf(roomId);
+  if (sequencer === config.nodeId) return;
+  throw new HttpError(400, 'wrong_node', `The messages of "${roomId}" are numbered by ${sequencer}.`);
 }
 
 function parseDraft(body: Record<string, unknown>): Draft {

@@ -1,16 +1,17 @@
 import type { Config } from '../shared/config.ts';
 import { NoAnswer, RpcClient } from '../shared/rpc-client.ts';
 import type { Trace } from '../shared/trace.ts';
-import type { ChatMessage, Draft, Presence } from './message.ts';
-import type { Excerpt } from './room-log.ts';
+import type { ChatMessage, Draft, Excerpt, Presence } from './message.ts';
+import { buildRing, type Point, sequencerOf } from './ring.ts';
 
 /**
- * The other servers, and what this one can request from them. Each method throws NoAnswer if the other server
+ * The other servers, and what this one can request from them. Each request throws NoAnswer if the other server
  * refuses or doesn't respond.
  */
 export class Servers {
   readonly names: readonly string[];
   readonly #nodeId: string;
+  readonly #ring: Point[];
   readonly #client: RpcClient;
   readonly #timeoutMs: number;
 
@@ -18,8 +19,14 @@ export class Servers {
   constructor(config: Config, trace: Trace, timeoutMs: number) {
     this.names = [...config.peers.keys()];
     this.#nodeId = config.nodeId;
+    this.#ring = buildRing([config.nodeId, ...this.names]);
     this.#client = new RpcClient(config, trace);
     this.#timeoutMs = timeoutMs;
+  }
+
+  /** The server that numbers the room's messages, which can be this one. */
+  sequencerOf(roomId: string): string {
+    return sequencerOf(this.#ring, roomId);
   }
 
   /** Asks another server to number a message. Even after a NoAnswer, it might have done that. */

@@ -1,4 +1,5 @@
 import { type Config, wallClock } from '../shared/config.ts';
+import type { ChatContext } from './context.ts';
 import { type ChatMessage, type Draft, newMessage } from './message.ts';
 
 /** How topics reach the server's own clients. */
@@ -13,7 +14,7 @@ export class Topics {
   readonly #audience: Audience;
   readonly #last = new Map<string, number>();
 
-  constructor(config: Config, audience: Audience) {
+  constructor({ config }: ChatContext, audience: Audience) {
     this.#config = config;
     this.#audience = audience;
   }

@@ -1,13 +1,11 @@
 import { type Config, wallClock } from '../shared/config.ts';
-import { HttpError } from '../shared/http-error.ts';
 import { NoAnswer } from '../shared/rpc-client.ts';
+import type { ChatContext } from './context.ts';
 import { FrameError } from './frames.ts';
-import type { Journal, JournalRecord } from './journal.ts';
-import type { ChatMessage, Draft } from './message.ts';
+import type { Journal } from './journal.ts';
+import type { ChatMessage, Draft, Excerpt } from './message.ts';
 import { NumberedRoom } from './numbered-room.ts';
-import { buildRing, sequencerOf } from './ring.ts';
 import { RoomCopy } from './room-copy.ts';
-import type { Excerpt } from './room-log.ts';
 import { sequence } from './sequence.ts';
 import type { Servers } from './servers.ts';
 import { BATCH, Subscriber } from './subscriber.ts';
@@ -29,36 +27,23 @@ export class Topics {
   readonly #journal: Journal;
   readonly #servers: Servers;
   readonly #audience: Audience;
-  readonly #ring;
   readonly #numbered = new Map<string, NumberedRoom>();
   readonly #copies = new Map<string, RoomCopy>();
   /** By room, then by server. */
   readonly #subscribers = new Map<string, Map<string, Subscriber>>();
 
-  /** @param records the messages in the journal */
-  constructor(
-    config: Config,
-    journal: Journal,
-    records: readonly JournalRecord[],
-    servers: Servers,
-    audience: Audience,
-  ) {
+  constructor({ config, journal, records, servers }: ChatContext, audience: Audience) {
     this.#config = config;
     this.#journal = journal;
     this.#servers = servers;
     this.#audience = audience;
-    this.#ring = buildRing([config.nodeId, ...servers.names]);
     for (const record of records) this.#numberedRoom(record.message.roomId).remember(record);
-  }
-
-  /** The server that numbers the room's messages. */
-  sequencerOf(roomId: string): string {
-    return sequencerOf(this.#ring, roomId);
   }
 
   /** For each room that this server knows about, the server that numbers its messages. */
   sequencers(): Record<string, string> {
-    return Object.fromEntries([...this.rooms().keys()].map((roomId) => [roomId, this.sequencerOf(roomId)]));
+    const roomIds = [...this.rooms().keys()];
+    return Object.fromEntries(roomIds.map((roomId) => [roomId, this.#servers.sequencerOf(roomId)]));
   }
 
   /** For each room that this server knows about, the number of the last message that it has. */
@@ -70,7 +55,7 @@ export class Topics {
   // ANCHOR: publish-topic
   /** Sends a message to a room. Throws FrameError `room_unavailable` if it might not have been sent. */
   async publish(draft: Draft): Promise<ChatMessage> {
-    const sequencer = this.sequencerOf(draft.roomId);
+    const sequencer = this.#servers.sequencerOf(draft.roomId);
     if (sequencer === this.#config.nodeId) return this.onPublish(draft);
     return orUnavailable(this.#servers.publish(sequencer, draft));
   }
@@ -92,7 +77,7 @@ export class Topics {
    * @throws FrameError `room_unavailable` if the room's sequencer can't be reached
    */
   async read(roomId: string, after?: number, limit?: number): Promise<Excerpt> {
-    if (this.sequencerOf(roomId) === this.#config.nodeId) {
+    if (this.#servers.sequencerOf(roomId) === this.#config.nodeId) {
       return this.#numbered.get(roomId)?.log.read(after, limit) ?? { messages: [], sequenceNumber: 0 };
     }
     const copy = this.#copy(roomId);
@@ -124,13 +109,6 @@ export class Topics {
     await Promise.all(wanted.map(([, copy]) => orUnavailable(copy.refresh()).catch(ignoreUnavailable)));
   }
 
-  /** Checks that this server numbers the room's messages. Throws HttpError 400 `wrong_node`. */
-  checkNumbered(roomId: string): void {
-    const sequencer = this.sequencerOf(roomId);
-    if (sequencer === this.#config.nodeId) return;
-    throw new HttpError(400, 'wrong_node', `The messages of "${roomId}" are numbered by ${sequencer}.`);
-  }
-
   #numberedRoom(roomId: string): NumberedRoom {
     const room = this.#numbered.get(roomId) ?? new NumberedRoom(this.#journal);
     this.#numbered.set(roomId, room);
@@ -139,7 +117,7 @@ export class Topics {
 
   #copy(roomId: string): RoomCopy {
     const tell = (message: ChatMessage) => this.#audience.send(message);
-    const made = () => new RoomCopy(roomId, this.sequencerOf(roomId), this.#servers, tell);
+    const made = () => new RoomCopy(roomId, this.#servers.sequencerOf(roomId), this.#servers, tell);
     const copy = this.#copies.get(roomId) ?? made();
     this.#copies.set(roomId, copy);
     return copy;

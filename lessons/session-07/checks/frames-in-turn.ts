@@ -12,7 +12,7 @@ export const check: Check = {
   promise: "A client's frames are handled in order, but a ping never waits for the others",
   hints: [
     'The other server takes its time with a message. What does the client hear in the meantime?',
-    'onPing sends the pong at once, without inTurn. The provided code makes all other frames of a client wait for the ones before them.',
+    'onPing sends the pong at once. The provided code makes all other frames of a client wait for the ones before them.',
   ],
   chapter: 'real-time/08-websockets.md#the-heartbeat',
   services: SERVERS,

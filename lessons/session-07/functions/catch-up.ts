@@ -83,7 +83,7 @@ function callsOfJoin(joining: Joining & Omit<Joiner, 'joins'>, begin: number): C
   const first = Math.max(1, last - missed + 1);
   const messages = Array.from({ length: last - first + 1 }, (_, n) => message(first + n, roomId));
   const history: Answer = {
-    returns: data('chat/room-log#Excerpt', { messages, sequenceNumber: last }),
+    returns: data('chat/message#Excerpt', { messages, sequenceNumber: last }),
     after: readMs,
   };
   const failure: Answer = {

@@ -1,23 +1,23 @@
 from typing import Any
 
-from chat.clients import Clients
+from chat.chat import Chat
 from chat.frames import is_name
-from chat.message import presence_to_wire
+from chat.message import RoomSummary, presence_to_wire
 from shared.http_error import HttpError
 from shared.http_server import HttpAnswer, HttpRequest, Route
 
 
-def client_routes(clients: Clients) -> list[Route]:
+def client_routes(chat: Chat) -> list[Route]:
     """The parts of the chat that work without a WebSocket."""
 
     async def upgrade(_: HttpRequest) -> HttpAnswer:
         raise HttpError(426, "upgrade_required", "Open a WebSocket here: ws://.../ws?userId=...")
 
     async def rooms(_: HttpRequest) -> HttpAnswer:
-        return HttpAnswer(200, _list_rooms(clients))
+        return HttpAnswer(200, [_room_to_wire(room) for room in chat.list_rooms()])
 
     async def presence(request: HttpRequest) -> HttpAnswer:
-        everybody = clients.presence.everybody_in(check_room_id(request.params["roomId"]))
+        everybody = chat.presence_in(check_room_id(request.params["roomId"]))
         return HttpAnswer(200, [presence_to_wire(each) for each in everybody])
 
     return [
@@ -27,26 +27,13 @@ def client_routes(clients: Clients) -> list[Route]:
     ]
 
 
-def _list_rooms(clients: Clients) -> list[dict[str, Any]]:
-    """This server's rooms, sorted by name."""
-
-    def users(room_id: str) -> int:
-        return len(clients.presence.everybody_in(room_id))
-
-    # @since 7
-    topics = clients.topics
-    known = topics.rooms()
-    return [
-        {
-            "roomId": room_id,
-            "users": users(room_id),
-            "sequenceNumber": known.get(room_id, 0),
-            "sequencer": topics.sequencer_of(room_id),
-        }
-        for room_id in sorted({*known, *clients.rooms.room_ids})
-    ]
-    # ~ return [{"roomId": room_id, "users": users(room_id)} for room_id in sorted(clients.rooms.room_ids)]
-    # @end
+def _room_to_wire(room: RoomSummary) -> dict[str, Any]:
+    return {
+        "roomId": room.room_id,
+        "users": room.users,
+        "sequenceNumber": room.sequence_number,  # @since 7
+        "sequencer": room.sequencer,  # @since 7
+    }
 
 
 def check_room_id(room_id: str) -> str:

@@ -12,7 +12,7 @@ from websockets.exceptions import ConnectionClosed
 from websockets.http11 import Request, Response
 from websockets.server import ServerProtocol
 
-from chat.connection import SERVER_STOPPING, Socket
+from chat.web_socket import SERVER_STOPPING, Socket
 from shared.config import Config
 from shared.http_server import is_for_cluster, is_from_other_site
 
@@ -41,7 +41,7 @@ class Listener:
 class ClientSockets:
     """Turns HTTP connections into WebSockets (RFC 6455), and serves them."""
 
-    def __init__(self, accept: Callable[[str, Socket], Listener | None]) -> None:
+    def __init__(self, accept: Callable[[Socket], Listener | None]) -> None:
         """
         Args:
             accept: Called for each new client; may close the socket at once and ignore its frames.
@@ -90,7 +90,8 @@ class ClientSockets:
     async def _serve(self, connection: ServerConnection) -> None:
         path = connection.request.path if connection.request else ""
         user_id = parse_qs(urlsplit(path).query).get("userId", [""])[0]
-        listener = self._accept(user_id, _ClientSocket(connection))
+        socket = _ClientSocket(user_id, connection)
+        listener = self._accept(socket)
         if listener is None:
             await connection.wait_closed()
             return
@@ -113,23 +114,32 @@ class ClientSockets:
             # If a frame violates the protocol or is too large, the library closes the connection by itself.
             pass
         finally:
+            socket.is_open = False
             listener.on_close()
 
 
 class _ClientSocket:
     """Implements Socket."""
 
-    def __init__(self, connection: ServerConnection) -> None:
+    def __init__(self, user_id: str, connection: ServerConnection) -> None:
+        self.user_id = user_id
+        self.is_open = True
         self._connection = connection
+        self._bytes_since_history = 0  # @since 7
 
     def buffered_bytes(self) -> int:
-        return self._connection.transport.get_write_buffer_size()
+        # @since 7
+        return min(self._connection.transport.get_write_buffer_size(), self._bytes_since_history)
+        # ~ return self._connection.transport.get_write_buffer_size()
+        # @end
 
     def send(self, text: str) -> None:
+        self._bytes_since_history += len(text.encode())  # @since 7
         broadcast([self._connection], text)
 
     # @since 7
     async def send_and_wait(self, text: str) -> None:
+        self._bytes_since_history = 0
         try:
             await self._connection.send(text)
         except ConnectionClosed:
@@ -137,6 +147,7 @@ class _ClientSocket:
 
     # @end
     def close(self, code: int, reason: str) -> None:
+        self.is_open = False
         self._goodbye = asyncio.create_task(self._connection.close(code, reason))
         asyncio.get_running_loop().call_later(GOODBYE_MS / 1000, self._connection.transport.abort)
 

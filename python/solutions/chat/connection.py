@@ -1,39 +1,10 @@
-import asyncio
 import json
 import time
-from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
-from typing import Any, Protocol
+from typing import Any
 
 from chat.message import ChatMessage
-
-# Why a server closes a connection. Source: RFC 6455, section 7.4; codes from 4000 on are ours.
-SERVER_STOPPING = 1001
-NO_USER_ID = 1008
-HEARTBEAT_TIMEOUT = 4001
-SLOW_READER = 4002
-
-
-class Socket(Protocol):
-    """The connection to a client, as the WebSocket library provides it."""
-
-    def buffered_bytes(self) -> int:
-        """How many bytes were sent but haven't left this process yet."""
-        ...
-
-    def send(self, text: str) -> None:
-        """Queues a text frame to be sent. Never waits, and never raises."""
-        ...
-
-    # @since 7
-    async def send_and_wait(self, text: str) -> None:
-        """Like `send`, but returns when the frame has left this process, or never will."""
-        ...
-
-    # @end
-    def close(self, code: int, reason: str) -> None:
-        """Says goodbye. A client that doesn't respond is cut off after a few seconds."""
-        ...
+from chat.web_socket import Socket
 
 
 @dataclass(slots=True)
@@ -57,7 +28,6 @@ class Connection:
         self.room_ids: set[str] = set()
         self._socket = socket
         self._last_heard = time.monotonic()
-        self._turn = asyncio.Lock()
         # @since 7
         # How many histories are being read or sent.
         self._catching_up = 0
@@ -132,11 +102,6 @@ class Connection:
         self._held = []
 
     # @end
-    async def in_turn(self, work: Callable[[], Awaitable[None]]) -> None:
-        """Handles the client's frames one at a time, in the order they arrived."""
-        async with self._turn:
-            await work()
-
     def close(self, code: int, reason: str) -> None:
         self._socket.close(code, reason)
 

@@ -1,3 +1,6 @@
+import json
+import sys
+import traceback
 from dataclasses import dataclass
 from typing import Any, Literal, TypeGuard
 
@@ -18,6 +21,10 @@ class ClientFrame:
     """In `message`."""
     client_message_id: str | None = None
     """In `message`."""
+
+
+# What a server can send, with the field names of the contract.
+ServerFrame = dict[str, Any]
 
 
 class FrameError(Exception):
@@ -61,6 +68,28 @@ def parse_frame(data: bytes) -> ClientFrame:
 
 
 # ANCHOR_END: parse-frame
+
+
+def to_text(frame: ServerFrame) -> str:
+    """The text to send for a frame."""
+    return json.dumps(frame, separators=(",", ":"))
+
+
+def error_frame(error: Exception, frame: ClientFrame | None) -> ServerFrame:
+    """
+    Args:
+        frame: What the client sent, if it could be read.
+    """
+    about = {}
+    if frame is not None and frame.room_id is not None:
+        about["roomId"] = frame.room_id
+    if frame is not None and frame.client_message_id is not None:
+        about["clientMessageId"] = frame.client_message_id
+    if isinstance(error, FrameError):
+        return {"type": "error", "code": error.code, "message": error.message, **about, **error.details}
+    # A bug in the server's own code.
+    traceback.print_exception(error, file=sys.stderr)
+    return {"type": "error", "code": "internal", "message": str(error), **about}
 
 
 def is_name(value: Any) -> TypeGuard[str]:

@@ -48,6 +48,30 @@ class Presence:
 # ANCHOR_END: presence
 
 
+# @since 7
+@dataclass(slots=True)
+class Excerpt:
+    """Some of a room's messages."""
+
+    messages: list[ChatMessage]
+    sequence_number: int
+    """The number of the room's last message. If that message isn't in `messages`, there are more to read."""
+
+
+# @end
+@dataclass(slots=True)
+class RoomSummary:
+    """An entry of `GET /rooms`."""
+
+    room_id: str
+    users: int
+    """How many different users are in it."""
+    sequence_number: int = 0
+    """From session 7 on: the number of the last message that this server knows, or 0."""
+    sequencer: str | None = None
+    """From session 7 on: the server that numbers its messages."""
+
+
 def new_message(draft: Draft, sequence_number: int, timestamp: int) -> ChatMessage:
     """Turns a draft into a message.
 

@@ -1,18 +1,7 @@
-from dataclasses import dataclass
-
-from chat.message import ChatMessage
+from chat.message import ChatMessage, Excerpt
 
 # How many messages a client gets if it doesn't say which ones it has.
 LATEST = 50
-
-
-@dataclass(slots=True)
-class Excerpt:
-    """Some of a room's messages."""
-
-    messages: list[ChatMessage]
-    sequence_number: int
-    """The number of the room's last message. If that message isn't in `messages`, there are more to read."""
 
 
 class RoomLog:

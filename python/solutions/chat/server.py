@@ -5,19 +5,21 @@ import time
 import traceback
 from collections.abc import Callable
 from typing import Any
+from weakref import WeakKeyDictionary
 
+from chat.chat import Chat
 from chat.client_api import client_routes
 from chat.client_sockets import ClientSockets, Listener
-from chat.clients import Clients
-from chat.connection import Socket
+from chat.context import ChatContext
+from chat.frames import ClientFrame, FrameError, ServerFrame, error_frame, is_name, parse_frame, to_text
 from chat.journal import Journal
-from chat.message import ChatMessage
+from chat.message import Draft
 from chat.message_api import message_routes
 from chat.page_files import page_routes
 from chat.server_api import server_routes
 from chat.servers import Servers
 from chat.settings import ChatSettings
-from chat.topics import Topics
+from chat.web_socket import NO_USER_ID, Socket
 from shared.config import Config
 from shared.http_server import HttpAnswer, HttpRequest, HttpServer, Route
 from shared.trace import Trace
@@ -30,12 +32,11 @@ class ChatServer:
         self._config = config
         self._settings = settings
         self._trace = Trace(config)
-        self._clients = Clients(config, settings, self._trace)
-        # @since 7
-        self._servers = Servers(config, self._trace, settings.publish_timeout_ms)
-        self._clients.presence.connect(self._servers)
-        self._journal: Journal | None = None
-        # @end
+        # Set before the first client connects.
+        self._chat: Chat
+        # A client's lock is held while one of its frames is being handled.
+        self._turns: WeakKeyDictionary[Socket, asyncio.Lock] = WeakKeyDictionary()
+        self._journal: Journal | None = None  # @since 7
         self._sockets = ClientSockets(self._accept)
         self._started_at = time.monotonic()
         self._timers: list[asyncio.Task[None]] = []
@@ -43,22 +44,30 @@ class ChatServer:
 
     async def start(self) -> None:
         """Starts accepting clients, and starts everything else that the chat needs."""
-        clients = self._clients
-        # @since 7
-        journal, records = Journal.open(self._config.data_dir)
-        topics = Topics(self._config, journal, records, self._servers, self)
-        self._journal = journal
-        # ~ topics = Topics(self._config, self)
-        # @end
-        clients.topics = topics
-        self._server = HttpServer(self._config, self._trace, self._routes(), self._sockets.listen)
+        self._journal, records = Journal.open(self._config.data_dir)  # @since 7
+        context = ChatContext(
+            config=self._config,
+            settings=self._settings,
+            trace=self._trace,
+            # @since 7
+            servers=Servers(self._config, self._trace, self._settings.publish_timeout_ms),
+            journal=self._journal,
+            records=records,
+            # @end
+        )
+        self._chat = Chat(context)
+        routes = [
+            Route("GET", "/health", self._get_health),
+            *page_routes(),
+            *client_routes(self._chat),
+            *message_routes(self._chat),  # @since 7
+            *server_routes(context, self._chat),  # @since 7
+        ]
+        self._server = HttpServer(self._config, self._trace, routes, self._sockets.listen)
         await self._server.start()
         self._trace.say("has started")
-        self._every(self._settings.heartbeat_ms, clients.sweep)
+        self._chat.start(self._every)
         # @since 7
-        timeout_ms = self._settings.presence_timeout_ms
-        self._every(self._settings.heartbeat_ms, lambda: clients.presence.beat(timeout_ms))
-        self._every(self._settings.subscribe_ms, topics.renew)
         self._trace.event("state", {"status": "started", "messages": len(records)})
         # ~ self._trace.event("state", {"status": "started"})
         # @end
@@ -75,45 +84,68 @@ class ChatServer:
             await self._journal.close()
         # @end
 
-    def send(self, message: ChatMessage) -> None:
-        """Sends a message to this server's clients in its room."""
-        self._clients.tell(message)
+    def send(self, socket: Socket, frame: ServerFrame) -> None:
+        """Sends a frame to a client."""
+        socket.send(to_text(frame))
 
-    async def receive(self, client: Listener, data: bytes, is_binary: bool) -> None:
-        """Receives a frame from a client, and passes it to that client's handler."""
-        await client.on_frame(data, is_binary)
-
-    def is_in(self, room_id: str) -> bool:
-        """Whether the room has members on this server."""
-        return len(self._clients.rooms.members_of(room_id)) > 0
+    async def receive(self, socket: Socket, data: bytes, is_binary: bool) -> None:
+        """Reads a client's frame, and passes it to the chat. If either step fails, the client gets an `error`."""
+        frame: ClientFrame | None = None
+        try:
+            if is_binary:
+                raise FrameError("bad_frame", "A frame must be text, not binary.")
+            frame = parse_frame(data)
+            if frame.type == "ping":
+                await self._handle(socket, frame)
+            else:
+                await self._handle_in_turn(socket, frame)
+        except Exception as error:
+            self.send(socket, error_frame(error, frame))
+        if socket.is_open:
+            self._chat.after_frame(socket)
 
     def health(self) -> dict[str, Any]:
         return {
             "id": self._config.node_id,
             "status": "ok",
             "role": "server",
-            "connections": self._clients.count,
-            "rooms": self._clients.topics.sequencers(),  # @since 7
+            **self._chat.health(),
             "uptimeMs": round((time.monotonic() - self._started_at) * 1000),
         }
 
-    def _accept(self, user_id: str, socket: Socket) -> Listener | None:
-        client = self._clients.accept(user_id, socket)
-        if client is None:
+    async def _get_health(self, _: HttpRequest) -> HttpAnswer:
+        return HttpAnswer(200, self.health())
+
+    def _accept(self, socket: Socket) -> Listener | None:
+        if not is_name(socket.user_id):
+            socket.close(NO_USER_ID, "say who you are: /ws?userId=...")
             return None
-        return Listener(lambda data, is_binary: self.receive(client, data, is_binary), client.on_close)
+        self._turns[socket] = asyncio.Lock()
+        self._chat.on_connect(socket)
+        return Listener(
+            on_frame=lambda data, is_binary: self.receive(socket, data, is_binary),
+            on_close=lambda: self._chat.on_close(socket),
+        )
 
-    def _routes(self) -> list[Route]:
-        async def health(_: HttpRequest) -> HttpAnswer:
-            return HttpAnswer(200, self.health())
+    async def _handle_in_turn(self, socket: Socket, frame: ClientFrame) -> None:
+        """Handles a client's frames one at a time, in the order they arrived."""
+        async with self._turns[socket]:
+            await self._handle(socket, frame)
 
-        return [
-            Route("GET", "/health", health),
-            *page_routes(),
-            *client_routes(self._clients),
-            *message_routes(self._clients.topics),  # @since 7
-            *server_routes(self._config, self._clients.topics, self._clients.presence),  # @since 7
-        ]
+    async def _handle(self, socket: Socket, frame: ClientFrame) -> None:
+        if not socket.is_open:
+            return
+        room_id = frame.room_id or ""
+        match frame.type:
+            case "ping":
+                self._chat.on_ping(socket)
+            case "join":
+                await self._chat.on_join(socket, room_id, frame.after)
+            case "leave":
+                self._chat.on_leave(socket, room_id)
+            case "message":
+                draft = Draft(room_id, socket.user_id, frame.content, frame.client_message_id or "")
+                await self._chat.on_message(socket, draft)
 
     def _every(self, ms: float, work: Callable[[], Any]) -> None:
         """Does something at regular intervals. Errors are reported, and don't stop the server."""

@@ -1,10 +1,10 @@
 from collections.abc import Awaitable, Callable
 from typing import Any
 
+from chat.chat import Chat
+from chat.context import ChatContext
 from chat.frames import is_name
 from chat.message import ChatMessage, Draft, Presence, message_to_wire
-from chat.presence import PresenceBoard
-from chat.topics import Topics
 from shared.config import Config
 from shared.http_error import HttpError
 from shared.http_server import HttpAnswer, HttpRequest, Route
@@ -14,31 +14,32 @@ from shared.json_body import any_field, number_field, object_body, string_field
 MAX_BODY_BYTES = 64 * 1024 * 1024
 
 
-def server_routes(config: Config, topics: Topics, presence: PresenceBoard) -> list[Route]:
+def server_routes(context: ChatContext, chat: Chat) -> list[Route]:
     """The requests that servers send each other."""
+    config = context.config
 
     async def publish(body: dict[str, Any]) -> Any:
         draft = _parse_draft(body)
-        topics.check_numbered(draft.room_id)
-        return {"message": message_to_wire(await topics.on_publish(draft))}
+        _check_sequencer(context, draft.room_id)
+        return {"message": message_to_wire(await chat.on_publish(draft))}
 
     async def subscribe(body: dict[str, Any]) -> Any:
         room_id = _name_field(body, "roomId")
         server = _peer_field(body, config)
-        topics.check_numbered(room_id)
-        excerpt = topics.on_subscribe(room_id, server, _whole_field(body, "after"))
+        _check_sequencer(context, room_id)
+        excerpt = chat.on_subscribe(room_id, server, _whole_field(body, "after"))
         messages = [message_to_wire(message) for message in excerpt.messages]
         return {"messages": messages, "sequenceNumber": excerpt.sequence_number}
 
     async def deliver(body: dict[str, Any]) -> Any:
         messages = [_parse_message(value) for value in _list_field(body, "messages")]
-        if topics.on_deliver(messages):
+        if chat.on_deliver(messages):
             return {}
         raise HttpError(404, "not_subscribed", "This room has no members here anymore.")
 
     async def tell_presence(body: dict[str, Any]) -> Any:
         present = [_parse_presence(value) for value in _list_field(body, "presence")]
-        presence.on_presence(_peer_field(body, config), _whole_field(body, "version"), present)
+        chat.on_presence(_peer_field(body, config), _whole_field(body, "version"), present)
         return {}
 
     return [
@@ -54,6 +55,13 @@ def _post(path: str, answer: Callable[[dict[str, Any]], Awaitable[Any]]) -> Rout
         return HttpAnswer(200, await answer(object_body(request.body)))
 
     return Route("POST", path, handle, MAX_BODY_BYTES)
+
+
+def _check_sequencer(context: ChatContext, room_id: str) -> None:
+    """Raises HttpError 400 `wrong_node` unless this server numbers the room's messages."""
+    sequencer = context.servers.sequencer_of(room_id)
+    if sequencer != context.config.node_id:
+        raise HttpError(400, "wrong_node", f'The messages of "{room_id}" are numbered by {sequencer}.')
 
 
 def _parse_draft(body: dict[str, Any]) -> Draft:

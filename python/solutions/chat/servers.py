@@ -4,20 +4,21 @@ from typing import Any
 from chat.message import (
     ChatMessage,
     Draft,
+    Excerpt,
     Presence,
     draft_to_wire,
     message_from_wire,
     message_to_wire,
     presence_to_wire,
 )
-from chat.room_log import Excerpt
+from chat.ring import build_ring, sequencer_of
 from shared.config import Config
 from shared.rpc_client import NoAnswer, RpcClient
 from shared.trace import Trace
 
 
 class Servers:
-    """The other servers, and what this one can request from them. Each method raises NoAnswer if the other
+    """The other servers, and what this one can request from them. Each request raises NoAnswer if the other
     server refuses or doesn't respond.
     """
 
@@ -28,8 +29,13 @@ class Servers:
         """
         self.names: Sequence[str] = list(config.peers)
         self._node_id = config.node_id
+        self._ring = build_ring([config.node_id, *self.names])
         self._client = RpcClient(config, trace)
         self._timeout_ms = timeout_ms
+
+    def sequencer_of(self, room_id: str) -> str:
+        """The server that numbers the room's messages, which can be this one."""
+        return sequencer_of(self._ring, room_id)
 
     async def publish(self, to: str, draft: Draft) -> ChatMessage:
         """Asks another server to number a message. Even after a NoAnswer, it might have done that."""

@@ -2,18 +2,14 @@ import asyncio
 from collections.abc import Awaitable, Sequence
 from typing import Protocol, TypeVar
 
+from chat.context import ChatContext
 from chat.frames import FrameError
-from chat.journal import Journal, JournalRecord
-from chat.message import ChatMessage, Draft
+from chat.message import ChatMessage, Draft, Excerpt
 from chat.numbered_room import NumberedRoom
-from chat.ring import build_ring, sequencer_of
 from chat.room_copy import RoomCopy
-from chat.room_log import Excerpt
 from chat.sequence import sequence
-from chat.servers import Servers
 from chat.subscriber import BATCH, Subscriber
-from shared.config import Config, wall_clock
-from shared.http_error import HttpError
+from shared.config import wall_clock
 from shared.rpc_client import NoAnswer
 
 _Answer = TypeVar("_Answer")
@@ -35,37 +31,21 @@ class Audience(Protocol):
 class Topics:
     """The rooms as topics: a publisher doesn't know who has subscribed, or on which server."""
 
-    def __init__(
-        self,
-        config: Config,
-        journal: Journal,
-        records: Sequence[JournalRecord],
-        servers: Servers,
-        audience: Audience,
-    ) -> None:
-        """
-        Args:
-            records: The messages in the journal.
-        """
-        self._config = config
-        self._journal = journal
-        self._servers = servers
+    def __init__(self, context: ChatContext, audience: Audience) -> None:
+        self._config = context.config
+        self._journal = context.journal
+        self._servers = context.servers
         self._audience = audience
-        self._ring = build_ring([config.node_id, *servers.names])
         self._numbered: dict[str, NumberedRoom] = {}
         self._copies: dict[str, RoomCopy] = {}
         # By room, then by server.
         self._subscribers: dict[str, dict[str, Subscriber]] = {}
-        for record in records:
+        for record in context.records:
             self._numbered_room(record.message.room_id).remember(record)
-
-    def sequencer_of(self, room_id: str) -> str:
-        """The server that numbers the room's messages."""
-        return sequencer_of(self._ring, room_id)
 
     def sequencers(self) -> dict[str, str]:
         """For each room that this server knows about, the server that numbers its messages."""
-        return {room_id: self.sequencer_of(room_id) for room_id in self.rooms()}
+        return {room_id: self._servers.sequencer_of(room_id) for room_id in self.rooms()}
 
     def rooms(self) -> dict[str, int]:
         """For each room that this server knows about, the number of the last message that it has."""
@@ -75,7 +55,7 @@ class Topics:
     # ANCHOR: publish-topic
     async def publish(self, draft: Draft) -> ChatMessage:
         """Sends a message to a room. Raises FrameError `room_unavailable` if it might not have been sent."""
-        sequencer = self.sequencer_of(draft.room_id)
+        sequencer = self._servers.sequencer_of(draft.room_id)
         if sequencer == self._config.node_id:
             return await self.on_publish(draft)
         return await _or_unavailable(self._servers.publish(sequencer, draft))
@@ -101,7 +81,7 @@ class Topics:
         Raises:
             FrameError: `room_unavailable` if the room's sequencer can't be reached.
         """
-        if self.sequencer_of(room_id) == self._config.node_id:
+        if self._servers.sequencer_of(room_id) == self._config.node_id:
             room = self._numbered.get(room_id)
             return room.log.read(after, limit) if room else Excerpt([], 0)
         copy = self._copy(room_id)
@@ -136,19 +116,12 @@ class Topics:
             if isinstance(result, BaseException) and not isinstance(result, NoAnswer):
                 raise result
 
-    def check_numbered(self, room_id: str) -> None:
-        """Checks that this server numbers the room's messages. Raises HttpError 400 `wrong_node`."""
-        sequencer = self.sequencer_of(room_id)
-        if sequencer != self._config.node_id:
-            message = f'The messages of "{room_id}" are numbered by {sequencer}.'
-            raise HttpError(400, "wrong_node", message)
-
     def _numbered_room(self, room_id: str) -> NumberedRoom:
         return self._numbered.setdefault(room_id, NumberedRoom(self._journal))
 
     def _copy(self, room_id: str) -> RoomCopy:
         if room_id not in self._copies:
-            sequencer = self.sequencer_of(room_id)
+            sequencer = self._servers.sequencer_of(room_id)
             self._copies[room_id] = RoomCopy(room_id, sequencer, self._servers, self._audience.send)
         return self._copies[room_id]
 

@@ -1,7 +1,8 @@
 from typing import Protocol
 
+from chat.context import ChatContext
 from chat.message import ChatMessage, Draft, new_message
-from shared.config import Config, wall_clock
+from shared.config import wall_clock
 
 
 class Audience(Protocol):
@@ -14,8 +15,8 @@ class Audience(Protocol):
 class Topics:
     """The rooms as topics. Messages are numbered and passed on, but not stored."""
 
-    def __init__(self, config: Config, audience: Audience) -> None:
-        self._config = config
+    def __init__(self, context: ChatContext, audience: Audience) -> None:
+        self._config = context.config
         self._audience = audience
         self._last: dict[str, int] = {}
 

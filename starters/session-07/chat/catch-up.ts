@@ -1,5 +1,5 @@
 import type { Connection } from './connection.ts';
-import type { Excerpt } from './room-log.ts';
+import type { Excerpt } from './message.ts';
 
 /**
  * Adds a connection to a room. It gets the messages it missed, and then the new ones, without duplicates or

@@ -1,7 +1,7 @@
 from collections.abc import Awaitable, Callable
 
 from chat.connection import Connection
-from chat.room_log import Excerpt
+from chat.message import Excerpt
 
 
 async def catch_up(
