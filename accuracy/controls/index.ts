@@ -15,7 +15,7 @@ const SESSIONS = {
   workqueue: [2],
   'partitioned-store': [3],
   'replicated-store': [4, 5],
-  chat: [7],
+  chat: [6, 7],
   consensus: [8, 9, 10],
   'elections-in-go': [8],
 };

@@ -1,4 +1,4 @@
-/** Settings for one server. settings.ts adds those for several. */
+/** The settings that sessions 6 and 7 share. */
 
 /** Clients can be silent for a minute. This is for checks in which nothing should happen just because time passes. */
 export const longTimeouts = { HEARTBEAT_MS: '1000', PRESENCE_TIMEOUT_MS: '60000' } as const;

@@ -16,12 +16,17 @@ export class RoomView {
   readonly presence: Presence[] = [];
   /** The number just before that of the first message that the client should see. */
   before: number | undefined;
+  #hasJoined = false;
 
   /** @param after the number that the client sent as `after` when it joined */
   joined(body: any, after: number | undefined): void {
     const history: ChatMessage[] = Array.isArray(body.messages) ? body.messages : [];
     this.before ??= after ?? (history[0]?.sequenceNumber ?? body.sequenceNumber + 1) - 1;
-    this.messages.push(...history);
+    // The history of a second join can repeat what the client already has.
+    const has = this.#hasJoined ? this.before + this.messages.length : -Infinity;
+    const isRepeat = (message: ChatMessage) => message?.sequenceNumber <= has;
+    this.messages.push(...history.filter((message) => !isRepeat(message)));
+    this.#hasJoined = true;
     if (Array.isArray(body.presence)) this.presence.push(...body.presence);
   }
 

@@ -163,15 +163,17 @@ export class Window {
     const { sequenceNumber: last, messages, presence } = body;
     const isWhole = Number.isInteger(last) && Array.isArray(messages) && Array.isArray(presence);
     this.#expect(isWhole, body, 'gets a sequenceNumber, messages, and presence in "joined"');
-    const from = this.#keepsMessages ? (after ?? Math.max(0, last - LATEST)) : last;
+    // In session 6, a history is optional.
+    const hasHistory = this.#keepsMessages || messages.length > 0;
+    const from = hasHistory ? (after ?? Math.max(0, last - LATEST)) : last;
     const wanted = Array.from({ length: Math.min(last - from, room.drafts.length) }, (_, n) => from + n + 1);
     const numbers = messages.map((message: unknown) => room.see(message, this.who));
     const impact = `${this.user} gets the wrong history of ${room.id}`;
     this.#expect(numbers.join() === wanted.join(), body, `gets ${runs(wanted)} as the history`, impact);
     const online = new Set(this.#welcomed.delete(room.id) || this.rooms.has(room) ? [this.user] : []);
     for (const each of presence) note(online, each);
-    const before = this.#keepsMessages ? undefined : this.rooms.get(room);
-    const earliest = this.#keepsMessages ? last + 1 : 1;
+    const before = hasHistory ? undefined : this.rooms.get(room);
+    const earliest = hasHistory ? last + 1 : 1;
     this.rooms.set(room, { has: Math.max(last, after ?? 0), earliest, ...before, online });
   }
 

@@ -1,6 +1,6 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
-import { longTimeouts } from '../../chat/heartbeats.ts';
 import { stageCheck } from '../../shared/stages.ts';
+import { longTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'accepts-a-websocket',

@@ -1,8 +1,8 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatModel } from '../../chat/chat-model.ts';
 import { Day } from '../../chat/day.ts';
-import { badDayTimeouts } from '../../chat/heartbeats.ts';
 import { slowDown } from '../../shared/swarm.ts';
+import { badDayTimeouts } from '../settings.ts';
 
 const ROUNDS = 10;
 const STEPS = 15;

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { shortPresenceTimeout } from '../../chat/heartbeats.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
+import { shortPresenceTimeout } from '../settings.ts';
 
 const TIMEOUT_MS = Number(shortPresenceTimeout.PRESENCE_TIMEOUT_MS);
 

@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { longTimeouts } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'line-opens',

@@ -1,7 +1,7 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { longTimeouts } from '../../chat/heartbeats.ts';
 import { stageCheck } from '../../shared/stages.ts';
+import { longTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'numbers-a-message',

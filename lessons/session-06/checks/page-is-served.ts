@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
-import { longTimeouts } from '../../chat/heartbeats.ts';
 import { expectPage } from '../../chat/page.ts';
+import { longTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'page-is-served',

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { longTimeouts } from '../../chat/heartbeats.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
+import { longTimeouts } from '../settings.ts';
 
 const PAUSE_MS = 50;
 

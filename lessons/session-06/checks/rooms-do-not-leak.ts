@@ -1,8 +1,8 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { longTimeouts } from '../../chat/heartbeats.ts';
 import { listedRoom } from '../../chat/presence.ts';
 import { brief } from '../../shared/brief.ts';
+import { longTimeouts } from '../settings.ts';
 
 const ROUNDS = 6;
 

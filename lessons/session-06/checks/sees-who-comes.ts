@@ -1,8 +1,8 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { longTimeouts } from '../../chat/heartbeats.ts';
 import { expectOnline } from '../../chat/presence.ts';
 import { stageCheck } from '../../shared/stages.ts';
+import { longTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'sees-who-comes',

@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { BEAT_MS, ChatClient } from '../../chat/client.ts';
-import { shortPresenceTimeout } from '../../chat/heartbeats.ts';
+import { shortPresenceTimeout } from '../settings.ts';
 
 const TIMEOUT_MS = Number(shortPresenceTimeout.PRESENCE_TIMEOUT_MS);
 /** On a busy machine, a server may give up on a healthy client, but not three times in a row. */

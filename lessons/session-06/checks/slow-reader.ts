@@ -1,6 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
-import { longTimeouts } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../settings.ts';
 
 /** Enough that the server sends to some of them after the slow reader, whatever order it uses. */
 const LISTENERS = ['carol', 'dave', 'erin', 'frank', 'grace', 'heidi'];

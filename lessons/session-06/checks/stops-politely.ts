@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectGoodbye } from '../../chat/goodbye.ts';
-import { longTimeouts } from '../../chat/heartbeats.ts';
+import { longTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'stops-politely',
