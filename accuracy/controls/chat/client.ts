@@ -29,7 +29,7 @@ export class Client {
   /** Outlives the connection, so that messages sent right before hanging up still get published. */
   readonly #rooms = new Map<string, Room>();
   #queue = Promise.resolve();
-  #historiesInFlight = 0;
+  #historyBytes = 0;
 
   constructor(hub: Hub, socket: WebSocket, userId: string) {
     this.userId = userId;
@@ -42,8 +42,7 @@ export class Client {
   send(frame: object): void {
     if (this.gone) return;
     this.#socket.send(JSON.stringify(frame));
-    if (this.#historiesInFlight === 0 && this.#socket.bufferedAmount > settings.maxBufferBytes)
-      this.close(4002);
+    if (this.#socket.bufferedAmount - this.#historyBytes > settings.maxBufferBytes) this.close(4002);
   }
 
   close(code: number): void {
@@ -115,8 +114,10 @@ export class Client {
       messages,
       presence: room.presence(),
     };
-    this.#historiesInFlight++;
-    this.#socket.send(JSON.stringify(frame), () => this.#historiesInFlight--);
+    const text = JSON.stringify(frame);
+    const bytes = Buffer.byteLength(text);
+    this.#historyBytes += bytes;
+    this.#socket.send(text, () => (this.#historyBytes -= bytes));
   }
 
   #leave(roomId: string): void {
