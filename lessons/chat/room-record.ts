@@ -1,9 +1,14 @@
-import type { CheckContext } from '../../src/verify/authoring.ts';
+import type { Check, CheckContext } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { type ChatMessage, readMessage } from './message.ts';
 
 /** How far a server's clock can be from dsc's, apart from its skew, ms. */
 const DRIFT_MS = 60_000;
+
+const NUMBER_REUSED: Check['hints'] = [
+  'Two messages got one number. If a server crashed, was the first on disk before anybody saw it?',
+  "Only one server numbers a room's messages, and it must never forget a number that somebody has seen.",
+];
 
 /** What a user has sent to a room, once or several times. */
 export interface Draft {
@@ -55,6 +60,7 @@ export class RoomRecord {
         `message ${number} of ${this.id} has the ${field} ${brief(value)}, as it had for ${known!.who}`,
         `for ${who}, it has ${brief(now)}`,
         `${this.id} has two different messages with the number ${number}`,
+        field === 'id' ? NUMBER_REUSED : undefined,
       );
     }
     this.#seen.set(number, known ?? { message, who });
@@ -109,9 +115,15 @@ export class RoomRecord {
     }
   }
 
-  #broken({ sequenceNumber }: ChatMessage, expected: string, seen: string, impact?: string): never {
+  #broken(
+    { sequenceNumber }: ChatMessage,
+    expected: string,
+    seen: string,
+    impact?: string,
+    hints?: Check['hints'],
+  ): never {
     const about = { fields: { roomId: this.id, sequenceNumber } };
-    return this.#context.broken({ expected, seen, impact, about, conclusive: true });
+    return this.#context.broken({ expected, seen, impact, about, conclusive: true, ...(hints && { hints }) });
   }
 }
 

@@ -11,7 +11,7 @@ export const check: Check = {
   id: 'many-come-and-go',
   promise: 'Dozens of users come and go: those who stay miss nothing, and the server forgets those who left',
   hints: [
-    'If an entry is removed from a list while you loop over it, which entry does the loop skip?',
+    'Connections end while messages are being sent. Does anybody get skipped, and is anything left behind?',
     'Loop over copies of the members and of connection.roomIds. After onClose, nothing may refer to the connection anymore.',
   ],
   chapter: 'real-time/08-websockets.md#when-a-line-dies',
