@@ -538,6 +538,20 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'no-presence-of-unknown-room',
+    mistake: 'fails to list who is in a room that nobody has ever joined',
+    chapter: 'promises/chat.md#http-api',
+    file: 'chat/rooms.ts',
+    replace: [
+      ['this.#members.get(roomId) ?? [])]', 'this.#members.get(roomId)!)]'],
+      [
+        'return this.membersOf(roomId).some',
+        'return this.#members.has(roomId) && this.membersOf(roomId).some',
+      ],
+      ['    if (members?.size === 0) this.#members.delete(roomId);\n', ''],
+    ],
+  },
 ];
 
 export const python: Mutant[] = [
@@ -886,6 +900,16 @@ from chat.connection import Connection
         '            known = users.get(presence.user_id)\n            if known is None or presence.last_seen > known.last_seen:\n                users[presence.user_id] = presence\n',
         '            users.setdefault(presence.user_id, presence)\n',
       ],
+    ],
+  },
+  {
+    id: 'no-presence-of-unknown-room',
+    mistake: 'fails to list who is in a room that nobody has ever joined',
+    chapter: 'promises/chat.md#http-api',
+    file: 'chat/rooms.py',
+    replace: [
+      ['list(self._members.get(room_id, ()))', 'list(self._members[room_id])'],
+      ['        if not members:\n            self._members.pop(room_id, None)\n', ''],
     ],
   },
 ];

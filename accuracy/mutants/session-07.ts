@@ -783,6 +783,98 @@ ${SEQUENCING}`,
       ],
     ],
   },
+  {
+    id: 'releases-before-the-history',
+    mistake:
+      'releases the held messages, and then sends the history, so nothing limits what piles up behind it',
+    file: 'chat/catch-up.ts',
+    replace: [
+      [
+        '  try {\n    const history = await readHistory();\n    await sendHistory(history);\n',
+        '  let history: Excerpt;\n  try {\n    history = await readHistory();\n',
+      ],
+      ['(roomId, last);\n  }\n', '(roomId, last);\n  }\n  await sendHistory(history);\n'],
+    ],
+  },
+  {
+    id: 'lists-before-the-sync',
+    mistake: "lists a message over HTTP while it's still on its way to the disk",
+    chapter: 'promises/chat.md#durability',
+    file: 'chat/room-log.ts',
+    replace: [
+      [
+        'Math.min(this.#shown, start + limit)',
+        'Math.min(limit > 100 && limit <= 1000 ? this.lastNumber : this.#shown, start + limit)',
+      ],
+    ],
+  },
+  {
+    id: 'forgets-a-silent-version',
+    mistake: "forgets a silent server's version, so a list that arrives late brings its users back",
+    chapter: 'promises/chat.md#remote-presence',
+    file: 'chat/elsewhere.ts',
+    replace: [
+      [
+        '    return silent.flatMap(([server, { version }]) => this.update(server, version + 0.5, []));',
+        '    const gone = silent.flatMap(([server, { version }]) => this.update(server, version + 0.5, []));\n    for (const [server] of silent) this.#words.delete(server);\n    return gone;',
+      ],
+    ],
+  },
+  {
+    id: 'ignores-an-empty-list',
+    mistake: "ignores an empty presence list, so another server's last user stays online until the timeout",
+    chapter: 'promises/chat.md#remote-presence',
+    file: 'chat/presence.ts',
+    replace: [
+      [
+        '    this.#tellChanges(this.#elsewhere.update(',
+        '    if (presence.length === 0) return;\n    this.#tellChanges(this.#elsewhere.update(',
+      ],
+    ],
+  },
+  {
+    id: 'joins-after-it-closed',
+    mistake: 'adds a client to the room once it has the history, even if the connection has ended by then',
+    chapter: 'promises/chat.md#offline',
+    file: 'chat/chat.ts',
+    replace: [
+      [
+        '        const presence = this.presenceIn(roomId);\n',
+        '        this.#enter(connection, roomId);\n        const presence = this.presenceIn(roomId);\n',
+      ],
+    ],
+  },
+  {
+    id: 'ack-waits-for-delivery',
+    mistake: 'acknowledges a message only after the other servers have responded to its delivery',
+    chapter: 'promises/chat.md#deliver',
+    file: 'chat/topics.ts',
+    replace: [
+      [
+        '    for (const subscriber of this.#subscribersOf(draft.roomId).values()) subscriber.push();',
+        '    const subscribers = [...this.#subscribersOf(draft.roomId)];\n    await Promise.all(subscribers.map(([to, each]) => this.#servers.deliver(to, [message]).catch(() => each.end())));',
+      ],
+    ],
+  },
+  {
+    id: 'unavailable-is-empty',
+    mistake: "lists no messages over HTTP, instead of a 503, if it can't reach the sequencer",
+    chapter: 'promises/chat.md#unavailable',
+    file: 'chat/message-api.ts',
+    replace: [['throw new HttpError(503, error.code, error.message, error.details);', 'return [];']],
+  },
+  {
+    id: 'no-messages-of-unknown-room',
+    mistake: 'fails to list the messages of a room that nobody has used',
+    chapter: 'promises/chat.md#messages',
+    file: 'chat/chat.ts',
+    replace: [
+      [
+        '    return messages;',
+        "    if (!this.listRooms().some((room) => room.roomId === roomId)) throw new TypeError('room is undefined');\n    return messages;",
+      ],
+    ],
+  },
 ];
 
 export const python: Mutant[] = [
@@ -1233,6 +1325,90 @@ export const python: Mutant[] = [
       [
         '    finally:\n        connection.release(room_id, last)',
         '    except FrameError:\n        connection.release(room_id, 0)\n        raise\n    connection.release(room_id, last)',
+      ],
+    ],
+  },
+  {
+    id: 'releases-before-the-history',
+    mistake:
+      'releases the held messages, and then sends the history, so nothing limits what piles up behind it',
+    file: 'chat/catch_up.py',
+    replace: [
+      ['        await send_history(history)\n', ''],
+      ['(room_id, last)\n', '(room_id, last)\n    await send_history(history)\n'],
+    ],
+  },
+  {
+    id: 'lists-before-the-sync',
+    mistake: "lists a message over HTTP while it's still on its way to the disk",
+    chapter: 'promises/chat.md#durability',
+    file: 'chat/room_log.py',
+    replace: [
+      [
+        'min(self._shown, start + limit)',
+        'min(self.last_number if limit > 100 else self._shown, start + limit)',
+      ],
+    ],
+  },
+  {
+    id: 'forgets-a-silent-version',
+    mistake: "forgets a silent server's version, so a list that arrives late brings its users back",
+    chapter: 'promises/chat.md#remote-presence',
+    file: 'chat/elsewhere.py',
+    replace: [['0.5, [])\n', '0.5, [])\n                del self._words[server]\n']],
+  },
+  {
+    id: 'ignores-an-empty-list',
+    mistake: "ignores an empty presence list, so another server's last user stays online until the timeout",
+    chapter: 'promises/chat.md#remote-presence',
+    file: 'chat/presence.py',
+    replace: [
+      [
+        '        self._tell_changes(self._elsewhere.update(',
+        '        if not presence:\n            return\n        self._tell_changes(self._elsewhere.update(',
+      ],
+    ],
+  },
+  {
+    id: 'joins-after-it-closed',
+    mistake: 'adds a client to the room once it has the history, even if the connection has ended by then',
+    chapter: 'promises/chat.md#offline',
+    file: 'chat/chat.py',
+    replace: [
+      [
+        '            messages = [message_to_wire(',
+        '            self._enter(connection, room_id)\n            messages = [message_to_wire(',
+      ],
+    ],
+  },
+  {
+    id: 'ack-waits-for-delivery',
+    mistake: 'acknowledges a message only after the other servers have responded to its delivery',
+    chapter: 'promises/chat.md#deliver',
+    file: 'chat/topics.py',
+    replace: [
+      [
+        '        for subscriber in self._subscribers_of(draft.room_id).values():\n            subscriber.push()',
+        '        for to, subscriber in list(self._subscribers_of(draft.room_id).items()):\n            try:\n                await self._servers.deliver(to, [message])\n            except NoAnswer:\n                subscriber.end()',
+      ],
+    ],
+  },
+  {
+    id: 'unavailable-is-empty',
+    mistake: "lists no messages over HTTP, instead of a 503, if it can't reach the sequencer",
+    chapter: 'promises/chat.md#unavailable',
+    file: 'chat/message_api.py',
+    replace: [['raise HttpError(503, error.code, error.message, error.details) from None', 'return []']],
+  },
+  {
+    id: 'no-messages-of-unknown-room',
+    mistake: 'fails to list the messages of a room that nobody has used',
+    chapter: 'promises/chat.md#messages',
+    file: 'chat/chat.py',
+    replace: [
+      [
+        '        return excerpt.messages',
+        '        if all(room.room_id != room_id for room in self.list_rooms()):\n            raise KeyError(room_id)\n        return excerpt.messages',
       ],
     ],
   },

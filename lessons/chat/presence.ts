@@ -56,3 +56,15 @@ export async function listedRoom(context: CheckContext, server: string, room: st
   });
   return entry;
 }
+
+/** Plays chat2, and tells chat1 that these are all of its users. */
+export async function tellPresence(
+  context: CheckContext,
+  roomId: string,
+  version: number,
+  users: readonly string[],
+): Promise<void> {
+  const presence = users.map((userId) => ({ userId, roomId, status: 'online', lastSeen: Date.now() }));
+  const body = { server: 'chat2', version, presence };
+  context.expectStatus(await context.node('chat1').call('POST', '/_presence', body), 200, 'POST /_presence');
+}

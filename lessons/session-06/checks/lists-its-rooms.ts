@@ -7,6 +7,7 @@ import { longTimeouts } from '../settings.ts';
 export const check = stageCheck({
   id: 'lists-its-rooms',
   promise: 'The rooms and their users can be read over HTTP',
+  hints: ['One user has two connections, and one room has never had a member. What do your lists say?', ''],
   services: ['chat1'],
   settings: longTimeouts,
   async run(context: CheckContext) {
@@ -18,5 +19,7 @@ export const check = stageCheck({
     );
     const presence = await presenceOf(context, 'chat1', 'garden');
     expectOnline(context, presence, ['alice', 'bob'], 'GET /rooms/garden/presence');
+    const unused = await presenceOf(context, 'chat1', 'cellar');
+    context.expectEqual(unused, [], 'the presence in cellar, which nobody has joined,');
   },
 });

@@ -44,6 +44,7 @@ export const check: Check = {
     const id = context.unique('outbox');
     await context.faults.partition([['chat1'], ['chat2']]);
     await expectNoEntry(context, one.near, two.room);
+    await expectNoList(context, two);
     await Promise.all(sides.map((side) => whileCut(context, side, id)));
     await context.faults.heal();
     await Promise.all(sides.map((side) => afterward(context, side, id)));
@@ -70,6 +71,21 @@ async function expectNoEntry(context: CheckContext, client: ChatClient, room: st
   context.expect(response.type === 'joined' || response.code === 'room_unavailable', {
     expected,
     seen: JSON.stringify(response),
+  });
+}
+
+/** As with a join, a server that responds from its copy is let through. */
+async function expectNoList(context: CheckContext, { sequencer, room, last }: Side): Promise<void> {
+  const path = `/rooms/${room}/messages`;
+  const { status, body } = await context.node(otherThan(sequencer)).call('GET', path);
+  const isCopy = status === 200 && body?.length === last;
+  context.expect(isCopy || (status === 503 && body?.error === 'room_unavailable'), {
+    expected: `while ${sequencer} can't be reached, GET ${path} gets a 503 with the error room_unavailable`,
+    seen: `${status} ${JSON.stringify(body)}`,
+    hints: [
+      'Reading a room over HTTP needs its sequencer, too. What does the client learn if that request fails?',
+      'Pass the failure on as room_unavailable, as for a join.',
+    ],
   });
 }
 
