@@ -93,8 +93,14 @@ class Connection:
         Args:
             sequence_number: The history's own `sequence_number`, or 0 if it couldn't be read.
         """
+
+        def is_in_history(message: ChatMessage | None) -> bool:
+            if message is None:
+                return False
+            return message.room_id == room_id and message.sequence_number <= sequence_number
+
         self._catching_up -= 1
-        self._held = [each for each in self._held if not _is_in(each.message, room_id, sequence_number)]
+        self._held = [each for each in self._held if not is_in_history(each.message)]
         if self._catching_up > 0:
             return
         for broadcast in self._held:
@@ -104,12 +110,3 @@ class Connection:
     # @end
     def close(self, code: int, reason: str) -> None:
         self._socket.close(code, reason)
-
-
-# @since 7
-def _is_in(message: ChatMessage | None, room_id: str, sequence_number: int) -> bool:
-    """Whether this is one of the room's messages up to this number."""
-    return message is not None and message.room_id == room_id and message.sequence_number <= sequence_number
-
-
-# @end
