@@ -39,8 +39,6 @@ const ONLY_PYTHON = new Set([
   'dataReceived',
   'eofReceived',
   'connectionLost',
-  // In TypeScript, this is part of an interface.
-  'sendAndWait',
   // Raft's inputs: objects with a type in TypeScript, small classes in Python.
   'ElectionTimeout',
   'HeartbeatTimeout',
@@ -75,7 +73,9 @@ function methods({ source, language }: CodeFile): Set<string> {
     language === 'typescript'
       ? /^ {2}(?:async |get )*([a-z]\w*)\(.*[{(]$/gm
       : /^ {4}(?:async )?def ([a-z]\w*)\(\s*self.*(?<!\.\.\.)$/gm;
-  const found = [...source.matchAll(pattern)].map((match) => camel(match[1]!));
+  // Python's protocols are interfaces in TypeScript, whose methods don't count either.
+  const classes = source.replace(/^class \w+\(Protocol\):\n(?: .*\n|\n)*/gm, '');
+  const found = [...classes.matchAll(pattern)].map((match) => camel(match[1]!));
   return new Set(found.filter((name) => name !== 'constructor'));
 }
 
