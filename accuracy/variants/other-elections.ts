@@ -209,7 +209,7 @@ export const preVoteInTheStore: Variant = {
     const data = { lastLogTerm: this.#log.lastTerm, lastLogIndex: this.#log.lastIndex, preVote: true };
     let votes = 1;
     for (const peer of this.#peers.names) {
-      const count = ({ granted }: Fields) => {
+      const count = ({ granted }: RequestVoteResponse) => {
         if (!granted || state.term !== term || state.leader !== null || this.#stopped) return;
         if (++votes === this.#peers.majority) void this.#stand();
       };
@@ -228,18 +228,14 @@ export const preVoteInTheStore: Variant = {
           const { state, log } = replica;
           const { type, term, from, data } = message as any;
           if (type !== 'RequestVote' || (!data.preVote && state.leader === null))
-            return { status: 200, body: await replica.receive(message) };
-          const { lastLogTerm, lastLogIndex } = parseVoteRequest(term, from, data);
+            return { status: 200, body: await this.receive(body) };
+          const { lastLogTerm, lastLogIndex } = data;
           const ahead = lastLogTerm - log.lastTerm || lastLogIndex - log.lastIndex;
           const granted = state.leader === null && term > state.term && ahead >= 0;
           const reply = { type: 'RequestVoteResponse', term: state.term, from: this.id, to: from, data: { granted } };
           await state.sync();
           return { status: 200, body: reply };
         }`,
-      ],
-      [
-        "import { parseRpc, type RpcMessage } from './rpc.ts';\n",
-        "import { parseRpc, type RpcMessage } from './rpc.ts';\nimport { parseVoteRequest } from './vote.ts';\n",
       ],
     ],
   },

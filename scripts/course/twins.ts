@@ -71,7 +71,7 @@ function names({ source, language }: CodeFile): Set<string> {
 function methods({ source, language }: CodeFile): Set<string> {
   const pattern =
     language === 'typescript'
-      ? /^ {2}(?:async |get )*([a-z]\w*)\(.*[{(]$/gm
+      ? /^ {2}(?:async |get )*([a-z]\w*)[<(].*[{(]$/gm
       : /^ {4}(?:async )?def ([a-z]\w*)\(\s*self.*(?<!\.\.\.)$/gm;
   // Python's protocols are interfaces in TypeScript, whose methods don't count either.
   const classes = source.replace(/^class \w+\(Protocol\):\n(?: .*\n|\n)*/gm, '');

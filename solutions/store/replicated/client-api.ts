@@ -1,13 +1,11 @@
 import type { HttpAnswer, HttpRequest, Route } from '../../shared/http-server.ts';
 import { type Reader, retryRead } from '../../shared/retry-read.ts';
 import { parseKey, parseValue } from '../key-value.ts';
-import { isAcknowledged } from './acknowledge.ts';
 import type { Change } from './entry.ts';
 import { parseAck, SESSION_TOKEN } from './levels.ts';
 import { readKey } from './read-key.ts';
 import type { Store } from './store.ts';
 import { noLeader } from './unavailable.ts';
-import { write } from './write.ts';
 
 /** What clients can request from any node: `PUT`, `GET`, and `DELETE` of a key. */
 export function clientRoutes(store: Store): Route[] {
@@ -25,14 +23,11 @@ export function clientRoutes(store: Store): Route[] {
   // ANCHOR_END: to-the-leader
 
   const change = async (request: HttpRequest, key: string, change: Change): Promise<HttpAnswer> => {
-    const ack = parseAck(request.query); // @since 5
-    const leadership = store.leadership();
-    if (leadership === undefined) return forward(request);
     // @since 5
-    const isSafe = (index: number) => isAcknowledged(leadership, index, ack);
-    // ~ const isSafe = (index: number) => leadership.isOnMajority(index);
+    const version = await store.protocol.write(key, change, parseAck(request.query));
+    // ~ const version = await store.protocol.write(key, change);
     // @end
-    const { index: version } = await write(leadership, key, change, isSafe);
+    if (version === undefined) return forward(request);
     const { value, deleted } = change;
     const body = deleted ? { key, version, servedBy: nodeId } : { key, value, version, servedBy: nodeId };
     // @since 5

@@ -1,10 +1,11 @@
 import { NoAnswer } from '../../shared/rpc-client.ts';
 import type { Trace } from '../../shared/trace.ts';
+import type { RequestVote, RequestVoteResponse } from './messages.ts';
 import type { NodeState } from './node-state.ts';
 import type { ReplicationLog } from './replication-log.ts';
-import type { Fields, Peers } from './rpc.ts';
+import type { Peers } from './rpc.ts';
 import type { ReplicationSettings } from './settings.ts';
-import { parseVoteRequest, shouldGrantVote } from './vote.ts';
+import { shouldGrantVote } from './vote.ts';
 
 /** What the rest of the node does when this node starts or stops leading. */
 export interface ElectionListener {
@@ -76,8 +77,8 @@ export class Election {
   }
 
   /** Message `RequestVote`: a candidate asks for this node's vote. */
-  async onRequestVote(term: number, from: string, data: Fields): Promise<Fields> {
-    const request = parseVoteRequest(term, from, data);
+  async onRequestVote(term: number, from: string, data: RequestVote): Promise<RequestVoteResponse> {
+    const request = { ...data, term, candidate: from };
     const granted = shouldGrantVote(
       {
         term: this.#state.term,

@@ -1,7 +1,7 @@
 import { NoAnswer } from '../../shared/rpc-client.ts';
-import { wholeNumber } from './entry.ts';
+import type { FollowerResponse, Heartbeat, Replicate } from './messages.ts';
 import type { ReplicationLog } from './replication-log.ts';
-import type { Fields, Peers } from './rpc.ts';
+import type { Peers } from './rpc.ts';
 
 /** What a leader's links to its followers have in common. */
 export interface LinkSettings {
@@ -57,7 +57,7 @@ export class FollowerLink {
     if (answer.ok !== true) throw new NoAnswer(`${this.follower} follows another leader`);
     if (this.#sending || this.#storedIndex === log.lastIndex) return;
     // The follower is missing entries, or has different ones. Start again from the end of its log.
-    this.#next = Math.min(wholeNumber(answer, 'lastLogIndex'), log.lastIndex) + 1;
+    this.#next = Math.min(answer.lastLogIndex, log.lastIndex) + 1;
     void this.#send();
   }
   // ANCHOR_END: heartbeat
@@ -95,7 +95,7 @@ export class FollowerLink {
   }
   // ANCHOR_END: replicate
 
-  async #call(type: string, data: Fields): Promise<Fields> {
+  async #call(type: 'Heartbeat' | 'Replicate', data: Heartbeat | Replicate): Promise<FollowerResponse> {
     const { term, peers } = this.#settings;
     if (this.#closed) throw new NoAnswer('this leadership is over');
     const answer = await peers.call(this.follower, type, term, data);

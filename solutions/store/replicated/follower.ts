@@ -1,12 +1,10 @@
-import { HttpError } from '../../shared/http-error.ts';
-import { anyField } from '../../shared/json-body.ts';
 import { NoAnswer } from '../../shared/rpc-client.ts';
 import type { Election } from './election.ts';
-import { parseEntries, wholeNumber } from './entry.ts';
 import type { KeyValues } from './key-values.ts';
+import type { FollowerResponse, Heartbeat, Replicate } from './messages.ts';
 import type { NodeState } from './node-state.ts';
 import type { ReplicationLog } from './replication-log.ts';
-import type { Fields, Peers } from './rpc.ts';
+import type { Peers } from './rpc.ts';
 import { takeOver } from './take-over.ts';
 
 /** What a node does when it doesn't lead: it copies the leader's log. */
@@ -19,7 +17,6 @@ export class Follower {
   /** Up to this index, the log is known to match that of this term's leader. */
   #agreed = { term: 0, index: 0 };
   #catchingUp = false;
-  #leaderHas: { lastLogIndex: number; heardAt: number | null } = { lastLogIndex: 0, heardAt: null }; // @since 5
 
   constructor(state: NodeState, log: ReplicationLog, keyValues: KeyValues, election: Election, peers: Peers) {
     this.#state = state;
@@ -30,35 +27,28 @@ export class Follower {
   }
 
   /** Message `Heartbeat`: the leader is alive, and this much of its log is committed. */
-  async onHeartbeat(term: number, from: string, data: Fields): Promise<Fields> {
-    const commitIndex = wholeNumber(data, 'commitIndex');
-    const lastLogIndex = wholeNumber(data, 'lastLogIndex'); // @since 5
+  async onHeartbeat(term: number, from: string, data: Heartbeat): Promise<FollowerResponse> {
     const ok = this.#accepts(term);
     if (ok) {
       this.#election.becomeFollower(from);
-      this.#heard(lastLogIndex); // @since 5
-      this.#learnCommit(term, commitIndex);
+      this.#state.heardFromLeader(data.lastLogIndex); // @since 5
+      this.#learnCommit(term, data.commitIndex);
       await this.#state.sync();
     }
     return { ok, lastLogIndex: this.#log.lastIndex };
   }
 
   /** Message `Replicate`: part of the leader's log. `ok` promises that this node has it on disk. */
-  async onReplicate(term: number, from: string, data: Fields): Promise<Fields> {
-    const part = {
-      term,
-      prevIndex: wholeNumber(data, 'prevIndex'),
-      prevTerm: wholeNumber(data, 'prevTerm'),
-      entries: parseEntries(anyField(data, 'entries')),
-    };
-    const commitIndex = wholeNumber(data, 'commitIndex');
+  async onReplicate(term: number, from: string, data: Replicate): Promise<FollowerResponse> {
+    const { prevIndex, prevTerm, entries, commitIndex } = data;
+    const part = { term, prevIndex, prevTerm, entries };
     const accepted = this.#accepts(term);
     if (accepted) this.#election.becomeFollower(from);
     const leads = this.#state.role === 'leader';
     const ok = !leads && (await takeOver(this.#log, this.#state.term, part)) && term === this.#state.term;
     if (ok) {
       const index = part.prevIndex + part.entries.length;
-      this.#heard(index); // @since 5
+      this.#state.heardFromLeader(index); // @since 5
       this.#agree(term, index);
       this.#learnCommit(term, commitIndex);
     } else if (accepted) {
@@ -67,14 +57,6 @@ export class Follower {
     return { ok, lastLogIndex: this.#log.lastIndex };
   }
 
-  // @since 5
-  /** How long the leader's log was when this node last heard from it, and how long ago that was: null if never. */
-  leaderHas(): { lastLogIndex: number; silentMs: number | null } {
-    const { lastLogIndex, heardAt } = this.#leaderHas;
-    return { lastLogIndex, silentMs: heardAt === null ? null : Math.round(performance.now() - heardAt) };
-  }
-
-  // @end
   /**
    * Whether to accept a leader's message from this term. The leader of an earlier term has been replaced, and
    * if this node leads, no other node can lead in the same term.
@@ -83,12 +65,6 @@ export class Follower {
     return term === this.#state.term && this.#state.role !== 'leader';
   }
 
-  // @since 5
-  #heard(lastLogIndex: number): void {
-    this.#leaderHas = { lastLogIndex, heardAt: performance.now() };
-  }
-
-  // @end
   #agree(term: number, index: number): void {
     if (term === this.#agreed.term) this.#agreed.index = Math.max(this.#agreed.index, index);
     else this.#agreed = { term, index };
@@ -112,18 +88,17 @@ export class Follower {
     try {
       let from = this.#keyValues.commitIndex + 1;
       for (;;) {
-        const answer = await this.#peers.call(leader, 'Sync', term, { from });
-        const entries = parseEntries(answer.entries);
+        const { entries, commitIndex } = await this.#peers.call(leader, 'Sync', term, { from });
         if (term !== this.#state.term || entries.length === 0 || entries[0]?.index !== from) return;
         this.#log.merge(entries);
         await this.#log.sync();
         from += entries.length;
         this.#agree(term, from - 1);
-        this.#learnCommit(term, wholeNumber(answer, 'commitIndex'));
+        this.#learnCommit(term, commitIndex);
       }
     } catch (error) {
       // The leader is gone or deposed. The next one will send its log again.
-      if (!(error instanceof NoAnswer || error instanceof HttpError)) throw error;
+      if (!(error instanceof NoAnswer)) throw error;
     } finally {
       this.#catchingUp = false;
     }

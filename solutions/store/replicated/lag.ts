@@ -17,11 +17,10 @@ export interface Lag {
 }
 
 /** Measures how far behind a node is, as far as it can tell. An isolated node doesn't know what it's missing. */
-export function measureLag({ state, log, keyValues, follower }: Replica): Lag {
+export function measureLag({ state, log, keyValues }: Replica): Lag {
   const leads = state.role === 'leader';
-  const { lastLogIndex, silentMs } = leads
-    ? { lastLogIndex: log.lastIndex, silentMs: 0 }
-    : follower.leaderHas();
+  const leaderLastLogIndex = leads ? log.lastIndex : state.leaderLastLogIndex;
+  const silentMs = state.leaderHeardAt === null ? null : Math.round(performance.now() - state.leaderHeardAt);
   const { commitIndex } = keyValues;
   return {
     id: state.nodeId,
@@ -29,8 +28,8 @@ export function measureLag({ state, log, keyValues, follower }: Replica): Lag {
     lastLogIndex: log.lastIndex,
     commitIndex,
     appliedIndex: commitIndex,
-    leaderLastLogIndex: lastLogIndex,
-    behind: Math.max(0, lastLogIndex - commitIndex),
-    silentMs,
+    leaderLastLogIndex,
+    behind: Math.max(0, leaderLastLogIndex - commitIndex),
+    silentMs: leads ? 0 : silentMs,
   };
 }

@@ -9,6 +9,12 @@ export class NodeState {
   role: Role = 'follower';
   /** null while no leader is known. */
   leader: string | null = null;
+  // @since 5
+  /** How long the leader's log was when this node last heard from it. */
+  leaderLastLogIndex = 0;
+  /** When that was, according to `performance.now`: null if never. */
+  leaderHeardAt: number | null = null;
+  // @end
   #term: number;
   #votedFor: string | null;
 
@@ -45,6 +51,14 @@ export class NodeState {
   }
   // ANCHOR_END: durable-vote
 
+  // @since 5
+  /** Records for `/_lag` that a message has just arrived from the leader, whose log ends at this index. */
+  heardFromLeader(lastLogIndex: number): void {
+    this.leaderLastLogIndex = lastLogIndex;
+    this.leaderHeardAt = performance.now();
+  }
+
+  // @end
   /** Resolves when the term and the vote are on disk. */
   sync(): Promise<void> {
     return this.#journal.sync();

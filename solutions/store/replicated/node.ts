@@ -5,13 +5,14 @@ import { HttpServer, type Route } from '../../shared/http-server.ts';
 import { type PeerAnswer, RpcClient } from '../../shared/rpc-client.ts';
 import { Trace } from '../../shared/trace.ts';
 import { clientRoutes } from './client-api.ts';
+import { Dispatcher } from './dispatcher.ts';
 import { Journal } from './journal.ts';
 import type { Held } from './key-values.ts';
 import { measureLag } from './lag.ts';
 import type { Role } from './node-state.ts';
-import { Reads } from './reads.ts';
+import { ReplicationProtocol } from './protocol.ts';
 import { Replica } from './replica.ts';
-import { parseRpc, type RpcMessage } from './rpc.ts';
+import { Peers, parseRpc, type RpcMessage } from './rpc.ts';
 import type { ReplicationSettings } from './settings.ts';
 
 /** A message between nodes can hold several values, and escaping makes them longer. */
@@ -30,6 +31,8 @@ export class StoreNode {
   readonly #startedAt = performance.now();
   #journal: Journal | undefined;
   #replica: Replica | undefined;
+  #protocol: ReplicationProtocol | undefined;
+  #dispatcher: Dispatcher | undefined;
   #server: HttpServer | undefined;
 
   constructor(config: Config, settings: ReplicationSettings) {
@@ -59,25 +62,24 @@ export class StoreNode {
   async start(): Promise<void> {
     const { journal, remembered } = await Journal.open(this.#config.dataDir);
     const send = (message: RpcMessage) => this.send(message);
-    const replica = new Replica(this.#config, this.#settings, this.#trace, journal, remembered, send);
+    const replica = new Replica(this.id, journal, remembered);
+    const peers = new Peers(this.#config, send, (term) => protocol.onTerm(term));
+    const protocol = new ReplicationProtocol(replica, peers, this.#settings, this.#trace);
     const { state, keyValues } = replica;
     // A node that forwards a request waits a little longer than the leader does.
     const { requestTimeoutMs, rpcTimeoutMs } = this.#settings;
     const forwarder = new Forwarder(this.#config, this.#trace, requestTimeoutMs + rpcTimeoutMs);
-    const leadership = () => replica.leadership;
-    const reads = new Reads(keyValues, replica.quorum, this.#settings, leadership); // @since 5
     this.#journal = journal;
     this.#replica = replica;
+    this.#protocol = protocol;
+    this.#dispatcher = new Dispatcher(replica, protocol);
     this.#server = new HttpServer(this.#config, this.#trace, [
       ...this.#ownRoutes(replica),
-      // @since 5
-      ...clientRoutes({ state, keyValues, forwarder, reads, leadership }),
-      // ~ ...clientRoutes({ state, keyValues, forwarder, leadership }),
-      // @end
+      ...clientRoutes({ state, keyValues, forwarder, protocol }),
     ]);
     await this.#server.start();
     this.#trace.say('has started');
-    replica.start();
+    protocol.start();
     this.#trace.event('state', {
       status: 'started',
       term: this.term,
@@ -89,7 +91,7 @@ export class StoreNode {
   /** Finishes the open requests, and closes the journal last, because they need it. */
   async stop(): Promise<void> {
     await this.#server?.stop();
-    this.#replica?.stop();
+    this.#protocol?.stop();
     await this.#journal?.close();
   }
 
@@ -100,7 +102,7 @@ export class StoreNode {
 
   /** Receives a message from another node, and returns the response. Throws HttpError. */
   receive(body: unknown): Promise<RpcMessage> {
-    return this.#replica!.receive(parseRpc(body, this.peers, this.id));
+    return this.#dispatcher!.receive(parseRpc(body, this.peers, this.id));
   }
 
   health(): Record<string, unknown> {

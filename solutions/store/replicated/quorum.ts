@@ -1,8 +1,8 @@
 import { gather } from '../gather.ts';
-import { wholeNumber } from './entry.ts';
+import type { LastLogIndexResponse } from './messages.ts';
 import type { NodeState } from './node-state.ts';
 import type { ReplicationLog } from './replication-log.ts';
-import type { Fields, Peers } from './rpc.ts';
+import type { Peers } from './rpc.ts';
 import { noQuorum } from './unavailable.ts';
 
 /** Asks a majority of the nodes, no matter which one leads. */
@@ -22,7 +22,7 @@ export class Quorum {
     const { names, majority } = this.#peers;
     const ask = async (peer: string) => {
       const answer = await this.#peers.call(peer, 'LastLogIndex', this.#state.term, {});
-      return wholeNumber(answer, 'lastLogIndex');
+      return answer.lastLogIndex;
     };
     const enough = (answers: number) => answers + 1 >= majority;
     const answers = await gather(names, ask, enough);
@@ -31,7 +31,7 @@ export class Quorum {
   }
 
   /** Message `LastLogIndex`: how long this node's log is. */
-  async onLastLogIndex(): Promise<Fields> {
+  async onLastLogIndex(): Promise<LastLogIndexResponse> {
     await this.#log.sync();
     return { lastLogIndex: this.#log.lastIndex };
   }

@@ -2,7 +2,6 @@ import type { HttpAnswer, HttpRequest } from '../../shared/http-server.ts';
 import { parseKey } from '../key-value.ts';
 import { found } from './found.ts';
 import type { Store } from './store.ts';
-import { noQuorum } from './unavailable.ts';
 
 /**
  * Handles `GET` of a key.
@@ -11,9 +10,7 @@ import { noQuorum } from './unavailable.ts';
  */
 export async function readKey(store: Store, request: HttpRequest): Promise<HttpAnswer | undefined> {
   const key = parseKey(request.params.key ?? '');
-  const leadership = store.leadership();
-  if (leadership === undefined) return undefined;
-  if (!(await leadership.isReady()))
-    throw noQuorum("This leader doesn't know yet what earlier ones promised.");
-  return found(key, store.keyValues.get(key), store.state.nodeId);
+  const held = await store.protocol.read(key);
+  if (held === undefined) return undefined;
+  return found(key, held, store.state.nodeId);
 }

@@ -13,7 +13,7 @@ export async function readKey(store: Store, request: HttpRequest): Promise<HttpA
   const key = parseKey(request.params.key ?? '');
   const level = parseLevel(request.query);
   const token = parseToken(request.headers[SESSION_TOKEN.toLowerCase()]);
-  const held = await store.reads.read(key, level, token);
+  const held = await store.protocol.read(key, level, token);
   if (held === undefined) return undefined;
   // The current commit index covers the value that was read, so the client will never see an older one.
   const headers = { [SESSION_TOKEN]: String(Math.max(token, store.keyValues.commitIndex)) };

@@ -3,8 +3,27 @@ import { HttpError } from '../../shared/http-error.ts';
 import { anyField, objectBody, stringField } from '../../shared/json-body.ts';
 import { NoAnswer, type PeerAnswer } from '../../shared/rpc-client.ts';
 import { wholeNumber } from './entry.ts';
+import {
+  type Fields,
+  type FollowerResponse,
+  type Heartbeat,
+  type LastLogIndexResponse,
+  parseData,
+  type Replicate,
+  type RequestVote,
+  type RequestVoteResponse,
+  type Sync,
+  type SyncResponse,
+} from './messages.ts';
 
-export type Fields = Record<string, unknown>;
+/** By message type: the data of a request, and of its response. */
+interface Calls {
+  RequestVote: { request: RequestVote; response: RequestVoteResponse };
+  Heartbeat: { request: Heartbeat; response: FollowerResponse };
+  Replicate: { request: Replicate; response: FollowerResponse };
+  Sync: { request: Sync; response: SyncResponse };
+  LastLogIndex: { request: Fields; response: LastLogIndexResponse }; // @since 5
+}
 
 // ANCHOR: rpc-message
 /**
@@ -48,14 +67,19 @@ export class Peers {
    * @param term this node's term when it decided to ask
    * @throws NoAnswer if there was no response in time, or the other node couldn't read the message
    */
-  async call(to: string, type: string, term: number, data: Fields): Promise<Fields> {
+  async call<Type extends keyof Calls>(
+    to: string,
+    type: Type,
+    term: number,
+    data: Calls[Type]['request'],
+  ): Promise<Calls[Type]['response']> {
     const message: RpcMessage = { type, term, from: this.#nodeId, to, data };
     const { status, body } = await this.#send(message);
     if (status !== 200) throw new NoAnswer(`${to} responded with ${status}`);
     try {
       const answer = parseRpc(body, to, this.#nodeId);
       this.#seeTerm(answer.term);
-      return answer.data;
+      return answer.data as Calls[Type]['response'];
     } catch (error) {
       if (error instanceof HttpError) throw new NoAnswer(`${to} sent a malformed response: ${error.message}`);
       throw error;
@@ -79,5 +103,5 @@ export function parseRpc(body: unknown, from: string | readonly string[], to: st
   if (![from].flat().includes(message.from)) {
     throw new HttpError(400, 'bad_request', `"from" is "${message.from}", which isn't in PEERS.`);
   }
-  return message;
+  return { ...message, data: parseData(message.type, message.data) };
 }

@@ -1,13 +1,11 @@
 from shared.http_server import HttpAnswer, HttpRequest, Route
 from shared.retry_read import Reader, retry_read
 from store.key_value import parse_key, parse_value
-from store.replicated.acknowledge import is_acknowledged
 from store.replicated.entry import Change
 from store.replicated.levels import SESSION_TOKEN, parse_ack
 from store.replicated.read_key import read_key
 from store.replicated.store import Store
 from store.replicated.unavailable import no_leader
-from store.replicated.write import write
 
 
 def client_routes(store: Store) -> list[Route]:
@@ -28,23 +26,17 @@ def client_routes(store: Store) -> list[Route]:
     # ANCHOR_END: to-the-leader
 
     async def apply(request: HttpRequest, key: str, change: Change) -> HttpAnswer:
-        ack = parse_ack(request.query)  # @since 5
-        leadership = store.leadership()
-        if leadership is None:
-            return await forward(request)
-
         # @since 5
-        async def is_safe(index: int) -> bool:
-            return await is_acknowledged(leadership, index, ack)
-
-        # ~ is_safe = leadership.is_on_majority
+        version = await store.protocol.write(key, change, parse_ack(request.query))
+        # ~ version = await store.protocol.write(key, change)
         # @end
-        entry = await write(leadership, key, change, is_safe)
-        body = {"key": key, "value": change.value, "version": entry.index, "servedBy": node_id}
+        if version is None:
+            return await forward(request)
+        body = {"key": key, "value": change.value, "version": version, "servedBy": node_id}
         if change.deleted:
             del body["value"]
         # @since 5
-        return HttpAnswer(200, body, {SESSION_TOKEN: str(entry.index)})
+        return HttpAnswer(200, body, {SESSION_TOKEN: str(version)})
         # ~ return HttpAnswer(200, body)
         # @end
 

@@ -1,15 +1,11 @@
-import time
-
 from shared.background import in_background
-from shared.http_error import HttpError
-from shared.json_body import any_field
 from shared.rpc_client import NoAnswer
 from store.replicated.election import Election
-from store.replicated.entry import parse_entries, whole_number
 from store.replicated.key_values import KeyValues
+from store.replicated.messages import FollowerResponse, Heartbeat, Replicate
 from store.replicated.node_state import NodeState
 from store.replicated.replication_log import ReplicationLog
-from store.replicated.rpc import Fields, Peers
+from store.replicated.rpc import Peers
 from store.replicated.take_over import LogPart, take_over
 
 
@@ -28,32 +24,20 @@ class Follower:
         self._agreed_term = 0
         self._agreed_index = 0
         self._catching_up = False
-        # @since 5
-        self._leader_last_log_index = 0
-        self._heard_at: float | None = None
-        # @end
 
-    async def on_heartbeat(self, term: int, from_: str, data: Fields) -> Fields:
+    async def on_heartbeat(self, term: int, from_: str, data: Heartbeat) -> FollowerResponse:
         """Message `Heartbeat`: the leader is alive, and this much of its log is committed."""
-        commit_index = whole_number(data, "commitIndex")
-        last_log_index = whole_number(data, "lastLogIndex")  # @since 5
         ok = self._accepts(term)
         if ok:
             self._election.become_follower(from_)
-            self._heard(last_log_index)  # @since 5
-            self._learn_commit(term, commit_index)
+            self._state.heard_from_leader(data["lastLogIndex"])  # @since 5
+            self._learn_commit(term, data["commitIndex"])
             await self._state.sync()
         return {"ok": ok, "lastLogIndex": self._log.last_index}
 
-    async def on_replicate(self, term: int, from_: str, data: Fields) -> Fields:
+    async def on_replicate(self, term: int, from_: str, data: Replicate) -> FollowerResponse:
         """Message `Replicate`: part of the leader's log. `ok` promises that this node has it on disk."""
-        part = LogPart(
-            term=term,
-            prev_index=whole_number(data, "prevIndex"),
-            prev_term=whole_number(data, "prevTerm"),
-            entries=parse_entries(any_field(data, "entries")),
-        )
-        commit_index = whole_number(data, "commitIndex")
+        part = LogPart(term, data["prevIndex"], data["prevTerm"], data["entries"])
         accepted = self._accepts(term)
         if accepted:
             self._election.become_follower(from_)
@@ -61,36 +45,20 @@ class Follower:
         ok = not leads and await take_over(self._log, self._state.term, part) and term == self._state.term
         if ok:
             index = part.prev_index + len(part.entries)
-            self._heard(index)  # @since 5
+            self._state.heard_from_leader(index)  # @since 5
             self._agree(term, index)
-            self._learn_commit(term, commit_index)
+            self._learn_commit(term, data["commitIndex"])
         elif accepted and not self._catching_up:
             self._catching_up = True
             in_background(self._catch_up(from_, term))
         return {"ok": ok, "lastLogIndex": self._log.last_index}
 
-    # @since 5
-    def leader_has(self) -> tuple[int, int | None]:
-        """How long the leader's log was when this node last heard from it, and how many ms ago that was: None if
-        never.
-        """
-        heard_at = self._heard_at
-        silent_ms = None if heard_at is None else round((time.monotonic() - heard_at) * 1000)
-        return self._leader_last_log_index, silent_ms
-
-    # @end
     def _accepts(self, term: int) -> bool:
         """Whether to accept a leader's message from this term. The leader of an earlier term has
         been replaced, and if this node leads, no other node can lead in the same term.
         """
         return term == self._state.term and self._state.role != "leader"
 
-    # @since 5
-    def _heard(self, last_log_index: int) -> None:
-        self._leader_last_log_index = last_log_index
-        self._heard_at = time.monotonic()
-
-    # @end
     def _agree(self, term: int, index: int) -> None:
         self._agreed_index = max(self._agreed_index, index) if term == self._agreed_term else index
         self._agreed_term = term
@@ -112,15 +80,15 @@ class Follower:
             from_ = self._key_values.commit_index + 1
             while True:
                 answer = await self._peers.call(leader, "Sync", term, {"from": from_})
-                entries = parse_entries(any_field(answer, "entries"))
+                entries = answer["entries"]
                 if term != self._state.term or not entries or entries[0].index != from_:
                     return
                 self._log.merge(entries)
                 await self._log.sync()
                 from_ += len(entries)
                 self._agree(term, from_ - 1)
-                self._learn_commit(term, whole_number(answer, "commitIndex"))
-        except (NoAnswer, HttpError):
+                self._learn_commit(term, answer["commitIndex"])
+        except NoAnswer:
             # The leader is gone or deposed. The next one will send its log again.
             pass
         finally:

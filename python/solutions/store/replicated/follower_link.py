@@ -1,12 +1,13 @@
 import time
 from collections.abc import Callable
-from dataclasses import asdict, dataclass
+from dataclasses import dataclass
+from typing import Any, Literal
 
 from shared.background import in_background
 from shared.rpc_client import NoAnswer
-from store.replicated.entry import whole_number
+from store.replicated.messages import FollowerResponse
 from store.replicated.replication_log import ReplicationLog
-from store.replicated.rpc import Fields, Peers
+from store.replicated.rpc import Peers
 
 
 @dataclass(slots=True)
@@ -66,7 +67,7 @@ class FollowerLink:
         if self._sending or self._stored_index == log.last_index:
             return
         # The follower is missing entries, or has different ones. Start again from the end of its log.
-        self._next = min(whole_number(answer, "lastLogIndex"), log.last_index) + 1
+        self._next = min(answer["lastLogIndex"], log.last_index) + 1
         self.push()
 
     # ANCHOR_END: heartbeat
@@ -88,7 +89,7 @@ class FollowerLink:
                 data = {
                     "prevIndex": prev_index,
                     "prevTerm": log.term_at(prev_index) or 0,
-                    "entries": [asdict(entry) for entry in entries],
+                    "entries": entries,
                     "commitIndex": self._settings.commit_index(),
                 }
                 answer = await self._call("Replicate", data)
@@ -108,7 +109,7 @@ class FollowerLink:
 
     # ANCHOR_END: replicate
 
-    async def _call(self, type: str, data: Fields) -> Fields:
+    async def _call(self, type: Literal["Heartbeat", "Replicate"], data: Any) -> FollowerResponse:
         if self._closed:
             raise NoAnswer("this leadership is over")
         answer = await self._settings.peers.call(self.follower, type, self._settings.term, data)

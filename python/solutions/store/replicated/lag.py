@@ -1,3 +1,4 @@
+import time
 from dataclasses import dataclass
 from typing import Any
 
@@ -25,7 +26,9 @@ class Lag:
 def measure_lag(replica: Replica) -> Lag:
     """Measures how far behind a node is, as far as it can tell. An isolated node doesn't know what it's missing."""
     leads = replica.state.role == "leader"
-    last_log_index, silent_ms = (replica.log.last_index, 0) if leads else replica.follower.leader_has()
+    leader_last_log_index = replica.log.last_index if leads else replica.state.leader_last_log_index
+    heard_at = replica.state.leader_heard_at
+    silent_ms = None if heard_at is None else round((time.monotonic() - heard_at) * 1000)
     commit_index = replica.key_values.commit_index
     return Lag(
         id=replica.state.node_id,
@@ -33,9 +36,9 @@ def measure_lag(replica: Replica) -> Lag:
         last_log_index=replica.log.last_index,
         commit_index=commit_index,
         applied_index=commit_index,
-        leader_last_log_index=last_log_index,
-        behind=max(0, last_log_index - commit_index),
-        silent_ms=silent_ms,
+        leader_last_log_index=leader_last_log_index,
+        behind=max(0, leader_last_log_index - commit_index),
+        silent_ms=0 if leads else silent_ms,
     )
 
 

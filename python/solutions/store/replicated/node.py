@@ -11,13 +11,14 @@ from shared.http_server import HttpAnswer, HttpRequest, HttpServer, Route
 from shared.rpc_client import PeerAnswer, RpcClient
 from shared.trace import Trace
 from store.replicated.client_api import client_routes
+from store.replicated.dispatcher import Dispatcher
 from store.replicated.journal import Journal
 from store.replicated.key_values import Held
 from store.replicated.lag import lag_to_wire, measure_lag
 from store.replicated.node_state import Role
-from store.replicated.reads import Reads
+from store.replicated.protocol import ReplicationProtocol
 from store.replicated.replica import Replica
-from store.replicated.rpc import RpcMessage, parse_rpc, rpc_to_wire
+from store.replicated.rpc import Peers, RpcMessage, parse_rpc, rpc_to_wire
 from store.replicated.settings import ReplicationSettings
 from store.replicated.store import Store
 
@@ -40,6 +41,8 @@ class StoreNode:
         self._started_at = time.monotonic()
         self._journal: Journal | None = None
         self._replica: Replica | None = None
+        self._protocol: ReplicationProtocol | None = None
+        self._dispatcher: Dispatcher | None = None
         self._server: HttpServer | None = None
 
     @property
@@ -60,27 +63,23 @@ class StoreNode:
     async def start(self) -> None:
         """Reads the journal, accepts requests, and waits for a leader."""
         journal, remembered = Journal.open(self._config.data_dir)
-        replica = Replica(self._config, self._settings, self._trace, journal, remembered, self.send)
+        replica = Replica(self.id, journal, remembered)
+        peers = Peers(self._config, self.send, lambda term: protocol.on_term(term))
+        protocol = ReplicationProtocol(replica, peers, self._settings, self._trace)
         # A node that forwards a request waits a little longer than the leader does.
         forward_timeout_ms = self._settings.request_timeout_ms + self._settings.rpc_timeout_ms
         forwarder = Forwarder(self._config, self._trace, forward_timeout_ms)
-        store = Store(
-            state=replica.state,
-            key_values=replica.key_values,
-            forwarder=forwarder,
-            # @since 5
-            reads=Reads(replica.key_values, replica.quorum, self._settings, lambda: replica.leadership),
-            # @end
-            leadership=lambda: replica.leadership,
-        )
+        store = Store(replica.state, replica.key_values, forwarder, protocol)
         self._journal = journal
         self._replica = replica
+        self._protocol = protocol
+        self._dispatcher = Dispatcher(replica, protocol)
         self._server = HttpServer(
             self._config, self._trace, [*self._own_routes(replica), *client_routes(store)]
         )
         await self._server.start()
         self._trace.say("has started")
-        replica.start()
+        protocol.start()
         started = {
             "status": "started",
             "term": self.term,
@@ -91,10 +90,10 @@ class StoreNode:
 
     async def stop(self) -> None:
         """Finishes the open requests, and closes the journal last, because they need it."""
-        if self._server is None or self._replica is None or self._journal is None:
+        if self._server is None or self._protocol is None or self._journal is None:
             return
         await self._server.stop()
-        self._replica.stop()
+        self._protocol.stop()
         await self._journal.close()
 
     async def send(self, message: RpcMessage) -> PeerAnswer:
@@ -104,8 +103,8 @@ class StoreNode:
 
     async def receive(self, body: Any) -> RpcMessage:
         """Receives a message from another node, and returns the response. Raises HttpError."""
-        assert self._replica is not None
-        return await self._replica.receive(parse_rpc(body, self.peers, self.id))
+        assert self._dispatcher is not None
+        return await self._dispatcher.receive(parse_rpc(body, self.peers, self.id))
 
     def health(self) -> dict[str, Any]:
         uptime_ms = round((time.monotonic() - self._started_at) * 1000)

@@ -1,3 +1,4 @@
+import time
 from typing import Literal
 
 from store.replicated.journal import Journal, Remembered
@@ -13,6 +14,12 @@ class NodeState:
         self.role: Role = "follower"
         # None while no leader is known.
         self.leader: str | None = None
+        # @since 5
+        # How long the leader's log was when this node last heard from it.
+        self.leader_last_log_index = 0
+        # When that was, according to `time.monotonic`: None if never.
+        self.leader_heard_at: float | None = None
+        # @end
         self._journal = journal
         self._term = remembered.term
         self._voted_for = remembered.voted_for
@@ -41,6 +48,13 @@ class NodeState:
 
     # ANCHOR_END: durable-vote
 
+    # @since 5
+    def heard_from_leader(self, last_log_index: int) -> None:
+        """Records for `/_lag` that a message has just arrived from the leader, whose log ends at this index."""
+        self.leader_last_log_index = last_log_index
+        self.leader_heard_at = time.monotonic()
+
+    # @end
     async def sync(self) -> None:
         """Returns when the term and the vote are on disk."""
         await self._journal.sync()

@@ -1,8 +1,8 @@
 from store.gather import gather
-from store.replicated.entry import whole_number
+from store.replicated.messages import LastLogIndexResponse
 from store.replicated.node_state import NodeState
 from store.replicated.replication_log import ReplicationLog
-from store.replicated.rpc import Fields, Peers
+from store.replicated.rpc import Peers
 from store.replicated.unavailable import no_quorum
 
 
@@ -19,7 +19,7 @@ class Quorum:
 
         async def ask(peer: str) -> int:
             answer = await self._peers.call(peer, "LastLogIndex", self._state.term, {})
-            return whole_number(answer, "lastLogIndex")
+            return answer["lastLogIndex"]
 
         def enough(answers: int) -> bool:
             return answers + 1 >= self._peers.majority
@@ -29,7 +29,7 @@ class Quorum:
             raise no_quorum("Too few nodes reported how long their logs are.")
         return max(self._log.last_index, *answers.values())
 
-    async def on_last_log_index(self) -> Fields:
+    async def on_last_log_index(self) -> LastLogIndexResponse:
         """Message `LastLogIndex`: how long this node's log is."""
         await self._log.sync()
         return {"lastLogIndex": self._log.last_index}

@@ -14,7 +14,7 @@ async def read_key(store: Store, request: HttpRequest) -> HttpAnswer | None:
     key = parse_key(request.params["key"])
     level = parse_level(request.query)
     token = parse_token(request.headers.get(SESSION_TOKEN.lower()))
-    held = await store.reads.read(key, level, token)
+    held = await store.protocol.read(key, level, token)
     if held is None:
         return None
     answer = found(key, held, store.state.node_id)

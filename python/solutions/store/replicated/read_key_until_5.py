@@ -2,7 +2,6 @@ from shared.http_server import HttpAnswer, HttpRequest
 from store.key_value import parse_key
 from store.replicated.found import found
 from store.replicated.store import Store
-from store.replicated.unavailable import no_quorum
 
 
 async def read_key(store: Store, request: HttpRequest) -> HttpAnswer | None:
@@ -12,9 +11,7 @@ async def read_key(store: Store, request: HttpRequest) -> HttpAnswer | None:
         None if this node doesn't lead, because only the leader can respond.
     """
     key = parse_key(request.params["key"])
-    leadership = store.leadership()
-    if leadership is None:
+    held = await store.protocol.read(key)
+    if held is None:
         return None
-    if not await leadership.is_ready():
-        raise no_quorum("This leader doesn't know yet what earlier ones promised.")
-    return found(key, store.key_values.get(key), store.state.node_id)
+    return found(key, held, store.state.node_id)

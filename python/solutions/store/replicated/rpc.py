@@ -1,14 +1,24 @@
 from collections.abc import Awaitable, Callable, Sequence
-from dataclasses import dataclass
-from typing import Any
+from dataclasses import asdict, dataclass
+from typing import Any, Literal, overload
 
 from shared.config import Config
 from shared.http_error import HttpError
 from shared.json_body import any_field, object_body, string_field
 from shared.rpc_client import NoAnswer, PeerAnswer
 from store.replicated.entry import whole_number
-
-Fields = dict[str, Any]
+from store.replicated.messages import (
+    Fields,
+    FollowerResponse,
+    Heartbeat,
+    LastLogIndexResponse,
+    Replicate,
+    RequestVote,
+    RequestVoteResponse,
+    Sync,
+    SyncResponse,
+    parse_data,
+)
 
 
 # ANCHOR: rpc-message
@@ -47,7 +57,32 @@ class Peers:
         self._send = send
         self._see_term = see_term
 
-    async def call(self, to: str, type: str, term: int, data: Fields) -> Fields:
+    @overload
+    async def call(
+        self, to: str, type: Literal["RequestVote"], term: int, data: RequestVote
+    ) -> RequestVoteResponse: ...
+
+    @overload
+    async def call(
+        self, to: str, type: Literal["Heartbeat"], term: int, data: Heartbeat
+    ) -> FollowerResponse: ...
+
+    @overload
+    async def call(
+        self, to: str, type: Literal["Replicate"], term: int, data: Replicate
+    ) -> FollowerResponse: ...
+
+    @overload
+    async def call(self, to: str, type: Literal["Sync"], term: int, data: Sync) -> SyncResponse: ...
+
+    # @since 5
+    @overload
+    async def call(
+        self, to: str, type: Literal["LastLogIndex"], term: int, data: Fields
+    ) -> LastLogIndexResponse: ...
+
+    # @end
+    async def call(self, to: str, type: str, term: int, data: Any) -> Any:
         """Asks another node and waits for its response.
 
         Args:
@@ -82,15 +117,19 @@ def parse_rpc(body: Any, from_: Sequence[str], to: str) -> RpcMessage:
         raise HttpError(400, "wrong_node", f'This message is for "{message.to}", but this is {to}.')
     if message.from_ not in from_:
         raise HttpError(400, "bad_request", f'"from" is "{message.from_}", which isn\'t in PEERS.')
+    message.data = parse_data(message.type, message.data)
     return message
 
 
 def rpc_to_wire(message: RpcMessage) -> Fields:
     """The message as JSON, where the sender is called `from`, a reserved word in Python."""
+    data = dict(message.data)
+    if "entries" in data:
+        data["entries"] = [asdict(entry) for entry in data["entries"]]
     return {
         "type": message.type,
         "term": message.term,
         "from": message.from_,
         "to": message.to,
-        "data": message.data,
+        "data": data,
     }

@@ -1,11 +1,9 @@
-from collections.abc import Callable
 from dataclasses import dataclass
 
 from shared.forwarder import Forwarder
 from store.replicated.key_values import KeyValues
-from store.replicated.leadership import Leadership
 from store.replicated.node_state import NodeState
-from store.replicated.reads import Reads
+from store.replicated.protocol import ReplicationProtocol
 
 
 @dataclass(slots=True)
@@ -15,6 +13,4 @@ class Store:
     state: NodeState
     key_values: KeyValues
     forwarder: Forwarder
-    reads: Reads  # @since 5
-    leadership: Callable[[], Leadership | None]
-    """None while the node doesn't lead."""
+    protocol: ReplicationProtocol

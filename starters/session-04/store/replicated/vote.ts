@@ -1,6 +1,3 @@
-import { wholeNumber } from './entry.ts';
-import type { Fields } from './rpc.ts';
-
 /** A candidate that asks for a vote. */
 export interface VoteRequest {
   term: number;
@@ -36,14 +33,4 @@ export function shouldGrantVote(voter: Voter, request: VoteRequest): boolean {
   // Helpers: voter.votedFor and request.candidate. Both records also have term, lastLogTerm, and
   // lastLogIndex.
   throw new Error('not implemented: grant-vote');
-}
-
-/** Reads the data of a `RequestVote`. Throws HttpError 400. */
-export function parseVoteRequest(term: number, from: string, data: Fields): VoteRequest {
-  return {
-    term,
-    candidate: from,
-    lastLogTerm: wholeNumber(data, 'lastLogTerm'),
-    lastLogIndex: wholeNumber(data, 'lastLogIndex'),
-  };
 }

@@ -6,11 +6,12 @@ from dataclasses import dataclass
 from shared.background import in_background
 from shared.rpc_client import NoAnswer
 from shared.trace import Trace
+from store.replicated.messages import RequestVote, RequestVoteResponse
 from store.replicated.node_state import NodeState
 from store.replicated.replication_log import ReplicationLog
-from store.replicated.rpc import Fields, Peers
+from store.replicated.rpc import Peers
 from store.replicated.settings import ReplicationSettings
-from store.replicated.vote import Voter, parse_vote_request, should_grant_vote
+from store.replicated.vote import Voter, VoteRequest, should_grant_vote
 
 
 @dataclass(slots=True)
@@ -75,9 +76,9 @@ class Election:
         if role != "follower" or leader != followed:
             self._trace_role()
 
-    async def on_request_vote(self, term: int, from_: str, data: Fields) -> Fields:
+    async def on_request_vote(self, term: int, from_: str, data: RequestVote) -> RequestVoteResponse:
         """Message `RequestVote`: a candidate asks for this node's vote."""
-        request = parse_vote_request(term, from_, data)
+        request = VoteRequest(term, from_, data["lastLogTerm"], data["lastLogIndex"])
         voter = Voter(
             term=self._state.term,
             voted_for=self._state.voted_for,
@@ -136,7 +137,7 @@ class Election:
         await asyncio.gather(*(ask(peer) for peer in self._peers.names))
 
     async def _ask_for_vote(self, peer: str, term: int) -> bool:
-        data = {"lastLogTerm": self._log.last_term, "lastLogIndex": self._log.last_index}
+        data: RequestVote = {"lastLogTerm": self._log.last_term, "lastLogIndex": self._log.last_index}
         try:
             answer = await self._peers.call(peer, "RequestVote", term, data)
         except NoAnswer:

@@ -1,8 +1,5 @@
 from dataclasses import dataclass
 
-from store.replicated.entry import whole_number
-from store.replicated.rpc import Fields
-
 
 @dataclass(slots=True)
 class VoteRequest:
@@ -43,13 +40,3 @@ def should_grant_vote(voter: Voter, request: VoteRequest) -> bool:
     # Helpers: voter.voted_for and request.candidate. Both records also have term, last_log_term, and
     # last_log_index.
     raise NotImplementedError("not implemented: grant-vote")
-
-
-def parse_vote_request(term: int, from_: str, data: Fields) -> VoteRequest:
-    """Reads the data of a `RequestVote`. Raises HttpError 400."""
-    return VoteRequest(
-        term=term,
-        candidate=from_,
-        last_log_term=whole_number(data, "lastLogTerm"),
-        last_log_index=whole_number(data, "lastLogIndex"),
-    )
