@@ -50,6 +50,11 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
 
   protected abstract entry(position: Position, key: string): Entry;
 
+  /** A response as a report shows it, with the contract's names for its fields. */
+  protected describe(response: Response): string {
+    return brief(response);
+  }
+
   /** Creates entries that follow `after`, one for each term. */
   entries<const Terms extends readonly number[]>(
     after: number,
@@ -93,7 +98,7 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
     const response = await this.append(prev, entries, options);
     this.context.expect(response.success === success, {
       expected: `${NODE_UNDER_TEST} ${success ? 'accepts' : 'refuses'} ${what}`,
-      seen: `it ${success ? 'refused' : 'accepted'}: ${brief(response)}`,
+      seen: `it ${success ? 'refused' : 'accepted'}: ${this.describe(response)}`,
     });
     return response;
   }

@@ -49,6 +49,10 @@ export class StorePeer extends Peer<LogEntry> {
     return entry;
   }
 
+  protected override describe({ success, term }: Appended): string {
+    return JSON.stringify({ ok: success, term });
+  }
+
   protected entry({ index, term }: Position, key: string): LogEntry {
     return { index, term, key, value: index, deleted: false };
   }
