@@ -511,6 +511,28 @@ export async function write(`,
       ],
     ],
   },
+  {
+    id: 'acknowledges-a-replaced-write',
+    mistake: 'acknowledges a write once its index is committed, even if another entry is there by then',
+    chapter: 'promises/store.md#leading-again',
+    file: 'store/replicated/leadership.ts',
+    replace: [['this.#within(this.#onMajority, index)', 'this.#within(this.#keyValues.applied, index)']],
+    elsewhere: {
+      'store/replicated/follower.ts': [
+        [
+          'if (term === this.#agreed.term) this.#keyValues.commit(Math.min(commitIndex, this.#agreed.index));',
+          '',
+        ],
+      ],
+    },
+  },
+  {
+    id: 'vote-not-synced',
+    mistake: 'waits until a new term is on disk, but not until a later vote in that term is',
+    chapter: 'data-store/06-replication.md#who-next',
+    file: 'store/replicated/election.ts',
+    replace: [['    await this.#state.sync();\n    return { granted', '    return { granted']],
+  },
 ];
 
 /** The same comparison in the Python solution. */
@@ -919,5 +941,24 @@ from collections.abc`,
       ],
       ['        self._own_index = max(self._own_index, entry.index)\n', ''],
     ],
+  },
+  {
+    id: 'acknowledges-a-replaced-write',
+    mistake: 'acknowledges a write once its index is committed, even if another entry is there by then',
+    chapter: 'promises/store.md#leading-again',
+    file: 'store/replicated/leadership.py',
+    replace: [['self._within(self._on_majority, index)', 'self._within(self._key_values.applied, index)']],
+    elsewhere: {
+      'store/replicated/follower.py': [
+        ['self._key_values.commit(min(commit_index, self._agreed_index))', 'pass'],
+      ],
+    },
+  },
+  {
+    id: 'vote-not-synced',
+    mistake: 'waits until a new term is on disk, but not until a later vote in that term is',
+    chapter: 'data-store/06-replication.md#who-next',
+    file: 'store/replicated/election.py',
+    replace: [['        await self._state.sync()\n        return {"granted', '        return {"granted']],
   },
 ];

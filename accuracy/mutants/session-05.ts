@@ -437,6 +437,138 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'acknowledges-a-replaced-write',
+    mistake: 'acknowledges a write once its index is committed, even if another entry is there by then',
+    chapter: 'promises/store.md#leading-again',
+    file: 'store/replicated/leadership.ts',
+    replace: [['this.#within(this.#onMajority, index)', 'this.#within(this.#keyValues.applied, index)']],
+  },
+  {
+    id: 'all-acknowledges-a-replaced-write',
+    mistake: 'lets a write with ack=all wait into a later term, in which all nodes confirm another entry',
+    chapter: 'promises/store.md#leading-again',
+    file: 'store/replicated/leadership.ts',
+    replace: [
+      ['#onAll = new Watermark()', '#onAll = onAll'],
+      ['/**\n * What a node does', 'const onAll = new Watermark();\n\n/**\n * What a node does'],
+      ['    this.#onAll.abandon();\n', ''],
+    ],
+  },
+  {
+    id: 'one-does-not-wait-for-the-disk',
+    mistake: "acknowledges a write with ack=one while it's still on its way to the leader's disk",
+    chapter: 'promises/store.md#ack',
+    file: 'store/replicated/write.ts',
+    replace: [['await leadership.store(entry)', 'void leadership.store(entry)']],
+  },
+  {
+    id: 'all-omits-its-own-disk',
+    mistake: "acknowledges a write with ack=all once the followers have it, even if its own disk doesn't",
+    chapter: 'promises/store.md#ack',
+    file: 'store/replicated/leadership.ts',
+    replace: [['Math.min(...stored)', 'Math.min(...stored.slice(1))']],
+    elsewhere: {
+      'store/replicated/protocol.ts': [
+        [
+          '    const isSafe =',
+          "    if (ack === 'all') {\n      const entry = leadership.append(key, change);\n      leadership.sendToFollowers();\n      void leadership.store(entry);\n      if (await leadership.isOnAll(entry.index)) return entry.index;\n      throw new HttpError(504, 'timeout', 'Not all nodes have it.');\n    }\n    const isSafe =",
+        ],
+        [
+          'import type { Trace',
+          "import { HttpError } from '../../shared/http-error.ts';\nimport type { Trace",
+        ],
+      ],
+    },
+  },
+  {
+    id: 'one-commits-at-once',
+    mistake: "applies a write with ack=one as soon as it's acknowledged",
+    chapter: 'data-store/07-consistency.md#acknowledged-by-whom',
+    file: 'store/replicated/client-api.ts',
+    replace: [
+      ['    const { value, deleted }', '    store.keyValues.commit(version);\n    const { value, deleted }'],
+    ],
+  },
+  {
+    id: 'strong-trusts-a-missing-key',
+    mistake: "says that there's no such key without confirming that it still leads",
+    file: 'store/replicated/reads.ts',
+    replace: [
+      [
+        'if (!(await leadership.confirm()))',
+        'if (this.#keyValues.get(key).version > 0 && !(await leadership.confirm()))',
+      ],
+    ],
+  },
+  {
+    id: 'new-leader-trusts-a-missing-key',
+    mistake: "as a new leader, says that there's no such key before its first entry is committed",
+    file: 'store/replicated/reads.ts',
+    replace: [
+      [
+        'if (!(await leadership.isReady()))',
+        'if (this.#keyValues.get(key).version > 0 && !(await leadership.isReady()))',
+      ],
+    ],
+  },
+  {
+    id: 'quorum-trusts-a-missing-key',
+    mistake: "as the leader, says that there's no such key without asking a majority",
+    chapter: 'promises/store.md#quorum',
+    file: 'store/replicated/reads.ts',
+    replace: [
+      [
+        '    const index = await this.#quorum.lastLogIndex();',
+        '    if (this.#keyValues.get(key).version === 0 && this.#leadership()) return this.#keyValues.get(key);\n    const index = await this.#quorum.lastLogIndex();',
+      ],
+    ],
+  },
+  {
+    id: 'quorum-reads-share-a-round',
+    mistake: 'lets a quorum read use the responses that an earlier one is still waiting for',
+    chapter: 'promises/store.md#quorum',
+    file: 'store/replicated/reads.ts',
+    replace: [
+      [
+        '    const index = await this.#quorum.lastLogIndex();',
+        '    this.#round ??= this.#quorum.lastLogIndex().finally(() => {\n      this.#round = undefined;\n    });\n    const index = await this.#round;',
+      ],
+      [
+        '  readonly #quorum: Quorum;\n',
+        '  readonly #quorum: Quorum;\n  #round: Promise<number> | undefined;\n',
+      ],
+    ],
+  },
+  {
+    id: 'refusal-confirms-a-read',
+    mistake: "counts every response to a strong read's heartbeats, even a refusal from a later term",
+    chapter: 'promises/store.md#strong',
+    file: 'store/replicated/leadership.ts',
+    replace: [
+      [
+        'links.get(follower)?.heartbeat()',
+        "this.#peers.call(follower, 'Heartbeat', this.term, { leader: this.#leader, commitIndex: this.#keyValues.commitIndex, lastLogIndex: this.#log.lastIndex })",
+      ],
+      ['  #over = false;\n', '  #over = false;\n  readonly #leader: string;\n'],
+      ['    this.term = term;\n', '    this.term = term;\n    this.#leader = leader;\n'],
+      ['!this.#over && enough(', 'enough('],
+    ],
+  },
+  {
+    id: 'replicate-commits-the-whole-log',
+    mistake: 'takes a Replicate that fits as proof that the rest of its log matches, too',
+    chapter: 'data-store/07-consistency.md#the-ladder',
+    file: 'store/replicated/follower.ts',
+    replace: [['this.#agree(term, index);', 'this.#agree(term, this.#log.lastIndex);']],
+  },
+  {
+    id: 'lag-of-its-own-log',
+    mistake: "reports the end of its own log as the leader's",
+    chapter: 'promises/store.md#lag',
+    file: 'store/replicated/follower.ts',
+    replace: [['heardFromLeader(data.lastLogIndex)', 'heardFromLeader(this.#log.lastIndex)']],
+  },
 ];
 
 const READS_PY = 'store/replicated/reads.py';
@@ -782,5 +914,138 @@ from collections.abc import Callable
         '        if request.method == "GET":\n            leader = vars(store.state).setdefault("known", leader)\n        return await store.forwarder.forward(leader, request)',
       ],
     ],
+  },
+  {
+    id: 'acknowledges-a-replaced-write',
+    mistake: 'acknowledges a write once its index is committed, even if another entry is there by then',
+    chapter: 'promises/store.md#leading-again',
+    file: 'store/replicated/leadership.py',
+    replace: [['self._within(self._on_majority, index)', 'self._within(self._key_values.applied, index)']],
+  },
+  {
+    id: 'all-acknowledges-a-replaced-write',
+    mistake: 'lets a write with ack=all wait into a later term, in which all nodes confirm another entry',
+    chapter: 'promises/store.md#leading-again',
+    file: 'store/replicated/leadership.py',
+    replace: [
+      ['_on_all = Watermark()', '_on_all = _on_all'],
+      ['class Leadership:', '_on_all = Watermark()\n\n\nclass Leadership:'],
+      ['        self._on_all.abandon()\n', ''],
+    ],
+  },
+  {
+    id: 'one-does-not-wait-for-the-disk',
+    mistake: "acknowledges a write with ack=one while it's still on its way to the leader's disk",
+    chapter: 'promises/store.md#ack',
+    file: 'store/replicated/write.py',
+    replace: [
+      ['await leadership.store(entry)', 'in_background(leadership.store(entry))'],
+      ['from shared.http_error', 'from shared.background import in_background\nfrom shared.http_error'],
+    ],
+  },
+  {
+    id: 'all-omits-its-own-disk',
+    mistake: "acknowledges a write with ack=all once the followers have it, even if its own disk doesn't",
+    chapter: 'promises/store.md#ack',
+    file: 'store/replicated/leadership.py',
+    replace: [['min(stored)', 'min(stored[1:])']],
+    elsewhere: {
+      'store/replicated/protocol.py': [
+        [
+          '        async def is_safe',
+          '        if ack == "all":\n            entry = leadership.append(key, change)\n            leadership.send_to_followers()\n            in_background(leadership.store(entry))\n            if await leadership.is_on_all(entry.index):\n                return entry.index\n            raise HttpError(504, "timeout", "Not all nodes have it.")\n\n        async def is_safe',
+        ],
+        [
+          'from shared.trace',
+          'from shared.background import in_background\nfrom shared.http_error import HttpError\nfrom shared.trace',
+        ],
+      ],
+    },
+  },
+  {
+    id: 'one-commits-at-once',
+    mistake: "applies a write with ack=one as soon as it's acknowledged",
+    chapter: 'data-store/07-consistency.md#acknowledged-by-whom',
+    file: 'store/replicated/client_api.py',
+    replace: [['        body = {', '        store.key_values.commit(version)\n        body = {']],
+  },
+  {
+    id: 'strong-trusts-a-missing-key',
+    mistake: "says that there's no such key without confirming that it still leads",
+    file: 'store/replicated/reads.py',
+    replace: [
+      [
+        'if not await leadership.confirm()',
+        'if self._key_values.get(key).version > 0 and not await leadership.confirm()',
+      ],
+    ],
+  },
+  {
+    id: 'new-leader-trusts-a-missing-key',
+    mistake: "as a new leader, says that there's no such key before its first entry is committed",
+    file: 'store/replicated/reads.py',
+    replace: [
+      [
+        'if not await leadership.is_ready()',
+        'if self._key_values.get(key).version > 0 and not await leadership.is_ready()',
+      ],
+    ],
+  },
+  {
+    id: 'quorum-trusts-a-missing-key',
+    mistake: "as the leader, says that there's no such key without asking a majority",
+    chapter: 'promises/store.md#quorum',
+    file: 'store/replicated/reads.py',
+    replace: [
+      [
+        '        index = await self._quorum.last_log_index()',
+        '        if self._key_values.get(key).version == 0 and self._leadership():\n            return self._key_values.get(key)\n        index = await self._quorum.last_log_index()',
+      ],
+    ],
+  },
+  {
+    id: 'quorum-reads-share-a-round',
+    mistake: 'lets a quorum read use the responses that an earlier one is still waiting for',
+    chapter: 'promises/store.md#quorum',
+    file: 'store/replicated/reads.py',
+    replace: [
+      [
+        '        index = await self._quorum.last_log_index()',
+        '        if self._round is None or self._round.done():\n            self._round = asyncio.ensure_future(self._quorum.last_log_index())\n        index = await self._round',
+      ],
+      ['from collections.abc', 'import asyncio\nfrom collections.abc'],
+      [
+        '        self._quorum = quorum\n',
+        '        self._quorum = quorum\n        self._round: asyncio.Future[int] | None = None\n',
+      ],
+    ],
+  },
+  {
+    id: 'refusal-confirms-a-read',
+    mistake: "counts every response to a strong read's heartbeats, even a refusal from a later term",
+    chapter: 'promises/store.md#strong',
+    file: 'store/replicated/leadership.py',
+    replace: [
+      [
+        'links[follower].heartbeat()',
+        'self._peers.call(follower, "Heartbeat", self.term, {"leader": self._leader, "commitIndex": self._key_values.commit_index, "lastLogIndex": self._log.last_index})',
+      ],
+      ['        self.term = term\n', '        self.term = term\n        self._leader = leader\n'],
+      ['not self._over and enough(', 'enough('],
+    ],
+  },
+  {
+    id: 'replicate-commits-the-whole-log',
+    mistake: 'takes a Replicate that fits as proof that the rest of its log matches, too',
+    chapter: 'data-store/07-consistency.md#the-ladder',
+    file: 'store/replicated/follower.py',
+    replace: [['self._agree(term, index)', 'self._agree(term, self._log.last_index)']],
+  },
+  {
+    id: 'lag-of-its-own-log',
+    mistake: "reports the end of its own log as the leader's",
+    chapter: 'promises/store.md#lag',
+    file: 'store/replicated/follower.py',
+    replace: [['heard_from_leader(data["lastLogIndex"])', 'heard_from_leader(self._log.last_index)']],
   },
 ];

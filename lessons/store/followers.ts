@@ -27,6 +27,8 @@ export class Followers {
   readonly #context: CheckContext;
   /** By follower: the terms of the entries in its log. */
   readonly #logs: ReadonlyMap<string, number[]>;
+  /** Set once the followers refuse everything. Resolves when they may respond. */
+  #refusing: Promise<void> | undefined;
 
   private constructor(context: CheckContext, names: readonly string[]) {
     this.#context = context;
@@ -58,6 +60,11 @@ export class Followers {
     return { ok: true, lastLogIndex: terms.length };
   }
 
+  /** From now on, they're a term ahead of node1, and refuse its messages as soon as `released` has resolved. */
+  refuseAll(released: Promise<void>): void {
+    this.#refusing = released;
+  }
+
   /** Waits until node1 leads in a term later than this one. Returns what it says about itself. */
   leads(after = 0): Promise<Health> {
     const cluster = new StoreCluster(this.#context);
@@ -76,6 +83,11 @@ export class Followers {
     const { type, term, from, to } = message;
     const reply = (data: object | undefined, inTerm = term) =>
       data && { status: 200, body: { type: `${type}Response`, term: inTerm, from: to, to: from, data } };
+    if (this.#refusing) {
+      await this.#refusing;
+      if (type === 'RequestVote' || isPreVote(message)) return reply({ granted: false }, term + 1);
+      return reply({ ok: false, lastLogIndex: this.#logs.get(to)!.length }, term + 1);
+    }
     if (isPreVote(message))
       return reply({ ...message.data, granted: true }, await preVoteTerm(this.#context, this.names, message));
     if (type === 'RequestVote') return reply({ granted: true });

@@ -1,5 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
+import { brief } from '../../shared/brief.ts';
 import { tooBusy } from '../../shared/too-busy.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES, without } from '../../store/nodes.ts';
@@ -43,8 +44,18 @@ export const check: Check = {
       tooBusy(context, `${leader} was no longer the leader when ${away} and ${near} were cut off.`);
     }
     const alone = `at ${leader}, while ${away} and ${near} are isolated,`;
-    const one = await client.put(leader, context.unique('one'), 'for one', { ack: 'one' });
+    const key = context.unique('one');
+    const one = await client.put(leader, key, 'for one', { ack: 'one' });
     context.expectStatus(one, 200, `PUT with ack=one ${alone}`);
+    const read = await client.get(leader, key, { level: 'eventual' });
+    context.expect(read.status !== 200, {
+      expected: `an eventual read ${alone} doesn't return the write with ack=one, which isn't committed`,
+      seen: `${read.status} ${brief(read.body)}`,
+      hints: [
+        'Only the leader has this write, so it can still be lost. Does acknowledging a write make it committed?',
+        'ack decides only when the client gets its response. An entry is applied once a majority has it.',
+      ],
+    });
     const two = await client.put(leader, context.unique('two'), 'for two', {});
     context.expectStatus(two, [503, 504], `PUT without ack, which means ack=majority, ${alone}`);
     context.expectStatus(

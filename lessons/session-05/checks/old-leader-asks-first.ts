@@ -1,12 +1,11 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES, without } from '../../store/nodes.ts';
+import { expectOwnRound } from '../../store/own-round.ts';
 import { SessionClient } from '../../store/session-client.ts';
 import { longBelief } from '../../store/settings.ts';
 
 const ROUNDS = 3;
-/** Enough for a read to arrive, and for its heartbeats to leave, ms. */
-const MOMENT_MS = 30;
 
 export const check: Check = {
   id: 'old-leader-asks-first',
@@ -22,7 +21,7 @@ export const check: Check = {
     const cluster = new StoreCluster(context);
     const client = new SessionClient(context);
     const strong = { level: 'strong' } as const;
-    await expectOwnRound(context, client, (await cluster.leader()).node);
+    await expectOwnRound(context, (await cluster.leader()).node, 'strong');
     let believed = 0;
     for (let round = 1; round <= ROUNDS && believed === 0; round++) {
       const old = await cluster.leader();
@@ -47,23 +46,3 @@ export const check: Check = {
     );
   },
 };
-
-/** Responses to heartbeats that left before a read arrived say nothing about who leads now. */
-async function expectOwnRound(context: CheckContext, client: SessionClient, from: string): Promise<void> {
-  const key = context.unique('late');
-  await client.write(from, key, 'old');
-  const interceptors = await Promise.all(
-    without(from).map((to) => context.proxy.intercept({ from, to, action: 'hold-response', times: 0 })),
-  );
-  const read = () => context.node(from).try('GET', `/${key}?consistency=strong`);
-  const first = read();
-  await context.elapse(MOMENT_MS);
-  for (const to of without(from)) await context.faults.cut(from, to);
-  const second = read();
-  await context.elapse(MOMENT_MS);
-  await Promise.all(interceptors.map((interceptor) => interceptor.release()));
-  const [, { response }] = await Promise.all([first, second]);
-  const what = `a strong read at ${from}, whose heartbeats have reached nobody since the read arrived,`;
-  if (response) context.expectStatus(response, [503, 504], what);
-  await context.faults.heal();
-}

@@ -36,6 +36,8 @@ export const check: Check = {
     // Another leader has a different entry at that index, and has committed it. node1 doesn't have it yet.
     await peer.heartbeat(term + 1, { from: 'node3', commitIndex: two.index });
     await misses(two.key!, `after the leader of term ${term + 1} has committed another entry ${two.index}`);
+    await peer.append(end, [one], { term: term + 1, from: 'node3', leaderCommit: two.index });
+    await misses(two.key!, `after a Replicate that shows only that the logs match up to entry ${one.index}`);
     context.fact(
       'one entry could be read once it was committed; another one never was committed, and never could be read',
     );

@@ -1,0 +1,3 @@
+import { leadsAgain } from '../../store/leads-again.ts';
+
+export const check = leadsAgain(['/draft-1', '/draft-2?ack=all', '/draft-3?ack=majority']);
