@@ -23,10 +23,12 @@ export const check: Check = {
   async run(context: CheckContext) {
     const room = context.unique('den');
     const alice = await ChatClient.connect(context, 'chat1', 'alice');
-    const slow = await ChatClient.connect(context, 'chat1', 'slow');
+    // The server has to notice without a ping. In real time, the client needs its pings to outlast the check.
+    const slow = await ChatClient.connect(context, 'chat1', 'slow', {
+      silent: context.virtual !== undefined,
+    });
     const listeners = await Promise.all(LISTENERS.map((name) => ChatClient.connect(context, 'chat1', name)));
     for (const client of [alice, slow, ...listeners]) await client.join(room);
-    // This client still sends heartbeats, so it's slow rather than dead.
     slow.socket.pauseReading();
     const content = 'z'.repeat(MESSAGE_BYTES);
     let sent = 0;
