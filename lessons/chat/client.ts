@@ -6,6 +6,7 @@ import {
   runs,
 } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
+import { IN_ORDER } from '../shared/invariants.ts';
 import { tooBusy } from '../shared/too-busy.ts';
 import { type ChatMessage, fieldsOf, readMessage } from './message.ts';
 import { type Presence, type RoomView, Views } from './room-view.ts';
@@ -259,6 +260,7 @@ export class ChatClient {
       impact: `${this.user} gets message ${numbers[wrong]} of ${roomId} when message ${before + 1 + wrong} is next`,
       about: { nodes: [this.socket.name], fields: { roomId, sequenceNumber: numbers[wrong] } },
       evidence: [`${this.who} got ${runs(numbers)}`],
+      invariant: IN_ORDER,
       conclusive: true,
     });
   }

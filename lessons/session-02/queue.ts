@@ -1,5 +1,6 @@
 import type { CheckContext, NodeClient, NodeResponse } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
+import { COMPLETED_IS_FINAL, LEASES_GROW, ONE_HOLDER } from '../shared/invariants.ts';
 import { isAboutNow } from '../shared/is-about-now.ts';
 
 export interface Task {
@@ -283,6 +284,7 @@ export class Queue {
         expected: `each lease of ${id} has a higher number than the one before it (${newest?.leaseId})`,
         seen: `${grant.worker} got the lease ${grant.leaseId}`,
         about: { values: [newest?.leaseId, grant.leaseId] },
+        invariant: LEASES_GROW,
         conclusive: true,
       }),
     );
@@ -292,6 +294,7 @@ export class Queue {
       seen: `${grant.worker} got it again, under the lease ${grant.leaseId}`,
       impact: `${id} was completed, and then ${grant.worker} gets it again`,
       about: { values: [done?.leaseId, grant.leaseId] },
+      invariant: COMPLETED_IS_FINAL,
       conclusive: true,
     }));
   }
@@ -311,6 +314,7 @@ export class Queue {
       seen: `${Math.round(grant.gotAt - since)} ms later, ${grant.worker} had it too, under the lease ${grant.leaseId}`,
       impact: `${first.worker} and ${grant.worker} both work on ${grant.task.id} at the same time`,
       about: { values: [first.leaseId, grant.leaseId] },
+      invariant: ONE_HOLDER,
       conclusive: true,
     }));
   }

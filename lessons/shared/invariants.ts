@@ -1,5 +1,31 @@
-/** The rules of elections and replicated logs that any check can see broken. (Raft paper, figure 3) */
+/** The rules that any check of a system can see broken. */
 import type { Invariant } from '../../src/verify/authoring.ts';
+
+// The work queue
+
+export const ONE_HOLDER: Invariant = {
+  promise: 'Only one worker holds a task at a time',
+  hint: 'When should the first lease have ended? And can another request run between finding a task and marking it as taken?',
+};
+
+export const LEASES_GROW: Invariant = {
+  promise: "A lease's id is never used twice",
+  hint: "What happened between these two leases, and did the task's count of leases survive it?",
+};
+
+export const COMPLETED_IS_FINAL: Invariant = {
+  promise: 'A completed task is never given out again',
+  hint: 'What made this task pending again: a timer, a late report, or a restart?',
+};
+
+// The chat
+
+export const IN_ORDER: Invariant = {
+  promise: "A client gets a room's messages in order, each once",
+  hint: 'Where did the server get this message, and did it check that this is the next one for the client?',
+};
+
+// Elections and replicated logs (Raft paper, figure 3)
 
 export const ONE_LEADER: Invariant = {
   promise: 'No term has two leaders',
