@@ -1620,7 +1620,7 @@ export const python: Mutant[] = [
     file: 'workqueue/work_loop.py',
     replace: [
       [
-        'await worker.send(f"{path}/extend", {"leaseId": lease_id}, worker.lease_ms / 3)\n',
+        'in_background(worker.send(f"{path}/extend", {"leaseId": lease_id}, worker.lease_ms / 3))\n',
         'answer = await worker.send(f"{path}/extend", {"leaseId": lease_id}, worker.lease_ms / 3)\n        if answer is None or answer.status != 200:\n            return\n',
       ],
     ],

@@ -5,10 +5,10 @@ from collections.abc import Coroutine
 from typing import Any
 
 # If nothing refers to a task, Python might discard it before it's done.
-_running: set[asyncio.Task[None]] = set()
+_running: set[asyncio.Task[Any]] = set()
 
 
-def in_background(work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
+def in_background(work: Coroutine[Any, Any, Any]) -> asyncio.Task[Any]:
     """Starts work that no one waits for. If it fails, the node prints the error and exits with 1. Otherwise,
     it would look healthy, but no longer do its job.
     """
@@ -18,7 +18,7 @@ def in_background(work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
     return task
 
 
-def _on_done(task: asyncio.Task[None]) -> None:
+def _on_done(task: asyncio.Task[Any]) -> None:
     _running.discard(task)
     if not task.cancelled() and (error := task.exception()):
         traceback.print_exception(error)

@@ -2,6 +2,7 @@ import asyncio
 from typing import Any
 from urllib.parse import quote
 
+from shared.background import in_background
 from shared.rpc_client import PeerAnswer
 from workqueue.task import RetryTiming, Task, backoff_ms, task_from_wire
 from workqueue.worker import Worker
@@ -47,7 +48,7 @@ async def _extend(worker: Worker, path: str, lease_id: str) -> None:
     while True:
         await asyncio.sleep(worker.lease_ms / 3 / 1000)
         # If an extension gets lost, it isn't sent again, because the next one follows soon.
-        await worker.send(f"{path}/extend", {"leaseId": lease_id}, worker.lease_ms / 3)
+        in_background(worker.send(f"{path}/extend", {"leaseId": lease_id}, worker.lease_ms / 3))
 
 
 async def _repeat(worker: Worker, path: str, body: Any, timeout_ms: float) -> PeerAnswer | None:
