@@ -185,6 +185,8 @@ export class Shell {
     const isRestarted = () => steps.some(({ effects }) => effects.resetElectionTimer);
     for (const arrival of arrivals) {
       if (arrival.input.type === 'electionTimeout' && isRestarted()) continue;
+      // The node might have stepped down since the timer fired.
+      if (arrival.input.type === 'heartbeatTimeout' && this.node.state !== 'leader') continue;
       steps.push(...this.#step(arrival));
     }
     if (isRestarted()) clearTimeout(this.#electionTimer);

@@ -191,6 +191,9 @@ class Shell:
         for arrival in arrivals:
             if is_restarted and isinstance(arrival.input, ElectionTimeout):
                 continue
+            # The node might have stepped down since the timer fired.
+            if isinstance(arrival.input, HeartbeatTimeout) and self.node.state != "leader":
+                continue
             if effects := self._step(arrival):
                 steps.append((arrival, effects))
                 is_restarted = is_restarted or effects.reset_election_timer
