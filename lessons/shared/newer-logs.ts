@@ -27,7 +27,9 @@ export async function expectVotesForNewerLogs<Entry extends Position>(
   for (const [log, granted, why] of candidates) {
     candidateTerm += 2;
     const vote = await peer.requestVoteWithRetry(candidateTerm, log);
+    if (vote.granted !== granted) await expectStored(context, last);
     context.expect(vote.granted === granted, {
+      about: { fields: { type: 'RequestVote', term: candidateTerm } },
       expected: `${NODE_UNDER_TEST}, whose log ends with entry ${last.index} from term ${last.term}, ${granted ? 'votes' : "doesn't vote"} for a candidate whose log ${why}`,
       seen: `it ${vote.granted ? 'did' : "didn't"}, and that log ends with entry ${log.index} from term ${log.term}`,
     });
@@ -38,4 +40,18 @@ export async function expectVotesForNewerLogs<Entry extends Position>(
     );
   }
   context.fact(`${candidates.length} candidates: three had to be refused, and three had to get the vote`);
+}
+
+/** If node1 never stored its entries, its comparison isn't to blame for a wrong vote. */
+async function expectStored(context: CheckContext, last: Position): Promise<void> {
+  const { lastLogIndex = last.index } =
+    (await context.node(NODE_UNDER_TEST).call('GET', '/health')).body ?? {};
+  context.expect(lastLogIndex === last.index, {
+    expected: `${NODE_UNDER_TEST} has added the three entries that it accepted to its log`,
+    seen: `its lastLogIndex is ${lastLogIndex}`,
+    hints: [
+      'Before a node can compare logs, it needs one. What does it do with the entries in a message?',
+      'A follower adds the entries that it accepts to its log.',
+    ],
+  });
 }

@@ -13,7 +13,7 @@
  * - The election timer starts with the node, and fires once. Only `resetElectionTimer` starts it again.
  * - It sends each request at most once, and doesn't tell you if there's no response.
  *
- * To avoid flooding a peer, it may send fewer entries than you asked for, even none, and it may drop a request
+ * If entries are large, it may send fewer than you asked for, even none. It may also drop a request
  * in favor of a newer one of the same type. So when a response arrives, look at `sent`, which is what really left.
  *
  * Read inputs.ts, effects.ts, and messages.ts first. log.ts has a few helpers, and figure 2 of the Raft paper has
@@ -51,7 +51,7 @@ export function createState(
  * network, or disk.
  *
  * - Session 8: the two timeouts, requests, and responses. Only a leader gets a heartbeat timeout. Every request
- *   needs a `reply`.
+ *   needs a `reply`. A follower already stores the entries that it gets.
  * - Session 9: a client's command. A leader returns the new entry in `proposed`. After any input, return newly
  *   committed entries in `apply`, each only once.
  * - Session 10: a client's read. In this step or a later one, return its id in `reads`. If it's confirmed, the

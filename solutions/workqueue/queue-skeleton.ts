@@ -67,7 +67,7 @@ export class Queue {
 
   /**
    * `POST /lease`: gives a worker the task that has been available the longest, for `settings.leaseMs`. A lease
-   * that runs out counts as a failed delivery.
+   * that runs out counts as a failed delivery, but no pause follows it. A restart ends all leases.
    *
    * @param waitMs how long to wait if no task is available, from 0 to 30,000
    * @param gone tells you whether the worker has hung up by now

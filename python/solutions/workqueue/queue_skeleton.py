@@ -78,7 +78,7 @@ class Queue:
 
     async def lease(self, worker: str, wait_ms: float, gone: Callable[[], bool]) -> Grant | None:
         """`POST /lease`: gives a worker the task that has been available the longest, for `settings.lease_ms`.
-        A lease that runs out counts as a failed delivery.
+        A lease that runs out counts as a failed delivery, but no pause follows it. A restart ends all leases.
 
         Args:
             wait_ms: How long to wait if no task is available, from 0 to 30,000.

@@ -18,9 +18,7 @@ export async function editorFiles(track: Track, languages: readonly Language[]):
     optional['tsconfig.json'] = json({ ...TSCONFIG, ...sources });
   }
   if (languages.includes('python')) {
-    optional['pyproject.toml'] = track.hasProvidedCode
-      ? pyproject()
-      : pyproject().replace(/^.*"python"\]\n/gm, '');
+    optional['pyproject.toml'] = pyproject(track);
   }
   if (track.hasExercises) {
     // These let VS Code debug `dsc verify --debug`.
@@ -127,7 +125,7 @@ with tempfile.TemporaryDirectory() as folder:
         importlib.import_module("simulation.debugging")
 `;
 
-const pyproject = () => `[project]
+const pyproject = ({ hasProvidedCode }: Track) => `[project]
 name = "dsc-course"
 version = "0.1.0"
 requires-python = ">=3.11"
@@ -135,13 +133,11 @@ requires-python = ">=3.11"
 dependencies = ["${courseRequirements().join('", "')}"]
 
 [tool.pyright]
-include = ["python"]
-extraPaths = ["python"]
-venvPath = "."
+${hasProvidedCode ? 'include = ["python"]\nextraPaths = ["python"]\n' : ''}venvPath = "."
 venv = ".venv"
 
 [tool.ruff]
-src = ["python"]
+src = ["${hasProvidedCode ? 'python' : '*'}"]
 line-length = 110
 
 [tool.ruff.lint]
