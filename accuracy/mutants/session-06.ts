@@ -912,4 +912,17 @@ from chat.connection import Connection
       ['        if not members:\n            self._members.pop(room_id, None)\n', ''],
     ],
   },
+  {
+    id: 'drops-readers-recursively',
+    mistake:
+      'takes a slow reader out of its rooms in the middle of a broadcast, which drops the next one, and so on',
+    chapter: 'promises/chat.md#slow-reader',
+    file: 'chat/chat.py',
+    replace: [
+      [
+        'asyncio.get_running_loop().call_soon(self._remove_from_rooms, connection)',
+        'self._remove_from_rooms(connection)',
+      ],
+    ],
+  },
 ];

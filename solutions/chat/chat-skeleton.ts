@@ -95,7 +95,7 @@ export class Chat {
     throw new Error('not implemented: onLeave');
   }
 
-  /** Your fields for `GET /health`. The plumbing adds all but `connections`. */
+  /** Your part of `GET /health`: `connections`, the number of clients. */
   health(): Record<string, unknown> {
     return {};
   }

@@ -14,6 +14,7 @@ export const order = {
   'silent-client': 'chat.md#heartbeat',
   'half-open': 'chat.md#half-open',
   'slow-reader': 'chat.md#slow-reader',
+  'many-slow-readers': 'chat.md#slow-reader',
   'page-is-served': 'chat.md#page',
   'any-name': 'chat.md#names',
   'bad-frames': 'chat.md#frame-errors',

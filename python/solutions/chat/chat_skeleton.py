@@ -105,7 +105,7 @@ class Chat:
         raise NotImplementedError("not implemented: on_leave")
 
     def health(self) -> dict[str, Any]:
-        """Your fields for `GET /health`. The plumbing adds all but `connections`."""
+        """Your part of `GET /health`: `connections`, the number of clients."""
         return {}
 
     def after_frame(self, socket: Socket) -> None:

@@ -48,6 +48,7 @@ export class ReplicationProtocol {
    * `await call(to, 'Heartbeat', term, data)` sends a message once, and returns the data of its response.
    * messages.ts has the fields of both. Without a response within RPC_TIMEOUT_MS, it throws `NoAnswer`, which
    * crashes the node if nothing catches it. `gather` asks several nodes at once, and leaves out the silent ones.
+   * `names` lists the other nodes, and `majority` is how many of all nodes make one.
    */
   readonly peers: Peers;
   /** The timeouts and the heartbeat interval, in ms. */

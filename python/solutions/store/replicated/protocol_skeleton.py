@@ -48,7 +48,7 @@ class ReplicationProtocol:
         # `await call(to, "Heartbeat", term, data)` sends a message once, and returns the data of its response.
         # Both are dicts, and messages.py has their fields. Without a response within RPC_TIMEOUT_MS, it raises
         # `NoAnswer`, which crashes the node if nothing catches it. `gather` asks several nodes at once, and
-        # leaves out the silent ones.
+        # leaves out the silent ones. `names` lists the other nodes, and `majority` is how many of all nodes make one.
         self.peers = peers
         # The timeouts and the heartbeat interval, in ms. asyncio expects seconds.
         self.settings = settings
