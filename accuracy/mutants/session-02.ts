@@ -933,30 +933,35 @@ export const typescript: Mutant[] = [
   {
     id: 'reads-without-sync',
     mistake: "lets a read show a change that isn't on disk yet",
+    chapter: 'promises/workqueue.md#crash',
     file: 'workqueue/queue.ts',
     replace: [['takeCopy();\n    await this.#tasks.sync();', 'takeCopy();']],
   },
   {
     id: 'reads-after-sync',
     mistake: 'waits for the disk before it reads, so a read shows a change that came in the meantime',
+    chapter: 'promises/workqueue.md#crash',
     file: 'workqueue/queue.ts',
     replace: [['return copy;', 'return takeCopy();']],
   },
   {
     id: 'refuses-without-sync',
     mistake: "refuses other data for a task that isn't on disk yet",
+    chapter: 'promises/workqueue.md#crash',
     file: 'workqueue/queue.ts',
     replace: [['      await this.#tasks.sync();\n      throw', '      throw']],
   },
   {
     id: 'no-timer-after-restart',
     mistake: 'starts no timer for a pause that began before a restart',
+    chapter: 'promises/workqueue.md#crash',
     file: 'workqueue/task-table.ts',
     replace: [['this.#track(id);\n    this.#setAlarm();', 'this.#track(id);']],
   },
   {
     id: 'retry-wakes-no-one',
     mistake: "doesn't tell waiting workers about a dead letter that is retried",
+    chapter: 'promises/workqueue.md#dead-letters',
     file: 'workqueue/task-table.ts',
     replace: [
       [
@@ -968,6 +973,7 @@ export const typescript: Mutant[] = [
   {
     id: 'waits-only-once',
     mistake: 'gives a waiting worker a 204 as soon as another one has taken a new task',
+    chapter: 'promises/workqueue.md#wait',
     file: 'workqueue/broker.ts',
     replace: [
       [
@@ -979,12 +985,14 @@ export const typescript: Mutant[] = [
   {
     id: 'limits-before-filtering',
     mistake: 'applies the limit of GET /tasks before the status',
+    chapter: 'promises/workqueue.md#list',
     file: 'workqueue/task-table.ts',
     replace: [['[...this.all()].filter', '[...this.all()].slice(0, limit).filter']],
   },
   {
     id: 'retry-of-unknown-is-500',
     mistake: "doesn't expect a retry of a task that doesn't exist",
+    chapter: 'promises/workqueue.md#dead-letters',
     file: 'workqueue/broker.ts',
     replace: [
       [
@@ -996,18 +1004,21 @@ export const typescript: Mutant[] = [
   {
     id: 'worker-drops-empty-result',
     mistake: 'a worker treats a result of 0, false, or "" as missing',
+    chapter: 'promises/workqueue.md#workers',
     file: 'workqueue/work-loop.ts',
     replace: [['{ leaseId, result }', '{ leaseId, result: result || undefined }']],
   },
   {
     id: 'worker-omits-the-error',
     mistake: 'a worker reports a failure without its error, so the broker refuses the report',
+    chapter: 'promises/workqueue.md#work',
     file: 'workqueue/work-loop.ts',
     replace: [['error: reason }', 'reason }']],
   },
   {
     id: 'worker-reports-failure-once',
     mistake: 'a worker repeats its other requests, but not the report of a failure',
+    chapter: 'promises/workqueue.md#repeat',
     file: 'workqueue/work-loop.ts',
     replace: [['if (worker.stopping) return', "if (worker.stopping || path.endsWith('/fail')) return"]],
   },
@@ -1628,30 +1639,35 @@ export const python: Mutant[] = [
   {
     id: 'reads-without-sync',
     mistake: "lets a read show a change that isn't on disk yet",
+    chapter: 'promises/workqueue.md#crash',
     file: 'workqueue/queue.py',
     replace: [['take_copy()\n        await self._tasks.sync()', 'take_copy()']],
   },
   {
     id: 'reads-after-sync',
     mistake: 'waits for the disk before it reads, so a read shows a change that came in the meantime',
+    chapter: 'promises/workqueue.md#crash',
     file: 'workqueue/queue.py',
     replace: [['return copy', 'return take_copy()']],
   },
   {
     id: 'refuses-without-sync',
     mistake: "refuses other data for a task that isn't on disk yet",
+    chapter: 'promises/workqueue.md#crash',
     file: 'workqueue/queue.py',
     replace: [['            await self._tasks.sync()\n            raise', '            raise']],
   },
   {
     id: 'no-timer-after-restart',
     mistake: 'starts no timer for a pause that began before a restart',
+    chapter: 'promises/workqueue.md#crash',
     file: 'workqueue/task_table.py',
     replace: [['False\n        self._set_alarm()', 'False']],
   },
   {
     id: 'retry-wakes-no-one',
     mistake: "doesn't tell waiting workers about a dead letter that is retried",
+    chapter: 'promises/workqueue.md#dead-letters',
     file: 'workqueue/task_table.py',
     replace: [
       [
@@ -1663,6 +1679,7 @@ export const python: Mutant[] = [
   {
     id: 'waits-only-once',
     mistake: 'gives a waiting worker a 204 as soon as another one has taken a new task',
+    chapter: 'promises/workqueue.md#wait',
     file: 'workqueue/broker.py',
     replace: [
       [
@@ -1674,30 +1691,35 @@ export const python: Mutant[] = [
   {
     id: 'limits-before-filtering',
     mistake: 'applies the limit of GET /tasks before the status',
+    chapter: 'promises/workqueue.md#list',
     file: 'workqueue/task_table.py',
     replace: [['in self.all() if', 'in [*self.all()][:limit] if']],
   },
   {
     id: 'retry-of-unknown-is-500',
     mistake: "doesn't expect a retry of a task that doesn't exist",
+    chapter: 'promises/workqueue.md#dead-letters',
     file: 'workqueue/broker.py',
     replace: [['find(id)\n        if entry.task.status !=', 'get(id)\n        if entry.task.status !=']],
   },
   {
     id: 'worker-drops-empty-result',
     mistake: 'a worker treats a result of 0, false, or "" as missing',
+    chapter: 'promises/workqueue.md#workers',
     file: 'workqueue/work_loop.py',
     replace: [['"result": result}', '"result": result or None}']],
   },
   {
     id: 'worker-omits-the-error',
     mistake: 'a worker reports a failure without its error, so the broker refuses the report',
+    chapter: 'promises/workqueue.md#work',
     file: 'workqueue/work_loop.py',
     replace: [['"error": str(error)', '"reason": str(error)']],
   },
   {
     id: 'worker-reports-failure-once',
     mistake: 'a worker repeats its other requests, but not the report of a failure',
+    chapter: 'promises/workqueue.md#repeat',
     file: 'workqueue/work_loop.py',
     replace: [['if worker.stopping:', 'if worker.stopping or path.endswith("/fail"):']],
   },

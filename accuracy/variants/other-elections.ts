@@ -123,8 +123,8 @@ export const preVoteInPython: Variant = {
   file: 'consensus/core.py',
   replace: [
     [
-      'from consensus.state import RaftNode\n',
-      `from consensus.state import RaftNode
+      'from consensus.state import RaftNode, create_state\n',
+      `from consensus.state import RaftNode, create_state
 from consensus.log import last_index, last_term
 from consensus.messages import PreVote, PreVoteResponse
 from consensus.quorum import has_majority

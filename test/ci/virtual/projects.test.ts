@@ -2,11 +2,12 @@ import { readFile } from 'node:fs/promises';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { finishedFiles } from '../../../accuracy/finished-projects.ts';
+import { shareOf } from '../../../accuracy/shard.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
 import { firstToExplain } from '../../../src/verify/result.ts';
+import { testFinishedProjects } from '../../suites/finished-projects.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { PROJECT_SESSIONS, projectFolder } from '../../support/projects.ts';
-import { repeats } from '../../support/repeats.ts';
 
 const FIRST_SESSIONS = PROJECT_SESSIONS.filter(({ session, project }) => session === project.sessions[0]);
 
@@ -36,13 +37,5 @@ test.each(FIRST_SESSIONS.filter(({ language }) => language === 'typescript'))(
   },
 );
 
-test.each(repeats(PROJECT_SESSIONS))(
-  'a finished project passes session $session in $language',
-  async ({ session, language, project }) => {
-    const { course, program } = await projectFolder(session, language);
-    await writeTree(program, await finishedFiles(language, project));
-    const { exitCode, stdout } = await dsc(['verify', '--simulated', '--seed', '1'], course);
-    expect(exitCode, stdout).toBe(0);
-  },
-  600_000,
-);
+// The commit chooses one, and the matrix has all of them.
+testFinishedProjects(shareOf(PROJECT_SESSIONS, PROJECT_SESSIONS.length));

@@ -27,9 +27,11 @@ test.for(chapters)('$name applies its idea to two new situations', (chapter) => 
   expect(allQuestions(chapter).filter(({ id }) => id.includes('apply-')).length).toBeGreaterThanOrEqual(2);
 });
 
-test.for(lessons)('session $number ends with "At work"', async (lesson) => {
+test.for(lessons)('session $number ends with "At work", and then any project', async (lesson) => {
   const page = await readFile(packagePath('book/src', lesson.chapters.at(-1)!), 'utf8');
-  expect(page.match(/^##+ .*/gm)!.at(-1)).toContain('At work');
+  const headings = page.match(/^##+ .*/gm)!;
+  if (lesson.project?.sessions.at(-1) === lesson.number) expect(headings.pop()).toContain('Project');
+  expect(headings.at(-1)).toContain('At work');
 });
 
 test('all that a transcript hides from its readers is waiting', () => {
