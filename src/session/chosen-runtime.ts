@@ -1,15 +1,18 @@
+import { existsSync } from 'node:fs';
 import * as v from 'valibot';
-import { stateFolder } from '../course/workspace/workspace.ts';
+import { courseFolderOf, stateFolder } from '../course/workspace/workspace.ts';
 import { atomicWrite } from '../machine/files/atomic-write.ts';
 import { readCache } from '../machine/files/json-file.ts';
 import type { RuntimeName } from '../stack/runtime.ts';
 
 /**
- * The runtime that was last requested in a course folder, for nodes that start without --runtime.
+ * The runtime that was last requested in a course folder, for nodes that start without --runtime. A project's
+ * folder without a choice of its own has that of the course around it.
  * @returns undefined unless it's `process`, because Docker is the default anyway
  */
 export function chosenRuntime(workspace: string): Promise<RuntimeName | undefined> {
-  return readCache(fileOf(workspace), v.literal('process'));
+  const folder = existsSync(fileOf(workspace)) ? workspace : courseFolderOf(workspace);
+  return readCache(fileOf(folder), v.literal('process'));
 }
 
 export function rememberRuntime(workspace: string, name: RuntimeName): Promise<void> {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
+import { chosenRuntime } from '../../../src/session/chosen-runtime.ts';
 import { readTree } from '../../support/course-fixture.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -21,7 +22,8 @@ test('from scratch has its own folder and progress, and judges only the program 
   ];
   const before = await guidedFiles();
 
-  const started = json(await start(guided, '1', '--from-scratch'));
+  const started = json(await dsc(['start', '1', '--from-scratch', '--json'], guided));
+  expect(await chosenRuntime(own)).toBe('process');
   expect(started).toMatchObject({ workspace: own, fromScratch: true, nodes: {} });
   expect(json(await dsc(['verify', '--json'], own)).results[0]).toMatchObject({
     id: 'listens',
