@@ -992,7 +992,7 @@ export const typescript: Mutant[] = [
   {
     id: 'retry-of-unknown-is-500',
     mistake: "doesn't expect a retry of a task that doesn't exist",
-    chapter: 'promises/workqueue.md#dead-letters',
+    chapter: 'fundamentals/03-queue-system.md#dead-letters',
     file: 'workqueue/broker.ts',
     replace: [
       [
@@ -1698,7 +1698,7 @@ export const python: Mutant[] = [
   {
     id: 'retry-of-unknown-is-500',
     mistake: "doesn't expect a retry of a task that doesn't exist",
-    chapter: 'promises/workqueue.md#dead-letters',
+    chapter: 'fundamentals/03-queue-system.md#dead-letters',
     file: 'workqueue/broker.py',
     replace: [['find(id)\n        if entry.task.status !=', 'get(id)\n        if entry.task.status !=']],
   },

@@ -859,7 +859,7 @@ ${SEQUENCING}`,
   {
     id: 'unavailable-is-empty',
     mistake: "lists no messages over HTTP, instead of a 503, if it can't reach the sequencer",
-    chapter: 'promises/chat.md#unavailable',
+    chapter: 'real-time/10-chat-system.md#when-a-server-dies',
     file: 'chat/message-api.ts',
     replace: [['throw new HttpError(503, error.code, error.message, error.details);', 'return [];']],
   },
@@ -1396,7 +1396,7 @@ export const python: Mutant[] = [
   {
     id: 'unavailable-is-empty',
     mistake: "lists no messages over HTTP, instead of a 503, if it can't reach the sequencer",
-    chapter: 'promises/chat.md#unavailable',
+    chapter: 'real-time/10-chat-system.md#when-a-server-dies',
     file: 'chat/message_api.py',
     replace: [['raise HttpError(503, error.code, error.message, error.details) from None', 'return []']],
   },

@@ -266,7 +266,7 @@ export const python: Variant[] = [
           'reads: list[PendingRead] = field(default_factory=list)',
           'reads: deque[PendingRead] = field(default_factory=deque)',
         ],
-        ['from typing import', 'from collections import deque\nfrom typing import'],
+        ['from dataclasses import', 'from collections import deque\nfrom dataclasses import'],
       ],
     },
   },

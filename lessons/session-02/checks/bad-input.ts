@@ -15,7 +15,6 @@ const BAD_REQUESTS: BadRequest[] = [
   ['GET', '/tasks?limit=all', undefined, 400, 'bad_request'],
   ['GET', '/task/unknown', undefined, 404, 'not_found'],
   ['POST', '/task/unknown/extend', { leaseId: 'unknown:1' }, 404, 'not_found'],
-  ['POST', '/task/unknown/retry', {}, 404, 'not_found'],
 ];
 
 export const check: Check = {

@@ -116,4 +116,5 @@ async function revive(context: CheckContext, queue: Queue, ids: string[]): Promi
     context.expectStatus(response, 409, what, `${id} is done twice`);
     context.expectEqual(response.body?.error, 'not_failed', `the error of ${what}`);
   }
+  context.expectStatus(await retry('unknown'), 404, 'POST /task/unknown/retry');
 }
