@@ -57,7 +57,7 @@ test("dsc start says what it did, and commits only its own files, once, whatever
   const settings = '[user]\nuseConfigOnly = true\n[commit]\ngpgsign = true\n';
   await writeTree(clone, { gitconfig: settings, 'mine/diary.txt': '' });
   const start = (session: string) =>
-    dsc(['start', session, '--from-scratch', '--dir=mine'], clone, {
+    dsc(['start', session, '--empty', '--dir=mine'], clone, {
       GIT_CONFIG_GLOBAL: join(clone, 'gitconfig'),
     });
   expect((await start('1')).stdout).toContain('mine is now a git repository with one commit');
