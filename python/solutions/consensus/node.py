@@ -7,7 +7,13 @@ from consensus.command_api import command_routes
 from consensus.core import create_state
 from consensus.kv_api import kv_routes
 from consensus.log import last_index, last_term
-from consensus.messages import AppendEntries, RaftMessage, RequestVote, message_to_wire, parse_message
+from consensus.messages import (
+    AppendEntriesResponse,
+    RaftMessage,
+    RequestVoteResponse,
+    message_to_wire,
+    parse_message,
+)
 from consensus.settings import RaftSettings
 from consensus.shell import Shell
 from consensus.storage import RaftStorage
@@ -75,7 +81,7 @@ class ConsensusNode:
     async def receive(self, message: RaftMessage) -> RaftMessage:
         """Handles a request from another node and returns the response."""
         kind = type(message.data).__name__
-        if not isinstance(message.data, RequestVote | AppendEntries):
+        if isinstance(message.data, RequestVoteResponse | AppendEntriesResponse):
             raise HttpError(400, "bad_request", f'"{kind}" is a response, but there was no request.')
         answer = await self._shell.receive(message) if self._shell else None
         if answer is not None:
