@@ -59,7 +59,7 @@ export function renderProgressTable(sessions: readonly SessionReport[], page: Pa
   return renderEntries(sessions, page);
 }
 
-/** A heading, and for each project, how far it has come or how to begin it. */
+/** A heading, and for each project, how far it has come or how to begin it. A narrow terminal gets one paragraph. */
 export function renderProjects(projects: readonly ProjectProgress[], { paint, width }: Page): string[] {
   const rows = projects.map(({ title, sessions, state, stages }) => [
     ` ${markOfState(state, paint)}`,
@@ -69,11 +69,11 @@ export function renderProjects(projects: readonly ProjectProgress[], { paint, wi
       : paint.dim(asTyped(projectCommand({ sessions }))),
   ]);
   const table = renderTable(rows);
-  const fits = table.every((line) => widthOf(line) <= width);
-  const lines = fits
-    ? table
-    : rows.map(([mark, title, text]) => paragraph(`${mark}  `, `${title}: ${text}`, width));
-  return [paint.bold('Projects'), ...lines];
+  if (widest(table) <= width) return [paint.bold('Projects'), ...table];
+  const names = projects.map(({ title, stages }) =>
+    stages ? `${title} (${stages.passed} of ${stages.of})` : title,
+  );
+  return [paragraph('', `Projects: ${names.join(' · ')}`, width)];
 }
 
 /** A row each for the session, its quizzes, and its incidents, if the learner has started them. */
