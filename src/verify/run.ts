@@ -7,7 +7,7 @@ import type { ProxyMessage } from '../stack/proxy/protocol.ts';
 import type { NoteEvent } from '../systems/events.ts';
 import type { Check, Property, Simulation } from './check.ts';
 import type { TimeoutScale } from './context/timeout-scale.ts';
-import type { Outcome, ToBuild, ToWrite } from './outcome.ts';
+import type { BrokenPromise, Outcome, ToBuild, ToWrite } from './outcome.ts';
 import { blameOf, causeOf, NOT_REACHED } from './outcome.ts';
 import { helpWith } from './report/help.ts';
 import { NOT_IMPLEMENTED } from './report/not-implemented.ts';
@@ -65,6 +65,8 @@ export interface Attempt {
   outcome: Exclude<Outcome, ToWrite | ToBuild>;
   /** The ids of the exercises whose stubs were called. */
   unwritten?: string[] | undefined;
+  /** What a stage reports differently about a broken promise. A worker doesn't know the track, so it's always set. */
+  asStage?: Partial<BrokenPromise>;
   /** Whether the nodes don't seem to implement the request at all. */
   looksMissing?: boolean;
   /** Set if the nodes ran, and dsc interfered with neither them nor their messages. */
@@ -157,14 +159,14 @@ export function resultOf(
 
 /** Turns a failure into `to-build` or `to-write` if its cause is code that isn't written yet. */
 async function classify(
-  { outcome, unwritten, looksMissing }: Attempt,
+  { outcome, asStage, unwritten, looksMissing }: Attempt,
   { stage }: Property,
   options: RunOptions,
 ): Promise<Outcome> {
-  if (outcome.kind === 'broken' && outcome.error) {
-    const { message, place } = outcome.error;
+  if (stage && outcome.kind === 'broken' && !looksMissing) {
+    const { message = '', place } = asStage?.error ?? {};
     const name = NOT_IMPLEMENTED.exec(message)?.[1];
-    if (name) return { kind: 'to-build', cause: { ...outcome, invariant: undefined }, stub: { name, place } };
+    return name ? { kind: 'to-build', cause: outcome, stub: { name, place } } : { ...outcome, ...asStage };
   }
   if (stage && looksMissing && (outcome.kind === 'broken' || outcome.kind === 'not-started')) {
     return { kind: 'to-build', cause: outcome };

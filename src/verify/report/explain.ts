@@ -79,11 +79,10 @@ export async function explain(
       lines.filter(({ text }) => !parseTrace(text)).map(({ node, text }) => `${node} | ${text}`),
     ),
   };
-  if (!context.check.stage) return { outcome, unwritten };
   const crash = await findCrash(context, lesson, error instanceof NodeDidNotStart ? error.node : undefined);
-  const failure = { ...outcome, invariant: how.invariant, ...crash };
-  const isBug = trouble.length > 0 || failure.invariant || failure.error;
-  return { outcome: failure, looksMissing: !isBug && looksMissing(record) };
+  const asStage = { invariant: how.invariant, ...crash };
+  const isBug = trouble.length > 0 || asStage.invariant || asStage.error;
+  return { outcome, asStage, unwritten, looksMissing: !isBug && looksMissing(record) };
 }
 
 /**
