@@ -6,8 +6,8 @@ import { readCache } from '../machine/files/json-file.ts';
 import type { RuntimeName } from '../stack/runtime.ts';
 
 /**
- * The runtime that was last requested in a course folder, for nodes that start without --runtime. A project's
- * folder without a choice of its own has that of the course around it.
+ * The runtime that was last requested in a course folder, for nodes that start without --runtime. If none was
+ * requested in a project's or an incident's folder, it inherits the choice of the course around it.
  * @returns undefined unless it's `process`, because Docker is the default anyway
  */
 export function chosenRuntime(workspace: string): Promise<RuntimeName | undefined> {

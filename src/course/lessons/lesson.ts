@@ -36,7 +36,7 @@ export interface Project {
   title: string;
   /** The sessions whose stages judge it, in order. The plumbing is from our solution of the last one. */
   sessions: [number, ...number[]];
-  /** What the learner writes, to follow "You write". */
+  /** Completes the sentence "You write ..." */
   task: string;
   /** The learner's files, like `Exercise.file`. Each has a skeleton next to our version: `queue-skeleton.ts`. */
   files: [string, ...string[]];
