@@ -1,6 +1,6 @@
 import { deriveTree } from '../src/course/derive/derive-tree.ts';
 import { exerciseFile, LANGUAGES } from '../src/course/lessons/languages.ts';
-import type { Property } from '../src/verify/check.ts';
+import type { CheckInfo } from '../src/verify/check.ts';
 import type { FunctionCheck } from '../src/verify/functions/function-check.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
 import { loadChecks, loadStages } from '../src/verify/load-checks.ts';
@@ -47,7 +47,7 @@ export async function leadsOf(session: number, catches: Catches): Promise<Map<st
 
 function leadOf(
   mutant: Of<Mutant>,
-  failure: FunctionCheck | Property,
+  failure: FunctionCheck | CheckInfo,
   functions: readonly FunctionCheck[],
   files: ReadonlyMap<string, string>,
 ): Lead | undefined {

@@ -43,9 +43,9 @@ await sideBySide(chosen, async ({ id, session, code }) => {
   if (broken.length > 0) failed += 1;
   const verdict = broken.length === 0 ? `${results.length} checks pass` : 'FAILED';
   console.log(`session ${session} ${id}: ${verdict} in ${(ms / 1000).toFixed(1)} s`);
-  for (const { id, promise, outcome } of broken) {
+  for (const { id, property, outcome } of broken) {
     const lines = [...outcomeWords(outcome), ...evidenceOf(outcome)];
-    console.log([`  ${id}: ${promise}`, ...lines].join('\n    '));
+    console.log([`  ${id}: ${property}`, ...lines].join('\n    '));
   }
 });
 console.log(`${chosen.length - failed} of ${chosen.length} controls pass`);

@@ -47,7 +47,7 @@ await sideBySide(chosen, async (solution) => {
     seed: Number(args.seed),
     ...(id !== 'solution' && { alteration: solution }),
   });
-  const wrong = results.filter(({ outcome }) => outcome.kind !== 'kept');
+  const wrong = results.filter(({ outcome }) => outcome.kind !== 'passed');
   if (wrong.length > 0) failed += 1;
   const verdict = wrong.length === 0 ? `${results.length} functions pass` : 'FAILED';
   console.log(`session ${session} ${language} ${id}: ${verdict} in ${(ms / 1000).toFixed(1)} s`);

@@ -91,7 +91,7 @@ async function checkScenarios(incident: LoadedIncident, language: Language): Pro
   }
   for (const lines of [[], Object.values(incident.examples)]) {
     const { outcome, played } = await play(lines, broken, 1, lines.length > 0 ? SCENARIO_SEEDS : 1);
-    assert.equal(outcome.kind, 'kept', `"${lines}" is enough to reproduce it`);
+    assert.equal(outcome.kind, 'passed', `"${lines}" is enough to reproduce it`);
     assert.deepEqual(
       played?.flatMap(({ problem }) => problem ?? []),
       [],
@@ -106,7 +106,7 @@ async function checkScenarios(incident: LoadedIncident, language: Language): Pro
       1,
       2,
     );
-    assert.equal(outcome.kind, 'kept', `"${change.title}" isn't harmless`);
+    assert.equal(outcome.kind, 'passed', `"${change.title}" isn't harmless`);
   }
 }
 
@@ -131,7 +131,7 @@ async function checkNight(incident: LoadedIncident, language: Language, folder: 
   const withImpact = episodeOf(played.find((step) => step.showsImpact)?.line ?? 0, incident);
   assert(withImpact > 0 && withImpact < episodes.length - 1, "the harmful episode isn't in the middle");
   const { outcome } = await play(episodes.toSpliced(withImpact, 1));
-  assert.equal(outcome.kind, 'kept', `the other episodes do harm, too: ${outcomeWords(outcome)}`);
+  assert.equal(outcome.kind, 'passed', `the other episodes do harm, too: ${outcomeWords(outcome)}`);
   if (language !== 'typescript') return;
 
   const phaseWith = async (source: string) => {

@@ -69,7 +69,7 @@ async function record(times: number): Promise<string[]> {
   const runs = Array.from({ length: times }, async (_, index) => {
     if (index % OTHERS_EVERY === 0) await workers.judge({ id: 'bad-day', seed: SEED + 1 + index });
     const { ms: _ms, ...judged } = await workers.judge({ id: 'bad-day', seed: SEED, record: true });
-    if (judged.outcome.kind !== 'kept')
+    if (judged.outcome.kind !== 'passed')
       throw new Error(`The bad day didn't pass: ${JSON.stringify(judged.outcome)}`);
     return createHash('sha256').update(JSON.stringify(judged)).digest('hex');
   });

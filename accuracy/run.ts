@@ -10,7 +10,7 @@ const TESTS: Readonly<Record<string, string>> = {
   mutants: 'wrong solutions are caught',
   variants: 'correct solutions in other styles pass',
   controls: 'whole systems that were written from the contract alone pass',
-  etcd: 'a real etcd keeps the promises of session 10',
+  etcd: 'a real etcd passes the checks of session 10',
   functions: 'correct functions pass with a thousand inputs',
   worlds: 'correct solutions pass every check with many seeds',
   'bad-days': 'correct solutions survive random operations and faults',

@@ -47,9 +47,9 @@ async function survives(attack: Attack, pattern: string): Promise<boolean> {
   const [reply] = (await once(worker, 'message')) as [FromWorker];
   if (reply.type !== 'done') throw new Error(`"${titleOf(attack)}" didn't finish`, { cause: reply });
   const { outcome } = reply.result;
-  const isKept = outcome.kind === 'kept';
-  console.log(`${isKept ? 'ok    ' : 'FAILED'} ${titleOf(attack)} (${pattern})`);
-  for (const line of isKept ? outcome.facts : outcomeWords(outcome))
+  const hasPassed = outcome.kind === 'passed';
+  console.log(`${hasPassed ? 'ok    ' : 'FAILED'} ${titleOf(attack)} (${pattern})`);
+  for (const line of hasPassed ? outcome.facts : outcomeWords(outcome))
     console.log(`         ${line.slice(0, 160)}`);
-  return isKept;
+  return hasPassed;
 }

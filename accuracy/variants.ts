@@ -29,8 +29,8 @@ await sideBySide(chosen, async (variant) => {
   const judged = await verifySolution(options);
   const isLiveOnly = judged.results.some(({ outcome }) => isNotJudged(outcome, 'not-simulated'));
   const { results, ms } = isLiveOnly ? await verifySolution({ ...options, runtime: 'process' }) : judged;
-  // A promise that wasn't judged would keep a learner from passing, too.
-  const broken = results.filter(({ outcome }) => outcome.kind !== 'kept');
+  // A check that wasn't judged would keep a learner from passing, too.
+  const broken = results.filter(({ outcome }) => outcome.kind !== 'passed');
   if (broken.length > 0) failed += 1;
   const verdict = broken.length === 0 ? 'passes' : `FAILED by ${broken.map((check) => check.id).join(', ')}`;
   console.log(`session ${session} ${language} ${id}: ${verdict} in ${(ms / 1000).toFixed(1)} s`);

@@ -3,7 +3,7 @@ import type { Track } from '../src/course/workspace/track.ts';
 import { GUIDED } from '../src/course/workspace/track.ts';
 import type { RuntimeName } from '../src/stack/runtime.ts';
 import { createSessionStack, type SessionStackOptions } from '../src/stack/session-stack.ts';
-import type { Check, Property } from '../src/verify/check.ts';
+import type { Check, CheckInfo } from '../src/verify/check.ts';
 import { verifyLive } from '../src/verify/live-phase.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
 import type { VerifyResult } from '../src/verify/result.ts';
@@ -55,7 +55,7 @@ let clusters = 0;
  */
 export function verifySolution(options: VerifySolutionOptions): Promise<VerifyResult> {
   const { session, languages, runtime, only, inputs, track = GUIDED } = options;
-  const isWanted = ({ id }: Property) => only === undefined || [only].flat().includes(id);
+  const isWanted = ({ id }: CheckInfo) => only === undefined || [only].flat().includes(id);
   return withCode(options, async (code, home) => {
     const suite = await loadSuite(track, session, languages[0]);
     const run = {

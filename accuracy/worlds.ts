@@ -85,7 +85,7 @@ async function tryOut(
       if (outcome.kind === 'not-judged') return console.log(`${name}: ${outcome.why}`);
       counts.runs += 1;
       if (hasPython) counts.inPython += 1;
-      if (outcome.kind === 'kept') continue;
+      if (outcome.kind === 'passed') continue;
       counts.wrong += 1;
       const why = outcomeWords(outcome).join(' ');
       console.log(

@@ -3,7 +3,7 @@ import { packagePath } from '../../src/machine/package-root.ts';
 /** A whole system that was written from the contract alone. */
 export interface Control {
   id: string;
-  /** A session whose promises it keeps. */
+  /** A session whose checks it passes. */
   session: number;
   /** Absolute path of its folder. */
   code: string;

@@ -17,7 +17,7 @@ export function asCheck(attack: Attack): Check {
   const { services, settings = {} } = attack.system;
   return {
     id: titleOf(attack),
-    promise: attack.name,
+    property: attack.name,
     hints: ['', ''],
     chapter: '',
     services,

@@ -1,7 +1,7 @@
 /** A disk fails, or comes back empty. */
 import { Cluster } from '../../lessons/shared/cluster.ts';
 import type { CheckContext } from '../../src/verify/check.ts';
-import { PromiseBroken } from '../../src/verify/context/endings.ts';
+import { PropertyBroken } from '../../src/verify/context/endings.ts';
 import type { Attack } from './attack.ts';
 import { expectEverywhere, QUEUE, RAFT, STORES, type Store, SYSTEMS, type System } from './systems.ts';
 
@@ -46,7 +46,7 @@ async function succeeds(request: Promise<void>): Promise<boolean> {
     await request;
     return true;
   } catch (error) {
-    if (error instanceof PromiseBroken) return false;
+    if (error instanceof PropertyBroken) return false;
     throw error;
   }
 }

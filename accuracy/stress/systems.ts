@@ -12,7 +12,7 @@ export interface System extends Pick<Check, 'services' | 'settings'> {
   connect(context: CheckContext): Promise<Client>;
 }
 
-/** Each method breaks the promise if a request fails. */
+/** If a request fails in any of these methods, so does the check. */
 export interface Client {
   /** The node that it talks to: the leader, if there is one. */
   node: string;

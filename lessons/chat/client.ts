@@ -166,7 +166,7 @@ export class ChatClient {
   }
 
   /**
-   * Waits for a frame that matches. An `error` or the end of the connection breaks the promise at once.
+   * Waits for a frame that matches. An `error` or the end of the connection fails the check at once.
    *
    * @param again sends the request again, after the room was unavailable
    * @param isOwn whether an error can be the response to this request; false only if it names a different one
@@ -366,7 +366,7 @@ export class ChatClient {
   }
 }
 
-/** Waits until the server closes a connection, with this code. `expected` is the promise. */
+/** Waits until the server closes a connection, with this code. `expected` says what should happen. */
 export async function expectClosed(
   context: CheckContext,
   socket: ClientSocket,

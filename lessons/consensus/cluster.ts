@@ -10,7 +10,7 @@ import { NODES } from './nodes.ts';
 
 const COMMITTED_WITHIN_MS = 10_000;
 
-/** Nodes that speak Raft to each other. Whatever they say is checked against Raft's promises. */
+/** Nodes that speak Raft to each other. Whatever they say is checked against Raft's safety properties. */
 export class RaftCluster extends LogCluster<LogEntry> {
   /** By index: the committed entry, and the node that first reported it. */
   readonly #committed = new Map<number, { entry: LogEntry; node: string }>();
@@ -20,7 +20,7 @@ export class RaftCluster extends LogCluster<LogEntry> {
     super(context, nodes, { log: '/log', message: '/raft' });
   }
 
-  /** Asks a running node for its state. Breaks the promise if a term has two leaders. */
+  /** Asks a running node for its state. Fails the check if a term has two leaders. */
   async status(node: string): Promise<Status> {
     const askedAt = Date.now();
     const response = await this.context.node(node).call('GET', '/status');

@@ -87,7 +87,7 @@ export interface CommandClients extends RunningClients {
 
 /**
  * Starts clients that send one command after another to the node they believe leads. A refusal (421, 503), a
- * "maybe" (504) and silence are fine here; any other response breaks the promise.
+ * "maybe" (504) and silence are fine here; any other response fails the check.
  *
  * @param options pauseMs: the pause between a client's commands (default: 0); timeoutMs: how long it waits
  * for a response

@@ -4,10 +4,10 @@ import { RaftCluster } from './cluster.ts';
 import { NODES } from './nodes.ts';
 import { withElections } from './settings.ts';
 
-/** Sessions 8 to 10 make the same promise. */
+/** Sessions 8 to 10 share this check. */
 export const leaderStopsPolitely: Check = {
   id: 'stops-politely',
-  promise: 'After a SIGTERM, the leader exits cleanly within 2 s',
+  property: 'After a SIGTERM, the leader exits cleanly within 2 s',
   hints: [
     'What does a node have to finish before it can exit?',
     'The provided program lets requests finish and closes its files. What in your code could hold it up?',

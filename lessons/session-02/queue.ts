@@ -93,7 +93,7 @@ export class Queue {
   /**
    * Waits until all of these tasks are completed. Returns them by id.
    *
-   * @param expected the promise
+   * @param expected what should happen
    * @param watch is called again and again with the tasks that aren't completed yet
    */
   expectCompleted(

@@ -65,7 +65,7 @@ export class Store extends KeyValues {
     return response.body;
   }
 
-  /** Waits until every node returns this value at the same time. `expected` is the promise. */
+  /** Waits until every node returns this value at the same time. `expected` says what should happen. */
   async expectAgreement(key: string, value: string, expected: string): Promise<void> {
     let seen = '';
     await this.context.eventually(

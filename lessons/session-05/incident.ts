@@ -95,7 +95,7 @@ def parse_level(key: str, query`,
     needs: [
       {
         id: 'profile-stays-up',
-        promise: "A node that's cut off still serves a profile if it has that customer's last write",
+        property: "A node that's cut off still serves a profile if it has that customer's last write",
         scenario: [
           'call node1 PUT /profile value=Boston',
           'wait 1s',
@@ -106,7 +106,7 @@ def parse_level(key: str, query`,
       },
       {
         id: 'catalog-is-fast',
-        promise: "The catalog loads within 150 ms, even at a node that's behind",
+        property: "The catalog loads within 150 ms, even at a node that's behind",
         scenario: [
           'call node1 PUT /catalog value=lamps',
           'wait 1s',
@@ -118,7 +118,7 @@ def parse_level(key: str, query`,
       },
       {
         id: 'stock-is-current',
-        promise: 'No customer ever sees an old stock count, even if another customer changed it',
+        property: 'No customer ever sees an old stock count, even if another customer changed it',
         scenario: [
           'call node1 PUT /stock value:=1',
           'wait 1s',

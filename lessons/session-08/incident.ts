@@ -45,13 +45,13 @@ names.`,
     needs: [
       {
         id: 'fails-over-in-time',
-        promise: "If the leader dies, there's another within 3 s",
+        property: "If the leader dies, there's another within 3 s",
         scenario: ['kill node1', 'wait 3s', 'call node2 GET /status'],
         impact: stillDeadLeader,
       },
       {
         id: 'survives-a-slow-network',
-        promise: "There's a leader even if every message takes 300 ms",
+        property: "There's a leader even if every message takes 300 ms",
         scenario: [
           'delay 300ms',
           'wait 1s',

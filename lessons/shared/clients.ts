@@ -15,7 +15,7 @@ export interface RunningClients {
 const BACKOFF_MS = [20, 160] as const;
 
 /**
- * Starts clients. If one of them finds a broken promise, all of them stop, and `more` and `stop` throw the error.
+ * Starts clients. If one of them finds a broken property, all of them stop, and `more` and `stop` throw the error.
  *
  * @param what names the successes: "writes are acknowledged"
  * @param request sends a client's n-th request, and returns whether it succeeded; both numbers start at 1

@@ -33,7 +33,7 @@ export interface Message<Data = any> {
   data: Data;
 }
 
-/** Nodes that elect a leader. Whatever they say is checked against the promise of one leader per term. */
+/** Nodes that elect a leader. Whatever they say is checked against the rule of one leader per term. */
 export class Cluster {
   protected readonly context: CheckContext;
   readonly nodes: readonly string[];
@@ -47,7 +47,7 @@ export class Cluster {
   }
 
   /**
-   * Asks a node about itself. Returns undefined if it's silent. Breaks the promise if a term has two leaders.
+   * Asks a node about itself. Returns undefined if it's silent. Fails the check if a term has two leaders.
    */
   async health(node: string): Promise<Health | undefined> {
     const timeoutMs = this.context.scaleTimeout(HEALTH_WITHIN_MS);

@@ -37,7 +37,8 @@ interface Dialect {
 export function anyPeers(dialect: Dialect) {
   return stageCheck({
     id: 'any-peers',
-    promise: 'Whatever its peers say, and however late, a node keeps its term, its vote, and its timer right',
+    property:
+      'Whatever its peers say, and however late, a node keeps its term, its vote, and its timer right',
     hints: [
       'A response can be several terms old when it arrives. What has changed since its request left?',
       "Compare a response's term with the node's term now, not with the request's. Restart the timer only for the current leader, and for a vote that you grant.",

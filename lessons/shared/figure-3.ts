@@ -47,7 +47,7 @@ class Term {
 }
 
 /**
- * Checks the promises of figure 3 in the Raft paper against every message that the nodes have sent each other
+ * Checks the properties of figure 3 in the Raft paper against every message that the nodes have sent each other
  * since the check began. Sessions 4 and 5 replicate in the same way, under different names.
  *
  * @param path the path at which nodes receive messages from other nodes

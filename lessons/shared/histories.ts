@@ -41,7 +41,7 @@ export interface Workload {
  * response.
  */
 export interface RecordedClients extends RunningClients {
-  /** Breaks the promise if no order of the operations explains all responses. Returns the number of operations. */
+  /** Fails the check if no order of the operations explains all responses. Returns the number of operations. */
   expectLinearizable(): Promise<number>;
 }
 

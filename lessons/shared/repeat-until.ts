@@ -5,10 +5,10 @@ import { brief } from './brief.ts';
 export const UNAVAILABLE = [503, 504];
 
 /**
- * Repeats a request until it gets the response that was promised. If it never does, the last response is the
+ * Repeats a request until it gets the expected response. If it never does, the last response is the
  * evidence.
  *
- * @param expected the promise: "node2 returns the new value"
+ * @param expected what should happen: "node2 returns the new value"
  * @param send sends the request; must do no harm if it's called more than once
  * @param withinMs the time limit on an idle machine
  */
@@ -16,7 +16,7 @@ export function repeatUntil(
   context: CheckContext,
   expected: string,
   send: () => Promise<NodeResponse>,
-  isPromised: (response: NodeResponse) => boolean,
+  isExpected: (response: NodeResponse) => boolean,
   { withinMs = 10_000, impact }: Pick<EventuallyOptions, 'withinMs' | 'impact'> = {},
 ): Promise<NodeResponse> {
   let seen = '';
@@ -25,7 +25,7 @@ export function repeatUntil(
     async () => {
       const response = await send();
       seen = `${response.status} ${brief(response.body)}`;
-      return isPromised(response) && response;
+      return isExpected(response) && response;
     },
     { withinMs, seen: () => seen, impact },
   );

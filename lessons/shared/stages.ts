@@ -10,7 +10,7 @@ export function stageCheck(check: Omit<Check, 'hints' | 'chapter'> & Partial<Pic
 export function firstStages({ services, settings = {} }: Check): { check: Check; section: string }[] {
   const listens = stageCheck({
     id: 'listens',
-    promise: 'A node listens for HTTP requests',
+    property: 'A node listens for HTTP requests',
     services,
     settings,
     // Before any check runs, dsc waits for the nodes to respond.
@@ -18,7 +18,7 @@ export function firstStages({ services, settings = {} }: Check): { check: Check;
   });
   const health = stageCheck({
     id: 'health',
-    promise: 'A node responds to /health with its id',
+    property: 'A node responds to /health with its id',
     services,
     settings,
     async run(context: CheckContext) {

@@ -21,7 +21,7 @@ const MOMENT_MS = 200;
 export function leadsAgain(drafts: readonly [string, string, string]) {
   return stageCheck({
     id: 'leads-again',
-    promise:
+    property:
       'A node that leads again counts no old confirmations, and acknowledges no write that was replaced',
     hints: [
       'A follower confirmed entries that another leader has since replaced. What does node1 know about that follower now?',

@@ -10,7 +10,7 @@ export interface Writers extends RunningClients {
 
 /**
  * Starts clients that write one key after another, at all of these nodes. A refusal (503), a "maybe" (504)
- * and silence are fine here; any other response breaks the promise.
+ * and silence are fine here; any other response fails the check.
  *
  * @param options pauseMs: the pause between a client's writes (default: 0); timeoutMs: how long it waits for
  * a response

@@ -38,7 +38,7 @@ export async function checkChecks(session: number, catches: Catches): Promise<Pr
   });
 }
 
-/** What fits on a screen of 80 by 24, along with the promise and what dsc saw. */
+/** What fits on a screen of 80 by 24, along with the check's property and what dsc saw. */
 const STAGE = { task: 300, lines: 8, columns: 74 };
 
 /** Every stage must name a section of the contract that begins with its task, and has an example. */

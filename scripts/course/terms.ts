@@ -10,7 +10,7 @@ const GLOSSARY = 'reference/glossary.md';
 
 /** Terms that need no explanation, because they're also everyday words. */
 const EVERYDAY = new Set([
-  ...['client', 'conflict', 'cut', 'fault', 'isolate', 'message', 'presence', 'promise', 'room'],
+  ...['check', 'client', 'conflict', 'cut', 'fault', 'isolate', 'message', 'presence', 'room'],
   ...['up to date', 'worker'],
 ]);
 

@@ -12,7 +12,7 @@ import { loadChecks } from '../verify/load-checks.ts';
 import type { Assignment } from './assignment.ts';
 import { type Grades, isFinal, openGrades, type Row } from './grades.ts';
 import { gradeSubmission } from './judging/grade-submission.ts';
-import { keepsAll, type PhaseRunner, SEEDS } from './judging/judge.ts';
+import { type PhaseRunner, passesAll, SEEDS } from './judging/judge.ts';
 import { withoutPoints } from './points.ts';
 import { type Course, type Enrolled, enroll, type RosterLine, requireOnePersonEach } from './roster.ts';
 import type { Rubric } from './rubric.ts';
@@ -175,7 +175,7 @@ async function requireWorkingSandboxes(
   for (const language of hasFile(jobs, '.py') ? LANGUAGES : (['typescript'] as const)) {
     const ours = toProgram(language, await solutionOf(language, lesson.number));
     const found = await run({ ...ours, phase: 'virtual', ids, seed: SEEDS[0] });
-    if (typeof found !== 'string' && keepsAll(found)) continue;
+    if (typeof found !== 'string' && passesAll(found)) continue;
     throw new UserError("dsc can't judge its own solution here, so it hasn't graded anyone.", {
       code: 'grader-broken',
       why: typeof found === 'string' ? found : found.feedback,

@@ -33,7 +33,7 @@ export function itemsWith(credit: Credit, { outcomes }: Grade, rubric: Rubric): 
 
 /** @returns null unless the status is `graded` */
 export function pointsOf(grade: Grade, rubric: Rubric): number | null {
-  return grade.status === 'graded' ? total(itemsWith('kept', grade, rubric)) : null;
+  return grade.status === 'graded' ? total(itemsWith('passed', grade, rubric)) : null;
 }
 
 /** The most points that this submission could have earned. What wasn't judged doesn't count. */

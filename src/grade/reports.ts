@@ -53,9 +53,9 @@ function feedbackOf(grade: Grade, rubric: Rubric): string {
     return `${`${points}/${item.points}`.padStart(6)}  ${item.id}`;
   });
   // One syntax error can be the reason for several items.
-  const explained = rubric.filter(({ id }) => grade.outcomes[id] === 'broken' || grade.reasons[id]);
+  const explained = rubric.filter(({ id }) => grade.outcomes[id] === 'failed' || grade.reasons[id]);
   const sections = [...Map.groupBy(explained, (item) => reasonFor(item, grade))].map(([reason, items]) => {
-    const lost = total(itemsWith('broken', grade, items));
+    const lost = total(itemsWith('failed', grade, items));
     const cost = lost === 0 ? '' : `: ${lost} ${lost === 1 ? 'point' : 'points'} lost`;
     return `== ${items.map(({ id }) => id).join(', ')}${cost}\n${reason}`;
   });
@@ -76,8 +76,8 @@ function summaryOf(grade: Grade, rubric: Rubric): string {
 }
 
 /** As in `dsc verify`, only the first stage that fails has a full explanation. */
-function reasonFor({ id, promise }: Item, { reasons }: Grade): string {
-  return reasons[id] || wrapAnsi(`Your nodes haven't shown this yet: ${promise}.`, WIDTH);
+function reasonFor({ id, property }: Item, { reasons }: Grade): string {
+  return reasons[id] || wrapAnsi(`Your nodes haven't shown this yet: ${property}.`, WIDTH);
 }
 
 /** A grade's notes on one line, without control characters. */
@@ -87,8 +87,8 @@ export function notesOf({ notes }: Grade): string {
 
 /** @returns undefined if there's no verdict */
 function pointsFor({ id, points }: Item, { outcomes }: Grade): number | undefined {
-  if (outcomes[id] === 'kept') return points;
-  return outcomes[id] === 'broken' ? 0 : undefined;
+  if (outcomes[id] === 'passed') return points;
+  return outcomes[id] === 'failed' ? 0 : undefined;
 }
 
 function csv({ rubric, submissions }: Grades): string {
@@ -115,12 +115,12 @@ function csv({ rubric, submissions }: Grades): string {
 function junit({ rubric, submissions }: Grades): string {
   const suites = submissions.flatMap((grade) => {
     const name = escapeXml(labelOf(grade));
-    const tags = { kept: undefined, broken: 'failure', inconclusive: 'error', 'not-judged': 'skipped' };
+    const tags = { passed: undefined, failed: 'failure', inconclusive: 'error', 'not-judged': 'skipped' };
     const cases = [
-      ...rubric.map(({ id, promise }) => ({
+      ...rubric.map(({ id, property }) => ({
         id,
         tag: tags[grade.outcomes[id] ?? 'inconclusive'],
-        message: promise,
+        message: property,
       })),
       {
         id: 'needs-no-review',
@@ -154,10 +154,10 @@ function gradescope(grade: Grade, rubric: Rubric): object {
   }
   const judged = rubric.filter(({ id }) => grade.outcomes[id] !== 'not-judged');
   const tests = judged.map((item) => ({
-    name: `${item.id}: ${item.promise}`,
+    name: `${item.id}: ${item.property}`,
     score: pointsFor(item, grade),
     max_score: item.points,
-    ...(grade.outcomes[item.id] === 'kept'
+    ...(grade.outcomes[item.id] === 'passed'
       ? { status: 'passed' }
       : { status: 'failed', output: reasonFor(item, grade) }),
   }));

@@ -16,10 +16,10 @@ export const FIXED = 'fixed';
 
 const FOR_AN_INCIDENT: Rubric = [
   { ...REPRODUCED, points: 3 },
-  { id: FIXED, promise: "Your fix passes the scenarios and the session's checks", points: 3 },
+  { id: FIXED, property: "Your fix passes the scenarios and the session's checks", points: 3 },
 ];
 
-export const ItemSchema = v.object({ id: v.string(), promise: v.string(), points: v.number() });
+export const ItemSchema = v.object({ id: v.string(), property: v.string(), points: v.number() });
 
 export type Item = v.InferOutput<typeof ItemSchema>;
 
@@ -31,13 +31,13 @@ export type Rubric = readonly Item[];
  */
 export function rubricOf({ track, tasks, functions, checks }: Assignment): Rubric {
   if (track.kind === 'on-call') return FOR_AN_INCIDENT;
-  if (track.kind === 'from-scratch') return checks.map(({ id, promise }) => ({ id, promise, points: 1 }));
+  if (track.kind === 'from-scratch') return checks.map(({ id, property }) => ({ id, property, points: 1 }));
   const written = functions.filter(({ id }) => tasks.some(({ name }) => name === id));
   return [
-    ...written.map(({ id, promise }) => ({ id, promise, points: POINTS_PER_FUNCTION })),
+    ...written.map(({ id, property }) => ({ id, property, points: POINTS_PER_FUNCTION })),
     {
       id: WHOLE_SYSTEM,
-      promise: "Together, your functions keep all of the session's promises",
+      property: "Together, your functions pass all of the session's checks",
       points: written.length,
     },
   ];

@@ -3,8 +3,8 @@ import { availableSessions } from '../course/lessons/sessions.ts';
 import { GUIDED } from '../course/workspace/track.ts';
 import { nearest } from '../machine/nearest.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
-import type { Property } from '../verify/check.ts';
-import { findPromise, loadSuite, promisesOf } from '../verify/suite.ts';
+import type { CheckInfo } from '../verify/check.ts';
+import { allChecksOf, findInSuite, loadSuite } from '../verify/suite.ts';
 
 /**
  * The check or function with this name, and its session: the given session if it has such a check, otherwise
@@ -18,14 +18,14 @@ export async function findCheck(
   session: number,
   language: Language = 'typescript',
   track = GUIDED,
-): Promise<{ session: number; check: Property }> {
+): Promise<{ session: number; check: CheckInfo }> {
   const sessions = await availableSessions();
   for (const number of [session, ...sessions.filter((other) => other !== session)]) {
     if (number === 0) continue;
-    const check = findPromise(await loadSuite(track, number, language), id);
+    const check = findInSuite(await loadSuite(track, number, language), id);
     if (check) return { session: number, check };
   }
-  const checks = session === 0 ? [] : promisesOf(await loadSuite(track, session, language));
+  const checks = session === 0 ? [] : allChecksOf(await loadSuite(track, session, language));
   throw unknownCheck(id, session || 1, [
     ...checks.map((check) => check.id),
     ...sessions.map((number) => `session-${number}`),

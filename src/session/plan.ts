@@ -18,7 +18,7 @@ import type { Plan } from '../verify/engine.ts';
 import { isCalled } from '../verify/functions/load-functions.ts';
 import { loadStages } from '../verify/load-checks.ts';
 import { FIRST_DEEP_SEED } from '../verify/seeds.ts';
-import { findPromise, loadSuite, promisesOf } from '../verify/suite.ts';
+import { allChecksOf, findInSuite, loadSuite } from '../verify/suite.ts';
 import { findCheck, unknownCheck } from './find-check.ts';
 import { findTarget, otherLanguage, type SessionTarget, solutionTarget } from './session-target.ts';
 
@@ -68,9 +68,9 @@ export async function planVerify(options: PlanOptions, cwd: string): Promise<Ses
     const steps = (await loadStages(number)).filter(({ isStep }) => isStep);
     suite.checks = [...steps, ...suite.checks];
   }
-  const unknown = names.find((name) => !findPromise(suite, name));
+  const unknown = names.find((name) => !findInSuite(suite, name));
   if (unknown !== undefined) {
-    const ids = promisesOf(suite).map(({ id }) => id);
+    const ids = allChecksOf(suite).map(({ id }) => id);
     throw unknownCheck(unknown, number, ids);
   }
   const checks = suite.checks.filter(({ id }) => whole || names.includes(id));

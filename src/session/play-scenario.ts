@@ -96,7 +96,7 @@ export async function planIn(
   const nodes = await usualNodes(lesson);
   return {
     id: 'scenario',
-    promise: 'The scenario runs to its end',
+    property: 'The scenario runs to its end',
     source,
     session: lesson.number,
     nodes,

@@ -40,7 +40,7 @@ export interface CallOptions {
 export interface NodeClient {
   readonly name: string;
   readonly url: string;
-  /** Returns the response. If there's none, the promise is broken, and the evidence says why. */
+  /** Returns the response. If there's none, the check fails, and the evidence says why. */
   call(method: string, path: string, body?: unknown, options?: CallOptions): Promise<NodeResponse>;
   /** Like call, but no response is also a valid result. Exactly one of `response` and `silence` is set. */
   try(
@@ -150,8 +150,8 @@ export interface ProxyView {
 }
 
 /**
- * What a broken promise is about. The timeline shows the events that have to do with it, however long ago they were,
- * and marks the last one as the place where the promise broke.
+ * What a failure is about. The timeline shows the events that have to do with it, however long ago they were,
+ * and marks the last one as the place where the property broke.
  */
 export interface Subject {
   /** Their faults are shown. Default: the node that responded to `message`, or else to a client's last request. */
@@ -167,7 +167,7 @@ export interface Subject {
 }
 
 export interface FailureDetails {
-  /** What the promise says should have happened, with this run's values. */
+  /** What the property says should have happened, with this run's values. */
   expected: string;
   /** What happened instead. */
   seen: string;
@@ -198,7 +198,7 @@ export interface FailureDetails {
 /** A rule that holds at all times, such as one leader for each term. */
 export interface Invariant {
   /** A single line in the learner's words. */
-  promise: string;
+  property: string;
   /** It has to fit a program of any design. */
   hint: string;
 }
@@ -231,7 +231,7 @@ export interface EventuallyOptions {
 export interface CheckContext {
   node(name: string): NodeClient;
   /**
-   * Opens a WebSocket. If it doesn't open, the promise is broken. It's closed when the check ends.
+   * Opens a WebSocket. It's closed when the check ends. If it doesn't open, the check fails.
    * @param name the client's name in the timeline
    */
   connect(node: string, path: string, name: string): Promise<ClientSocket>;
@@ -243,7 +243,7 @@ export interface CheckContext {
   readonly faults: Faults;
   readonly proxy: ProxyView;
 
-  /** Ends the check because the promise is broken. */
+  /** Fails the check because its property is broken. */
   broken(how: FailureDetails): never;
   /** Calls `broken` unless the condition holds. */
   expect(condition: boolean, how: FailureDetails | (() => FailureDetails)): asserts condition;
@@ -253,7 +253,7 @@ export interface CheckContext {
   expectEqual(actual: unknown, expected: unknown, what: string, about?: Subject, impact?: string): void;
   /**
    * Polls until the probe returns something other than undefined, null, or false, and returns that. After
-   * `withinMs` (scaled for a slow machine), the promise is broken. An error from the probe ends the polling.
+   * `withinMs` (scaled for a slow machine), the check fails. An error from the probe ends the polling.
    */
   eventually<T>(
     what: string,
@@ -297,14 +297,14 @@ export interface CheckContext {
   random(stream?: string): number;
   /**
    * Whether to leave out this step of a random run, such as `fault 3`. That's how dsc finds the shortest run
-   * that still breaks the promise.
+   * that still breaks the property.
    */
   leavesOut(step: string): boolean;
   /** Whether this run is part of a deep search: its seed is at least `FIRST_DEEP_SEED`, and the check has `deepSeeds`. */
   readonly isDeep: boolean;
   /**
    * Whether this run has a feature, such as `large values`. Only deep seeds turn features on: one out of every `oneIn`
-   * seeds (default: 2) has it. The report names the features that were needed to break the promise. See Groce et al.,
+   * seeds (default: 2) has it. The report names the features that were needed to break the property. See Groce et al.,
    * "Swarm Testing" (2012).
    */
   turnsOn(feature: string, oneIn?: number): boolean;
@@ -345,12 +345,12 @@ export interface VirtualFaults {
 /** What a check context can do only in virtual time. */
 export type Simulation = Pick<CheckContext, 'leavesOut' | 'afterMessages'> & VirtualFaults;
 
-/** A promise that a learner's code makes, and help for when it's broken. */
-export interface Property {
+/** What every kind of check has: the property that it tests, and help for when it fails. */
+export interface CheckInfo {
   /** Unique in its session. */
   id: string;
   /** A single line in the learner's words. */
-  promise: string;
+  property: string;
   hints: Hints;
   /** A page and heading in the book: `fundamentals/02-message-passing.md#retry-with-the-same-id`. */
   chapter: string;
@@ -369,8 +369,8 @@ export interface Stage {
   example: string[];
 }
 
-/** A promise of the contract, and how to find out whether the nodes keep it. Its id is in kebab case. */
-export interface Check extends Property {
+/** A cluster check, which tests one property of the contract on running nodes. Its id is in kebab case. */
+export interface Check extends CheckInfo {
   /** Default: anywhere. A check that uses `afterMessages`, or that would take minutes in real time, is `virtual-only`. */
   canRun?: 'anywhere' | 'virtual-only';
   /** In a rough world, the seed can slow down the network and the disks, and a crash can tear a write. Default: calm. */
@@ -395,12 +395,12 @@ export interface Check extends Property {
    */
   timeLimits?: readonly string[];
   /**
-   * Every promise is judged in virtual time. If it's judged on live nodes, too, this says what only they can
+   * Every check is judged in virtual time. If it's judged on live nodes, too, this says what only they can
    * show: "real processes are killed". In a guided run, it may get the nodes and the data of another such check.
    */
   live?: string;
   /**
-   * What a pass on live nodes leaves open: "whether a node calls fsync". The rest of the promise is judged
+   * What a pass on live nodes leaves open: "whether a node calls fsync". The rest of the property is judged
    * there, and the report names this part.
    */
   liveCannotShow?: string;

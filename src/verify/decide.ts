@@ -1,7 +1,7 @@
 /** The main decision of `dsc verify`: which checks go to live nodes, and which result counts. */
 import type { AnyLanguage } from '../course/lessons/languages.ts';
 import type { Track } from '../course/workspace/track.ts';
-import type { Check, Property } from './check.ts';
+import type { Check, CheckInfo } from './check.ts';
 import type { NotJudged } from './outcome.ts';
 import { isNotJudged, isProblem, NOT_REACHED } from './outcome.ts';
 import type { CheckResult, VerifyResult } from './result.ts';
@@ -11,12 +11,12 @@ import { type Attempt, resultOf } from './run.ts';
 /** What a learner wants judged. */
 export interface VerifyRequest {
   target: { track: Track; languages: readonly AnyLanguage[] };
-  functions: readonly Property[];
+  functions: readonly CheckInfo[];
   checks: readonly Check[];
-  /** Whether these are all of the session's promises. */
+  /** Whether these are all of the session's checks. */
   whole: boolean;
   phases: 'both' | 'virtual' | 'live';
-  /** Whether to continue after a promise that isn't kept. */
+  /** Whether to continue after a check that doesn't pass. */
   all: boolean;
   /** Whether live nodes run an image that might differ from what's simulated. */
   hasOwnImage?: boolean;
@@ -52,16 +52,16 @@ export function decideLivePhase(
   if (!virtual) return { checks: possible, canWait: false };
   if (wanted.phases === 'virtual' || hasProblem(virtual)) return undefined;
   // If what the live nodes run was simulated, they get only the checks that need them. Otherwise, all they can judge.
-  const isSimulated = wanted.checks.every((check) => isKept(virtual, check));
+  const isSimulated = wanted.checks.every((check) => hasPassed(virtual, check));
   const needed =
     isSimulated && !wanted.hasOwnImage ? possible.filter(({ live }) => live !== undefined) : possible;
   if (needed.length === 0) return undefined;
   // What live nodes can't show doesn't matter if virtual time has shown it.
   const withoutCaveat = ({ liveCannotShow: _, ...check }: Check) => check;
-  const kept = needed.filter((check) => isKept(virtual, check)).map(withoutCaveat);
+  const passed = needed.filter((check) => hasPassed(virtual, check)).map(withoutCaveat);
   // Checks that haven't passed in virtual time come first, because they're the likeliest to fail.
-  const open = needed.filter((check) => !isKept(virtual, check));
-  return { checks: [...open, ...kept], canWait: isSimulated };
+  const open = needed.filter((check) => !hasPassed(virtual, check));
+  return { checks: [...open, ...passed], canWait: isSimulated };
 }
 
 /**
@@ -86,10 +86,10 @@ export function simulationGap({ id }: Check): NotJudged {
   return { kind: 'not-judged', reason: 'not-simulated', why };
 }
 
-/** Replaces every outcome except `kept` with `gap`, because the simulation has proven wrong about this program. */
+/** Replaces every outcome except `passed` with `gap`, because the simulation has proven wrong about this program. */
 export function withoutFailures(virtual: VerifyResult, gap: NotJudged): VerifyResult {
   const results = virtual.results.map((result) =>
-    result.outcome.kind === 'kept' ? result : { ...result, outcome: gap },
+    result.outcome.kind === 'passed' ? result : { ...result, outcome: gap },
   );
   return { ...virtual, results };
 }
@@ -106,18 +106,18 @@ export function conclude(
   const lastPhase = live ?? virtual;
   if (!lastPhase) throw new RangeError('a result needs at least one phase');
   const { track, languages } = wanted.target;
-  const results = [...wanted.functions, ...wanted.checks].map((promise) => {
-    const result = decidingResult(resultIn(virtual, promise), resultIn(live, promise), track);
-    if (!result) return resultOf(promise, virtual ? NOT_REACHED : LEFT_OUT, languages);
+  const results = [...wanted.functions, ...wanted.checks].map((check) => {
+    const result = decidingResult(resultIn(virtual, check), resultIn(live, check), track);
+    if (!result) return resultOf(check, virtual ? NOT_REACHED : LEFT_OUT, languages);
     const isExcused = live && track.simulation === 'optional' && isNotJudged(result.outcome, 'not-simulated');
     if (!isExcused) return track.simulation === 'optional' ? withPackagesAllowed(result) : result;
     // While the learner is stuck at a stage, the limits of later stages would only distract.
     const isStuck = hasProblem(live) && !wanted.all;
-    return { ...result, outcome: isStuck ? NOT_REACHED : notShownLive(promise) };
+    return { ...result, outcome: isStuck ? NOT_REACHED : notShownLive(check) };
   });
   const verdict = overallVerdict(results);
   const phases = [virtual, live].flatMap((phase) => phase?.phases ?? []);
-  const needLive = live ? [] : wanted.checks.filter((check) => check.live && isKept(virtual, check));
+  const needLive = live ? [] : wanted.checks.filter((check) => check.live && hasPassed(virtual, check));
   return {
     ...lastPhase,
     verdict,
@@ -140,30 +140,30 @@ function withPackagesAllowed(result: CheckResult): CheckResult {
   return { ...result, outcome: { ...outcome, next } };
 }
 
-/** The outcome of a promise that only a simulation could confirm. */
+/** The outcome of a check that only a simulation could confirm. */
 function notShownLive({ liveCannotShow = 'what takes hundreds of runs' }: Partial<Check>): NotJudged {
   return { kind: 'not-judged', reason: 'not-live', why: `Live nodes can't show ${liveCannotShow}.` };
 }
 
-/** If a promise belongs to both phases, the live one decides, unless it has nothing to add. */
+/** If a check belongs to both phases, the live one decides, unless it has nothing to add. */
 function decidingResult(
   virtual: CheckResult | undefined,
   live: CheckResult | undefined,
   { simulation }: Track,
 ): CheckResult | undefined {
   if (!virtual || !live) return live ?? virtual;
-  const isPartlySeen = live.outcome.kind === 'kept' && live.outcome.unseen !== undefined;
+  const isPartlySeen = live.outcome.kind === 'passed' && live.outcome.unseen !== undefined;
   if (isPartlySeen && simulation === 'required') return virtual;
-  if (isNotJudged(live.outcome, 'not-reached') && virtual.outcome.kind === 'kept') return virtual;
+  if (isNotJudged(live.outcome, 'not-reached') && virtual.outcome.kind === 'passed') return virtual;
   return live;
 }
 
-function resultIn(phase: VerifyResult | undefined, { id }: Property): CheckResult | undefined {
+function resultIn(phase: VerifyResult | undefined, { id }: CheckInfo): CheckResult | undefined {
   return phase?.results.find((result) => result.id === id);
 }
 
-function isKept(phase: VerifyResult | undefined, promise: Property): boolean {
-  return resultIn(phase, promise)?.outcome.kind === 'kept';
+function hasPassed(phase: VerifyResult | undefined, check: CheckInfo): boolean {
+  return resultIn(phase, check)?.outcome.kind === 'passed';
 }
 
 function hasProblem({ results }: VerifyResult): boolean {

@@ -3,7 +3,7 @@ import type { Stack } from '../stack/stack.ts';
 import { NodeDidNotStart } from '../stack/startup/node-did-not-start.ts';
 import type { Check } from './check.ts';
 import { attemptCheck } from './context/attempt.ts';
-import { CheckEnded, CheckInconclusive, PromiseBroken } from './context/endings.ts';
+import { CheckEnded, CheckInconclusive, PropertyBroken } from './context/endings.ts';
 import { PORT_TAKEN } from './context/other-causes.ts';
 import { MeasuredTimeoutScale, VIRTUAL_TIMEOUT_SCALE } from './context/timeout-scale.ts';
 import { canBeLive } from './decide.ts';
@@ -26,7 +26,7 @@ const BAD_DAYS = 3;
 export async function verifyLive(options: RunOptions & { stack: Stack }): Promise<VerifyResult> {
   const timeoutScale = new MeasuredTimeoutScale();
   const { track } = options;
-  /** The check that ran last, if its promise was kept. */
+  /** The check that ran last, if it passed. */
   let previous: Check | undefined;
   const judge: Judge<Check> = {
     runtime: options.stack.runtimeName,
@@ -35,9 +35,9 @@ export async function verifyLive(options: RunOptions & { stack: Stack }): Promis
       const keepsNodes = track.hasExercises && canFollow(previous, check);
       const run = { ...options, timeoutScale, keepsNodes };
       const judgment = await (check.deepSeeds ? runBadDays(check, run, track) : runCheck(check, run));
-      const isKept = judgment.outcome.kind === 'kept';
-      previous = isKept ? check : undefined;
-      if (judgment.outcome.kind === 'kept' && check.liveCannotShow)
+      const hasPassed = judgment.outcome.kind === 'passed';
+      previous = hasPassed ? check : undefined;
+      if (judgment.outcome.kind === 'passed' && check.liveCannotShow)
         judgment.outcome.unseen = check.liveCannotShow;
       return judgment;
     },
@@ -70,7 +70,7 @@ async function runBadDays(check: Check, run: Run, { search }: Track): Promise<Ju
   const { judgment } = worst;
   const days = seeds.count === 1 ? 'a bad day' : `${seeds.count} bad days`;
   const fact = `${days} on live nodes, where dsc can't vary the cluster's size, slow down disks, or skip time`;
-  if (judgment.outcome.kind === 'kept') judgment.outcome.facts.unshift(fact);
+  if (judgment.outcome.kind === 'passed') judgment.outcome.facts.unshift(fact);
   return { ...judgment, ms: performance.now() - began };
 }
 
@@ -86,7 +86,7 @@ export function notBuilt(error: NodeDidNotStart, options: RunOptions): Promise<V
 
 /**
  * Runs a check, and retries if its situation never arose or another program took a node's port. That node gets a new
- * port for the retry. A broken promise is final.
+ * port for the retry. A failure is final.
  */
 async function runCheck(check: Check, run: Run): Promise<Judgment> {
   const began = performance.now();
@@ -104,7 +104,7 @@ async function runCheck(check: Check, run: Run): Promise<Judgment> {
 /** Ignores unhandled rejections from calls that were still pending when their check ended. Rethrows all others. */
 function forgetLateVerdict(reason: unknown): void {
   if (reason instanceof DOMException) return; // Interrupted, or the check's deadline.
-  const decided = [CheckEnded, PromiseBroken, CheckInconclusive, NodeDidNotStart];
+  const decided = [CheckEnded, PropertyBroken, CheckInconclusive, NodeDidNotStart];
   if (decided.some((kind) => reason instanceof kind)) return;
   throw reason;
 }

@@ -1,4 +1,4 @@
-/** The outcome of judging one promise. It's plain JSON, and every report switches on its `kind`. */
+/** The outcome of judging one check. It's plain JSON, and every report switches on its `kind`. */
 
 import type { StartFailure } from '../stack/startup/start-failure.ts';
 import type { Hints, Invariant } from './check.ts';
@@ -6,23 +6,23 @@ import type { Bar } from './linearizability/explain.ts';
 import type { Timeline } from './report/timeline.ts';
 
 export type Outcome =
-  | Kept
+  | Passed
   | ToWrite
   | ToBuild
   | NotStarted
   | WrongFunction
-  | BrokenPromise
+  | BrokenProperty
   | Inconclusive
   | NotJudged;
 
 /** The outcomes that prove a bug in the learner's code. */
-export type Failure = NotStarted | WrongFunction | BrokenPromise;
+export type Failure = NotStarted | WrongFunction | BrokenProperty;
 
-export interface Kept {
-  kind: 'kept';
+export interface Passed {
+  kind: 'passed';
   /** What the run showed: "node2 got 4 requests in 812 ms". */
   facts: string[];
-  /** The part of the promise that wasn't judged, because only virtual time can show it: "whether a node calls fsync". */
+  /** The part of the property that wasn't judged, because only virtual time can show it: "whether a node calls fsync". */
   unseen?: string;
 }
 
@@ -31,7 +31,7 @@ export interface ToWrite {
   kind: 'to-write';
   name: string;
   /** What it has to do, as Markdown: "`eventual` returns what this node has applied". */
-  promise: string;
+  property: string;
   /** An absolute path and a line. */
   place: string;
   /** Where the book asks for it: `fundamentals/02-message-passing.md#write-receive`. */
@@ -43,7 +43,7 @@ export interface ToWrite {
 /** A stage that the program doesn't seem to attempt yet: nothing listens, a new route gets a 404, or a method isn't written. */
 export interface ToBuild {
   kind: 'to-build';
-  cause: NotStarted | BrokenPromise;
+  cause: NotStarted | BrokenProperty;
   /** The function of a project's skeleton that has to be written. */
   stub?: { name: string; place: NodeError['place'] };
 }
@@ -70,11 +70,11 @@ export interface WrongFunction extends Mismatch {
   hints?: Hints | undefined;
 }
 
-/** Running nodes broke the promise. */
-export interface BrokenPromise extends Mismatch {
+/** Running nodes broke the check's property. */
+export interface BrokenProperty extends Mismatch {
   kind: 'broken';
   evidence: string[];
-  /** Operations that contradict each other, for `drawHistory`. Empty unless the promise is about linearizability. */
+  /** Operations that contradict each other, for `drawHistory`. Empty unless the check is about linearizability. */
   history: readonly Bar[];
   /** The check's settings, which can differ from the Compose file's: `LEASE_MS=300 MAX_RETRIES=3`. */
   settings: string;
@@ -86,7 +86,7 @@ export interface BrokenPromise extends Mismatch {
   blame?: Blame;
   /** Help for this particular mistake. */
   hints?: Hints | undefined;
-  /** Only for a stage: set if a general rule broke, rather than the stage's own promise. */
+  /** Only for a stage: set if a general rule broke, rather than the stage's own property. */
   invariant?: Invariant | undefined;
   /** Only for a stage: an exception that probably explains the failure. */
   error?: NodeError | undefined;
@@ -144,7 +144,7 @@ export interface NotJudged {
 export const NOT_REACHED: NotJudged = {
   kind: 'not-judged',
   reason: 'not-reached',
-  why: "An earlier promise isn't kept yet.",
+  why: "An earlier check hasn't passed yet.",
 };
 
 /** What should have happened and what did, with this run's values. */
@@ -202,7 +202,7 @@ export const CHECK_STATUSES = [...VERDICTS, 'unwritten', 'not-reached', 'not-jud
 
 export function statusOf(outcome: Outcome): CheckStatus {
   switch (outcome.kind) {
-    case 'kept':
+    case 'passed':
       return 'pass';
     case 'to-write':
     case 'to-build':
@@ -237,12 +237,12 @@ export function isFailure(outcome: Outcome): outcome is Failure {
   return statusOf(outcome) === 'fail';
 }
 
-/** Whether the promise was judged, and wasn't kept. */
+/** Whether the check was judged, and didn't pass. */
 export function isProblem({ kind }: Outcome): boolean {
-  return kind !== 'kept' && kind !== 'not-judged';
+  return kind !== 'passed' && kind !== 'not-judged';
 }
 
-/** Whether the promise wasn't judged, for one of these reasons. */
+/** Whether the check wasn't judged, for one of these reasons. */
 export function isNotJudged(outcome: Outcome | undefined, ...reasons: NotJudged['reason'][]): boolean {
   return outcome?.kind === 'not-judged' && reasons.includes(outcome.reason);
 }

@@ -1,12 +1,12 @@
-/** The result of a run: an outcome for each promise, and what they add up to. */
+/** The result of a run: an outcome for each check, and what they add up to. */
 
-import type { Property } from './check.ts';
+import type { CheckInfo } from './check.ts';
 import type { CheckStatus, NotJudged, Outcome, Verdict } from './outcome.ts';
 import { blameOf, isProblem, statusOf, verdictOf } from './outcome.ts';
 import type { IncidentReport } from './scenario/scenario-plan.ts';
 
-/** A promise with its outcome. If the outcome has a title, hints, or a chapter of its own, they replace the promise's. */
-export interface CheckResult extends Property {
+/** A check with its outcome. If the outcome has a title, hints, or a chapter of its own, they replace the check's. */
+export interface CheckResult extends CheckInfo {
   outcome: Outcome;
   ms: number;
   /** More than 1 if the first attempt was inconclusive. */
@@ -16,7 +16,7 @@ export interface CheckResult extends Property {
 /** Part of a run, either in virtual time or on live nodes. */
 export interface Phase {
   runtime: string;
-  /** How many promises were judged. */
+  /** How many checks were judged. */
   checks: number;
   ms: number;
 }
@@ -27,23 +27,23 @@ export interface VerifyResult {
   runtime: string;
   languages: string[];
   seed: number;
-  /** Covers only the promises that were asked for, which can be fewer than the whole session's. */
+  /** Covers only the checks that were asked for, which can be fewer than the whole session's. */
   verdict: Verdict;
-  /** Whether the session is passed: both phases ran, and the code kept every promise that can be judged here. */
+  /** Whether the session is passed: both phases ran, and the code passed every check that can be judged here. */
   passed: boolean;
   ms: number;
   /** The factor by which waiting was extended because this machine is busy or slow; 1 on an idle one. */
   timeoutScale: number;
-  /** One for each promise that was asked for, in order. */
+  /** One for each check that was asked for, in order. */
   results: CheckResult[];
   phases: Phase[];
-  /** The ids of promises that were kept in virtual time, but also need live nodes, which didn't run. */
+  /** The ids of checks that passed in virtual time, but also need live nodes, which didn't run. */
   needLive: string[];
   /** Why the code can't be simulated, if it can't. */
   notSimulated?: string | undefined;
   /** The id of a failed stage that would have been repeated on live nodes, if this run had any. */
   unconfirmed?: string | undefined;
-  /** Set if a program that's built from scratch has kept all promises in virtual time. */
+  /** Set if a program that's built from scratch has passed all checks in virtual time. */
   comparison?: Comparison;
   /** Set only on the on-call track. */
   incident?: IncidentReport;
@@ -92,7 +92,7 @@ export function statusOfRun({ results, verdict }: VerifyResult): CheckStatus {
   return first && statusOf(first.outcome) === 'unwritten' ? 'unwritten' : verdict;
 }
 
-/** The id of the function or check to work on. A promise can fail because of a function that it relies on. */
+/** The id of the function or check to work on. A check can fail because of a function that it relies on. */
 export function subjectOf({ id, outcome }: Pick<CheckResult, 'id' | 'outcome'>): string {
   if (outcome.kind === 'to-write') return outcome.name;
   return blameOf(outcome)?.culprit?.id ?? id;
@@ -107,12 +107,12 @@ export function firstHintOf({
   return outcome.hints || !outcome.blame ? nudge : undefined;
 }
 
-/** The promises that weren't judged, each with its id. */
+/** The checks that weren't judged, each with its id. */
 export function notJudgedIn({ results }: Pick<VerifyResult, 'results'>): (NotJudged & { id: string })[] {
   return results.flatMap(({ id, outcome }) => (outcome.kind === 'not-judged' ? { id, ...outcome } : []));
 }
 
-/** What a kept promise's run showed. Empty for any other outcome. */
+/** What a check showed, if it passed. Empty for any other outcome. */
 export function factsOf({ outcome }: Pick<CheckResult, 'outcome'>): string[] {
-  return outcome.kind === 'kept' ? outcome.facts : [];
+  return outcome.kind === 'passed' ? outcome.facts : [];
 }

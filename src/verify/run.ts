@@ -5,9 +5,9 @@ import type { Track } from '../course/workspace/track.ts';
 import type { BareStack } from '../stack/bare-stack.ts';
 import type { ProxyMessage } from '../stack/proxy/protocol.ts';
 import type { NoteEvent } from '../systems/events.ts';
-import type { Check, Property, Simulation } from './check.ts';
+import type { Check, CheckInfo, Simulation } from './check.ts';
 import type { TimeoutScale } from './context/timeout-scale.ts';
-import type { BrokenPromise, Outcome, ToBuild, ToWrite } from './outcome.ts';
+import type { BrokenProperty, Outcome, ToBuild, ToWrite } from './outcome.ts';
 import { blameOf, causeOf, NOT_REACHED } from './outcome.ts';
 import { findEmptyMethod } from './report/empty-method.ts';
 import { helpWith } from './report/help.ts';
@@ -22,9 +22,9 @@ export type VerifyEvent =
       session: number;
       runtime: string;
       seed: number;
-      checks: { id: string; promise: string }[];
+      checks: { id: string; property: string }[];
     }
-  | { type: 'check-started'; id: string; promise: string }
+  | { type: 'check-started'; id: string; property: string }
   /** The nodes that the current check needs are responding, and all others are stopped. */
   | { type: 'nodes-ready'; services: readonly string[] }
   | { type: 'check-finished'; result: CheckResult }
@@ -66,8 +66,8 @@ export interface Attempt {
   outcome: Exclude<Outcome, ToWrite | ToBuild>;
   /** The ids of the exercises whose stubs were called. */
   unwritten?: string[] | undefined;
-  /** What a stage reports differently about a broken promise. A worker doesn't know the track, so it's always set. */
-  asStage?: Partial<BrokenPromise>;
+  /** What a stage reports differently about a broken property. A worker doesn't know the track, so it's always set. */
+  asStage?: Partial<BrokenProperty>;
   /** Whether the nodes don't seem to implement the request at all. */
   looksMissing?: boolean;
   /** Set if the nodes ran, and dsc interfered with neither them nor their messages. */
@@ -77,37 +77,37 @@ export interface Attempt {
 export type Judgment = Attempt & Partial<Pick<CheckResult, 'ms' | 'attempts'>>;
 
 /** What differs between virtual time and live nodes. */
-export interface Judge<Judged extends Property> {
+export interface Judge<Judged extends CheckInfo> {
   runtime: string;
   timeoutScale: TimeoutScale;
-  /** Whether a promise has to wait for a later run, given this run's results so far. */
-  waits?(promise: Judged, earlier: readonly CheckResult[]): boolean;
+  /** Whether a check has to wait for a later run, given this run's results so far. */
+  waits?(check: Judged, earlier: readonly CheckResult[]): boolean;
   /** @param earlier the run's results so far */
-  judge(promise: Judged, earlier: readonly CheckResult[]): Promise<Judgment>;
+  judge(check: Judged, earlier: readonly CheckResult[]): Promise<Judgment>;
 }
 
 /**
- * Judges the promises in order, and reports each result as soon as it's known.
+ * Judges the checks in order, and reports each result as soon as it's known.
  * @throws the signal's reason if it aborts
  */
-export async function judgeInOrder<Judged extends Property>(
-  promises: readonly Judged[],
+export async function judgeInOrder<Judged extends CheckInfo>(
+  checks: readonly Judged[],
   { runtime, timeoutScale, waits, judge }: Judge<Judged>,
   options: RunOptions,
 ): Promise<VerifyResult> {
   const { lesson, languages, seed, onEvent, signal } = options;
   const began = performance.now();
-  const names = promises.map(({ id, promise }) => ({ id, promise }));
+  const names = checks.map(({ id, property }) => ({ id, property }));
   onEvent({ type: 'started', session: lesson.number, runtime, seed, checks: names });
   const results: CheckResult[] = [];
   let isOver = false;
-  for (const each of promises) {
+  for (const each of checks) {
     if (isOver || waits?.(each, results)) {
       results.push(resultOf(each, NOT_REACHED, languages));
       continue;
     }
     signal.throwIfAborted();
-    onEvent({ type: 'check-started', id: each.id, promise: each.promise });
+    onEvent({ type: 'check-started', id: each.id, property: each.property });
     const { ms = 0, attempts = 1, ...attempt } = await judge(each, results);
     const outcome = await classify(attempt, each, options);
     const result = { ...resultOf(each, outcome, languages), ms, attempts };
@@ -135,21 +135,17 @@ export async function judgeInOrder<Judged extends Property>(
   return result;
 }
 
-/** Gives a promise its outcome, along with the title, the hints, and the chapter that fit it. */
-export function resultOf(
-  property: Property,
-  outcome: Outcome,
-  languages: NodeCode['languages'],
-): CheckResult {
-  const { id, promise, stage } = property;
+/** Gives a check its outcome, along with the title, the hints, and the chapter that fit it. */
+export function resultOf(check: CheckInfo, outcome: Outcome, languages: NodeCode['languages']): CheckResult {
+  const { id, property, stage } = check;
   const cause = causeOf(outcome);
   const invariant = outcome.kind === 'broken' ? outcome.invariant : undefined;
-  const hints = helpWith(property, 'hints' in cause ? cause : undefined, courseLanguages(languages));
+  const hints = helpWith(check, 'hints' in cause ? cause : undefined, courseLanguages(languages));
   const chapter = outcome.kind === 'to-write' ? outcome.chapter : blameOf(outcome)?.culprit?.chapter;
   return {
     id,
-    promise: invariant?.promise ?? promise,
-    chapter: chapter ?? property.chapter,
+    property: invariant?.property ?? property,
+    chapter: chapter ?? check.chapter,
     hints: invariant ? [invariant.hint, ''] : hints,
     ...(stage && { stage }),
     outcome,
@@ -161,7 +157,7 @@ export function resultOf(
 /** Turns a failure into `to-build` or `to-write` if its cause is code that isn't written yet. */
 async function classify(
   { outcome, asStage, unwritten, looksMissing }: Attempt,
-  { id, stage }: Property,
+  { id, stage }: CheckInfo,
   options: RunOptions,
 ): Promise<Outcome> {
   if (stage && outcome.kind === 'broken' && !looksMissing) {
@@ -183,7 +179,7 @@ function endsRun({ id, outcome }: CheckResult, { checks, all }: RunOptions): boo
   const position = checks.findIndex((check) => check.id === id);
   const cause = causeOf(outcome);
   switch (cause.kind) {
-    case 'kept':
+    case 'passed':
     case 'not-judged':
       return false;
     case 'to-write':

@@ -1,11 +1,11 @@
 import type { Language } from '../course/lessons/languages.ts';
 import type { Track } from '../course/workspace/track.ts';
-import type { Check, Property } from './check.ts';
+import type { Check, CheckInfo } from './check.ts';
 import type { FunctionCheck } from './functions/function-check.ts';
 import { isCalled, loadFunctions } from './functions/load-functions.ts';
 import { loadChecks, loadStages } from './load-checks.ts';
 
-/** The promises of a session on one track, in the order in which they're judged. */
+/** The checks of a session on one track, in the order in which they're judged. */
 export interface Suite {
   functions: readonly FunctionCheck[];
   checks: readonly Check[];
@@ -26,12 +26,12 @@ export async function loadSuite(
   };
 }
 
-/** The functions, and then the checks. */
-export function promisesOf({ functions, checks }: Suite): Property[] {
+/** The function checks, and then the cluster checks. */
+export function allChecksOf({ functions, checks }: Suite): CheckInfo[] {
   return [...functions, ...checks];
 }
 
 /** Finds a check by its id, or a function by its name in either language. */
-export function findPromise({ functions, checks }: Suite, name: string): Property | undefined {
+export function findInSuite({ functions, checks }: Suite, name: string): CheckInfo | undefined {
   return checks.find(({ id }) => id === name) ?? functions.find((each) => isCalled(each, name));
 }

@@ -12,7 +12,7 @@ export function liveIncident(id: string): void {
     const folder = join(cwd, 'on-call', id);
     onTestFinished(async () => void (await dsc(['stop'], folder)));
     await reproduce(folder, id);
-    for (const kind of ['broken', 'kept']) {
+    for (const kind of ['broken', 'passed']) {
       await dsc(['start', '--runtime', 'process'], folder);
       const { outcome, steps } = json(await dsc(['scenario', 'scenario.txt', '--live', '--json'], folder));
       expect(outcome.kind, JSON.stringify({ outcome, steps })).toBe(kind);

@@ -2,7 +2,7 @@ import type { SystemName } from '../../src/course/lessons/lesson.ts';
 import type { ClusterEvent, FaultView } from '../../src/observe/model/events.ts';
 import { definitionOf, type Fault } from '../../src/stack/faults/fault.ts';
 import type { SystemView } from '../../src/systems/systems.ts';
-import { BROKEN, KEPT } from './outcomes.ts';
+import { BROKEN, PASSED } from './outcomes.ts';
 
 export type SystemKind = SystemView['kind'];
 
@@ -202,7 +202,7 @@ const CHECKS = [
 ] as const;
 
 function madeUpVerify(now: number): ClusterEvent[] {
-  const checks = CHECKS.map(([id, promise]) => ({ id, promise }));
+  const checks = CHECKS.map(([id, property]) => ({ id, property }));
   const result = (at: number) => ({
     ...checks[at],
     chapter: 'consensus/13-raft-leader-election.md#an-election',
@@ -231,7 +231,7 @@ function madeUpVerify(now: number): ClusterEvent[] {
   return [
     verify(now - 8_000, { type: 'started', session: 8, runtime: 'process', seed: 1, checks }),
     verify(now - 7_900, { type: 'check-started', ...checks[0] }),
-    verify(now - 7_000, { type: 'check-finished', result: { ...result(0), outcome: KEPT } }),
+    verify(now - 7_000, { type: 'check-finished', result: { ...result(0), outcome: PASSED } }),
     verify(now - 7_000, { type: 'check-started', ...checks[1] }),
     verify(now - 2_000, { type: 'check-finished', result: { ...result(1), outcome: failure } }),
   ];

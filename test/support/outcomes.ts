@@ -1,18 +1,18 @@
 import { expect } from 'vitest';
-import type { Property } from '../../src/verify/check.ts';
+import type { CheckInfo } from '../../src/verify/check.ts';
 import type {
-  BrokenPromise,
+  BrokenProperty,
   Inconclusive,
-  Kept,
   NotStarted,
   Outcome,
+  Passed,
   WrongFunction,
 } from '../../src/verify/outcome.ts';
 import type { VerifyResult } from '../../src/verify/result.ts';
 import { overallVerdict } from '../../src/verify/result.ts';
 import { resultOf } from '../../src/verify/run.ts';
 
-/** The outcome of a job or a promise. The test fails unless it's of this kind. */
+/** The outcome of a job or a check. The test fails unless it's of this kind. */
 export function outcomeAs<Kind extends Outcome['kind']>(
   kind: Kind,
   judged: { outcome: Outcome } | undefined,
@@ -23,9 +23,9 @@ export function outcomeAs<Kind extends Outcome['kind']>(
 
 const MISMATCH = { expected: 'one reply', seen: 'two replies' };
 
-export const KEPT: Kept = { kind: 'kept', facts: [] };
+export const PASSED: Passed = { kind: 'passed', facts: [] };
 
-export const BROKEN: BrokenPromise = {
+export const BROKEN: BrokenProperty = {
   kind: 'broken',
   ...MISMATCH,
   evidence: [],
@@ -61,13 +61,13 @@ export const TOO_BUSY: Inconclusive = {
   next: 'Close some programs.',
 };
 
-/** The result of a run in which these promises have these outcomes, and all others are kept. */
+/** The result of a run in which these checks have these outcomes, and all others pass. */
 export function madeUpResult(
-  promises: readonly Property[],
+  checks: readonly CheckInfo[],
   outcomes: Readonly<Record<string, Outcome>>,
   more: Partial<VerifyResult> = {},
 ): VerifyResult {
-  const results = promises.map((each) => resultOf(each, outcomes[each.id] ?? KEPT, ['typescript']));
+  const results = checks.map((each) => resultOf(each, outcomes[each.id] ?? PASSED, ['typescript']));
   return {
     session: 1,
     title: 'A session',

@@ -1,4 +1,4 @@
-/** `node --import` this to give every broken promise other words, in all threads. They name a wrong node and term. */
+/** `node --import` this to give every broken property other words, in all threads. They name a wrong node and term. */
 import { registerHooks } from 'node:module';
 
 const REWORDED = "{ ...how, expected: 'Term 1: node2 votes for entry 1', seen: 'reworded' }";

@@ -32,7 +32,7 @@ export async function verifyAll(
 ): Promise<CheckResult[]> {
   const checks: Check[] = runs.map((run, index) => ({
     id: `made-up-${index + 1}`,
-    promise: 'A promise that a test made up',
+    property: 'A property that a test made up',
     hints: ['There is none.', 'There is none here either.'],
     chapter: 'fundamentals/01-what-is-ds.md',
     services: [node],

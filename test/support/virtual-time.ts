@@ -81,6 +81,6 @@ export async function complaintsAbout(code: Code, workers: Workers): Promise<str
   const run = { track: GUIDED, checks: [], inputs: 20, seed: 1, all: true, onEvent() {}, signal, workers };
   const { results } = await verifySimulated({ ...code, ...run, functions });
   expect(results).toHaveLength(functions.length);
-  const others = results.filter(({ outcome }) => outcome.kind !== 'kept');
+  const others = results.filter(({ outcome }) => outcome.kind !== 'passed');
   return others.map(({ id, outcome }) => [id, ...outcomeWords(outcome), ...evidenceOf(outcome)]);
 }

@@ -6,7 +6,7 @@ const ADDS = 5;
 
 export const check: Check = {
   id: 'adds-up',
-  promise: 'Messages are handled once each, in the order they arrive',
+  property: 'Messages are handled once each, in the order they arrive',
   hints: [
     'Five messages were sent, one after the other. Is one missing, was one handled twice, or are they in the wrong order?',
     'Look at receive: every message with a new id is handled right away. GET /inbox lists them in that order, the oldest first.',

@@ -5,7 +5,7 @@ import { NODES, shortTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'any-failure',
-  promise: 'A node also tries again after a 5xx, or after half a response',
+  property: 'A node also tries again after a 5xx, or after half a response',
   hints: [
     'The peer began to respond, but no reply arrived. Does that attempt count as failed?',
     "Try again after any status of 500 or higher. The attempt's time limit has to cover the whole body, too.",

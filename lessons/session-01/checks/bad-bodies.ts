@@ -4,7 +4,7 @@ import { shortTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'bad-bodies',
-  promise: "A node refuses a body that's too large, or isn't a JSON object",
+  property: "A node refuses a body that's too large, or isn't a JSON object",
   services: ['node2'],
   settings: shortTimeouts,
   async run(context) {

@@ -25,7 +25,7 @@ interface Sent {
 
 export const check: Check = {
   id: 'bad-day',
-  promise:
+  property:
     'Whatever happens to nodes and links, no message is handled twice, and none that got a reply is missing',
   hints: [
     'Follow one message through the timeline. How many times did it arrive, and with which id?',

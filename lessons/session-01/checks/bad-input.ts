@@ -20,7 +20,7 @@ const WRONG_FIELDS: [field: string, path: string, body: object][] = [
 
 export const check: Check = {
   id: 'bad-input',
-  promise: 'A node refuses bad input, says what was wrong with it, and keeps running',
+  property: 'A node refuses bad input, says what was wrong with it, and keeps running',
   hints: [
     "Bad input is the sender's bug. How does the sender find out about it?",
     'The provided server and parse functions refuse bad input with a 4xx. Do they still see every request, and does their error reach the sender unchanged?',

@@ -4,7 +4,7 @@ import { shortTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'bad-routes',
-  promise: 'A node refuses unknown paths and methods',
+  property: 'A node refuses unknown paths and methods',
   services: ['node2'],
   settings: shortTimeouts,
   run: (context) => expectRoutes(context, 'node2', '/inbox'),

@@ -8,7 +8,7 @@ const SLOW_MS = 500;
 
 export const check: Check = {
   id: 'copy-waits',
-  promise: 'A copy that arrives while the first message is still being handled waits for the same reply',
+  property: 'A copy that arrives while the first message is still being handled waits for the same reply',
   hints: [
     "There's no reply yet to give to the copy. Should it get an error, get nothing, or wait?",
     'Look at receive: remember the promise of the reply (in Python, the task). Every copy can await it.',

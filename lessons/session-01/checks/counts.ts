@@ -3,7 +3,7 @@ import { Messages } from '../messages.ts';
 
 export const check = stageCheck({
   id: 'counts',
-  promise: 'A node adds to its counter',
+  property: 'A node adds to its counter',
   services: ['node1'],
   async run(context) {
     let counter = 0;

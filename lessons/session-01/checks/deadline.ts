@@ -10,7 +10,7 @@ const TRIES = 3;
 
 export const check: Check = {
   id: 'deadline',
-  promise: 'When the deadline passes, the client hears right away that the outcome is unknown',
+  property: 'When the deadline passes, the client hears right away that the outcome is unknown',
   hints: [
     'A client is waiting for your response. How long did it say it would wait?',
     'Look at sendWithRetry: no attempt and no pause may outlast the deadline. Then throw DeadlinePassed with the number of attempts.',

@@ -5,7 +5,7 @@ import { NODES, shortTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'echo-comes-back',
-  promise: 'A message reaches its peer, and the reply comes back',
+  property: 'A message reaches its peer, and the reply comes back',
   hints: [
     'Nothing goes wrong here yet: one attempt, one reply. Does your code return what the peer replied?',
     'Look at sendWithRetry: call attempt(message, timeout) and return its reply together with the number of attempts.',

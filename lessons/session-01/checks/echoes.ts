@@ -3,7 +3,7 @@ import { Messages } from '../messages.ts';
 
 export const check = stageCheck({
   id: 'echoes',
-  promise: 'A node responds to an echo with its data',
+  property: 'A node responds to an echo with its data',
   services: ['node1'],
   async run(context) {
     for (const data of ['hi', { text: 'grüß dich' }, 0, null])

@@ -6,7 +6,7 @@ const COPIES = 5;
 
 export const check: Check = {
   id: 'failures-are-not-remembered',
-  promise: "A message that couldn't be handled isn't remembered, so the next one with its id gets a chance",
+  property: "A message that couldn't be handled isn't remembered, so the next one with its id gets a chance",
   hints: [
     'Handling the message failed. Who has to hear about that, and what should the next copy find?',
     'Look at receive: if handling fails, forget the id and pass the error on. An error that nothing catches ends the whole node.',

@@ -18,7 +18,7 @@ const GRAIN_MS = 3;
 
 export const check: Check = {
   id: 'growing-pauses',
-  promise: 'The pauses between attempts grow up to a limit, and no two senders retry in step',
+  property: 'The pauses between attempts grow up to a limit, and no two senders retry in step',
   hints: [
     'A peer is struggling. What happens if everyone sends it the same request again, soon and at the same moment?',
     'Look at backoffMs: the ceiling doubles with each failure, up to the maximum. The pause is a random value between half of the ceiling and all of it.',

@@ -7,7 +7,7 @@ const ADDS = 5;
 
 export const check: Check = {
   id: 'handled-once',
-  promise:
+  property:
     'A message is handled once, no matter how many copies arrive, even all at once, and all copies get the same response',
   hints: [
     'Can two copies both look the id up before either one has remembered it?',

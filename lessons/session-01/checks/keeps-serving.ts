@@ -13,7 +13,7 @@ const IN_VAIN = 8;
 
 export const check: Check = {
   id: 'keeps-serving',
-  promise: 'A node keeps serving everyone else while it waits for something',
+  property: 'A node keeps serving everyone else while it waits for something',
   hints: [
     'While one message takes its time, what else can the node do?',
     'Waiting must not block the event loop: await a timer instead of looping or sleeping. And one message must not have to wait for another.',

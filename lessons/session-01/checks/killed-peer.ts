@@ -4,7 +4,7 @@ import { NODES, shortTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'killed-peer',
-  promise: 'A killed node that comes back in time still gets the message',
+  property: 'A killed node that comes back in time still gets the message',
   hints: [
     'A refused connection is a failed attempt like any other.',
     'Look at sendWithRetry: every NoAnswer leads to another attempt, whether it came at once or after a timeout.',

@@ -3,7 +3,7 @@ import { Messages } from '../messages.ts';
 
 export const check = stageCheck({
   id: 'lists-messages',
-  promise: 'A node lists the messages that it has handled',
+  property: 'A node lists the messages that it has handled',
   services: ['node1'],
   async run(context) {
     const messages = new Messages(context);

@@ -10,7 +10,7 @@ const OTHERS = 1_100;
 
 export const check: Check = {
   id: 'long-memory',
-  promise: 'A node still recognizes a late copy after many other messages',
+  property: 'A node still recognizes a late copy after many other messages',
   hints: [
     "A node can't remember everything forever. When does yours start to forget, and what does it forget first?",
     'Look at receive: keep at least the last 10,000 ids. The provided #forgetOldest removes the oldest ones beyond that.',

@@ -5,7 +5,7 @@ import { NODES, shortTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'lost-response',
-  promise: 'If only the response gets lost, the retry gets the same reply, and nothing happens twice',
+  property: 'If only the response gets lost, the retry gets the same reply, and nothing happens twice',
   hints: [
     "The work is done, but the sender doesn't know that. What should the second copy get?",
     "Look at receive: remember the reply under the message's id, and look there before you handle a message.",

@@ -12,7 +12,7 @@ const BATCH = 5;
 
 export const check = stageCheck({
   id: 'many-at-once',
-  promise: `A node can wait for ${CROWD} replies at once`,
+  property: `A node can wait for ${CROWD} replies at once`,
   hints: [
     'How many requests can your program have under way before the next one has to wait?',
     "Look for a pool with a limit: your HTTP client's connections, or your server's threads.",

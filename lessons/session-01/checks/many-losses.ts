@@ -7,7 +7,7 @@ const LOSS = 0.3;
 
 export const check: Check = {
   id: 'many-losses',
-  promise: 'On a link that loses a third of all messages, each one still counts once',
+  property: 'On a link that loses a third of all messages, each one still counts once',
   hints: [
     'Retries make sure that it counts at least once. What makes sure that it counts at most once?',
     'You need both halves: sendWithRetry keeps trying with the same id, and receive handles each id once.',

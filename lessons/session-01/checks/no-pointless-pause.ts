@@ -13,7 +13,7 @@ const TRIES = 3;
 
 export const check: Check = {
   id: 'no-pointless-pause',
-  promise: "If there's no time left for another attempt, the client is told at once, not at the deadline",
+  property: "If there's no time left for another attempt, the client is told at once, not at the deadline",
   hints: [
     'What can still happen between the last attempt and the deadline?',
     'Look at sendWithRetry: if the next pause would go past the deadline, throw DeadlinePassed instead of starting a shorter pause.',

@@ -6,7 +6,7 @@ const LOST = 2;
 
 export const check: Check = {
   id: 'one-id',
-  promise: 'A lost request is sent again with the same id, and no two sends share one',
+  property: 'A lost request is sent again with the same id, and no two sends share one',
   hints: [
     'The first attempts get no response. Does your node try again, and does every attempt have the same id?',
     'Look at sendWithRetry: create the message once, before the loop, and send that same message in every attempt.',

@@ -4,7 +4,7 @@ import { NODES, shortTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'paused-peer',
-  promise: 'A message to a peer that is silent for a while is sent again, and counts once',
+  property: 'A message to a peer that is silent for a while is sent again, and counts once',
   hints: [
     'The sender tries again, so the peer wakes up to several copies. How does it know that it has handled one of them?',
     'Look at sendWithRetry: catch NoAnswer, pause, and try again with the same message. And receive must recognize the copies.',

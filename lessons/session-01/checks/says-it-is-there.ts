@@ -3,7 +3,7 @@ import { NODES, shortTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'says-it-is-there',
-  promise: 'Every node responds to /health, without asking another node',
+  property: 'Every node responds to /health, without asking another node',
   hints: [
     'Does the node start at all? Its output tells you.',
     'GET /health is provided. If it fails, something goes wrong at startup: dsc logs shows what.',

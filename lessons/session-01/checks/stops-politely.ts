@@ -8,7 +8,7 @@ const WORK_MS = 300;
 
 export const check: Check = {
   id: 'stops-politely',
-  promise: 'After a SIGTERM, a node finishes the work in progress and exits cleanly within 2 s',
+  property: 'After a SIGTERM, a node finishes the work in progress and exits cleanly within 2 s',
   hints: [
     "What does a node have to finish after the signal, and what doesn't it have to wait for?",
     'The provided main calls stop(). Is there a timer, a loop, or an endless retry in your code that nothing stops?',

@@ -4,7 +4,7 @@ import { Messages } from '../messages.ts';
 
 export const check = stageCheck({
   id: 'takes-its-time',
-  promise: 'A slow message takes its time',
+  property: 'A slow message takes its time',
   services: ['node1'],
   async run(context: CheckContext) {
     const slow = { id: context.unique('slow'), type: 'slow', data: { ms: 50 } };

@@ -54,7 +54,7 @@ export const backoffMs: FunctionDescription = {
   id: 'backoffMs',
   exercise: 'backoff',
   file: RETRY,
-  promise: '`backoffMs` doubles the pause with each failure, up to a limit, and makes it random',
+  property: '`backoffMs` doubles the pause with each failure, up to a limit, and makes it random',
   chapter: 'fundamentals/02-message-passing.md#retry-with-backoff',
   testCases: fc.tuple(failures, timing).map(([failures, timing]) => ({
     calls: Array.from({ length: PAUSES }, () => ({

@@ -195,7 +195,7 @@ export const receive: FunctionDescription = {
   id: 'receive',
   exercise: 'receive',
   file: 'messaging/inbox',
-  promise: '`receive` handles each message once, and gives every copy the same reply',
+  property: '`receive` handles each message once, and gives every copy the same reply',
   chapter: 'fundamentals/02-message-passing.md#duplicates',
   testCases: orRarely<TestCase>([sameId, refusedMeanwhile], withCopies),
   largest: manyMessages,

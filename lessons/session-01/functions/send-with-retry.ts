@@ -119,7 +119,7 @@ export const sendWithRetry: FunctionDescription = {
   id: 'sendWithRetry',
   exercise: 'send',
   file: RETRY,
-  promise: '`sendWithRetry` tries again after silence, and never past the deadline',
+  property: '`sendWithRetry` tries again after silence, and never past the deadline',
   chapter: 'fundamentals/02-message-passing.md#deadlines',
   testCases,
   largest: amongMany,

@@ -6,7 +6,7 @@ const LARGE = 200_000;
 
 export const check: Check = {
   id: 'accepts-a-task',
-  promise: 'A task you post can be read back exactly as you sent it',
+  property: 'A task you post can be read back exactly as you sent it',
   hints: [
     'What does the client learn from the response to POST /task, and where does GET /task/:id look?',
     'Look at enqueue in the broker: newTask creates the task, #tasks.add keeps it. Store the payload as it came, even if it is null.',

@@ -4,7 +4,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'bad-bodies',
-  promise: "The broker refuses a body that's too large, or isn't a JSON object",
+  property: "The broker refuses a body that's too large, or isn't a JSON object",
   services: ['broker'],
   settings: longTimeouts,
   async run(context) {

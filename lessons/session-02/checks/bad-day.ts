@@ -19,7 +19,7 @@ const BACKLOG = 1_010;
 
 export const check: Check = {
   id: 'bad-day',
-  promise: 'Whatever producers and workers do, and whenever the broker dies, each task is where it belongs',
+  property: 'Whatever producers and workers do, and whenever the broker dies, each task is where it belongs',
   hints: [
     'What was the last thing that happened to the task before it went wrong?',
     'Follow the task in the timeline: who held it, until when, and what was on disk when the broker died?',

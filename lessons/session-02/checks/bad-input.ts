@@ -19,7 +19,7 @@ const BAD_REQUESTS: BadRequest[] = [
 
 export const check: Check = {
   id: 'bad-input',
-  promise: 'The broker refuses bad input, changes nothing, and keeps running',
+  property: 'The broker refuses bad input, changes nothing, and keeps running',
   hints: [
     'Which status tells the client that the bug is on its side?',
     'The provided HTTP server turns an HttpError into a response. Any other error becomes a 500. Look for one that your code throws.',

@@ -4,7 +4,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'bad-routes',
-  promise: 'The broker refuses unknown paths and methods',
+  property: 'The broker refuses unknown paths and methods',
   services: ['broker'],
   settings: longTimeouts,
   run: (context) => expectRoutes(context, 'broker', '/stats'),

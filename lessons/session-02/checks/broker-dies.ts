@@ -8,7 +8,7 @@ const DONE_BEFORE = 10;
 
 export const check: Check = {
   id: 'broker-dies',
-  promise:
+  property:
     'If the broker is killed under load, all accepted tasks still get done, and completed ones are never given out again',
   hints: [
     'The producer and the workers are in the middle of something. What does the restarted broker owe each of them?',

@@ -7,7 +7,7 @@ const settings = { ...longTimeouts, BACKOFF_BASE_MS: '600000', BACKOFF_MAX_MS: '
 
 export const check: Check = {
   id: 'crash-recovery',
-  promise:
+  property:
     'After a crash of the broker, completed tasks stay completed, and running ones are given out again without counting as failed',
   hints: [
     'The broker was dead. Which of its leases can it still trust, and which numbers can it use again?',

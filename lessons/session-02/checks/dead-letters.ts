@@ -6,7 +6,7 @@ const MAX_RETRIES = Number(poisoned.MAX_RETRIES);
 
 export const check: Check = {
   id: 'dead-letters',
-  promise:
+  property:
     'A task that never succeeds is set aside after its last retry, whether its worker reports the failure or dies',
   hints: [
     'One task kills every worker that touches it. What keeps it from going around forever?',

@@ -9,7 +9,7 @@ const ATTEMPTS = 3;
 
 export const check: Check = {
   id: 'extend',
-  promise:
+  property:
     'A worker keeps its task for as long as it extends the lease, and loses it when it stops extending',
   hints: [
     'A task takes longer than its lease. How does the broker know that the worker is alive?',

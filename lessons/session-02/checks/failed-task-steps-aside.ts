@@ -6,7 +6,7 @@ const SHORTEST_PAUSE_MS = Number(longTimeouts.BACKOFF_BASE_MS) / 2;
 
 export const check: Check = {
   id: 'failed-task-steps-aside',
-  promise: 'A failed task waits before its next try, and the tasks behind it go ahead',
+  property: 'A failed task waits before its next try, and the tasks behind it go ahead',
   hints: [
     'The oldest task has just failed and has to wait. What does the next worker get?',
     'Look at fail: it sets retries and the error, and tells makePending when the task is ready again. Does lease skip it until then?',

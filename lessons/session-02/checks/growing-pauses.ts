@@ -19,7 +19,7 @@ interface Pause {
 
 export const check: Check = {
   id: 'growing-pauses',
-  promise:
+  property:
     'The pause after each failure is twice as long as the last, up to a limit, and differs from task to task',
   hints: [
     "A service that's down doesn't recover faster if everyone tries again at once. What should change from failure to failure?",

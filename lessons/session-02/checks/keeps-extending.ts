@@ -9,7 +9,7 @@ const WORK_MS = 600_000;
 
 export const check = stageCheck({
   id: 'keeps-extending',
-  promise: 'A worker keeps extending its lease, even after an extension has failed',
+  property: 'A worker keeps extending its lease, even after an extension has failed',
   services: ['broker', 'worker1'],
   settings,
   timeLimits: ['LEASE_MS'],

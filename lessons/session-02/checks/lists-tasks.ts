@@ -5,7 +5,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'lists-tasks',
-  promise: 'The broker lists and counts its tasks',
+  property: 'The broker lists and counts its tasks',
   services: ['broker'],
   settings: longTimeouts,
   async run(context: CheckContext) {

@@ -7,7 +7,7 @@ const LONG_MS = 20_000;
 
 export const check: Check = {
   id: 'long-poll',
-  promise: 'A worker that waits for a task gets a new one right away, or a 204 when its time is up',
+  property: 'A worker that waits for a task gets a new one right away, or a 204 when its time is up',
   hints: [
     'An idle worker asks for a task. When should it get a response if there is a new task, and when if there is none?',
     'Look at lease and its caller: leaseWithin tries again after every change, until the time is up. Does add report the change, and does nothing block in between?',

@@ -12,7 +12,7 @@ const FROM_PRODUCER = Number(working.PRODUCER_TASKS);
 
 export const check: Check = {
   id: 'lost-messages',
-  promise:
+  property:
     'When responses get lost and messages arrive twice, each task still exists only once and gets done',
   hints: [
     'The broker did what it was asked to do, but its response got lost. How long does the sender wait, and what does the broker see next?',

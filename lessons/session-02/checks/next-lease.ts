@@ -7,7 +7,7 @@ const LEASE_MS = Number(repeated.LEASE_MS);
 
 export const check: Check = {
   id: 'next-lease',
-  promise: 'After a task has failed, its next lease lasts as long as the first one',
+  property: 'After a task has failed, its next lease lasts as long as the first one',
   hints: [
     'A lease ended early, because its worker reported a failure. Is anything in the broker still counting down?',
     'Each lease has its own expiresAt. A timer that was started for an earlier lease has nothing to say about the next one.',

@@ -4,7 +4,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'oldest-first',
-  promise: 'A worker that asks for work gets the oldest task that is ready, and no other worker gets it',
+  property: 'A worker that asks for work gets the oldest task that is ready, and no other worker gets it',
   hints: [
     'Three tasks are waiting. Which one should the next worker get, and what does the broker have to remember about it?',
     'Look at lease: oldestReady finds the task, and grantLease gives it to the worker. What do you return if none is ready?',

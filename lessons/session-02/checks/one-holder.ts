@@ -7,7 +7,7 @@ const WORKERS = 16;
 
 export const check: Check = {
   id: 'one-holder',
-  promise: 'No matter how many workers ask at once, no two of them get the same task',
+  property: 'No matter how many workers ask at once, no two of them get the same task',
   hints: [
     'Two workers ask at the same moment. Up to what point can both of them find the same task ready?',
     'Look at lease: nothing can interrupt it before the first await. Does it take the task before that, or after?',

@@ -7,7 +7,7 @@ const COPIES = 8;
 
 export const check: Check = {
   id: 'one-task-for-one-id',
-  promise: 'Posting the same task twice creates one task, and a different task with the same id is refused',
+  property: 'Posting the same task twice creates one task, and a different task with the same id is refused',
   hints: [
     'A client that got no response sends the task again. How can the broker recognize it?',
     'Look at enqueue: what happens between looking the id up and adding the task, and is there an await? Compare payloads with sameJson.',

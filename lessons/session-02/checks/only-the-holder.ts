@@ -4,7 +4,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'only-the-holder',
-  promise: 'Only the worker that holds the lease can complete a task, and reporting it twice does no harm',
+  property: 'Only the worker that holds the lease can complete a task, and reporting it twice does no harm',
   hints: [
     'Who gets to say that a task is done? And what if the response to its report gets lost?',
     'Look at complete: requireLease compares the lease, and completedBy remembers which lease completed the task.',

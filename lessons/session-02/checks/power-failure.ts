@@ -5,7 +5,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'power-failure',
-  promise: 'At whatever moment the power fails, the broker still knows afterward what it has said',
+  property: 'At whatever moment the power fails, the broker still knows afterward what it has said',
   hints: [
     'When the broker sends a response, what is on disk at that moment?',
     'Every response that reports a change has to wait for sync, even if another request made the change.',

@@ -5,7 +5,7 @@ import { working } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'producer-adds',
-  promise: 'The producer adds its tasks',
+  property: 'The producer adds its tasks',
   services: ['broker', 'producer'],
   settings: working,
   async run(context: CheckContext) {

@@ -9,7 +9,7 @@ const LARGE = 400_000;
 
 export const check: Check = {
   id: 'promised-is-on-disk',
-  promise: 'Once POST /task returns 201, the task survives, no matter when the broker is killed',
+  property: 'Once POST /task returns 201, the task survives, no matter when the broker is killed',
   hints: [
     'The broker is killed right after it sends a response. Where is that task then?',
     'Look at the end of enqueue: sync resolves once the record is on disk. Do you await it before you respond, even for a copy of a task?',

@@ -8,7 +8,7 @@ const settings = { ...longTimeouts, PRODUCER_TASKS: '2', TASK_INTERVAL_MS: '10' 
 
 export const check = stageCheck({
   id: 'sends-again',
-  promise: 'After a 5xx, a worker and the producer send the same request again',
+  property: 'After a 5xx, a worker and the producer send the same request again',
   services: ['broker', 'worker1', 'producer'],
   settings,
   async run(context: CheckContext) {

@@ -6,7 +6,7 @@ import { ARRIVES_MS, expectWoken, WAIT_MS } from '../waiting.ts';
 
 export const check = stageCheck({
   id: 'several-workers-wait',
-  promise: 'If several workers wait, one gets the next task, and the others keep waiting',
+  property: 'If several workers wait, one gets the next task, and the others keep waiting',
   hints: [
     'Three workers are waiting, and one task arrives. What happens to the other two, and what wakes them for the next tasks?',
     'A worker that wakes up and finds no task has to wait again, for the rest of its time.',

@@ -56,7 +56,7 @@ const HINTS = {
 
 export const check = stageCheck({
   id: 'shown-is-on-disk',
-  promise: 'Not even a read or a refusal shows a change that a crash can undo',
+  property: 'Not even a read or a refusal shows a change that a crash can undo',
   hints: HINTS.before,
   canRun: 'virtual-only',
   liveCannotShow: 'whether a node calls fsync',

@@ -7,7 +7,7 @@ const SILENT = 3;
 
 export const check: Check = {
   id: 'silent-worker',
-  promise: 'If a worker goes silent, another one gets its task, and its own late report is refused',
+  property: 'If a worker goes silent, another one gets its task, and its own late report is refused',
   hints: [
     'A worker took a task and was never heard from again. How does the broker find out, and when?',
     'Look at expireLeases: every entry of expiredEntries counts as a failed delivery and becomes pending right away, without a pause.',

@@ -8,7 +8,7 @@ const WAITING = 8;
 
 export const check: Check = {
   id: 'stops-politely',
-  promise:
+  property:
     'After a SIGTERM in the middle of its work, the broker exits cleanly within 2 s, and nothing is lost',
   hints: [
     "What does a broker have to finish before it can exit, and what doesn't it have to wait for?",

@@ -5,7 +5,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'takes-reports',
-  promise: 'A worker can extend its lease, and complete or fail its task',
+  property: 'A worker can extend its lease, and complete or fail its task',
   services: ['broker'],
   settings: longTimeouts,
   async run(context: CheckContext) {

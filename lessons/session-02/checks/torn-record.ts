@@ -5,7 +5,7 @@ import { type Files, tornWrites } from '../torn-write.ts';
 
 export const check: Check = {
   id: 'torn-record',
-  promise: 'If the power fails in the middle of writing a record, only that record is lost',
+  property: 'If the power fails in the middle of writing a record, only that record is lost',
   hints: [
     'What does the end of the log look like if the machine stopped in the middle of writing to it?',
     'Storage.open cuts off a torn record at the end. Everything before it stays, and whatever is written later has to be readable, too.',

@@ -10,7 +10,7 @@ const settings = { ...longTimeouts, BACKOFF_BASE_MS: `${PAUSE_MS}`, BACKOFF_MAX_
 
 export const check = stageCheck({
   id: 'wakes-after-restart',
-  promise: 'A waiting worker gets a task when its pause ends, even if the broker restarted in between',
+  property: 'A waiting worker gets a task when its pause ends, even if the broker restarted in between',
   hints: [
     'The pause began before the restart. What tells the new process that it has ended?',
     'Timers die with their process. At startup, start one for each pause that is still going on.',

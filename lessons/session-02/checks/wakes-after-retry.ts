@@ -8,7 +8,7 @@ const settings = { ...longTimeouts, MAX_RETRIES: '0' } as const;
 
 export const check = stageCheck({
   id: 'wakes-after-retry',
-  promise: 'A waiting worker gets a dead letter as soon as it is retried',
+  property: 'A waiting worker gets a dead letter as soon as it is retried',
   hints: [
     'With MAX_RETRIES at 0, one failure makes a dead letter. When a client retries it, what tells the waiting worker?',
     'Wake the waiting workers after a retry, as you do for a new task.',

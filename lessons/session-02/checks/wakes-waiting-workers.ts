@@ -12,7 +12,7 @@ const settings = {
 
 export const check = stageCheck({
   id: 'wakes-waiting-workers',
-  promise: 'A waiting worker gets a task as soon as its pause ends, or its lease runs out',
+  property: 'A waiting worker gets a task as soon as its pause ends, or its lease runs out',
   hints: [
     'A task became available, but no request arrived at that moment. What tells the waiting worker? If a timer does, what happens when it fires a millisecond early?',
     'Start a timer for the end of each pause and each lease, and look for a task again when it fires.',

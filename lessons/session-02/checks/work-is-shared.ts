@@ -7,7 +7,7 @@ const TASKS = 30;
 
 export const check: Check = {
   id: 'work-is-shared',
-  promise: 'Several workers share the tasks and work at the same time until the queue is empty',
+  property: 'Several workers share the tasks and work at the same time until the queue is empty',
   hints: [
     'The whole system is running now. If a task is unfinished, where is it stuck: is it pending, or processing?',
     "dsc logs shows what each worker does, and GET /tasks shows each task's retries and error. The code of the workers is provided. It needs your lease, complete, and fail.",

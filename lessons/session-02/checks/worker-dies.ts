@@ -5,7 +5,7 @@ import { everyone, working } from '../settings.ts';
 
 export const check: Check = {
   id: 'worker-dies',
-  promise:
+  property:
     'If a worker dies in the middle of a task, another one completes it, and the rest of the work goes on',
   hints: [
     'The worker is gone and sends nothing more. What does the broker still believe, and for how long?',

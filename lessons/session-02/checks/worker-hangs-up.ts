@@ -9,7 +9,7 @@ const NOTICED_MS = [100, 1_000];
 
 export const check = stageCheck({
   id: 'worker-hangs-up',
-  promise: 'A worker that has hung up gets no task',
+  property: 'A worker that has hung up gets no task',
   hints: [
     'A worker was waiting for a task, and then it died. Who gets the next task?',
     'Right before you lease a task to a waiting worker, make sure that its connection is still open.',

@@ -12,7 +12,7 @@ import { everyone, working } from '../settings.ts';
 
 export const check: Check = {
   id: 'worker-oversleeps',
-  promise: "A worker that was paused until its lease ran out can't change the task when it wakes up",
+  property: "A worker that was paused until its lease ran out can't change the task when it wakes up",
   hints: [
     'The worker that wakes up believes it still holds the task. What should the broker tell it, and what should it do then?',
     'Look at requireLease: it compares every report with the current lease. A worker that gets a 409 drops the task and asks for another one.',

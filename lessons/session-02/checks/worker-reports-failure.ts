@@ -5,7 +5,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'worker-reports-failure',
-  promise: 'A worker reports that its work has failed, and goes on',
+  property: 'A worker reports that its work has failed, and goes on',
   hints: [
     "The work has failed, and the lease won't run out for a minute. How does the broker find out sooner?",
     'Send POST /task/:id/fail with the leaseId and a non-empty error, and then ask for the next task.',

@@ -4,7 +4,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'worker-starts',
-  promise: 'The same program can start as a worker, which serves only /health',
+  property: 'The same program can start as a worker, which serves only /health',
   services: ['broker', 'worker1'],
   settings: longTimeouts,
   run: async (context) => void (await expectRefused(context, 'worker1', ['GET', '/stats', undefined, 404])),

@@ -5,7 +5,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'worker-works',
-  promise: 'A worker completes one task after another',
+  property: 'A worker completes one task after another',
   services: ['broker', 'worker1'],
   settings: longTimeouts,
   async run(context: CheckContext) {

@@ -9,7 +9,7 @@ import { WORKERS, working } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'workers-go-on',
-  promise: 'Whatever happens to nodes and links, the workers get every task done',
+  property: 'Whatever happens to nodes and links, the workers get every task done',
   world: 'rough',
   deepSeeds: 6,
   services: ['broker', ...WORKERS],

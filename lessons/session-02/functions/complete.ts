@@ -36,7 +36,7 @@ export const complete: FunctionDescription = {
   ...broker,
   id: 'complete',
   exercise: 'settle',
-  promise: '`complete` accepts a result only from the worker that holds the task, and puts up with repeats',
+  property: '`complete` accepts a result only from the worker that holds the task, and puts up with repeats',
   chapter: 'fundamentals/03-queue-system.md#fencing-tokens',
   testCases: orRarely(
     [reportsTwice, extendsAfterward, repeatsLate],

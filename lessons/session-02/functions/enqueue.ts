@@ -15,7 +15,7 @@ export const enqueue: FunctionDescription = {
   ...broker,
   id: 'enqueue',
   exercise: 'enqueue',
-  promise: '`enqueue` adds each task once, and returns when it is on disk',
+  property: '`enqueue` adds each task once, and returns when it is on disk',
   chapter: 'fundamentals/03-queue-system.md#one-task-for-one-id',
   testCases: orRarely([repeatsLate], requests(['enqueue'])),
 };

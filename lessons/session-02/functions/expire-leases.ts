@@ -40,7 +40,7 @@ export const expireLeases: FunctionDescription = {
   ...broker,
   id: 'expireLeases',
   exercise: 'expire-leases',
-  promise: '`expireLeases` takes tasks back from silent workers',
+  property: '`expireLeases` takes tasks back from silent workers',
   chapter: 'fundamentals/03-queue-system.md#when-the-timer-rings',
   testCases: fc.oneof(
     {

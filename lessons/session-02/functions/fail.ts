@@ -25,7 +25,7 @@ export const fail: FunctionDescription = {
   ...broker,
   id: 'fail',
   exercise: 'settle',
-  promise: '`fail` lets a task be tried again after a pause, or sets it aside',
+  property: '`fail` lets a task be tried again after a pause, or sets it aside',
   chapter: 'fundamentals/03-queue-system.md#failure-and-backoff',
   testCases: requests(['enqueue', 'lease', 'complete', 'fail']),
   largest: manyFailures,

@@ -10,7 +10,7 @@ export const lease: FunctionDescription = {
   ...broker,
   id: 'lease',
   exercise: 'lease',
-  promise: '`lease` gives the oldest ready task to one worker',
+  property: '`lease` gives the oldest ready task to one worker',
   chapter: 'fundamentals/03-queue-system.md#leases',
   testCases: requests(['enqueue', 'lease']),
   largest: amongMany(['enqueue', 'lease'], { waiting: WAITING }),

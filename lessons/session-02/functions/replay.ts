@@ -55,7 +55,7 @@ function withOurFields(result: any): unknown {
 export const replay: FunctionDescription = {
   id: 'replay',
   file: 'workqueue/journal',
-  promise: '`replay` rebuilds the tasks as they were, in their order of arrival',
+  property: '`replay` rebuilds the tasks as they were, in their order of arrival',
   chapter: 'fundamentals/03-queue-system.md#after-a-crash',
   testCases: records.map((all) => ({
     calls: [{ of: 'workqueue/journal', name: 'replay', args: [possible(all), RESTARTED_AT] }],

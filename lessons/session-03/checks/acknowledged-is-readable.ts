@@ -9,7 +9,7 @@ const ROUNDS = 4;
 
 export const check: Check = {
   id: 'acknowledged-is-readable',
-  promise: 'MODE=cp: once a write gets a 200, every node can read it, no matter which node gets cut off',
+  property: 'MODE=cp: once a write gets a 200, every node can read it, no matter which node gets cut off',
   hints: [
     'A write reached two of three owners, and a read asks two of three. How many owners do both have in common?',
     'Look at the majority read: it takes the highest version it finds. And a write needs a higher version than any it finds.',

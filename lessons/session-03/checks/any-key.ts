@@ -8,7 +8,7 @@ const LONGEST = 256;
 
 export const check: Check = {
   id: 'any-key',
-  promise: "Any name of 1 to 256 bytes can be a key, unless it's reserved",
+  property: "Any name of 1 to 256 bytes can be a key, unless it's reserved",
   hints: [
     'A key arrives percent-encoded in the path. Should you hash it in that form? And which names are reserved?',
     'ownersOf gets the decoded key. hash takes its UTF-8 bytes, in both languages.',

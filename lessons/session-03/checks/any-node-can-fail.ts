@@ -6,7 +6,7 @@ import { Store } from '../store.ts';
 
 export const check: Check = {
   id: 'any-node-can-fail',
-  promise: 'MODE=cp: whichever node is down, you can read and write at each of the others',
+  property: 'MODE=cp: whichever node is down, you can read and write at each of the others',
   hints: [
     'One of three owners is dead. How many does a request need?',
     'Look at canServe: two of three owners are a majority. An owner that refuses the connection is left out, like a silent one.',

@@ -22,7 +22,7 @@ const quick = { REPLICA_TIMEOUT_MS: '250', RECONCILE_MS: '1000', RING_TIMEOUT_MS
 
 export const check: Check = {
   id: 'bad-day',
-  promise: 'Whatever happens to nodes and links, all nodes end up with the last write that was acknowledged',
+  property: 'Whatever happens to nodes and links, all nodes end up with the last write that was acknowledged',
   hints: [
     'Which owners had the last write of the key, and did any have something older?',
     'In mode cp, can two majorities have no node in common? In mode ap, does every owner keep the same one of two writes?',

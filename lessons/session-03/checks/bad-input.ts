@@ -16,7 +16,7 @@ const BAD_REQUESTS: BadRequest[] = [
 
 export const check: Check = {
   id: 'bad-input',
-  promise: 'A node refuses bad input, changes nothing, and keeps running',
+  property: 'A node refuses bad input, changes nothing, and keeps running',
   hints: [
     'Which status tells the client that the bug is on its side?',
     'The provided code checks each request, and throws an HttpError with a status that fits. Any other error in your code becomes a 500.',

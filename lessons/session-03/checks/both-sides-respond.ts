@@ -5,7 +5,7 @@ import { Store } from '../store.ts';
 
 export const check: Check = {
   id: 'both-sides-respond',
-  promise:
+  property:
     'MODE=ap: during a cut, both sides accept writes, and once the network heals, the later one wins, and the other is listed as a conflict',
   hints: [
     'Two users wrote the same key on the two sides of the cut, and both were told "done". Which value wins, and what happens to the other one?',

@@ -6,7 +6,7 @@ import { ring } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'builds-the-ring',
-  promise: "A node knows every node's points on the ring",
+  property: "A node knows every node's points on the ring",
   services: NODES,
   settings: ring,
   async run(context) {

@@ -7,7 +7,7 @@ const BEHIND_MS = 5_000;
 
 export const check: Check = {
   id: 'clocks-disagree',
-  promise: 'MODE=ap: the larger timestamp wins even if the clock was wrong, and all owners agree',
+  property: 'MODE=ap: the larger timestamp wins even if the clock was wrong, and all owners agree',
   hints: [
     "node2's clock is five seconds behind. Which of two writes has the larger timestamp? Is it the later one?",
     "A write's timestamp comes from the clock of the node that writes it, and CLOCK_SKEW_MS says how wrong that clock is. merge goes by the timestamps alone, unless they're equal.",

@@ -5,7 +5,7 @@ import { Store } from '../store.ts';
 
 export const check = stageCheck({
   id: 'copies-a-write',
-  promise: 'With REPLICAS=3, a write reaches all three owners',
+  property: 'With REPLICAS=3, a write reaches all three owners',
   services: NODES,
   settings: refusing,
   async run(context) {

@@ -12,7 +12,7 @@ const KEYS = Array.from({ length: 30 }, (_, n) => `key-${n}`);
 
 export const check = stageCheck({
   id: 'copy-fails',
-  promise: "If a key can't be copied to its new owner, the ring stays as it was",
+  property: "If a key can't be copied to its new owner, the ring stays as it was",
   hints: [
     'node1 reaches both other nodes, but node2 has keys for node3, and that link is cut. Has node2 finished its round?',
     'A node confirms the first round only after every new owner has confirmed its entries. Otherwise, no node may switch.',

@@ -6,7 +6,7 @@ import { Store } from '../store.ts';
 
 export const check = stageCheck({
   id: 'deletes-a-key',
-  promise: 'A node deletes a key, and remembers its version',
+  property: 'A node deletes a key, and remembers its version',
   services: NODES,
   settings: ring,
   async run(context) {

@@ -8,7 +8,7 @@ import { Store } from '../store.ts';
 
 export const check = stageCheck({
   id: 'finds-a-live-owner',
-  promise: "MODE=ap with two owners: a node forwards a request to the owner that's still up",
+  property: "MODE=ap with two owners: a node forwards a request to the owner that's still up",
   services: NODES,
   settings: { ...available, REPLICAS: '2' },
   timeLimits: ['REPLICA_TIMEOUT_MS'],

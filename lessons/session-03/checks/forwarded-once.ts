@@ -5,7 +5,7 @@ import { Store } from '../store.ts';
 
 export const check: Check = {
   id: 'forwarded-once',
-  promise: 'A node forwards a write only once, even if it never hears what became of it',
+  property: 'A node forwards a write only once, even if it never hears what became of it',
   hints: [
     'The owner has carried out the write, but its response got lost. What happens if the other node sends the write again?',
     'Only the client knows whether its write can be repeated. The provided Forwarder responds with a 504, which says "maybe".',

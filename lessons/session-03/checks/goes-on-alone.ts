@@ -5,7 +5,7 @@ import { Store } from '../store.ts';
 
 export const check = stageCheck({
   id: 'goes-on-alone',
-  promise: "MODE=ap: an owner that's cut off still serves reads and writes",
+  property: "MODE=ap: an owner that's cut off still serves reads and writes",
   services: NODES,
   settings: available,
   async run(context) {

@@ -10,7 +10,7 @@ const BOUND_MS = 5_000;
 
 export const check: Check = {
   id: 'half-is-no-majority',
-  promise:
+  property:
     "MODE=cp with two owners: if they're cut off from each other, neither goes on alone, because half isn't a majority",
   hints: [
     'The two owners of a key are cut off from each other. If one of them can go on with half of the owners, what can the other one do?',

@@ -6,7 +6,7 @@ import { Store } from '../store.ts';
 
 export const check = stageCheck({
   id: 'hands-over-keys',
-  promise: 'Before the ring changes, the new owners get their keys',
+  property: 'Before the ring changes, the new owners get their keys',
   services: NODES,
   settings: ring,
   async run(context) {

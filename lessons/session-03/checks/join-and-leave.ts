@@ -11,7 +11,7 @@ const SLOW_MS = 200;
 
 export const check: Check = {
   id: 'join-and-leave',
-  promise: 'When a node joins or leaves, only the keys that have to move do, and all of them stay readable',
+  property: 'When a node joins or leaves, only the keys that have to move do, and all of them stay readable',
   hints: [
     'A new node takes its place on the ring. Which keys move to it, and which stay where they are?',
     "Look at buildRing: a node's points depend only on its own name and number, so the other nodes' points don't move.",

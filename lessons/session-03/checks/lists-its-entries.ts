@@ -5,7 +5,7 @@ import { Store } from '../store.ts';
 
 export const check = stageCheck({
   id: 'lists-its-entries',
-  promise: 'A node lists the entries that it holds',
+  property: 'A node lists the entries that it holds',
   services: NODES,
   settings: ring,
   async run(context) {

@@ -10,7 +10,7 @@ const BOUND_MS = 5_000;
 
 export const check: Check = {
   id: 'minority-refuses',
-  promise:
+  property:
     'MODE=cp: during a cut, the majority goes on and the minority refuses, and a refused write never happens',
   hints: [
     'One side of the cut has one of the three owners, and the other side has two. Which side can go on, and why is there only ever one such side?',

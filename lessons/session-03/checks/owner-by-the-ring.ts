@@ -8,7 +8,7 @@ const KEYS = 300;
 
 export const check: Check = {
   id: 'owner-by-the-ring',
-  promise: 'The ring alone decides which node owns a key, and every node names the same owner',
+  property: 'The ring alone decides which node owns a key, and every node names the same owner',
   hints: [
     'A key belongs to the next point clockwise. What comes after the last point on the ring?',
     `Look at buildRing and ownersOf: put a point at each hash("node#i") and sort them. The key belongs to the first point that isn't before it, and after the last point, the ring starts over.`,

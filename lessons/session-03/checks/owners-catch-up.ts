@@ -5,7 +5,7 @@ import { Store } from '../store.ts';
 
 export const check = stageCheck({
   id: 'owners-catch-up',
-  promise: 'An owner that was cut off catches up, even if nobody reads or writes',
+  property: 'An owner that was cut off catches up, even if nobody reads or writes',
   services: NODES,
   settings: refusing,
   async run(context) {

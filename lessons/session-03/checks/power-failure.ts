@@ -7,7 +7,7 @@ import { Store } from '../store.ts';
 
 export const check: Check = {
   id: 'power-failure',
-  promise: 'At whatever moment the power fails, every write that got a 200 is there afterward',
+  property: 'At whatever moment the power fails, every write that got a 200 is there afterward',
   hints: [
     'When a majority of the owners says yes, what is on their disks?',
     'An owner says yes only after sync, and the node that coordinates the write is an owner like any other.',

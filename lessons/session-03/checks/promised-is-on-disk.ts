@@ -9,7 +9,7 @@ const KEYS = 20;
 
 export const check: Check = {
   id: 'promised-is-on-disk',
-  promise: 'A write that got a 200 is still there after all three nodes are killed at once',
+  property: 'A write that got a 200 is still there after all three nodes are killed at once',
   hints: [
     'Each owner said that it has the value. Where is the value if the owner dies a moment later?',
     'An owner appends the entry and awaits sync before it says yes. The provided code does that. Does yours wait for it?',

@@ -5,7 +5,7 @@ import { ring } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'put-and-get',
-  promise: 'A node stores a value and returns it',
+  property: 'A node stores a value and returns it',
   services: NODES,
   settings: ring,
   async run(context) {

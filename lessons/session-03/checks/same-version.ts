@@ -7,7 +7,7 @@ import { Store } from '../store.ts';
 
 export const check = stageCheck({
   id: 'same-version',
-  promise: 'MODE=cp: if two writes have the same version, all owners keep the same one',
+  property: 'MODE=cp: if two writes have the same version, all owners keep the same one',
   services: NODES,
   settings: { ...refusing, REPLICA_TIMEOUT_MS: '500', RECONCILE_MS: '200' },
   timeLimits: ['REPLICA_TIMEOUT_MS'],

@@ -7,7 +7,7 @@ const WRITES = 5;
 
 export const check: Check = {
   id: 'simultaneous-writes',
-  promise:
+  property:
     'MODE=cp: if a node writes a key many times at once, each write has its own version, and the highest one wins',
   hints: [
     'Between asking the owners for the highest version and storing the next one, time passes. What else can happen on the same node?',

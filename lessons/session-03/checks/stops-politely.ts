@@ -6,7 +6,7 @@ import { Store } from '../store.ts';
 
 export const check: Check = {
   id: 'stops-politely',
-  promise: 'After a SIGTERM, a node exits cleanly within 2 s, and everything it acknowledged is still there',
+  property: 'After a SIGTERM, a node exits cleanly within 2 s, and everything it acknowledged is still there',
   hints: [
     'What does a node have to finish before it can exit?',
     'The provided program stops the loop that compares the copies, and closes the log. What in your code could hold it up?',

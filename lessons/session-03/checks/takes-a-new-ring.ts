@@ -7,7 +7,7 @@ import { Store } from '../store.ts';
 
 export const check = stageCheck({
   id: 'takes-a-new-ring',
-  promise: 'All nodes switch to a new ring, and still have it after a crash',
+  property: 'All nodes switch to a new ring, and still have it after a crash',
   services: NODES,
   settings: ring,
   async run(context) {

@@ -13,7 +13,7 @@ const PAIRS = ROUNDS * AT_ONCE;
 
 export const check: Check = {
   id: 'ties',
-  promise:
+  property:
     'MODE=ap: even if both sides write a key in the same millisecond, all owners agree once the network heals',
   hints: [
     'Two writes can have the same timestamp, because a millisecond is a long time. Do both owners then choose the same one?',

@@ -9,7 +9,7 @@ const NOTICED_WITHIN_MS = 1_000;
 
 export const check: Check = {
   id: 'unconfirmed-is-maybe',
-  promise: 'MODE=cp: a write that too few owners confirmed is a "maybe" (504), neither done nor refused',
+  property: 'MODE=cp: a write that too few owners confirmed is a "maybe" (504), neither done nor refused',
   hints: [
     'The owners responded to the first request, and went silent when they got the write. What do you know now?',
     'Look at the end of write: it counts the confirmations and calls canServe again. Why does it return 504 rather than 503?',

@@ -5,7 +5,7 @@ import { Store } from '../store.ts';
 
 export const check: Check = {
   id: 'versions-grow',
-  promise: 'Each write of a key gets a higher version, and a deleted key is gone on every node',
+  property: 'Each write of a key gets a higher version, and a deleted key is gone on every node',
   hints: [
     'A key is written, deleted, and written again. What does each node have to remember, so that it knows what came last?',
     "The provided code gives each write the highest version it has seen, plus one. A deletion gets one, too, and it isn't the same as writing null.",

@@ -6,7 +6,7 @@ import { Store } from '../store.ts';
 
 export const check: Check = {
   id: 'written-anywhere',
-  promise: 'You can write and read a key through any node, but only its owner stores it',
+  property: 'You can write and read a key through any node, but only its owner stores it',
   hints: [
     "A client doesn't know the ring. What does a node do with a key that isn't its own?",
     "Look at ownersOf, and at where the provided code calls it: a request for another node's key goes to its owner, and the response comes back unchanged.",

@@ -11,7 +11,7 @@ export const buildRing: FunctionDescription = {
   id: 'buildRing',
   exercise: 'build-ring',
   file: RING,
-  promise: '`buildRing` puts each node on the ring at as many points as it should have',
+  property: '`buildRing` puts each node on the ring at as many points as it should have',
   chapter: 'data-store/04-data-partitioning.md#many-points',
   // The ring is built again whenever nodes join or leave.
   testCases: fc.tuple(fc.array(nodes, { minLength: 1, maxLength: 2 }), int(1, 12)).map(([all, vnodes]) => ({

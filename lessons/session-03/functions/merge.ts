@@ -10,7 +10,7 @@ export const merge: FunctionDescription = {
   id: 'merge',
   exercise: 'merge',
   file: MERGE,
-  promise: '`merge` keeps the later write, and all nodes keep the same one',
+  property: '`merge` keeps the later write, and all nodes keep the same one',
   chapter: 'data-store/05-cap-theorem.md#last-write-wins',
   records: RING_RECORDS,
   testCases: mostly(entries, copies).map((args) => ({ calls: [{ of: MERGE, name: 'merge', args }] })),

@@ -5,7 +5,7 @@ import { entries, MERGE } from './inputs.ts';
 export const newer: FunctionDescription = {
   id: 'newer',
   file: MERGE,
-  promise: '`newer` keeps the higher version',
+  property: '`newer` keeps the higher version',
   chapter: 'data-store/05-cap-theorem.md#copies',
   records: RING_RECORDS,
   testCases: entries.map((args) => ({ calls: [{ of: MERGE, name: 'newer', args }] })),

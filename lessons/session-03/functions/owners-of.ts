@@ -58,7 +58,7 @@ export const ownersOf: FunctionDescription = {
   id: 'ownersOf',
   exercise: 'build-ring',
   file: RING,
-  promise: '`ownersOf` finds the next different nodes, clockwise',
+  property: '`ownersOf` finds the next different nodes, clockwise',
   chapter: 'data-store/04-data-partitioning.md#the-ring',
   testCases: fc.tuple(nodes, int(1, 6), key, int(1, 4)).map((args) => lookUp(...args)),
   largest: longestWalk(['node1', 'node2', 'node3']),

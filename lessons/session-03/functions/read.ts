@@ -26,7 +26,7 @@ const storeUnsynced = {
 export const read: FunctionDescription = {
   ...coordinating,
   id: 'read',
-  promise: '`read` returns the best entry it gets, once enough owners have responded',
+  property: '`read` returns the best entry it gets, once enough owners have responded',
   records: RING_RECORDS,
   testCases: fc
     .tuple(

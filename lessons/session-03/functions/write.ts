@@ -135,7 +135,7 @@ function withoutSeen({ returned, ...rest }: any): unknown {
 export const write: FunctionDescription = {
   ...coordinating,
   id: 'write',
-  promise: '`write` refuses before anything happens, or admits that it does not know',
+  property: '`write` refuses before anything happens, or admits that it does not know',
   records: RING_RECORDS,
   testCases: fc
     .tuple(coordinator, change, fc.option(int(0, 3), { freq: 2 }), int(0, 4))

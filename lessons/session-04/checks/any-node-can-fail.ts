@@ -7,7 +7,7 @@ import { withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'any-node-can-fail',
-  promise: 'Whichever node is down, you can read and write at each of the others',
+  property: 'Whichever node is down, you can read and write at each of the others',
   hints: [
     'One of three nodes is dead. Does the request need that node, or is it still sent there?',
     'majorityIndex needs only two of three nodes. And the provided code forwards each request to the node that leads right now.',

@@ -5,7 +5,7 @@ import { underNemesis } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'bad-day',
-  promise:
+  property:
     'Whatever happens to nodes and links, no acknowledged write is lost, and a healthy majority serves its clients',
   hints: [
     'Follow the faults in the timeline. After one of them, did a node forget something, or act on old news?',

@@ -22,7 +22,7 @@ const KEYS = ['with spaces', 'slash/question?and#more&%25', 'ü日本👩', 'k'.
 
 export const check: Check = {
   id: 'bad-input',
-  promise: 'A node stores any key, refuses bad input without changing anything, and keeps running',
+  property: 'A node stores any key, refuses bad input without changing anything, and keeps running',
   hints: [
     'Which status tells the client that the bug is on its side?',
     'The provided code checks each request, and throws an HttpError with a status that fits. Any other error in your code becomes a 500.',

@@ -24,7 +24,7 @@ async function nobodyElseHasIt(context: CheckContext, leader: string): Promise<v
 
 export const check: Check = {
   id: 'far-behind',
-  promise: 'A follower that missed 200 writes catches up while the others go on',
+  property: 'A follower that missed 200 writes catches up while the others go on',
   hints: [
     'The follower was dead for 200 writes. What does the leader send it first, and what if the entries before that are missing?',
     'takeOver returns false if entries before the new ones are missing. The provided code then asks for them.',

@@ -5,7 +5,7 @@ import { StorePeer } from '../../store/peer.ts';
 
 export const check = stageCheck({
   id: 'follows-a-heartbeat',
-  promise: 'A node follows the sender of a heartbeat',
+  property: 'A node follows the sender of a heartbeat',
   services: [NODE_UNDER_TEST],
   settings: noElections,
   async run(context) {

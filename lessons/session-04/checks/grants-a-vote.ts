@@ -4,7 +4,7 @@ import { StorePeer } from '../../store/peer.ts';
 
 export const check = stageCheck({
   id: 'grants-a-vote',
-  promise: 'A node votes for the first candidate of each term',
+  property: 'A node votes for the first candidate of each term',
   services: [NODE_UNDER_TEST],
   settings: noElections,
   async run(context) {

@@ -8,7 +8,7 @@ const AHEAD = 10_000;
 
 export const check: Check = {
   id: 'later-term-ends-a-leader',
-  promise: 'A leader that hears of a later term steps down, at the latest when it hears from its leader',
+  property: 'A leader that hears of a later term steps down, at the latest when it hears from its leader',
   hints: [
     "Terms are the cluster's clock. What does a message from the future tell a leader?",
     'observeTerm is called with the term of every request and response. If that term is later, the node enters it and becomes a follower.',

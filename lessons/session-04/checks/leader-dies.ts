@@ -12,7 +12,7 @@ const WITHIN_MS = 4 * ELECTION_MAX_MS;
 
 export const check: Check = {
   id: 'leader-dies',
-  promise: 'If the leader is killed under load, another node soon leads, and no acknowledged write is lost',
+  property: 'If the leader is killed under load, another node soon leads, and no acknowledged write is lost',
   hints: [
     'The dead leader had acknowledged writes. Which nodes have them, and can a node without them be elected?',
     "Acknowledge only what a majority has (write), say yes only to what's on disk (takeOver), and don't vote for a log that's behind (shouldGrantVote).",

@@ -6,7 +6,7 @@ import { withElections } from '../../store/settings.ts';
 
 export const check = stageCheck({
   id: 'logs-a-write',
-  promise: 'The leader begins its log with an empty entry, and adds each write',
+  property: 'The leader begins its log with an empty entry, and adds each write',
   services: NODES,
   ...withElections,
   async run(context) {

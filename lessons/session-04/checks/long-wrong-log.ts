@@ -8,7 +8,7 @@ const DRAFTS = 3;
 
 export const check: Check = {
   id: 'long-wrong-log',
-  promise: "A long log of unacknowledged writes doesn't win against a short one with an acknowledged write",
+  property: "A long log of unacknowledged writes doesn't win against a short one with an acknowledged write",
   hints: [
     'One of two logs is longer, and the other one has a later last entry. Which of them could be missing an acknowledged write?',
     'shouldGrantVote compares the terms of the last entries first. The length counts only if the terms are equal.',

@@ -11,7 +11,7 @@ const PROMPT_MS = 700;
 
 export const check: Check = {
   id: 'majority-has-it',
-  promise:
+  property:
     "An acknowledged write is on two of the three nodes, and an isolated third node doesn't slow it down",
   hints: [
     'Two of three nodes have the entry on disk. Is that enough to respond? Would one be?',

@@ -10,7 +10,7 @@ const BOUND_MS = 4_000;
 
 export const check: Check = {
   id: 'minority-refuses',
-  promise:
+  property:
     'An isolated leader acknowledges nothing, the others go on, and once the network heals, all logs agree',
   hints: [
     "The leader can't reach any other node, and the others elect a new one. What can the old one still promise its clients?",

@@ -14,7 +14,7 @@ const WAITS_MS = 300;
 
 export const check = stageCheck({
   id: 'new-leader-waits',
-  promise: 'A new leader answers no reads until its own first entry is committed',
+  property: 'A new leader answers no reads until its own first entry is committed',
   hints: [
     "The previous leader's last write is in this node's log, but not yet among its values. When does the node know that it's committed?",
     "Remember the index of the leader's first entry. Every read waits until that's committed, even a read of a key that seems to be missing.",

@@ -8,7 +8,7 @@ import { withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'not-in-circles',
-  promise: 'A request is forwarded only once: a follower refuses one that was already forwarded',
+  property: 'A request is forwarded only once: a follower refuses one that was already forwarded',
   hints: [
     'node2 thinks that node3 leads, and node3 thinks that node2 does. Where does the request end up?',
     'A node that forwards a request sets X-Forwarded-By, and a node that sees this header refuses to forward. The provided client API does that.',

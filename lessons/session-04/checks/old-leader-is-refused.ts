@@ -4,7 +4,7 @@ import { StorePeer } from '../../store/peer.ts';
 
 export const check: Check = {
   id: 'old-leader-is-refused',
-  promise: 'A node refuses messages from the leader of an earlier term, and responds with its own term',
+  property: 'A node refuses messages from the leader of an earlier term, and responds with its own term',
   hints: [
     'A leader wakes up after a long pause and goes on as if nothing had happened. How can the others stop it?',
     "takeOver gets the sender's term and this node's term. Which of them is over?",

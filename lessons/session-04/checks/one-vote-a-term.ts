@@ -4,7 +4,8 @@ import { StorePeer } from '../../store/peer.ts';
 
 export const check: Check = {
   id: 'one-vote-a-term',
-  promise: 'A node votes for only one candidate per term, even after a restart, and never in an earlier term',
+  property:
+    'A node votes for only one candidate per term, even after a restart, and never in an earlier term',
   hints: [
     'Two candidates run in the same term. What happens if a node votes for both, or forgets its vote in a crash?',
     "shouldGrantVote: a candidate from an earlier term gets no vote, and votedFor says who got this term's. The same candidate may ask twice, because the first response can get lost.",

@@ -11,7 +11,7 @@ const POLL_MS = 200;
 
 export const check: Check = {
   id: 'power-failure',
-  promise: 'At whatever moment the power fails, a majority has every acknowledged write on disk',
+  property: 'At whatever moment the power fails, a majority has every acknowledged write on disk',
   hints: [
     'When the leader counts the nodes that have an entry, is it on the disk of each, including its own?',
     'takeOver returns true only after log.sync, and write waits for leadership.store. Until then, the entry is only in memory.',

@@ -10,7 +10,7 @@ const WRITES = 12;
 
 export const check: Check = {
   id: 'promised-is-on-disk',
-  promise: 'Acknowledged writes are still there after all three nodes are killed at once',
+  property: 'Acknowledged writes are still there after all three nodes are killed at once',
   hints: [
     'A majority said that it has the entry. Where is the entry if all of them die a moment later?',
     'takeOver returns true only after log.sync, and write waits for leadership.store. Until then, the entry is only in memory.',

@@ -5,7 +5,7 @@ import { ELECTION_MAX_MS, withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'says-who-leads',
-  promise: 'Soon after the start, one node leads, and all three nodes agree on which one',
+  property: 'Soon after the start, one node leads, and all three nodes agree on which one',
   hints: [
     'A node becomes the leader when a majority votes for it. Which vote does it already have when it asks the others?',
     'shouldGrantVote decides about votes. If no node is ever elected, yours refuses too often. What if both logs are empty?',

@@ -6,7 +6,7 @@ import { withElections } from '../../store/settings.ts';
 
 export const check = stageCheck({
   id: 'sends-entries',
-  promise: 'The leader sends its entries to the followers',
+  property: 'The leader sends its entries to the followers',
   services: NODES,
   ...withElections,
   async run(context) {

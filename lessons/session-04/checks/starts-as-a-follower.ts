@@ -5,7 +5,7 @@ import { expectFields } from '../../store/expect-fields.ts';
 
 export const check = stageCheck({
   id: 'starts-as-a-follower',
-  promise: 'A new node is a follower with an empty log',
+  property: 'A new node is a follower with an empty log',
   services: [NODE_UNDER_TEST],
   settings: noElections,
   async run(context) {

@@ -6,7 +6,7 @@ import { withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'stops-politely',
-  promise: 'After a SIGTERM, the leader exits cleanly within 2 s',
+  property: 'After a SIGTERM, the leader exits cleanly within 2 s',
   hints: [
     'What does a node have to finish before it can exit?',
     'The provided program lets requests finish and closes the log. What in your code could hold it up?',

@@ -4,7 +4,7 @@ import { StorePeer } from '../../store/peer.ts';
 
 export const check = stageCheck({
   id: 'takes-entries',
-  promise: "A follower adds the leader's entries to its log",
+  property: "A follower adds the leader's entries to its log",
   services: [NODE_UNDER_TEST],
   settings: noElections,
   async run(context) {

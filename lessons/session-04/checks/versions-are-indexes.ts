@@ -10,7 +10,7 @@ const WRITES = 60;
 
 export const check: Check = {
   id: 'versions-are-indexes',
-  promise: 'Each write is an entry in one log, and its version is the index of that entry',
+  property: 'Each write is an entry in one log, and its version is the index of that entry',
   hints: [
     'Many clients write at once. What puts their writes in one order?',
     'Only the leader appends. Which entry does write report: the one it appended, or the last one in the log by then?',

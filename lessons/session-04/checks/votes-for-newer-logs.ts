@@ -5,7 +5,7 @@ import { StorePeer } from '../../store/peer.ts';
 
 export const check: Check = {
   id: 'votes-for-newer-logs',
-  promise: 'A node votes only for a candidate whose log is at least as up to date as its own',
+  property: 'A node votes only for a candidate whose log is at least as up to date as its own',
   hints: [
     'Which of two logs could be missing a write that a majority has: the one with the later last entry, or the longer one?',
     'In shouldGrantVote, compare lastLogTerm first. If the terms differ, the later one wins. If not, the larger lastLogIndex does, and a tie is good enough.',

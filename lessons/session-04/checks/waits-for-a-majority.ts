@@ -9,7 +9,7 @@ const WRITTEN_MS = 100;
 
 export const check = stageCheck({
   id: 'waits-for-a-majority',
-  promise: "The leader doesn't acknowledge or show a write that no follower has",
+  property: "The leader doesn't acknowledge or show a write that no follower has",
   services: NODES,
   ...withElections,
   async run(context) {

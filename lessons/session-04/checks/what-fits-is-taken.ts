@@ -5,7 +5,7 @@ import { StorePeer } from '../../store/peer.ts';
 
 export const check: Check = {
   id: 'what-fits-is-taken',
-  promise: "A follower accepts only entries that fit its log, and says yes only when they're on disk",
+  property: "A follower accepts only entries that fit its log, and says yes only when they're on disk",
   hints: [
     'Two logs agree up to an entry if they have the same term there. What if this node has no entry there, or one from another term?',
     'takeOver: log.termAt(prevIndex) must be prevTerm. Then call log.merge, await log.sync, and return true. merge keeps entries that are the same.',

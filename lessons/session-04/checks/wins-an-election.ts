@@ -5,7 +5,7 @@ import { withElections } from '../../store/settings.ts';
 
 export const check = stageCheck({
   id: 'wins-an-election',
-  promise: 'A node that hears from no leader runs for election, and wins',
+  property: 'A node that hears from no leader runs for election, and wins',
   hints: [
     'No message tells a node to run for election. Which timer does, and does it run from the moment that the node starts?',
     'When the timer fires, enter the next term, vote for yourself, and ask all peers at once.',

@@ -7,7 +7,7 @@ import { withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'written-anywhere',
-  promise: 'You can write to any node and read from any other, even after the leader was stopped',
+  property: 'You can write to any node and read from any other, even after the leader was stopped',
   hints: [
     'A client asks whichever node it knows. Which node can accept a write, and how does the write get there?',
     "The provided code forwards requests to the leader. write appends to the log, sends the entry to the followers, and waits until it's safe.",

@@ -7,7 +7,7 @@ export const majorityIndex: FunctionDescription = {
   id: 'majorityIndex',
   exercise: 'write',
   file: WRITE,
-  promise: '`majorityIndex` finds the last entry that a majority has',
+  property: '`majorityIndex` finds the last entry that a majority has',
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
   testCases: fc
     .array(counter, { minLength: 3, maxLength: 7 })

@@ -88,7 +88,7 @@ export const observeTerm: FunctionDescription = {
   id: 'observeTerm',
   exercise: 'step-down',
   file: 'store/replicated/election',
-  promise: '`observeTerm` moves a node to a later term as soon as it hears of one',
+  property: '`observeTerm` moves a node to a later term as soon as it hears of one',
   chapter: 'data-store/06-replication.md#who-next',
   testCases,
   rules: {

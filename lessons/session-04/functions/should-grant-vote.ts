@@ -20,7 +20,7 @@ export const shouldGrantVote: FunctionDescription = {
   id: 'shouldGrantVote',
   exercise: 'grant-vote',
   file: VOTE,
-  promise: '`shouldGrantVote` grants one vote per term, and only to a candidate with an up-to-date log',
+  property: '`shouldGrantVote` grants one vote per term, and only to a candidate with an up-to-date log',
   chapter: 'data-store/06-replication.md#who-may-not',
   testCases: fc
     .record({

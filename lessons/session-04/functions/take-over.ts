@@ -148,7 +148,7 @@ export const takeOver: FunctionDescription = {
   id: 'takeOver',
   exercise: 'take-over',
   file: TAKE_OVER,
-  promise: "`takeOver` accepts only entries that fit its log, and only from this term's leader",
+  property: "`takeOver` accepts only entries that fit its log, and only from this term's leader",
   chapter: 'data-store/06-replication.md#catching-up',
   records: STORE_RECORDS,
   testCases: fc

@@ -159,7 +159,7 @@ export const write: FunctionDescription = {
   id: 'write',
   exercise: 'write',
   file: WRITE,
-  promise: "`write` returns once the entry is on the leader's disk and safe elsewhere",
+  property: "`write` returns once the entry is on the leader's disk and safe elsewhere",
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
   records: STORE_RECORDS,
   testCases: fc

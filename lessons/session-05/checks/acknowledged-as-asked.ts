@@ -11,7 +11,7 @@ const WRITES = 5;
 
 export const check: Check = {
   id: 'acknowledged-as-asked',
-  promise: 'ack=all waits for all three nodes, ack=majority for two, and ack=one only for the leader',
+  property: 'ack=all waits for all three nodes, ack=majority for two, and ack=one only for the leader',
   hints: [
     'Which nodes must have a write on disk before the client hears "done"? The client told you.',
     "With ack=one, the leader's own copy is enough. Any other write has to wait for other nodes, even one without ack, which means ack=majority.",

@@ -12,7 +12,7 @@ const SLOW_SYNC_MS = 250;
 
 export const check = stageCheck({
   id: 'acknowledged-is-on-disk',
-  promise: 'If the power fails right after a write, it is on as many disks as its ack asked for',
+  property: 'If the power fails right after a write, it is on as many disks as its ack asked for',
   hints: [
     "Some disks were slow. When the client got its 200, was every copy that counted on disk, including the leader's?",
     "With every ack, the leader's own copy counts only after its sync has finished.",

@@ -8,7 +8,7 @@ import { withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'any-node-can-fail',
-  promise: 'Whichever node is down, every level works at each of the others',
+  property: 'Whichever node is down, every level works at each of the others',
   hints: [
     'One of three nodes is dead. Does this level need that node, or is the request still sent there?',
     'Only ack=all needs all nodes. For everything else, the leader and one other node are enough.',

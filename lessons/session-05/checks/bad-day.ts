@@ -5,7 +5,7 @@ import { underNemesis } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'bad-day',
-  promise:
+  property:
     'Whatever happens to nodes and links, every level keeps its promise, and a healthy majority serves its clients',
   hints: [
     "Which node responded, and was there anything that it hadn't heard about yet?",

@@ -14,7 +14,7 @@ const CASES: [method: string, query: string, token: string | undefined][] = [
 
 export const check: Check = {
   id: 'bad-levels',
-  promise: 'A consistency level, ack, or token that makes no sense gets a 400',
+  property: 'A consistency level, ack, or token that makes no sense gets a 400',
   hints: [
     'A client asks for "strongest". Can the store give it less without saying so?',
     'We provide levels.ts: it reads the level, the ack, and the token, and throws an HttpError with status 400.',

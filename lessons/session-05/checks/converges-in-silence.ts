@@ -7,7 +7,7 @@ import { withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'converges-in-silence',
-  promise: 'A restarted follower serves the latest write, even if no one writes again',
+  property: 'A restarted follower serves the latest write, even if no one writes again',
   hints: [
     'The follower has the entry on disk, so the leader sends it only heartbeats. What did it forget in the restart?',
     "A log that ends in an entry from the leader's term matches the leader's, so the follower can apply it up to commitIndex.",

@@ -7,7 +7,7 @@ import { withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'eventual-reads-alone',
-  promise: 'eventual returns what this node has, even if the node is isolated and has no leader',
+  property: 'eventual returns what this node has, even if the node is isolated and has no leader',
   hints: [
     "What does a node know without asking another one? And what can't it know?",
     'eventual returns what this node has applied, and asks no other node. strong and quorum need other nodes, and a request without a level means strong.',

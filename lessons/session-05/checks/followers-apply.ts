@@ -7,7 +7,7 @@ import { withElections } from '../../store/settings.ts';
 
 export const check = stageCheck({
   id: 'followers-apply',
-  promise: 'Every node applies committed entries, and serves eventual reads on its own',
+  property: 'Every node applies committed entries, and serves eventual reads on its own',
   hints: ['Reads now have a level. Does a follower serve this one itself, and has it applied the entry?', ''],
   services: NODES,
   ...withElections,

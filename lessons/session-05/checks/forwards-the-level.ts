@@ -7,7 +7,7 @@ import { withElections } from '../../store/settings.ts';
 
 export const check = stageCheck({
   id: 'forwards-the-level',
-  promise: "A follower that's behind forwards a session read, and a write keeps its ack when it's forwarded",
+  property: "A follower that's behind forwards a session read, and a write keeps its ack when it's forwarded",
   services: NODES,
   ...withElections,
   async run(context: CheckContext) {

@@ -8,7 +8,7 @@ import { withElections } from '../../store/settings.ts';
 
 export const check = stageCheck({
   id: 'gives-a-token',
-  promise: 'Every read and write returns a session token',
+  property: 'Every read and write returns a session token',
   services: NODES,
   ...withElections,
   async run(context: CheckContext) {

@@ -11,7 +11,7 @@ const FRESH: readonly Level[] = ['session', 'quorum', 'strong'];
 
 export const check: Check = {
   id: 'levels-agree',
-  promise: 'As long as nothing fails, every level returns what was written, eventual perhaps a little later',
+  property: 'As long as nothing fails, every level returns what was written, eventual perhaps a little later',
   hints: [
     'Which of the four levels can a follower serve on its own, and which does another node have to confirm?',
     "If this node can't serve a read, return undefined: the read then goes to the leader. Only the leader can serve strong.",

@@ -9,7 +9,7 @@ const MAX_ELECTIONS = 10;
 
 export const check: Check = {
   id: 'new-leader-looks-first',
-  promise: 'strong: a new leader responds only once it knows everything the old one acknowledged',
+  property: 'strong: a new leader responds only once it knows everything the old one acknowledged',
   hints: [
     'The old leader acknowledged a write, and died before it could tell the others that it was committed. What does the new leader know?',
     "It has the entry in its log, but not among its values. leadership.isReady says when the leader's own first entry is committed, and with it all the earlier ones.",

@@ -1,2 +1,2 @@
-// The levels change how a leader reads, which can break this promise of session 4.
+// The levels change how a leader reads, so this check from session 4 can fail again.
 export { check } from '../../session-04/checks/new-leader-waits.ts';

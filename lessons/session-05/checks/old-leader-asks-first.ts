@@ -9,7 +9,8 @@ const ROUNDS = 3;
 
 export const check: Check = {
   id: 'old-leader-asks-first',
-  promise: "strong: a leader that was replaced doesn't return stale values, even if it thinks it still leads",
+  property:
+    "strong: a leader that was replaced doesn't return stale values, even if it thinks it still leads",
   hints: [
     'A leader is isolated. For a while it says "I lead", and so does another node. What does it have to find out before it responds to a read?',
     'leadership.confirm asks all nodes and returns true if a majority still follows. Call it after the read arrived, and act on the result.',

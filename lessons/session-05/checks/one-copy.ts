@@ -11,7 +11,7 @@ const OPERATIONS = 25;
 
 export const check: Check = {
   id: 'one-copy',
-  promise: 'strong reads and acknowledged writes are linearizable, no matter what happens to the leaders',
+  property: 'strong reads and acknowledged writes are linearizable, no matter what happens to the leaders',
   hints: [
     'Draw each operation as a bar from its request to its response. Can you choose a moment in every bar so that the responses fit?',
     'The usual cause is a strong read from a leader that was replaced. Check isReady, and confirm the leadership after the read arrived.',

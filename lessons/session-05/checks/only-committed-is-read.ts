@@ -6,7 +6,7 @@ import { SessionClient } from '../../store/session-client.ts';
 
 export const check: Check = {
   id: 'only-committed-is-read',
-  promise: 'Even eventual returns only committed values, never one that could still disappear',
+  property: 'Even eventual returns only committed values, never one that could still disappear',
   hints: [
     "An entry is in this node's log. Is it certain to stay there?",
     "Read from this.#keyValues, not from the log. The leader's commitIndex counts only as far as this node's log is known to match the leader's.",

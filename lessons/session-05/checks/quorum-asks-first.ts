@@ -6,7 +6,7 @@ import { withElections } from '../../store/settings.ts';
 
 export const check = stageCheck({
   id: 'quorum-asks-first',
-  promise: 'quorum: every read asks a majority, even at the leader, and even for a missing key',
+  property: 'quorum: every read asks a majority, even at the leader, and even for a missing key',
   hints: [
     'Another leader could have written this key just before the read arrived. Which responses would show that?',
     'Count only responses to messages that left after the read arrived, whatever this node has for the key.',

@@ -6,7 +6,7 @@ import { withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'quorum-sees-it',
-  promise: 'quorum returns acknowledged writes, even before a follower has applied them',
+  property: 'quorum returns acknowledged writes, even before a follower has applied them',
   hints: [
     "Two followers have the entry in their logs, but haven't applied it. What do their values say, and what do their logs say?",
     'We provide quorum.ts: a majority of the nodes say how long their logs are, and the read waits until this node has applied that much.',

@@ -12,7 +12,7 @@ const MOMENT_MS = 200;
 
 export const check = stageCheck({
   id: 'refusals-confirm-nothing',
-  promise: "strong: a leader whose heartbeats are refused doesn't serve the read",
+  property: "strong: a leader whose heartbeats are refused doesn't serve the read",
   hints: [
     'Both followers responded to the heartbeats for this read. What did they say?',
     'Count only the nodes that accept the heartbeat. A refusal from a later term means that another node might lead.',

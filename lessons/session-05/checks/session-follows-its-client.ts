@@ -12,7 +12,7 @@ const ROUNDS = 5;
 
 export const check: Check = {
   id: 'session-follows-its-client',
-  promise: 'session: a client that switches nodes sees its own writes and never goes back in time',
+  property: 'session: a client that switches nodes sees its own writes and never goes back in time',
   hints: [
     "The token says what the client has seen. What should a node do if it isn't that far yet, and which token does the client get back?",
     'Read only when this node has applied as much as the token says. The new token covers everything that this node has applied, not just the key, and never goes down.',

@@ -11,7 +11,7 @@ const FROM_THE_FUTURE = '999999999';
 
 export const check: Check = {
   id: 'session-rather-waits',
-  promise: "session: a node that's behind never returns an old value to a client that has seen a newer one",
+  property: "session: a node that's behind never returns an old value to a client that has seen a newer one",
   hints: [
     "A node is isolated, and a client's token says that it has seen more. What can the node return? And what if the client hasn't seen more?",
     'applied.reaches returns false when it has waited long enough: return undefined then. If it returns true, you need no other node.',

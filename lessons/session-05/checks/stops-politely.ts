@@ -7,7 +7,7 @@ import { withElections } from '../../store/settings.ts';
 
 export const check: Check = {
   id: 'stops-politely',
-  promise:
+  property:
     'After a SIGTERM, a node exits within 2 s, even if reads are waiting for something that never comes',
   hints: [
     'A client is waiting at a node that has to stop. How long can the client hold it up?',

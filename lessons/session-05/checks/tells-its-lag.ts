@@ -6,7 +6,7 @@ import { StorePeer } from '../../store/peer.ts';
 
 export const check = stageCheck({
   id: 'tells-its-lag',
-  promise: 'A node says how far behind it is',
+  property: 'A node says how far behind it is',
   hints: [
     "Each heartbeat says where the leader's log ends. Does the node record that, and when it arrived?",
     'Record both whenever you accept a message from the leader.',

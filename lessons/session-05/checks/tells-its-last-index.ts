@@ -5,7 +5,7 @@ import { StorePeer } from '../../store/peer.ts';
 
 export const check = stageCheck({
   id: 'tells-its-last-index',
-  promise: 'A node tells a peer where its log ends',
+  property: 'A node tells a peer where its log ends',
   services: [NODE_UNDER_TEST],
   settings: noElections,
   async run(context) {

@@ -7,7 +7,7 @@ import { commit, readingWeakly, viewOfReads, weakRead } from './reads.ts';
 export const eventual: FunctionDescription = {
   ...weakRead,
   id: 'eventual',
-  promise: '`eventual` returns what this node has applied',
+  property: '`eventual` returns what this node has applied',
   chapter: 'data-store/07-consistency.md#the-ladder',
   // The second read comes later. The node may have heard nothing new for a month.
   testCases: fc

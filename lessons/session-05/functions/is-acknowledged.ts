@@ -49,7 +49,7 @@ export const isAcknowledged: FunctionDescription = {
   id: 'isAcknowledged',
   exercise: 'acknowledge',
   file: ACKNOWLEDGE,
-  promise: '`isAcknowledged` waits for as many nodes as the client asked for',
+  property: '`isAcknowledged` waits for as many nodes as the client asked for',
   chapter: 'data-store/07-consistency.md#acknowledged-by-whom',
   testCases: fc
     .record({

@@ -59,7 +59,7 @@ const rules: Rules = {
 export const session: FunctionDescription = {
   ...weakRead,
   id: 'session',
-  promise: '`session` never shows a client anything older than what it has seen',
+  property: '`session` never shows a client anything older than what it has seen',
   chapter: 'data-store/07-consistency.md#a-slip-of-paper',
   testCases: fc
     .record({

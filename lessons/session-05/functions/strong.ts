@@ -78,7 +78,7 @@ export const strong: FunctionDescription = {
   id: 'strong',
   exercise: 'strong-read',
   file: READS,
-  promise: '`strong` makes sure that this node still leads',
+  property: '`strong` makes sure that this node still leads',
   chapter: 'data-store/07-consistency.md#as-if-there-were-one',
   testCases,
   rules: {

@@ -4,7 +4,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'accepts-a-websocket',
-  promise: 'A client can open a WebSocket at /ws',
+  property: 'A client can open a WebSocket at /ws',
   services: ['chat1'],
   settings: longTimeouts,
   async run(context: CheckContext) {

@@ -13,7 +13,7 @@ const USERS = ['__proto__', 'Ü&日=本', ESCAPED, '<script>alert(1)</script>', 
 
 export const check: Check = {
   id: 'any-name',
-  promise: 'Rooms and users can have any name, and messages arrive exactly as they were sent',
+  property: 'Rooms and users can have any name, and messages arrive exactly as they were sent',
   hints: [
     'Names and messages can have any characters. What happens to these on their way through your code?',
     'Keep every text as it came: no trimming, no escaping, no lowercase. Look names up in a Map (or a dict), because every plain object has a "constructor".',

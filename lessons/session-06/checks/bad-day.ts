@@ -9,7 +9,7 @@ const STEPS = 15;
 
 export const check: Check = {
   id: 'bad-day',
-  promise: 'However users come and go, everyone in a room gets every message once, and sees who is there',
+  property: 'However users come and go, everyone in a room gets every message once, and sees who is there',
   hints: [
     'Which connection joined, left, or closed last?',
     'A user is in a room as long as one of their connections is. What do join, leave, and onClose look at?',

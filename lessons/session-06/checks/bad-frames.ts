@@ -36,7 +36,7 @@ const FRAMES: [data: string | Buffer, what: string, codes: Codes][] = [
 
 export const check: Check = {
   id: 'bad-frames',
-  promise: 'A frame that makes no sense gets an error, and all connections stay open',
+  property: 'A frame that makes no sense gets an error, and all connections stay open',
   hints: [
     'Anyone can send anything. Who made the mistake, and who must not suffer from it?',
     'The provided parseFrame throws a FrameError, which becomes the error frame. Any other error in your functions does more damage.',

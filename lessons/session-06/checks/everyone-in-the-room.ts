@@ -7,7 +7,7 @@ const ROUNDS = 4;
 
 export const check: Check = {
   id: 'everyone-in-the-room',
-  promise: 'A message reaches everyone in the room once, including its sender',
+  property: 'A message reaches everyone in the room once, including its sender',
   hints: [
     'Somebody sends a message to the room. Who gets it, the sender included, and what makes it different from all others?',
     'join adds the connection to the room, and publish sends to all connections in it. Every message has an id and a number of its own.',

@@ -7,7 +7,7 @@ const TIMEOUT_MS = Number(shortPresenceTimeout.PRESENCE_TIMEOUT_MS);
 
 export const check: Check = {
   id: 'half-open',
-  promise:
+  property:
     'A client that disappears without closing its connection goes offline, even if it never responds to the close',
   hints: [
     "You say goodbye to a client that isn't there anymore. How long do you wait for its goodbye?",

@@ -5,7 +5,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'joins-a-room',
-  promise: 'A client that joins a room is told that it has joined',
+  property: 'A client that joins a room is told that it has joined',
   services: ['chat1'],
   settings: longTimeouts,
   async run(context: CheckContext) {

@@ -5,7 +5,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'left-is-left',
-  promise:
+  property:
     "After you leave a room, you get no more of its messages and can't send any, but you can come back",
   hints: [
     'Someone leaves a room. What has to be forgotten, and what has to stay as it is?',

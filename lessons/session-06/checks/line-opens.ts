@@ -4,7 +4,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'line-opens',
-  promise: 'A client can connect at /ws?userId=... and gets a pong for its ping',
+  property: 'A client can connect at /ws?userId=... and gets a pong for its ping',
   hints: [
     'A client wants to know whether the server is still there. What does it wait for?',
     'The provided server opens the connection and calls onPing for each ping. Do you send the pong, and can onPing throw?',

@@ -6,7 +6,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'lists-its-rooms',
-  promise: 'The rooms and their users can be read over HTTP',
+  property: 'The rooms and their users can be read over HTTP',
   hints: ['One user has two connections, and one room has never had a member. What do your lists say?', ''],
   services: ['chat1'],
   settings: longTimeouts,

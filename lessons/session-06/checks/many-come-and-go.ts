@@ -9,7 +9,7 @@ const AT_ONCE = 12;
 
 export const check: Check = {
   id: 'many-come-and-go',
-  promise: 'Dozens of users come and go: those who stay miss nothing, and the server forgets those who left',
+  property: 'Dozens of users come and go: those who stay miss nothing, and the server forgets those who left',
   hints: [
     'Connections end while messages are being sent. Does anybody get skipped, and is anything left behind?',
     'Loop over copies of the members and of connection.roomIds. After onClose, nothing may refer to the connection anymore.',

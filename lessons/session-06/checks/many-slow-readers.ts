@@ -11,7 +11,7 @@ const MESSAGES = 20;
 
 export const check = stageCheck({
   id: 'many-slow-readers',
-  promise: 'A server can drop a whole crowd of slow readers at once',
+  property: 'A server can drop a whole crowd of slow readers at once',
   hints: [
     'Dropping one reader tells the others, which shows that the next one is slow, too. How deep do those calls go?',
     '',

@@ -5,7 +5,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'numbers-a-message',
-  promise: "A message gets its room's next number, and its sender gets an ack",
+  property: "A message gets its room's next number, and its sender gets an ack",
   services: ['chat1'],
   settings: longTimeouts,
   async run(context: CheckContext) {

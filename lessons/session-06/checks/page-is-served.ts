@@ -4,7 +4,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'page-is-served',
-  promise: 'GET / returns a page for chatting in the browser',
+  property: 'GET / returns a page for chatting in the browser',
   hints: [
     'What does a browser request before there can be a WebSocket?',
     'We provide the page and its route. Open http://localhost:4001/ in a browser.',

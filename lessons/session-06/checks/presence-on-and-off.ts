@@ -7,7 +7,7 @@ const PAUSE_MS = 50;
 
 export const check: Check = {
   id: 'presence-on-and-off',
-  promise: 'A user is online in a room until their last connection to it is gone',
+  property: 'A user is online in a room until their last connection to it is gone',
   hints: [
     'One person has two windows open and closes one. Is the person gone?',
     'onClose removes one connection. The user is offline only if no other connection of the same user is in the room.',

@@ -8,7 +8,7 @@ const ROUNDS = 6;
 
 export const check: Check = {
   id: 'rooms-do-not-leak',
-  promise: 'Messages and presence stay in their room, and each room has its own numbers',
+  property: 'Messages and presence stay in their room, and each room has its own numbers',
   hints: [
     'People are talking in several rooms at the same time. What does each room have for itself?',
     'Each room has its own members and its own numbers, under its full name, in capitals or not. Only members can send messages to it.',

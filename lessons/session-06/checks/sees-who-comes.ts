@@ -6,7 +6,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check = stageCheck({
   id: 'sees-who-comes',
-  promise: 'A newcomer learns who is in the room, and the others learn about the newcomer',
+  property: 'A newcomer learns who is in the room, and the others learn about the newcomer',
   services: ['chat1'],
   settings: longTimeouts,
   async run(context: CheckContext) {

@@ -10,7 +10,7 @@ const GRAIN_MS = 4;
 
 export const check: Check = {
   id: 'silent-client',
-  promise:
+  property:
     'A client that sends heartbeats stays online, and a silent one is offline and closed with 4001 after the timeout',
   hints: [
     "There's no error and no goodbye. How can you tell a dead connection from one that has nothing to say?",

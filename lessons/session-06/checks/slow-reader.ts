@@ -11,7 +11,7 @@ const MAX_BYTES = 24_000_000;
 
 export const check: Check = {
   id: 'slow-reader',
-  promise:
+  property:
     "A client that stops reading delays no one else, and is dropped before it fills the server's memory",
   hints: [
     "Five hundred clients are in the room, and one of them doesn't read. Who waits for it, and where are the messages it hasn't read?",

@@ -5,7 +5,7 @@ import { longTimeouts } from '../settings.ts';
 
 export const check: Check = {
   id: 'stops-politely',
-  promise: 'After a SIGTERM, the server closes all connections with 1001 and exits cleanly within 2 s',
+  property: 'After a SIGTERM, the server closes all connections with 1001 and exits cleanly within 2 s',
   hints: [
     "One of the clients doesn't respond to the goodbye. How long do you wait for it?",
     'The provided server says goodbye to all clients and waits only a moment. What in your code could hold it up?',

@@ -6,7 +6,7 @@ const LIMIT_BYTES = 64 * 1024;
 
 export const check: Check = {
   id: 'too-large',
-  promise: 'A frame of 64 KiB arrives, and a larger one closes only the connection it came on, with 1009',
+  property: 'A frame of 64 KiB arrives, and a larger one closes only the connection it came on, with 1009',
   hints: [
     'How much of a frame does a server have to read to know that it is too large? Where does the frame say so?',
     "The provided server tells the WebSocket library its limit, so your functions don't have to deal with it.",

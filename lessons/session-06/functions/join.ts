@@ -23,7 +23,7 @@ export const join: FunctionDescription = {
   id: 'join',
   exercise: 'join-leave',
   file: 'chat/rooms',
-  promise: '`join` adds a connection, and says whether the user is new in the room',
+  property: '`join` adds a connection, and says whether the user is new in the room',
   chapter: 'real-time/09-pub-sub.md#who-is-in-the-room',
   testCases: mostly(withLongPause(usual), lookalikes),
   largest: testCaseOf(

@@ -8,7 +8,7 @@ export const leave: FunctionDescription = {
   id: 'leave',
   exercise: 'join-leave',
   file: 'chat/rooms',
-  promise: '`leave` removes a connection, and says whether the user has left the room',
+  property: '`leave` removes a connection, and says whether the user has left the room',
   chapter: 'real-time/09-pub-sub.md#presence-is-an-opinion',
   testCases: withLongPause(
     afterSilence(

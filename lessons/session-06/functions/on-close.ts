@@ -18,7 +18,7 @@ export const onClose: FunctionDescription = {
   id: 'onClose',
   exercise: 'on-close',
   file: 'chat/on-close',
-  promise: '`onClose` leaves every room, and announces it where the user is gone',
+  property: '`onClose` leaves every room, and announces it where the user is gone',
   chapter: 'real-time/09-pub-sub.md#presence-is-an-opinion',
   testCases: afterSilence(
     fc

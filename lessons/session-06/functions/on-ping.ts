@@ -8,7 +8,7 @@ export const onPing: FunctionDescription = {
   id: 'onPing',
   exercise: 'heartbeat',
   file: 'chat/heartbeat',
-  promise: '`onPing` notes a sign of life, and responds with one',
+  property: '`onPing` notes a sign of life, and responds with one',
   chapter: 'real-time/08-websockets.md#the-heartbeat',
   testCases: fc.tuple(mostly(int(10, 90), fc.constant(90_000_000)), amounts).map(([at, waiting]) => ({
     given: connections(PARTICIPANTS, always(waiting)),

@@ -138,7 +138,7 @@ export const publish: FunctionDescription = {
   id: 'publish',
   exercise: 'publish',
   file: 'chat/publish',
-  promise: '`publish` sends to everyone in the room, and gives up on those who read too slowly',
+  property: '`publish` sends to everyone in the room, and gives up on those who read too slowly',
   chapter: 'real-time/09-pub-sub.md#fan-out',
   testCases: fc.tuple(someWindows, fc.array(round, { minLength: 1, maxLength: 3 })).map(publishing),
   largest: {

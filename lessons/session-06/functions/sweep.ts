@@ -82,7 +82,7 @@ export const sweep: FunctionDescription = {
   id: 'sweep',
   exercise: 'heartbeat',
   file: 'chat/heartbeat',
-  promise: '`sweep` gives up on every connection that has been silent for too long',
+  property: '`sweep` gives up on every connection that has been silent for too long',
   chapter: 'real-time/08-websockets.md#the-heartbeat',
   testCases: fc
     .tuple(

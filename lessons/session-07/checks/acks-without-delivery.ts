@@ -6,7 +6,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'acks-without-delivery',
-  promise: "An ack doesn't wait for a delivery to another server",
+  property: "An ack doesn't wait for a delivery to another server",
   hints: ["The other server takes its time with /_deliver. What does the sender's ack have to wait for?", ''],
   services: SERVERS,
   settings: highLimits,

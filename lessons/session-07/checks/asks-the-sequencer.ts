@@ -8,7 +8,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'asks-the-sequencer',
-  promise: "A message to another server's room gets its number there",
+  property: "A message to another server's room gets its number there",
   services: SERVERS,
   settings: longTimeouts,
   async run(context: CheckContext) {

@@ -10,7 +10,7 @@ const FAULT_EVERY_MS = 600;
 
 export const check: Check = {
   id: 'bad-day',
-  promise:
+  property:
     "Whatever happens to the servers, a room's messages have one order, nobody misses any, and the right users are online",
   hints: [
     'Follow one message through the timeline. Which server numbered it, and who got it?',

@@ -7,7 +7,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'closes-while-joining',
-  promise: "A connection that ends while it's joining doesn't stay in the room",
+  property: "A connection that ends while it's joining doesn't stay in the room",
   hints: ['A join waits for the other server. What can happen to its connection in the meantime?', ''],
   services: SERVERS,
   settings: highLimits,

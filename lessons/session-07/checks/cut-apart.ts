@@ -21,7 +21,7 @@ interface Side {
 
 export const check: Check = {
   id: 'cut-apart',
-  promise:
+  property:
     'During a cut, a room works only at the server that numbers its messages, and once the network heals, nothing is lost or duplicated',
   hints: [
     "A server can't reach the one that numbers the room's messages. What would happen if it gave out numbers itself?",

@@ -7,7 +7,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'finds-the-sequencer',
-  promise: 'Each server knows which server numbers the messages of a room',
+  property: 'Each server knows which server numbers the messages of a room',
   services: SERVERS,
   settings: longTimeouts,
   async run(context: CheckContext) {

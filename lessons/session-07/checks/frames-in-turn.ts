@@ -9,7 +9,7 @@ const WRITTEN_MS = 200;
 
 export const check: Check = {
   id: 'frames-in-turn',
-  promise: "A client's frames are handled in order, but a ping never waits for the others",
+  property: "A client's frames are handled in order, but a ping never waits for the others",
   hints: [
     'The other server takes its time with a message. What does the client hear in the meantime?',
     'onPing sends the pong at once. The provided code makes all other frames of a client wait for the ones before them.',

@@ -7,7 +7,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'hears-of-users',
-  promise: 'A server shows the users that another server tells it about',
+  property: 'A server shows the users that another server tells it about',
   hints: [
     'A newer list replaces the last one, even if it is empty. Who is online now, and who was before?',
     '',

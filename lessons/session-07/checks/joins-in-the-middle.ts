@@ -14,7 +14,7 @@ const LIVE = 3;
 
 export const check: Check = {
   id: 'joins-in-the-middle',
-  promise:
+  property:
     'A client that joins while others are talking gets the history and then the live messages, without gaps or duplicates',
   hints: [
     'You have read the history, and it is on its way to the client. Now a new message arrives. Where should it go?',

@@ -7,7 +7,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'keeps-a-history',
-  promise: 'A client that joins gets the messages that it missed',
+  property: 'A client that joins gets the messages that it missed',
   services: ['chat1'],
   settings: longTimeouts,
   async run(context: CheckContext) {

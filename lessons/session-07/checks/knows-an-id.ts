@@ -6,7 +6,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'knows-an-id',
-  promise: 'A message that is sent again with the same id is still one message',
+  property: 'A message that is sent again with the same id is still one message',
   services: ['chat1'],
   settings: longTimeouts,
   async run(context: CheckContext) {

@@ -8,7 +8,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'lists-messages',
-  promise: "A room's messages can be read over HTTP",
+  property: "A room's messages can be read over HTTP",
   hints: ['Any name is a room, even one that nobody has used. Which messages does this request ask for?', ''],
   services: ['chat1'],
   settings: longTimeouts,

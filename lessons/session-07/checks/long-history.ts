@@ -15,7 +15,7 @@ const AT_ONCE = 5;
 
 export const check: Check = {
   id: 'long-history',
-  promise:
+  property:
     "A client that asks for a long history gets it, even if it's more than a slow reader may have waiting",
   hints: [
     'A client that asks for a lot gets a lot. Does that make it a slow reader?',

@@ -8,7 +8,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'numbers-for-a-peer',
-  promise: 'A sequencer numbers the messages that another server sends it',
+  property: 'A sequencer numbers the messages that another server sends it',
   services: ['chat1'],
   settings: longTimeouts,
   async run(context: CheckContext) {

@@ -25,7 +25,7 @@ const PAIRS: (readonly [user: string, id: string])[] = [
 
 export const check: Check = {
   id: 'one-message-for-one-id',
-  promise:
+  property:
     'Each clientMessageId of a user is one message, at both servers, at the same time, and after a restart',
   hints: [
     'No ack has arrived. Did the message get lost, or just the ack? What should the client be able to do?',

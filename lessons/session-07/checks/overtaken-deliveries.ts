@@ -13,7 +13,7 @@ const LONG_GAP_MS = 12_000;
 
 export const check: Check = {
   id: 'overtaken-deliveries',
-  promise:
+  property:
     'Messages that reach the other server twice, too early, or not at all still appear once and in order',
   hints: [
     'You have 1 to 17, and now 19 arrives. What do you do with it, and what do you do about 18?',

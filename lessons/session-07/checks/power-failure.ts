@@ -11,7 +11,7 @@ const FAILING_MS = 1_000;
 
 export const check: Check = {
   id: 'power-failure',
-  promise: 'At whatever moment the power fails, every message that anyone has seen keeps its number',
+  property: 'At whatever moment the power fails, every message that anyone has seen keeps its number',
   hints: [
     'When a message appears on a screen, what is on disk at that moment?',
     'sequence must not return before room.sync has succeeded, even for a message that it has already numbered.',

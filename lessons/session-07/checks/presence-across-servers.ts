@@ -14,7 +14,7 @@ const ENOUGH_UPDATES = 5;
 
 export const check: Check = {
   id: 'presence-across-servers',
-  promise: 'Both servers agree on who is online, even after a silence or the death of a server',
+  property: 'Both servers agree on who is online, even after a silence or the death of a server',
   hints: [
     'A user can be connected to either server, or to both, and a server can die. How do the others find out who is still there?',
     'Servers keep telling each other who is connected. A user is offline only if neither server has a connection, or has not been heard from for the timeout.',

@@ -7,7 +7,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'remembers-a-version',
-  promise: "A silent server's users go offline, and an old list doesn't bring them back",
+  property: "A silent server's users go offline, and an old list doesn't bring them back",
   hints: [
     "A silent server's list counts as empty. What do you still need in order to recognize an older one?",
     '',

@@ -6,7 +6,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'renews',
-  promise: "After a sequencer's restart, the other server's clients get messages again",
+  property: "After a sequencer's restart, the other server's clients get messages again",
   services: SERVERS,
   settings: longTimeouts,
   async run(context: CheckContext) {

@@ -7,7 +7,7 @@ const ROUNDS = 20;
 
 export const check: Check = {
   id: 'server-dies',
-  promise:
+  property:
     "If the server that numbers a room's messages is killed while everyone is talking, no acknowledged message is lost",
   hints: [
     "What's the next number after the restart, and could a client already have seen it before the crash?",

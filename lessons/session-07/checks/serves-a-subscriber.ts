@@ -8,7 +8,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'serves-a-subscriber',
-  promise: 'A sequencer gives another server the messages that it asks for',
+  property: 'A sequencer gives another server the messages that it asks for',
   services: ['chat1'],
   settings: longTimeouts,
   async run(context: CheckContext) {

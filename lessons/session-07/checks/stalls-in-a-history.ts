@@ -10,7 +10,7 @@ const HISTORY = 27;
 
 export const check = stageCheck({
   id: 'stalls-in-a-history',
-  promise: 'A client that stops reading during its history is dropped like any other slow reader',
+  property: 'A client that stops reading during its history is dropped like any other slow reader',
   hints: [
     "The history doesn't count toward MAX_BUFFER_BYTES. What about the messages that wait behind it?",
     '',

@@ -8,7 +8,7 @@ import { longTimeouts } from '../../chat/settings.ts';
 
 export const check: Check = {
   id: 'stops-politely',
-  promise:
+  property:
     'After a SIGTERM, clients get a 1001, the server exits within 2 s, and acknowledged messages are kept',
   hints: [
     'What does a server have to finish before it can exit?',

@@ -7,7 +7,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'survives-a-restart',
-  promise: 'After a restart, a server has its messages and knows their ids',
+  property: 'After a restart, a server has its messages and knows their ids',
   services: ['chat1'],
   settings: longTimeouts,
   async run(context: CheckContext) {

@@ -9,7 +9,7 @@ const ROUNDS = 3;
 
 export const check: Check = {
   id: 'two-servers-one-room',
-  promise: "Two users at different servers share a room, and each gets the other's messages once",
+  property: "Two users at different servers share a room, and each gets the other's messages once",
   hints: [
     'alice sends a message at chat1. How does it get to chat2, and which server numbers it?',
     'One server numbers all the messages in a room (sequence) and delivers them to both. Clients get each message only when it is delivered.',

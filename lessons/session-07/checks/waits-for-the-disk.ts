@@ -13,7 +13,7 @@ const CONTENT = 'Is this on disk?';
 
 export const check = stageCheck({
   id: 'waits-for-the-disk',
-  promise: "Nobody sees a message that's still on its way to the disk",
+  property: "Nobody sees a message that's still on its way to the disk",
   hints: ['The disk is slow. Between numbering a message and the end of its sync, who can see it?', ''],
   services: ['chat1'],
   settings: longTimeouts,

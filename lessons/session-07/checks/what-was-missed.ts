@@ -24,7 +24,7 @@ const CASES: [after: number | undefined, first: number][] = [
 
 export const check: Check = {
   id: 'what-was-missed',
-  promise: 'Joining with "after" brings exactly the messages you missed, and without it, the last 50',
+  property: 'Joining with "after" brings exactly the messages you missed, and without it, the last 50',
   hints: [
     'What does the client already have, and which message should come first?',
     '"after" is the last number that the client already has. The client gets all later messages, or without "after", only the latest ones.',

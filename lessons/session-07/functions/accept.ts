@@ -74,7 +74,7 @@ export const accept: FunctionDescription = {
   id: 'accept',
   exercise: 'ordering-buffer',
   file: 'chat/ordering-buffer',
-  promise: '`accept` releases messages in order, each one once',
+  property: '`accept` releases messages in order, each one once',
   chapter: 'real-time/10-chat-system.md#ordering-buffer',
   records: CHAT_RECORDS,
   testCases: fc

@@ -287,7 +287,7 @@ export const catchUp: FunctionDescription = {
   id: 'catchUp',
   exercise: 'catch-up',
   file: 'chat/catch-up',
-  promise: '`catchUp` sends the history first, and loses nothing that arrives meanwhile',
+  property: '`catchUp` sends the history first, and loses nothing that arrives meanwhile',
   chapter: 'real-time/10-chat-system.md#what-did-i-miss',
   records: CHAT_RECORDS,
   testCases: fc

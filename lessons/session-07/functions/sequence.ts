@@ -216,7 +216,7 @@ export const sequence: FunctionDescription = {
   id: 'sequence',
   exercise: 'sequence',
   file: 'chat/sequence',
-  promise: '`sequence` gives each message one number, and returns when it is on disk',
+  property: '`sequence` gives each message one number, and returns when it is on disk',
   chapter: 'real-time/10-chat-system.md#on-disk',
   testCases: fc
     .tuple(disk, groups, fc.constantFrom(undefined, 0, 1), fc.array(draft, { minLength: 1, maxLength: 8 }))

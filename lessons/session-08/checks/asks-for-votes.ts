@@ -7,7 +7,7 @@ import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 
 export const check: Check = {
   id: 'asks-for-votes',
-  promise:
+  property:
     'A node that hears from no leader enters a new term, votes for itself, and asks all others for their votes',
   hints: [
     'The node has waited long enough. In which term does it run for leader, and what does it tell the others?',

@@ -9,7 +9,7 @@ const FAULTS = 10;
 
 export const check: Check = {
   id: 'bad-day',
-  promise:
+  property:
     'Whatever happens to nodes and links, no term has two leaders, and a healthy majority elects one and keeps it',
   hints: [
     'Follow the faults in the timeline. After one of them, did a node forget something, or act on old news?',
@@ -34,7 +34,7 @@ export const check: Check = {
     await elections.watch(async () => {
       await nemesis.injectFaults(FAULTS, 1.5 * electionMaxOf(context));
       await nemesis.expectProgress('a leader lasts', async (node, healthy) => {
-        // That's a promise of all healthy nodes together, so once is enough.
+        // That's a property of all healthy nodes together, so once is enough.
         if (node === healthy[0]) await elections.expectLastingLeader(healthy);
         return true;
       });

@@ -6,7 +6,7 @@ import { NODE_UNDER_TEST } from '../../shared/peer.ts';
 
 export const check: Check = {
   id: 'candidate-gives-way',
-  promise: 'A candidate that hears from the leader of its own term becomes a follower',
+  property: 'A candidate that hears from the leader of its own term becomes a follower',
   hints: [
     'Two nodes ran in the same term, and one of them won. How does the other one find out?',
     "An AppendEntries from the node's own term arrives, and the provided followLeader calls becomeFollower with a term that isn't later. Does yours still turn a candidate into a follower?",

@@ -9,7 +9,7 @@ const TRIES = 3;
 
 export const check: Check = {
   id: 'counts-the-votes',
-  promise: 'A candidate becomes the leader once a majority has voted for it in this term, and not before',
+  property: 'A candidate becomes the leader once a majority has voted for it in this term, and not before',
   hints: [
     'There are three nodes. How many votes does a candidate need to lead? And what is a vote worth if it arrives when its term is over?',
     'onRequestVoteResponse: ignore it unless the node is a candidate and the response is from currentTerm. Count only voteGranted, and compare with hasMajority of all nodes.',

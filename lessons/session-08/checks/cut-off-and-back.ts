@@ -5,7 +5,7 @@ import { ELECTION_MAX_MS, electionMaxOf, withElections } from '../../consensus/s
 
 export const check: Check = {
   id: 'cut-off-and-back',
-  promise:
+  property:
     'When the leader is isolated, the others elect a new one, and once the network heals, there is one leader for all',
   hints: [
     'One side of the cut has two nodes, and the other has one. Which side can have a leader, and what happens when they meet again?',

@@ -6,7 +6,7 @@ const LATER = 40;
 
 export const check: Check = {
   id: 'earlier-terms-are-refused',
-  promise: 'A node refuses messages from an earlier term and responds with its own term, even after a crash',
+  property: 'A node refuses messages from an earlier term and responds with its own term, even after a crash',
   hints: [
     'A message from an earlier term arrives, maybe right after a restart. How does the node know that the term is over?',
     'Refuse a message from an earlier term, and put currentTerm into the response. currentTerm must be on disk before any response in that term leaves.',

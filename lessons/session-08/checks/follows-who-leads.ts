@@ -4,7 +4,7 @@ import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 
 export const check: Check = {
   id: 'follows-who-leads',
-  promise:
+  property:
     'A node that hears from the leader of a later term enters that term without voting, and follows the leader',
   hints: [
     "A node leads in a term that this one hasn't heard of. Which term is this node in now, has it voted, and which node does it follow?",

@@ -4,7 +4,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'grants-a-vote',
-  promise: 'A node votes for the first candidate that asks in a term',
+  property: 'A node votes for the first candidate that asks in a term',
   services: [NODE_UNDER_TEST],
   settings: noElections,
   async run(context) {

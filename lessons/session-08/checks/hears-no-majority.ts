@@ -5,7 +5,7 @@ import { ELECTION_MAX_MS, withElections } from '../../consensus/settings.ts';
 
 export const check: Check = {
   id: 'hears-no-majority',
-  promise: 'A leader that gets no responses from a majority for an election timeout steps down',
+  property: 'A leader that gets no responses from a majority for an election timeout steps down',
   hints: [
     "All nodes get the leader's heartbeats, but none of their responses arrives. Which node could find out that this leader is useless?",
     'A leader has an election timeout, too. It becomes a follower, in the same term, unless a majority has responded since the last one.',

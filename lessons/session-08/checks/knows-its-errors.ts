@@ -4,7 +4,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'knows-its-errors',
-  promise: "A node refuses unknown paths, wrong methods, and bodies that aren't JSON",
+  property: "A node refuses unknown paths, wrong methods, and bodies that aren't JSON",
   services: [NODE_UNDER_TEST],
   settings: noElections,
   async run(context) {

@@ -5,7 +5,7 @@ import { withElections } from '../../consensus/settings.ts';
 
 export const check: Check = {
   id: 'leader-dies',
-  promise:
+  property:
     'If the leader is killed, another node soon leads in a later term, and the old leader follows when it comes back',
   hints: [
     'The followers no longer hear from a leader. Which of them acts, and in which term?',

@@ -15,7 +15,7 @@ const PAUSES_WITHIN_MS = 15_000;
 
 export const check: Check = {
   id: 'leader-is-heard',
-  promise: 'A leader keeps sending heartbeats to all nodes until it hears of a later term',
+  property: 'A leader keeps sending heartbeats to all nodes until it hears of a later term',
   hints: [
     'A leader sees a higher term, in a response or in a request. Is it still the leader?',
     'The provided code calls becomeFollower for every later term, whatever message it came with. Enter the term, clear the vote, and become a follower, whatever the node was before.',

@@ -5,7 +5,7 @@ import { withElections } from '../../consensus/settings.ts';
 
 export const check: Check = {
   id: 'leader-sleeps',
-  promise: 'A leader that was paused and replaced steps down when it wakes up',
+  property: 'A leader that was paused and replaced steps down when it wakes up',
   hints: [
     "A paused node doesn't notice that time has passed. What does it believe when it wakes up, and how does it find out the truth?",
     'Nodes that get its messages respond with a later term. becomeFollower enters that term, even if it came in a response.',

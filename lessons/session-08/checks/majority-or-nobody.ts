@@ -5,7 +5,7 @@ import { ELECTION_MAX_MS, electionMaxOf, withElections } from '../../consensus/s
 
 export const check: Check = {
   id: 'majority-or-nobody',
-  promise: 'Without a majority there is no leader, and with one more node there is',
+  property: 'Without a majority there is no leader, and with one more node there is',
   hints: [
     'One of three nodes is left, or two of five. How many votes can they get, and how many do they need?',
     "A majority is more than half of all nodes, including dead ones: hasMajority(votes, clusterSize). Count the node's own vote once.",

@@ -8,7 +8,7 @@ const MUCH_LATER_MS = Number(noElections.ELECTION_MIN_MS) / 2;
 
 export const check: Check = {
   id: 'one-vote-a-term',
-  promise: 'A node votes for only one candidate per term, and remembers its vote after a crash',
+  property: 'A node votes for only one candidate per term, and remembers its vote after a crash',
   hints: [
     'Two candidates ask for a vote in the same term, and the node may crash in between. What happens if it votes for both?',
     'The node checks whether it has already voted in this term. Its vote must be on disk before the response leaves.',

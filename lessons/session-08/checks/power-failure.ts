@@ -9,7 +9,7 @@ const MOMENTS = 30;
 
 export const check: Check = {
   id: 'power-failure',
-  promise: 'At whatever moment of an election the power fails, every node still knows its term and its vote',
+  property: 'At whatever moment of an election the power fails, every node still knows its term and its vote',
   hints: [
     'When a candidate gets a vote, what is on the disk of the node that gave it?',
     'Set effects.persist whenever currentTerm or votedFor changes. The provided shell then writes them to disk before anything is sent.',

@@ -5,7 +5,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'runs-for-leader',
-  promise: 'A node that hears from no leader becomes a candidate, and votes for itself',
+  property: 'A node that hears from no leader becomes a candidate, and votes for itself',
   services: [NODE_UNDER_TEST],
   settings: campaigning,
   async run(context) {

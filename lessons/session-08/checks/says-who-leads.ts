@@ -5,7 +5,7 @@ import { ELECTION_MAX_MS, withElections } from '../../consensus/settings.ts';
 
 export const check: Check = {
   id: 'says-who-leads',
-  promise: 'Soon after the start, one node leads, and all nodes agree on which one',
+  property: 'Soon after the start, one node leads, and all nodes agree on which one',
   hints: [
     'At the start there is no leader. What has to happen before all nodes name the same one?',
     'A node asks for votes, the others grant them, the candidate counts them, and the new leader sends heartbeats to all others. Which step is missing in the timeline?',

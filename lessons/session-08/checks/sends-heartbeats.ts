@@ -5,7 +5,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'sends-heartbeats',
-  promise: 'A leader sends heartbeats to all others, again and again',
+  property: 'A leader sends heartbeats to all others, again and again',
   services: [NODE_UNDER_TEST],
   settings: campaigning,
   run: async (context) => (await Voters.play(context)).expectHeartbeats(),

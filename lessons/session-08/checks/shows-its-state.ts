@@ -4,7 +4,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'shows-its-state',
-  promise: 'A new node says that it follows no leader yet',
+  property: 'A new node says that it follows no leader yet',
   services: [NODE_UNDER_TEST],
   settings: noElections,
   async run(context) {

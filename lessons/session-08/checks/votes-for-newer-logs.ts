@@ -5,7 +5,7 @@ import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 
 export const check: Check = {
   id: 'votes-for-newer-logs',
-  promise: 'A node votes only for a candidate whose log is at least as up to date as its own',
+  property: 'A node votes only for a candidate whose log is at least as up to date as its own',
   hints: [
     'Which of two logs could be missing an entry that a majority has: the one with the later last entry, or the longer one?',
     'In onRequestVote, compare lastLogTerm with lastTerm(log) first. If they differ, the later term wins. If not, the larger index does, and a tie is good enough.',

@@ -12,7 +12,7 @@ const SPREAD_MS = 0.25 * (MAX_MS - MIN_MS);
 
 export const check: Check = {
   id: 'waits-a-random-time',
-  promise: 'A candidate that gets no votes tries again in the next term, after a different pause each time',
+  property: 'A candidate that gets no votes tries again in the next term, after a different pause each time',
   hints: [
     'Two nodes start an election at the same moment, and each votes for itself. What keeps them from doing that forever?',
     'onElectionTimeout sets effects.resetElectionTimer, and the provided code then waits for a new random time. Without it, there is no second try.',

@@ -18,7 +18,7 @@ const TRIES = 3;
 
 export const check: Check = {
   id: 'waits-for-a-leader-only',
-  promise:
+  property:
     'A node restarts its election timer for the current leader and when it grants a vote, not for a candidate it refuses',
   hints: [
     "A candidate that can't win keeps asking for votes. Will any other node ever get to start an election?",

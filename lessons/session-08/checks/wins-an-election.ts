@@ -5,7 +5,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'wins-an-election',
-  promise: 'A candidate that gets the votes becomes the leader',
+  property: 'A candidate that gets the votes becomes the leader',
   services: [NODE_UNDER_TEST],
   settings: campaigning,
   timeLimits: TIME_LIMITS,

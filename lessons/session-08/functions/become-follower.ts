@@ -41,7 +41,7 @@ export const becomeFollower: FunctionDescription = {
   id: 'becomeFollower',
   exercise: 'become-follower',
   file,
-  promise: '`becomeFollower` makes a follower with no leader, and in a later term, no vote',
+  property: '`becomeFollower` makes a follower with no leader, and in a later term, no vote',
   chapter: 'consensus/12-raft-algorithm.md#terms',
   records: RAFT_RECORDS,
   testCases: fc

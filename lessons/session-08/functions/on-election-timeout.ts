@@ -76,7 +76,7 @@ export const onElectionTimeout: FunctionDescription = {
   id: 'onElectionTimeout',
   exercise: 'election-timeout',
   file,
-  promise: '`onElectionTimeout` starts an election in the next term, with a vote for itself',
+  property: '`onElectionTimeout` starts an election in the next term, with a vote for itself',
   chapter: 'consensus/13-raft-leader-election.md#an-election',
   records: RAFT_RECORDS,
   testCases: mostly(

@@ -17,7 +17,7 @@ export const onRequestVoteResponse: FunctionDescription = {
   id: 'onRequestVoteResponse',
   exercise: 'count-votes',
   file,
-  promise:
+  property:
     '`onRequestVoteResponse` makes a node the leader when more than half of all nodes have voted for it',
   chapter: 'consensus/13-raft-leader-election.md#counting-votes',
   parameters: ['node', 'message'],

@@ -55,7 +55,7 @@ export const onRequestVote: FunctionDescription = {
   id: 'onRequestVote',
   exercise: 'request-vote',
   file,
-  promise: '`onRequestVote` votes once per term, and only for a candidate whose log is up to date',
+  property: '`onRequestVote` votes once per term, and only for a candidate whose log is up to date',
   chapter: 'consensus/13-raft-leader-election.md#one-vote-a-term',
   parameters: ['node', 'message'],
   records: RAFT_RECORDS,

@@ -10,7 +10,7 @@ const CLIENTS = 2;
 
 export const check: Check = {
   id: 'bad-day',
-  promise: 'Whatever happens to nodes and links, what was committed stays, and all logs end up the same',
+  property: 'Whatever happens to nodes and links, what was committed stays, and all logs end up the same',
   hints: [
     'Follow the faults in the timeline. After one of them, did a node forget something, or act on old news?',
     'Find the entry in the timeline: which nodes had it on disk, who knew about that, and which leader came next?',

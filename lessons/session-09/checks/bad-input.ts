@@ -23,7 +23,7 @@ const WRONG_APPENDS = [
 
 export const check: Check = {
   id: 'bad-input',
-  promise: 'A node refuses bad input, changes nothing, and keeps running',
+  property: 'A node refuses bad input, changes nothing, and keeps running',
   hints: [
     'Does the node check every field before it acts? A missing field is different from 0.',
     'The provided code checks all messages, and refuses bad ones with a status that fits. Any other error in your code becomes a 500.',

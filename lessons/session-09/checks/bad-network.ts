@@ -15,7 +15,7 @@ const LOSS = 0.1;
 
 export const check: Check = {
   id: 'bad-network',
-  promise:
+  property:
     "Acknowledged commands survive a network that loses many messages, and a link that's cut between two nodes",
   hints: [
     'Messages get lost, arrive late, and get responses that no one is waiting for anymore. Which of them may change anything?',

@@ -9,7 +9,7 @@ import { EMPTY_LOG } from '../../shared/position.ts';
 
 export const check: Check = {
   id: 'begins-with-its-own-entry',
-  promise: 'A new leader writes an entry of its own, which also commits what earlier leaders left behind',
+  property: 'A new leader writes an entry of its own, which also commits what earlier leaders left behind',
   hints: [
     'A leader has found entries that earlier leaders left behind. When can it be sure that they stay?',
     'The provided becomeLeader writes the entry. onAppendEntriesResponse notes in matchIndex that a peer has it; then advanceCommitIndex commits it and everything before it.',

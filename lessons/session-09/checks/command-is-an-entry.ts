@@ -7,7 +7,7 @@ import { expectInLog } from '../../shared/acknowledged.ts';
 
 export const check: Check = {
   id: 'command-is-an-entry',
-  promise: "All nodes commit and apply each command, and a node that isn't the leader says which one is",
+  property: "All nodes commit and apply each command, and a node that isn't the leader says which one is",
   hints: [
     'The leader has added the command to its log. What has to happen before it can say "done"?',
     'onAppendEntries accepts the entry, onAppendEntriesResponse notes who has it, and advanceCommitIndex sees that a majority does. Which of them never gets there?',

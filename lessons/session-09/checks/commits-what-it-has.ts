@@ -5,7 +5,7 @@ import { position } from '../../shared/position.ts';
 
 export const check: Check = {
   id: 'commits-what-it-has',
-  promise:
+  property:
     "A follower commits only entries that it knows match the leader's, and its commitIndex never goes down",
   hints: [
     "The leader has committed up to entry 10. This follower knows that its log matches the leader's up to 7. What can it apply?",

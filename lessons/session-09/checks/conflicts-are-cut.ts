@@ -5,7 +5,7 @@ import { position } from '../../shared/position.ts';
 
 export const check: Check = {
   id: 'conflicts-are-cut',
-  promise:
+  property:
     "A follower replaces entries from the first one that differs from the leader's, and says yes only when that's on disk",
   hints: [
     "This node wrote entries that the new leader doesn't have. Where exactly do the two logs part?",

@@ -4,7 +4,7 @@ import { NODE_UNDER_TEST } from '../../shared/peer.ts';
 
 export const check: Check = {
   id: 'deposed-leader-says-maybe',
-  promise:
+  property:
     'A leader that was replaced tells its waiting clients "maybe" (504), even if another entry is committed at that index',
   hints: [
     "Suppose that a client's command was entry 7. Then another leader took over and entry 7 was committed. Is it the same entry?",

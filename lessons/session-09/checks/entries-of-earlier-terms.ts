@@ -11,7 +11,7 @@ const HOLDS_MS = 500;
 /** Figure 8 of the Raft paper, with three nodes: a majority has the entry, and it can still be replaced. */
 export const check: Check = {
   id: 'entries-of-earlier-terms',
-  promise: "An entry from an earlier term is committed only along with one from the leader's own term",
+  property: "An entry from an earlier term is committed only along with one from the leader's own term",
   hints: [
     'A majority has the entry, yet a node without it can still be elected if its last entry is from a later term. So what makes the old entry safe?',
     "advanceCommitIndex counts only entries whose term is the leader's currentTerm. Everything before such an entry is committed with it.",

@@ -10,7 +10,7 @@ const COMMANDS = 200;
 
 export const check: Check = {
   id: 'far-behind',
-  promise: 'A follower that missed 200 commands catches up while the others go on',
+  property: 'A follower that missed 200 commands catches up while the others go on',
   hints: [
     "The follower was dead for 200 commands. What does the leader send it first, and what if that doesn't fit?",
     'After a refusal, onAppendEntriesResponse lowers nextIndex by at least one and sends again at once. After a success, it sends whatever is still missing.',

@@ -8,7 +8,7 @@ import { EMPTY_LOG } from '../../shared/position.ts';
 
 export const check: Check = {
   id: 'finds-where-logs-part',
-  promise: "A leader goes back to where a follower's log agrees with its own, whatever the follower has",
+  property: "A leader goes back to where a follower's log agrees with its own, whatever the follower has",
   hints: [
     'The follower refuses. What does that tell the leader, and what should it try next?',
     'After a refusal, lower nextIndex by at least one, with or without conflictIndex, but never below 1. Then call sendAppendEntries again.',

@@ -12,7 +12,7 @@ const LARGE_VALUES = 18;
 /** Random leaders send random parts of their logs, and the node must do what a model of a follower does. */
 export const check = stageCheck({
   id: 'follows-any-leader',
-  promise: 'A follower takes and commits the right entries, whichever part of its log a leader sends',
+  property: 'A follower takes and commits the right entries, whichever part of its log a leader sends',
   hints: [
     'A message can repeat old entries, end before the committed ones, or be huge. Was this one any of those?',
     '',

@@ -10,7 +10,8 @@ const COMMANDS = 25;
 
 export const check: Check = {
   id: 'leader-dies',
-  promise: 'If the leader is killed under load, another node takes over, and no acknowledged command is lost',
+  property:
+    'If the leader is killed under load, another node takes over, and no acknowledged command is lost',
   hints: [
     'The dead leader had acknowledged commands. Which nodes have them, and can a node without them be elected?',
     "Report success only for what's on disk (onAppendEntries), commit only what a majority has (advanceCommitIndex), and don't vote for a log that's behind (onRequestVote).",

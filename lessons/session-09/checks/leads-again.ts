@@ -12,7 +12,7 @@ const HOLDS_MS = 200;
 /** Figure 8 of the Raft paper: entries from an earlier term can be replaced, even after a majority has confirmed them. */
 export const check = stageCheck({
   id: 'leads-again',
-  promise: 'A node that leads again has forgotten what its followers confirmed in an earlier term',
+  property: 'A node that leads again has forgotten what its followers confirmed in an earlier term',
   hints: [
     'A follower confirmed entries that another leader has since replaced. What does node1 know about that follower now?',
     'Whenever a node becomes the leader, set matchIndex to 0 and nextIndex to the end of its log, for every follower.',

@@ -11,7 +11,7 @@ const PROMPT_MS = 700;
 
 export const check: Check = {
   id: 'majority-is-enough',
-  promise:
+  property:
     'A command is acknowledged as soon as a majority has it on disk, no matter how the other nodes are doing',
   hints: [
     'Two of three nodes have the entry. Is that enough to respond? Would one be?',

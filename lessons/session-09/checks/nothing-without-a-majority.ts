@@ -9,7 +9,7 @@ import { NODE_UNDER_TEST } from '../../shared/peer.ts';
 
 export const check: Check = {
   id: 'nothing-without-a-majority',
-  promise: "A leader doesn't commit or acknowledge an entry before a majority has it",
+  property: "A leader doesn't commit or acknowledge an entry before a majority has it",
   hints: [
     'There are three nodes, and the leader has the entry. How many others must have confirmed it?',
     "Count the leader and the peers whose matchIndex has reached the entry. A refusal isn't a success, and a message that was sent isn't a response.",

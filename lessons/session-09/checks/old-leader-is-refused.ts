@@ -5,7 +5,7 @@ import { position } from '../../shared/position.ts';
 
 export const check: Check = {
   id: 'old-leader-is-refused',
-  promise:
+  property:
     'A message from the leader of an earlier term changes nothing, and gets the current term in response',
   hints: [
     'A leader wakes up after a long pause and goes on as if nothing had happened. How can the others stop it?',

@@ -7,7 +7,7 @@ const ENTRIES = 5;
 
 export const check: Check = {
   id: 'old-messages-cut-nothing',
-  promise: 'A message that arrives late or twice removes nothing that the follower accepted since',
+  property: 'A message that arrives late or twice removes nothing that the follower accepted since',
   hints: [
     'The leader sent two messages, and the older one arrives last. What has the follower confirmed by then?',
     "Remove entries only from the first one whose term differs from the one you were sent. If your log simply continues after the message's last entry, that's no reason to remove anything.",

@@ -13,7 +13,7 @@ const COMMANDS = 3;
 
 export const check: Check = {
   id: 'old-responses-count-for-nothing',
-  promise: 'A response from an earlier term says nothing about the logs in this one',
+  property: 'A response from an earlier term says nothing about the logs in this one',
   hints: [
     'A follower accepted entries, another leader replaced them, and now the first leader leads again. The old response arrives. Is it still true?',
     "onAppendEntriesResponse: before anything else, drop a response that isn't from currentTerm.",

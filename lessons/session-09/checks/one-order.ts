@@ -10,7 +10,7 @@ const COMMANDS = 80;
 
 export const check: Check = {
   id: 'one-order',
-  promise: 'When many clients send commands, each command gets its own index, the same on all nodes',
+  property: 'When many clients send commands, each command gets its own index, the same on all nodes',
   hints: [
     'Commands arrive while others are on their way to the followers. When a follower responds, does it have everything that the leader has by then?',
     "onAppendEntriesResponse also gets the request: matchIndex is its prevLogIndex plus its number of entries, not the end of the leader's log.",

@@ -5,7 +5,7 @@ import { type Position, position } from '../../shared/position.ts';
 
 export const check: Check = {
   id: 'only-what-fits',
-  promise:
+  property:
     "A follower accepts a message only if its log has the entry before it, from the same term, even if it's just a heartbeat",
   hints: [
     'Two logs agree up to an entry if they have the same term there. What if this node has no entry there, or one from another term?',

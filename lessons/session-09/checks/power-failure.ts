@@ -8,7 +8,7 @@ import { failAfterEachMessage, failWithSlowDisks, type Operation } from '../../s
 
 export const check: Check = {
   id: 'power-failure',
-  promise: 'At whatever moment the power fails, no node loses an entry that it has confirmed',
+  property: 'At whatever moment the power fails, no node loses an entry that it has confirmed',
   hints: [
     'When the leader counts the nodes that have an entry, is it on the disk of each, including its own?',
     'Set effects.persist whenever the log changes. The provided shell then writes it to disk before the response leaves.',

@@ -10,7 +10,7 @@ const COMMANDS = 12;
 
 export const check: Check = {
   id: 'promised-is-on-disk',
-  promise:
+  property:
     'Acknowledged commands are still there after all nodes are killed at once, and are committed again',
   hints: [
     'A majority said that it has the entry. Where is the entry if all of them die a moment later?',
@@ -21,7 +21,7 @@ export const check: Check = {
   services: NODES,
   ...withElections,
   worthKeeping:
-    "It's the promise itself; taken-is-on-disk is narrower, and doesn't depend on which node leads.",
+    "It tests the guarantee itself; taken-is-on-disk is narrower, and doesn't depend on which node leads.",
   async run(context: CheckContext) {
     const cluster = new RaftCluster(context);
     const { node: leader, term } = await cluster.leader();

@@ -5,7 +5,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'sends-its-entry',
-  promise: 'A new leader writes an entry of its own, and sends it to its followers',
+  property: 'A new leader writes an entry of its own, and sends it to its followers',
   services: [NODE_UNDER_TEST],
   settings: campaigning,
   timeLimits: TIME_LIMITS,

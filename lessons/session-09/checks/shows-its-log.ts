@@ -4,7 +4,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'shows-its-log',
-  promise: 'A node shows the entries of its log',
+  property: 'A node shows the entries of its log',
   services: [NODE_UNDER_TEST],
   settings: noElections,
   async run(context) {

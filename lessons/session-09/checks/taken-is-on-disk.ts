@@ -8,7 +8,7 @@ const ROUNDS = 2;
 
 export const check: Check = {
   id: 'taken-is-on-disk',
-  promise: 'An entry that a follower accepted is still there if the follower is killed a moment later',
+  property: 'An entry that a follower accepted is still there if the follower is killed a moment later',
   hints: [
     'The leader counts this node when it commits. What if the node said yes and then forgets the entry?',
     'Set effects.persist whenever the log changes. The provided shell then writes it to disk before the response leaves.',

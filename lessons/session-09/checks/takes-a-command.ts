@@ -6,7 +6,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'takes-a-command',
-  promise: "A leader turns a client's command into an entry",
+  property: "A leader turns a client's command into an entry",
   services: [NODE_UNDER_TEST],
   settings: campaigning,
   timeLimits: TIME_LIMITS,

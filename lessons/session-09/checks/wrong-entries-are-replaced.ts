@@ -9,7 +9,7 @@ const DRAFTS = 4;
 
 export const check: Check = {
   id: 'wrong-entries-are-replaced',
-  promise:
+  property:
     'Entries that an isolated leader wrote are never acknowledged, and are replaced by those that a majority committed',
   hints: [
     'A leader is isolated and keeps writing. What are these entries worth, and how do they disappear?',

@@ -24,7 +24,7 @@ export const advanceCommitIndex: FunctionDescription = {
   id: 'advanceCommitIndex',
   exercise: 'advance-commit-index',
   file: 'consensus/commit',
-  promise:
+  property:
     '`advanceCommitIndex` commits what a majority has, as soon as that includes an entry from this term',
   chapter: 'consensus/14-log-replication.md#entries-of-earlier-terms',
   records: RAFT_RECORDS,

@@ -5,7 +5,7 @@ import { RAFT_RECORDS } from '../../shared/records.ts';
 export const becomeLeader: FunctionDescription = {
   id: 'becomeLeader',
   file: 'consensus/leader',
-  promise: '`becomeLeader` assumes nothing about the logs of its peers',
+  property: '`becomeLeader` assumes nothing about the logs of its peers',
   chapter: 'consensus/14-log-replication.md#one-log',
   records: RAFT_RECORDS,
   testCases: raftNode('candidate').map((node) => raftCall('leader', 'becomeLeader', node)),

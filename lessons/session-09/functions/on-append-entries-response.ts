@@ -176,7 +176,7 @@ export const onAppendEntriesResponse: FunctionDescription = {
   id: 'onAppendEntriesResponse',
   exercise: 'append-entries-response',
   file,
-  promise: "`onAppendEntriesResponse` remembers how far each peer's log matches, and never goes back",
+  property: "`onAppendEntriesResponse` remembers how far each peer's log matches, and never goes back",
   chapter: 'consensus/14-log-replication.md#old-responses',
   parameters: ['node', 'sent', 'message'],
   records: RAFT_RECORDS,

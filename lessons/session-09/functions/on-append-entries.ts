@@ -241,7 +241,7 @@ export const onAppendEntries: FunctionDescription = {
   id: 'onAppendEntries',
   exercise: 'append-entries',
   file,
-  promise: "`onAppendEntries` makes the log match the leader's, and removes only what differs",
+  property: "`onAppendEntries` makes the log match the leader's, and removes only what differs",
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
   parameters: ['node', 'message'],
   records: RAFT_RECORDS,

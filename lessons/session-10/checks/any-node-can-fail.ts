@@ -8,7 +8,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'any-node-can-fail',
-  promise: 'Whichever node is down, you can read and write at each of the others',
+  property: 'Whichever node is down, you can read and write at each of the others',
   services: NODES,
   ...withElections,
   run: (context: CheckContext) =>

@@ -11,7 +11,7 @@ const APPENDS = 60;
 
 export const check: Check = {
   id: 'appends-are-in-order',
-  promise:
+  property:
     "When many clients append at all nodes, every acknowledged append is there once, and each client's are in order",
   hints: [
     'Two clients append at the same time. Can one of them undo what the other one wrote?',

@@ -4,7 +4,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'applies-a-put',
-  promise: 'A node applies committed writes to its own copy',
+  property: 'A node applies committed writes to its own copy',
   services: [NODE_UNDER_TEST],
   settings: noElections,
   async run(context) {

@@ -4,7 +4,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'applies-the-rest',
-  promise: 'A node applies compare-and-set and append commands',
+  property: 'A node applies compare-and-set and append commands',
   services: [NODE_UNDER_TEST],
   settings: noElections,
   async run(context) {

@@ -22,7 +22,7 @@ const AT_ONCE = 3;
 
 export const check: Check = {
   id: 'bad-day',
-  promise:
+  property:
     'Whatever happens to nodes and links, the store behaves like a single copy, and repeated requests take effect once',
   hints: [
     'Follow the faults in the timeline. After one of them, did a node forget something, or act on old news?',

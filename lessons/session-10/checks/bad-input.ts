@@ -26,7 +26,7 @@ const KEYS = [
 
 export const check: Check = {
   id: 'bad-input',
-  promise:
+  property:
     'The store takes any key and value, refuses bad input without changing anything, and keeps running',
   hints: [
     'Does the node check the key, the body, and the headers before it acts? And can a key be any string?',

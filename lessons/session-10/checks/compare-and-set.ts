@@ -9,7 +9,7 @@ const ROUNDS = 3;
 
 export const check: Check = {
   id: 'compare-and-set',
-  promise:
+  property:
     'When many clients compare and set at once, only one succeeds, and the others get the current value',
   hints: [
     'Several clients expect the same value. When is it decided who is right: when the requests arrive, or when the commands are applied?',

@@ -8,7 +8,7 @@ const KEYS = 6;
 
 export const check: Check = {
   id: 'copies-agree',
-  promise: 'All nodes have the same copy, made only from committed commands',
+  property: 'All nodes have the same copy, made only from committed commands',
   hints: [
     'There are several copies of the store, and each node makes its own from its log. What makes them equal?',
     'apply may depend only on the command and the state. It is called for committed entries, in order, once each, and after a restart from the beginning.',

@@ -7,7 +7,7 @@ import { decided } from '../../shared/repeat-until.ts';
 
 export const check: Check = {
   id: 'minority-refuses',
-  promise: 'An isolated node soon refuses reads and writes, and a write that got a 503 never happens',
+  property: 'An isolated node soon refuses reads and writes, and a write that got a 503 never happens',
   hints: [
     "The old leader is isolated and doesn't know it. What can it tell a client?",
     "A 503 promises that nothing happened. Once the command is in the log, you can't promise that, so return a 504. And a read that no majority confirms returns no value.",

@@ -13,7 +13,7 @@ const ASKED_MS = 100;
 
 export const check: Check = {
   id: 'new-leader-looks-first',
-  promise: 'A new leader responds to reads only once it knows everything that the previous one acknowledged',
+  property: 'A new leader responds to reads only once it knows everything that the previous one acknowledged',
   hints: [
     'The old leader acknowledged a write and died before it could tell the others that the write was committed. What does the new leader know?',
     "The entry is in the new leader's log, but not in its copy. A read must wait until the first entry of the leader's own term is committed and applied: firstIndexOfTerm.",

@@ -9,7 +9,7 @@ import { tooBusy } from '../../shared/too-busy.ts';
 
 export const check: Check = {
   id: 'not-in-circles',
-  promise:
+  property:
     'A request is forwarded only once, and if the response to a forwarded write gets lost, the client gets a "maybe" (504)',
   hints: [
     'A node forwards a request to another one. What if that node thinks that the first one leads, or if its response gets lost?',

@@ -10,7 +10,7 @@ const REQUESTS = 12;
 
 export const check: Check = {
   id: 'nothing-twice-over-leaders',
-  promise:
+  property:
     'A request that is repeated at the next leader, or after all nodes were killed, still takes effect once',
   hints: [
     'The leader dies after the commit and before the response. How do the other nodes know that the request took effect?',

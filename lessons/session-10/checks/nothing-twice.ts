@@ -10,7 +10,7 @@ const COPIES = 10;
 
 export const check: Check = {
   id: 'nothing-twice',
-  promise:
+  property:
     'A request that is repeated with the same number takes effect once and gets the same response, and an older one is refused',
   hints: [
     'The client got no response, so it sends the request to another node. How can that node know that the request already took effect?',

@@ -10,7 +10,7 @@ const READS = 4;
 
 export const check: Check = {
   id: 'old-responses-confirm-nothing',
-  promise: 'A response to a heartbeat from an earlier term confirms no read in the current one',
+  property: 'A response to a heartbeat from an earlier term confirms no read in the current one',
   hints: [
     'A node led, lost, and leads again. Now a response to a heartbeat from its first time as leader arrives. What does it say about this time?',
     'The provided code notes in answeredRound which node responded to which round. Rounds start over in each term, so the term of the request counts, not that of the response.',

@@ -18,7 +18,7 @@ const LOSS = 0.1;
 
 export const check: Check = {
   id: 'one-copy-cut-up',
-  promise:
+  property:
     'The store behaves like a single copy, even when links are cut in one or both directions and messages get lost',
   hints: [
     'Draw each operation as a bar from its request to its response. Can you choose a moment in every bar so that the responses fit?',

@@ -12,7 +12,7 @@ const OPERATIONS = 12;
 
 export const check: Check = {
   id: 'one-copy',
-  promise:
+  property:
     'The store behaves like a single copy, even when nodes are paused and killed, in the end all at once',
   hints: [
     'Draw each operation as a bar from its request to its response. Can you choose a moment in every bar so that the responses fit?',

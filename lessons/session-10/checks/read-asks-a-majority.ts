@@ -9,7 +9,7 @@ const WAITS_MS = 100;
 
 export const check: Check = {
   id: 'read-asks-a-majority',
-  promise:
+  property:
     'A leader responds to a read only after a majority confirms, once the read has arrived, that it still leads',
   hints: [
     'A follower responded to a heartbeat, and then voted for another node. What is its response worth for a read that arrives now?',

@@ -5,7 +5,7 @@ import { NODE_UNDER_TEST } from '../../shared/peer.ts';
 
 export const check: Check = {
   id: 'replaced-is-maybe',
-  promise:
+  property:
     "A write whose entry was replaced by another leader gets a 504 rather than the other entry's result",
   hints: [
     "Suppose that a client's write was entry 7. Then another leader took over and entry 7 was applied. Is it the same entry?",

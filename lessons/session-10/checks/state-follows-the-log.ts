@@ -10,7 +10,8 @@ const APPLIED_WITHIN_MS = 1_500;
 
 export const check: Check = {
   id: 'state-follows-the-log',
-  promise: "A node's copy contains each committed entry once, in order, and nothing else, even after a crash",
+  property:
+    "A node's copy contains each committed entry once, in order, and nothing else, even after a crash",
   hints: [
     'Each node makes its own copy from its log. Which entries does it apply, and when?',
     'Apply each committed entry once, whether the node leads or not. The copy is not on disk, so start with the first entry again after a restart.',

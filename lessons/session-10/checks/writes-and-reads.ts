@@ -6,7 +6,7 @@ import { stageCheck } from '../../shared/stages.ts';
 
 export const check = stageCheck({
   id: 'writes-and-reads',
-  promise: 'A leader writes, reads, and deletes a key',
+  property: 'A leader writes, reads, and deletes a key',
   services: [NODE_UNDER_TEST],
   settings: campaigning,
   timeLimits: TIME_LIMITS,

@@ -7,7 +7,7 @@ import { expectWrittenAnywhere } from '../../shared/written-anywhere.ts';
 
 export const check: Check = {
   id: 'written-anywhere',
-  promise: 'You can write to any node and immediately read from any other, even after the leader was killed',
+  property: 'You can write to any node and immediately read from any other, even after the leader was killed',
   hints: [
     'A client sends its requests to any node. Which node can write, which can read, and what do the others do?',
     'The other nodes forward all requests to the leader, even reads. A write is done once a majority has it in its log, so that the next leader has it, too.',

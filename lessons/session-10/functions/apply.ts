@@ -63,7 +63,7 @@ export const apply: FunctionDescription = {
   id: 'apply',
   exercise: 'apply-once',
   file: MACHINE,
-  promise: '`apply` lets a request take effect only once, no matter how many times it arrives',
+  property: '`apply` lets a request take effect only once, no matter how many times it arrives',
   chapter: 'consensus/15-consensus-system.md#did-it-count',
   parameters: ['entry'],
   testCases: fc

@@ -63,7 +63,7 @@ export const confirmReads: FunctionDescription = {
   id: 'confirmReads',
   exercise: 'confirm-reads',
   file: READS,
-  promise: '`confirmReads` serves the reads that are certain, and only those',
+  property: '`confirmReads` serves the reads that are certain, and only those',
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
   testCases: reading.map(confirm),
   largest: confirm({

@@ -77,7 +77,7 @@ export const execute: FunctionDescription = {
   id: 'execute',
   exercise: 'execute',
   file: MACHINE,
-  promise: '`execute` changes a key only if the command fits what it holds',
+  property: '`execute` changes a key only if the command fits what it holds',
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
   parameters: ['command'],
   testCases: withLongPause(commands.map((all) => executions(all as { key: string }[]))),

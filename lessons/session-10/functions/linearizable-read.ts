@@ -103,7 +103,7 @@ export const linearizableRead: FunctionDescription = {
   id: 'linearizableRead',
   exercise: 'linearizable-read',
   file: READS,
-  promise: '`linearizableRead` makes each read wait for everything that was acknowledged before it',
+  property: '`linearizableRead` makes each read wait for everything that was acknowledged before it',
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
   testCases: fc
     .tuple(reading, int(7, 9))

@@ -10,7 +10,7 @@ import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { findCheck } from '../../session/find-check.ts';
 import { readResults } from '../../session/saved-results.ts';
-import type { Property } from '../../verify/check.ts';
+import type { CheckInfo } from '../../verify/check.ts';
 import type { FunctionCheck } from '../../verify/functions/function-check.ts';
 import { sameName } from '../../verify/functions/names.ts';
 import { helpWith } from '../../verify/report/help.ts';
@@ -58,7 +58,7 @@ export async function run(options: OptionsOf<'hint'>, context: Context): Promise
 /** A hint that a learner has asked for. */
 export interface Hint {
   /** With the hints that fit its latest failure. */
-  check: Property;
+  check: CheckInfo;
   session: number;
   languages: readonly Language[];
   /** How many hints to show. The third is `steps`. */
@@ -90,7 +90,7 @@ export async function takeHint(workspace: string, wanted: { session: number; id:
   return { check: { ...check, hints }, session, languages, given, steps, notRecorded };
 }
 
-async function stepsOf(check: Property, languages: readonly Language[]): Promise<string | undefined> {
+async function stepsOf(check: CheckInfo, languages: readonly Language[]): Promise<string | undefined> {
   if (!isFunction(check)) return undefined;
   const tasks = await loadTasks(await loadLessons());
   const steps = tasks.find(({ name, file }) => file === check.file && sameName(name, check.id))?.steps;
@@ -135,7 +135,7 @@ export async function hintLines(hint: Hint, isSolution: boolean, context: Contex
   const { paint, width } = context;
   const texts = check.hints.slice(0, check.stage ? 1 : given).filter((text) => text !== '');
   const hints = texts.map((text) => paragraph('  ', inline(text, paint), width));
-  const lines = [paint.bold(paragraph('', inline(check.promise, paint), width)), '', ...hints];
+  const lines = [paint.bold(paragraph('', inline(check.property, paint), width)), '', ...hints];
   if (given === 3 && steps) {
     const { renderMarkdown } = await import('../output/markdown.ts');
     return [...lines, '', paint.bold('The steps'), renderMarkdown(steps, context)];
@@ -147,7 +147,7 @@ export async function hintLines(hint: Hint, isSolution: boolean, context: Contex
   return [...lines, ...(hints.length > 0 ? [''] : []), await placeAsText({ path, anchor }, reader, context)];
 }
 
-const isFunction = (check: Property): check is FunctionCheck => 'testCases' in check;
+const isFunction = (check: CheckInfo): check is FunctionCheck => 'testCases' in check;
 
 async function renderSolution(
   { check, session, languages }: Hint,

@@ -15,7 +15,7 @@ import { renderTable } from '../output/table.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { startFailures } from '../session/start-failures.ts';
 import { ReplayScreen } from '../top/replay-screen.ts';
-import { fittedTimeline, historyBlock } from '../verify/broken-promise.ts';
+import { fittedTimeline, historyBlock } from '../verify/broken-property.ts';
 import { plainPage } from '../verify/verdict-text.ts';
 import { wrongFunction } from '../verify/wrong-function.ts';
 
@@ -101,12 +101,8 @@ async function list(workspace: string, options: OptionsOf<'replay'>, context: Co
  */
 function replayLines(run: string, check: CheckResult, context: Context): string[] {
   const { paint, width } = context;
-  const promise = paragraph(
-    `${STATUSES[statusOf(check.outcome)].mark} `,
-    inline(check.promise, paint),
-    width,
-  );
-  return [paint.bold(promise), paint.dim(run), '', ...outcomeLines(check.outcome, context)];
+  const title = paragraph(`${STATUSES[statusOf(check.outcome)].mark} `, inline(check.property, paint), width);
+  return [paint.bold(title), paint.dim(run), '', ...outcomeLines(check.outcome, context)];
 }
 
 function outcomeLines(outcome: Outcome, context: Context): string[] {
@@ -114,7 +110,7 @@ function outcomeLines(outcome: Outcome, context: Context): string[] {
   const inWords = outcomeWords(outcome).map((text) => paragraph('  ', text, width));
   const evidence = section('Evidence', evidenceOf(outcome), context);
   switch (outcome.kind) {
-    case 'kept':
+    case 'passed':
       return [
         "This check passed. dsc only records what happened to the nodes if a check doesn't pass.",
         ...inWords,

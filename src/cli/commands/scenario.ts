@@ -46,7 +46,7 @@ export async function run(
 }
 
 function endingOf(outcome: Outcome): string[] {
-  if (outcome.kind === 'kept') return [];
+  if (outcome.kind === 'passed') return [];
   return outcome.kind === 'broken' && outcome.impact
     ? [`The impact: ${outcome.impact}.`]
     : outcomeWords(outcome);

@@ -164,7 +164,7 @@ async function simulateFunction(options: OptionsOf<'simulate'>, context: Context
 }
 
 /**
- * What the learner sees: the first broken promise, as `dsc verify` explains it, or what the nodes went
+ * What the learner sees: the first failed check, as `dsc verify` explains it, or what the nodes went
  * through.
  * @param run the id for `dsc replay`, if the run was recorded
  */
@@ -179,7 +179,7 @@ function report(
   const { solution, lang } = options;
   if (result.verdict === 'pass') {
     const days = runs === 1 ? 'a bad day' : `${runs} bad days`;
-    const title = `Every promise was kept through ${days}, in ${seconds(result.ms)}.`;
+    const title = `Your nodes survived ${days}, in ${seconds(result.ms)}.`;
     return [
       paint.green.bold(title),
       ...section(`What happened with seed ${result.seed}`, result.results.flatMap(factsOf), context),

@@ -3,7 +3,7 @@ import { Workers } from '../../verify/pool/workers.ts';
 import type { Context } from '../context.ts';
 import type { OptionsOf } from '../program/program.ts';
 
-/** Judges a session's code in virtual time and on live nodes, and explains the first broken promise. */
+/** Judges a session's code in virtual time and on live nodes, and explains the first failed check. */
 export async function run(options: OptionsOf<'verify'>, context: Context): Promise<ExitCode> {
   // The workers load their modules while this thread loads the rest of its own.
   const workers = options.live ? undefined : new Workers();

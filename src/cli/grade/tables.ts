@@ -39,13 +39,13 @@ export function tables({ rubric, submissions }: Grades, { paint, width }: Page):
   const titled = ([head, ...rows]: string[]) => (rows.length > 0 ? [paint.bold(head!), ...rows] : []);
   const items = rubric.map(({ id, points }) => {
     const count = (credit: Credit) => submissions.filter(({ outcomes }) => outcomes[id] === credit).length;
-    return [id, points, count('kept'), count('broken')].map(String);
+    return [id, points, count('passed'), count('failed')].map(String);
   });
   const people = submissions.map((row) => [
     cut(row.name, Math.max(12, width - 56)),
     `${pointsOf(row, rubric) ?? '?'}/${outOf(row, rubric)}`,
     row.status === 'graded' ? row.status : paint.yellow(row.status),
-    itemsWith('broken', row, rubric)[0]?.id ?? '',
+    itemsWith('failed', row, rubric)[0]?.id ?? '',
   ]);
   const notesFor = (...statuses: Grade['status'][]) =>
     submissions

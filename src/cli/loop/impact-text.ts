@@ -1,9 +1,9 @@
-/** Lays out a bug's impact: the promise that a cluster breaks when it runs the learner's faulty function. */
+/** Lays out a bug's impact: the property that a cluster breaks when it runs the learner's faulty function. */
 
 import { NO_IMPACT_FOUND, NO_IMPACT_SEARCH, searchWords } from '../../verify/report/wording.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
-import { brokenPromise } from '../verify/broken-promise.ts';
+import { brokenProperty } from '../verify/broken-property.ts';
 import { type BrokenRun, impactSentence } from '../verify/impact-story.ts';
 import { plainPage } from '../verify/verdict-text.ts';
 import type { ImpactSearch } from './state.ts';
@@ -26,7 +26,7 @@ export function impactPage(search: ImpactSearch, room: number, context: Context)
   if (best?.check.outcome.kind !== 'broken') return status;
   const help = [paragraph('', impactSentence(best, context), context.width), ...status];
   // If output is only appended, what changes has to come last.
-  return brokenPromise(best.check.promise, best.check.outcome, help, room, {
+  return brokenProperty(best.check.property, best.check.outcome, help, room, {
     ...plainPage(context),
     hasKeys: context.isTTY,
   });

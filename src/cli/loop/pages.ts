@@ -72,8 +72,8 @@ export function verdictLines(
 ): string[] {
   const { result, snapshot, healed } = judged;
   const { target } = snapshot.plan;
-  const kept = result.results.filter(({ outcome }) => outcome.kind === 'kept');
-  const working = snapshot.ownFunctions.filter(({ id }) => kept.some((each) => each.id === id));
+  const passed = result.results.filter(({ outcome }) => outcome.kind === 'passed');
+  const working = snapshot.ownFunctions.filter(({ id }) => passed.some((each) => each.id === id));
   const isWriting = working.length > 0 && firstToExplain(result.results)?.outcome.kind === 'to-write';
   const news = isWriting ? [successLine(worksWords(working), context)] : [];
   const height = isWriting ? room - heightOf(news, context.width) - 1 : room;

@@ -17,7 +17,7 @@ import { emptyView } from './state.ts';
 const TYPING_STOPS_AFTER_MS = 2_000;
 
 const CHECKS_BEGIN =
-  "Next come the promises: what your nodes must always do, or never do. They're tested first in virtual time, a simulation that skips all waiting.";
+  'Next come the cluster checks: what your nodes must always do, or never do. They run first in virtual time, a simulation that skips all waiting.';
 
 /** Cancels whatever is running. The new run begins as soon as that has cleaned up. */
 export function requestRun(state: LoopState, occasion: RunTrigger, news?: string): Effect[] {
@@ -141,12 +141,12 @@ export function showRunEvent({ run, view }: LoopState, event: SessionEvent): voi
       const place = stage
         ? `stage ${stage.number} of ${stage.of}`
         : `${ids.indexOf(event.id) + 1} of ${ids.length}`;
-      view.busy = `${where}, ${place}: ${inline(event.promise).replaceAll('`', '')}`;
+      view.busy = `${where}, ${place}: ${inline(event.property).replaceAll('`', '')}`;
       break;
     }
     case 'check-finished': {
       const { result } = event;
-      if (result.outcome.kind !== 'kept') break;
+      if (result.outcome.kind !== 'passed') break;
       if (view.previous && isPast(view.previous.result, result.id, runtime)) view.previous = undefined;
       if (!plan.functions.some(({ id }) => id === result.id)) break;
       working.push(result);
@@ -163,7 +163,7 @@ export function showRunEvent({ run, view }: LoopState, event: SessionEvent): voi
     }
     case 'phase-finished':
       if (event.result.verdict !== 'pass' || run.isResumed || plan.target.track.kind === 'on-call') break;
-      addNews(`${where}, your nodes kept their promises.`);
+      addNews(`${where}, your nodes passed their checks.`);
       if (event.result.runtime === 'simulated') view.busy = 'Live nodes are next, once you stop typing.';
       break;
     case 'step':
@@ -181,11 +181,11 @@ export function showRunEvent({ run, view }: LoopState, event: SessionEvent): voi
   }
 }
 
-/** Whether a promise that has just been kept, on this runtime, makes an earlier result's problem obsolete. */
-function isPast(earlier: VerifyResult, kept: string, runtime: string): boolean {
+/** Whether a check that has just passed, on this runtime, makes an earlier result's problem obsolete. */
+function isPast(earlier: VerifyResult, passedId: string, runtime: string): boolean {
   const first = firstToExplain(earlier.results)!;
   if (causeOf(first.outcome).kind === 'not-started') return true;
-  return runtime === earlier.runtime && [first.id, subjectOf(first)].includes(kept);
+  return runtime === earlier.runtime && [first.id, subjectOf(first)].includes(passedId);
 }
 
 function verify(plan: SessionPlan, occasion: RunTrigger): Effect {

@@ -53,7 +53,7 @@ export interface View {
   news: { text: string; isGood: boolean }[];
   /** What dsc is doing right now. */
   busy: string | undefined;
-  /** The current phase: where it runs, its promises, and the functions that have passed so far. */
+  /** The current phase: where it runs, its checks, and the functions that have passed so far. */
   phase: { runtime: string; ids: string[]; working: CheckResult[] };
   /** Warnings, shown below the verdict. */
   notes: string[];
@@ -86,7 +86,7 @@ export interface Delivered extends SessionResult {
   task?: TaskDetails | undefined;
 }
 
-/** The search for a bug's impact: a simulated run in which the learner's faulty function breaks a promise. */
+/** The search for a bug's impact: a simulated run in which the learner's faulty function makes a check fail. */
 export type ImpactSearch =
   /** Only the recorded runs are tried, or were tried in vain. The learner can ask for more. */
   | { state: 'trying-recorded' | 'not-in-recorded' }

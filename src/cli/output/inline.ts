@@ -4,7 +4,7 @@ import { Lexer, type Token } from 'marked';
 const PLAIN = new Chalk({ level: 0 });
 
 /**
- * Renders inline Markdown for a terminal: promises, hints, and questions. Without colors, code keeps its
+ * Renders inline Markdown for a terminal: properties, hints, and questions. Without colors, code keeps its
  * backticks.
  * @param paint without it, the text has no escape sequences, so it can be cut
  */

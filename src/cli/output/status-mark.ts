@@ -16,7 +16,7 @@ export function colorOfStatus(checkStatus: CheckStatus, { paint }: Pick<Page, 'p
   return paint[COLORS[checkStatus]];
 }
 
-/** The colored sign in front of a promise. */
+/** The colored sign in front of a check. */
 export function markOf(checkStatus: CheckStatus, page: Pick<Page, 'paint'>): string {
   return colorOfStatus(checkStatus, page)(STATUSES[checkStatus].mark);
 }

@@ -8,7 +8,7 @@ import { ExitCode } from '../../machine/user-error.ts';
 import { readResults } from '../../session/saved-results.ts';
 import { sameName } from '../../verify/functions/names.ts';
 import type { CheckStatus } from '../../verify/outcome.ts';
-import { loadSuite, promisesOf } from '../../verify/suite.ts';
+import { allChecksOf, loadSuite } from '../../verify/suite.ts';
 import type { Context } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { chapterLines } from '../output/chapter-lines.ts';
@@ -62,11 +62,11 @@ export async function renderChecks(session: number, context: Context): Promise<s
   const title = checks[0]?.stage ? 'Stages' : 'Checks';
   const status = verified ? '(in your last run)' : '(not verified yet)';
   const heading = `${paint.bold(title)} ${paint.dim(status)}`;
-  const rows = checks.map(({ id, promise, verdict, stage }) => {
+  const rows = checks.map(({ id, property, verdict, stage }) => {
     const mark = markOf(verdict ?? 'not-judged', context);
     const number = stage ? `${stage} `.padStart(3) : '';
     const label = `  ${mark} ${number}${id.padEnd(column)}  `;
-    return paragraph(label, inline(promise, paint), width);
+    return paragraph(label, inline(property, paint), width);
   });
   return [heading, ...rows, ...notJudgedSection(open, context)];
 }
@@ -78,17 +78,17 @@ export async function renderChecks(session: number, context: Context): Promise<s
 async function checksOf(
   session: number,
   cwd: string,
-): Promise<{ id: string; promise: string; stage?: number; verdict: CheckStatus | null; why?: string }[]> {
+): Promise<{ id: string; property: string; stage?: number; verdict: CheckStatus | null; why?: string }[]> {
   const workspace = await findWorkspace(cwd);
   const verdicts = (workspace && (await readResults(workspace))?.sessions[session]) || {};
   const progress = workspace ? await readProgress(workspace) : undefined;
   const suite = await loadSuite(trackOf(progress), session, progress?.languages[0]);
   const tasks = suite.functions.length > 0 ? await loadTasks([await loadLesson(session)]) : [];
   const asked = tasks.flatMap(({ name }) => suite.functions.filter(({ id }) => sameName(id, name)));
-  const all = [...new Set([...asked, ...promisesOf(suite)])];
-  return all.map(({ id, promise, stage }) => {
+  const all = [...new Set([...asked, ...allChecksOf(suite)])];
+  return all.map(({ id, property, stage }) => {
     const saved = verdicts[id];
-    const check = { id, promise, ...(stage && { stage: stage.number }) };
+    const check = { id, property, ...(stage && { stage: stage.number }) };
     if (typeof saved !== 'object') return { ...check, verdict: saved ?? null };
     // A stage that wasn't reached needs no reason, because stages always run in order.
     if (stage && saved.reason === 'not-reached') return { ...check, verdict: null };

@@ -117,7 +117,7 @@ function faultLines({ faults }: ClusterModel, { width, paint }: FrameOptions): s
 /** The current check and the ones before it. */
 function checkLines({ run }: ClusterModel, most: number, { width, paint }: FrameOptions): string[] {
   if (!run || most <= LEAST_LINES) return [];
-  const kept = run.checks.filter(({ verdict }) => verdict === 'pass').length;
+  const passed = run.checks.filter(({ verdict }) => verdict === 'pass').length;
   const now = run.checks.findIndex(({ verdict }) => verdict === 'running');
   const decided = run.checks.findLastIndex(({ verdict }) => verdict !== 'not-reached');
   const end = Math.max(now, decided) + 1;
@@ -125,9 +125,9 @@ function checkLines({ run }: ClusterModel, most: number, { width, paint }: Frame
   const verdict = run.verdict === 'running' ? 'dsc verify is running' : run.verdict;
   return [
     '',
-    `${paint.bold('Checks')} ${kept} of ${run.checks.length} kept · ${verdict}`,
+    `${paint.bold('Checks')} ${passed} of ${run.checks.length} passed · ${verdict}`,
     ...shown.map((check) =>
-      checkColor(check, paint)(cut(`${markOf(check)} ${inline(check.promise)}`, width)),
+      checkColor(check, paint)(cut(`${markOf(check)} ${inline(check.property)}`, width)),
     ),
   ];
 }

@@ -103,7 +103,7 @@ function verifyWords(event: Extract<ClusterEvent, { type: 'verify' }>['event']):
     case 'started':
       return [`verify: ${event.checks.length} checks, seed ${event.seed}`];
     case 'check-finished':
-      return [`verify: ${STATUSES[statusOf(event.result.outcome)].mark} ${inline(event.result.promise)}`];
+      return [`verify: ${STATUSES[statusOf(event.result.outcome)].mark} ${inline(event.result.property)}`];
     case 'finished':
       return [`verify: ${event.result.verdict}`];
     case 'ended':

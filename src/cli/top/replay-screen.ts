@@ -1,7 +1,7 @@
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import { decisiveStep, messageParts, placeOfRun, stepsOf } from '../../observe/model/replay.ts';
 import { clusterAtStep } from '../../observe/model/replayed-cluster.ts';
-import type { BrokenPromise } from '../../verify/outcome.ts';
+import type { BrokenProperty } from '../../verify/outcome.ts';
 import type { TimelineRow } from '../../verify/report/timeline.ts';
 import type { CheckResult } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
@@ -17,16 +17,16 @@ import { systemLines } from './system-lines.ts';
 /** The timeline gets at least this many lines, including the participants' names. */
 const LEAST_TIMELINE = 3;
 
-type BrokenCheck = CheckResult & { outcome: BrokenPromise };
+type FailedCheck = CheckResult & { outcome: BrokenProperty };
 
 /** Steps through the timeline of a failed check, and shows the nodes as they were at each step. */
 export class ReplayScreen {
   readonly #run: string;
-  readonly #check: BrokenCheck;
+  readonly #check: FailedCheck;
   readonly #events: readonly ClusterEvent[];
   readonly #context: Context;
   readonly #steps: TimelineRow[];
-  /** The step at which the promise broke. */
+  /** The step at which the property broke. */
   readonly #decisive: number;
   #step: number;
   /**
@@ -36,7 +36,7 @@ export class ReplayScreen {
   #isOpen = false;
   #scrolled = 0;
 
-  constructor(run: string, check: BrokenCheck, events: readonly ClusterEvent[], context: Context) {
+  constructor(run: string, check: FailedCheck, events: readonly ClusterEvent[], context: Context) {
     this.#run = run;
     this.#check = check;
     this.#events = events;
@@ -75,7 +75,7 @@ export class ReplayScreen {
     const { paint } = this.#context;
     const where = `run ${this.#run} · ${placeOfRun(this.#events)}`;
     const head = [
-      paint.red.bold(cut(`✖ ${inline(this.#check.promise)}`, width)),
+      paint.red.bold(cut(`✖ ${inline(this.#check.property)}`, width)),
       paint.dim(cut(`${where} · step ${this.#step + 1} of ${this.#steps.length}`, width)),
       ...(size.height < TALL ? [] : ['']),
     ];
@@ -106,7 +106,7 @@ export class ReplayScreen {
     return [...head, ...this.#timeline(width, room), ...foot];
   }
 
-  /** The current step's whole label, and once the promise has broken, what was expected and seen. */
+  /** The current step's whole label, and once the property is broken, what was expected and seen. */
   #caption(width: number, isLow: boolean): string[] {
     const { expected, seen } = this.#check.outcome;
     const twoLines = (text: string) => {

@@ -11,7 +11,7 @@ import { seconds } from '../output/rows.ts';
 import { markOf } from '../output/status-mark.ts';
 
 /**
- * Prints the results of the checks. In a terminal, also shows the current one. Promises that are kept share a line,
+ * Prints the results of the checks. In a terminal, also shows the current one. Checks that pass share a line,
  * unless they were asked for by name, or with `--verbose`. Without a terminal, that line grows by a dot for each.
  * All functions that work share a line, too. What isn't written yet is left to the summary, except with `--all`.
  */
@@ -20,11 +20,11 @@ export class Checklist {
   readonly #context: Context;
   readonly #spinner: ProgressLine;
   readonly #isBrief: boolean;
-  /** The promises of the current phase. */
+  /** The checks of the current phase. */
   #ids: string[] | undefined;
   /** Results that will share a line, and aren't printed yet. */
   #functions: CheckResult[] = [];
-  #kept: CheckResult[] = [];
+  #passed: CheckResult[] = [];
   #hasLeftSimulation = false;
   /** When the phase began, or the latest line was printed, ms. Checks run in parallel, so their own times don't add up. */
   #lineBeganAt = 0;
@@ -45,7 +45,9 @@ export class Checklist {
         break;
       case 'check-started': {
         const ids = this.#ids ?? [];
-        this.#spin(`${ids.indexOf(event.id) + 1}/${ids.length} ${inline(event.promise).replaceAll('`', '')}`);
+        this.#spin(
+          `${ids.indexOf(event.id) + 1}/${ids.length} ${inline(event.property).replaceAll('`', '')}`,
+        );
         break;
       }
       case 'check-finished':
@@ -66,12 +68,12 @@ export class Checklist {
     const context = this.#context;
     this.#spinner.stop();
     if (this.#functions.length > 0) context.print(functionsLine(this.#functions, this.#endLine(), context));
-    if (this.#kept.length > 0) {
+    if (this.#passed.length > 0) {
       const lead = context.isTTY ? `  ${markOf('pass', context)}` : '';
-      context.print(`${lead} ${keptText(this.#kept, this.#endLine(), context)}`);
+      context.print(`${lead} ${passedText(this.#passed, this.#endLine(), context)}`);
     }
     this.#functions = [];
-    this.#kept = [];
+    this.#passed = [];
   }
 
   /** @returns how long the learner has waited for this line, ms */
@@ -103,8 +105,8 @@ export class Checklist {
     const { outcome } = result;
     const { paint, print, width } = this.#context;
     switch (outcome.kind) {
-      case 'kept':
-        this.#addKept(result);
+      case 'passed':
+        this.#addPassed(result);
         break;
       case 'to-write':
       case 'to-build':
@@ -124,7 +126,7 @@ export class Checklist {
     }
   }
 
-  #addKept(result: CheckResult): void {
+  #addPassed(result: CheckResult): void {
     const context = this.#context;
     const { functions, checks } = this.#plan;
     if (checks.length > 0 && functions.some(({ id }) => id === result.id)) {
@@ -133,8 +135,8 @@ export class Checklist {
     } else if (this.#isBrief) {
       if (this.#functions.length > 0) this.flush();
       if (!context.isTTY)
-        context.stdout.write(this.#kept.length === 0 ? `  ${markOf('pass', context)} .` : '.');
-      this.#kept.push(result);
+        context.stdout.write(this.#passed.length === 0 ? `  ${markOf('pass', context)} .` : '.');
+      this.#passed.push(result);
     } else {
       this.#printLine(result);
     }
@@ -151,17 +153,17 @@ function checkLine(result: CheckResult, { paint, width }: Page): string {
   const checkStatus = statusOf(result.outcome);
   const mark = markOf(checkStatus, { paint });
   if (checkStatus === 'unwritten')
-    return paragraph(`  ${mark} `, paint.dim(inline(result.promise, paint)), width);
+    return paragraph(`  ${mark} `, paint.dim(inline(result.property, paint)), width);
   const again = result.attempts > 1 ? `, ${result.attempts} attempts` : '';
   return paragraph(
     `  ${mark} `,
-    `${inline(result.promise, paint)} ${paint.dim(unbroken(`${seconds(result.ms)}${again}`))}`,
+    `${inline(result.property, paint)} ${paint.dim(unbroken(`${seconds(result.ms)}${again}`))}`,
     width,
   );
 }
 
-function keptText(results: readonly CheckResult[], ms: number, { paint }: Page): string {
-  return `${results.length} ${results.length === 1 ? 'promise' : 'promises'} kept ${paint.dim(seconds(ms))}`;
+function passedText(results: readonly CheckResult[], ms: number, { paint }: Page): string {
+  return `${results.length} ${results.length === 1 ? 'check' : 'checks'} passed ${paint.dim(seconds(ms))}`;
 }
 
 /** A single line for all functions that work. */

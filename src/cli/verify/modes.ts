@@ -10,7 +10,7 @@ import { junit } from '../../verify/report/reporters.ts';
 import type { VerifyResult } from '../../verify/result.ts';
 import type { Tried } from '../../verify/seeds.ts';
 import { trySeeds } from '../../verify/seeds.ts';
-import { promisesOf } from '../../verify/suite.ts';
+import { allChecksOf } from '../../verify/suite.ts';
 import type { Context } from '../context.ts';
 import { showError } from '../output/error.ts';
 import { paragraph } from '../output/paragraph.ts';
@@ -64,7 +64,7 @@ async function verifyAndPrint(
       case 'not-saved':
         return showError(event.error, context, options.json);
       case 'check-started':
-        if (plan.target.track.kind === 'on-call' && context.isTTY) return progress.step(event.promise);
+        if (plan.target.track.kind === 'on-call' && context.isTTY) return progress.step(event.property);
         return checklist ? checklist.show(event) : progress.stop();
       default:
         return checklist ? checklist.show(event) : progress.stop();
@@ -92,7 +92,7 @@ function printPassRate(
   context: Context,
 ): void {
   context.stderr.write(`${runs - notPassed.length} of ${runs} runs passed.\n`);
-  const ids = plan.whole ? [] : promisesOf(plan).map(({ id }) => id);
+  const ids = plan.whole ? [] : allChecksOf(plan).map(({ id }) => id);
   for (const { verdict, seed } of notPassed) {
     const command = [again, ...ids, `--seed ${seed}`].join(' ');
     context.stderr.write(`${paragraph(`  ${verdict}: `, command, context.widthOfErrors)}\n`);

@@ -1,6 +1,6 @@
 /** Lays out the stage that someone who builds from scratch has reached. */
 import type { Stage } from '../../verify/check.ts';
-import type { BrokenPromise, NotStarted, ToBuild } from '../../verify/outcome.ts';
+import type { BrokenProperty, NotStarted, ToBuild } from '../../verify/outcome.ts';
 import { errorWords } from '../../verify/report/wording.ts';
 import type { CheckResult } from '../../verify/result.ts';
 import { bookCommand } from '../output/book-command.ts';
@@ -9,7 +9,7 @@ import type { Page } from '../output/paragraph.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
 import { block, FOLD, heightOf, row, stacked } from '../output/rows.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
-import { expectedAndSeen, withStory } from './broken-promise.ts';
+import { expectedAndSeen, withStory } from './broken-property.ts';
 
 /** The lines to reserve for the end of a bug's timeline. The stage's empty lines are dropped to make room. */
 const STORY_LINES = 8;
@@ -52,7 +52,7 @@ export function stageToBuild(
  */
 export function failedStage(
   check: StageResult,
-  failure: NotStarted | BrokenPromise,
+  failure: NotStarted | BrokenProperty,
   footer: readonly string[] | undefined,
   room: number,
   page: StartFailuresPage,
@@ -81,8 +81,8 @@ function whereRow(place: string | undefined, page: StartFailuresPage): string[] 
   return place ? [row('Where', unbroken(page.shownPath(place)), page)] : [];
 }
 
-function titleOf({ stage, promise }: StageResult, mark: string, { paint, width }: Page): string {
-  return paragraph(mark, `Stage ${stage.number} of ${stage.of}: ${inline(promise, paint)}`, width);
+function titleOf({ stage, property }: StageResult, mark: string, { paint, width }: Page): string {
+  return paragraph(mark, `Stage ${stage.number} of ${stage.of}: ${inline(property, paint)}`, width);
 }
 
 /**

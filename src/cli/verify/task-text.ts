@@ -13,12 +13,12 @@ const INDENT = '  ';
  * loop's screen, which starts at the top.
  */
 export function taskToWrite(
-  { promise }: ToWrite,
+  { property }: ToWrite,
   details: TaskDetails | undefined,
   rows: string[],
   page: Page & { height: number; hasKeys?: boolean },
 ): string[] {
-  const title = row('To write', inline(promise, page.paint), page);
+  const title = row('To write', inline(property, page.paint), page);
   if (!details) return [title, ...rows];
   const waiting = details.waiting.map(({ name, waitsFor }) =>
     row('Waiting', `Your ${name} can't be checked until you've written ${waitsFor}.`, page),

@@ -2,7 +2,7 @@ import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import { planVerify } from '../../session/plan.ts';
 import { canBeLive } from '../../verify/decide.ts';
-import { promisesOf } from '../../verify/suite.ts';
+import { allChecksOf } from '../../verify/suite.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { commandLine } from '../program/program.ts';
 import type { SummaryOptions } from './verdict-text.ts';
@@ -28,7 +28,7 @@ export async function planCommand(options: OptionsOf<'verify'>, cwd: string): Pr
   const plan = await planVerify(options, cwd);
   if (plan.phases !== 'live' || plan.checks.some(canBeLive)) return plan;
   const { solution, lang, runtime } = options;
-  const check = promisesOf(plan).map(({ id }) => id);
+  const check = allChecksOf(plan).map(({ id }) => id);
   throw new UserError(`${check[0]} can't be judged on live nodes.`, {
     code: 'needs-virtual-time',
     why: 'It takes many runs with random choices. On live nodes, that would take minutes.',

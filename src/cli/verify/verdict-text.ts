@@ -5,9 +5,9 @@ import { blameOf, causeOf, isFailure, statusOf, verdictOf } from '../../verify/o
 import {
   countWords,
   inconclusiveWords,
-  keptTitle,
   missingPhaseWords,
   outcomeWords,
+  passedTitle,
   STATUSES,
   survivedFacts,
   unjudgedWords,
@@ -33,7 +33,7 @@ import { heightOf, row, seconds, section, stacked, TALL } from '../output/rows.t
 import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
-import { brokenPromise } from './broken-promise.ts';
+import { brokenProperty } from './broken-property.ts';
 import { failedStage, stageToBuild } from './stage-text.ts';
 import type { TaskDetails } from './task-details.ts';
 import { taskToWrite } from './task-text.ts';
@@ -91,7 +91,7 @@ export function plainPage({ paint, width, cwd }: Page & { cwd: string }): Omit<S
   };
 }
 
-/** What `dsc verify` prints below its checklist: the explanation, and unless it's a pass, a count of the promises. */
+/** What `dsc verify` prints below its checklist: the explanation, and unless it's a pass, a count of the checks. */
 export function verifySummary(result: VerifyResult, lesson: Lesson, options: SummaryOptions): string[] {
   const { paint, width } = options;
   const explanation = explainResult(result, lesson, options);
@@ -100,7 +100,7 @@ export function verifySummary(result: VerifyResult, lesson: Lesson, options: Sum
   return [...endOfChecklist(result, options), ...explanation, '', paint.dim(paragraph('', count, width))];
 }
 
-/** Explains the first promise that wasn't kept, or says what comes next. */
+/** Explains the first check that didn't pass, or says what comes next. */
 export function explainResult(result: VerifyResult, lesson: Lesson, options: SummaryOptions): string[] {
   const onCall = result.incident && incidentLines(result.incident, options);
   if (onCall) return onCall;
@@ -138,7 +138,7 @@ function explainOutcome(check: CheckResult, result: VerifyResult, options: Summa
   const footer = footerOf(check, result, options);
   const stageFooter = options.hasKeys ? undefined : [stageAgainRow(check, result, options)];
   switch (outcome.kind) {
-    case 'kept':
+    case 'passed':
     case 'not-judged':
       return outcomeWords(outcome);
     case 'to-write':
@@ -156,18 +156,18 @@ function explainOutcome(check: CheckResult, result: VerifyResult, options: Summa
       return wrongFunction(outcome, footer, roomAboveNodes, options);
     case 'broken':
       if (stage) return failedStage({ ...check, stage }, outcome, stageFooter, room, options);
-      return brokenPromise(check.promise, outcome, footer, roomAboveNodes, options);
+      return brokenProperty(check.property, outcome, footer, roomAboveNodes, options);
     case 'inconclusive':
       return inconclusive(check, outcome, result, options);
   }
 }
 
-/** Whether the other promises don't matter yet, because this is the learner's current stage, or no node started. */
+/** Whether the other checks don't matter yet, because this is the learner's current stage, or no node started. */
 function standsAlone({ stage, outcome }: CheckResult): boolean {
   return outcome.kind === 'not-started' || (stage !== undefined && outcome.kind !== 'inconclusive');
 }
 
-/** Says how many promises haven't been checked yet, and adds an empty line before the explanation. */
+/** Says how many checks haven't run yet, and adds an empty line before the explanation. */
 function endOfChecklist(result: VerifyResult, { paint, width }: SummaryOptions): string[] {
   const first = firstToExplain(result.results);
   const checkStatuses = result.results.map(({ outcome }) => statusOf(outcome));
@@ -183,7 +183,7 @@ function endOfChecklist(result: VerifyResult, { paint, width }: SummaryOptions):
   const couldGoOn = !result.results.some(
     ({ outcome }) => verdictOf(outcome) === 'environment' || causeOf(outcome).kind === 'not-started',
   );
-  const more = `${later} more will be checked once this promise is kept${couldGoOn ? ' (or now, with --all)' : ''}`;
+  const more = `${later} more will run once this check passes${couldGoOn ? ' (or now, with --all)' : ''}`;
   return [paint.dim(paragraph('  · ', more, width)), ''];
 }
 
@@ -203,13 +203,13 @@ function readRow(chapter: string, options: SummaryOptions): string {
   return row('Read', `${bookCommand(chapter)}${lang} ${options.paint.dim('(--terminal: here)')}`, options);
 }
 
-/** The command that judges this promise again, in exactly the same way. */
+/** The command that runs this check again, in exactly the same way. */
 function sameRun({ id }: CheckResult, { seed, incident }: VerifyResult, options: SummaryOptions): string {
   if (incident) return `dsc oncall ${incident.id}`;
   return `${options.again ?? options.command} ${options.sameRun ?? `--only ${id} --seed ${seed}`}`;
 }
 
-/** The command that checks the same promises again, with a new seed. */
+/** The command that runs the same checks again, with a new seed. */
 function rerunCommand({ results }: VerifyResult, command: string, { whole }: SummaryOptions): string {
   return whole ? command : `${command} --only ${results.map(({ id }) => id).join(',')}`;
 }
@@ -255,7 +255,7 @@ function hintRow(check: CheckResult, options: SummaryOptions): string[] {
 }
 
 function inconclusive(
-  { promise }: CheckResult,
+  { property }: CheckResult,
   outcome: Inconclusive,
   result: VerifyResult,
   page: SummaryOptions,
@@ -263,7 +263,7 @@ function inconclusive(
   const { paint, width } = page;
   const { mark } = STATUSES[statusOf(outcome)];
   return [
-    paint.yellow.bold(paragraph(`${mark} `, inline(promise, paint), width)),
+    paint.yellow.bold(paragraph(`${mark} `, inline(property, paint), width)),
     '',
     paragraph('', inconclusiveWords(outcome), width),
     row('Why', outcome.why, page),
@@ -272,7 +272,7 @@ function inconclusive(
   ];
 }
 
-/** Nothing is broken, but the code or the platform kept some promises from being judged. */
+/** Nothing failed, but the code or the platform kept some checks from being judged. */
 function unjudged(result: VerifyResult, options: SummaryOptions): string[] {
   const { title, open, steps } = unjudgedWords(result);
   return [
@@ -284,10 +284,10 @@ function unjudged(result: VerifyResult, options: SummaryOptions): string[] {
   ];
 }
 
-/** The report if all requested promises were kept. Passing the session can take more checks, or another phase. */
+/** The report if all requested checks passed. Passing the session can take more checks, or another phase. */
 function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): string[] {
   const { paint, own, whole, next, flags } = options;
-  const words = keptTitle(result);
+  const words = passedTitle(result);
   const notJudged = notJudgedIn(result);
   const isPart = result.needLive.length > 0 || notJudged.length > 0;
   const title = isPart ? `${words} (${seconds(result.ms)}).` : `${words} in ${seconds(result.ms)}.`;

@@ -82,7 +82,7 @@ export async function describeChanges(incident: LoadedIncident, language: Langua
       blocks.push(`\`\`\`diff\n# ${path}\n${hunks}\`\`\``);
     }
   }
-  const needs = incident.choice?.needs.map(({ promise }) => `- ${promise}.`).join('\n');
+  const needs = incident.choice?.needs.map(({ property }) => `- ${property}.`).join('\n');
   if (needs) blocks.push('**Your fix also has to meet these needs:**', needs);
   return blocks.join('\n\n');
 }

@@ -85,7 +85,7 @@ export interface Choice {
 /** Something that the business needs, and a scenario that shows whether it gets it. */
 export interface Need {
   id: string;
-  promise: string;
+  property: string;
   scenario: readonly string[];
   impact: ImpactDetector;
 }

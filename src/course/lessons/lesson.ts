@@ -16,7 +16,7 @@ export interface Lesson {
   exercises: Exercise[];
   /** Absent if a program from scratch always begins empty. */
   project?: Project;
-  /** The three checks whose facts a pass shows. Each fact has to make sense without its promise. */
+  /** The three checks whose facts a pass shows. Each fact has to make sense without its check's property. */
   survived: [string, string, string];
   /** After the pass: something to do with the learner's running nodes. */
   useIt: ToTry;

@@ -35,7 +35,7 @@ interface TrackRules {
   suite: 'checks' | 'stages';
   /** A deep search tries more bad days, with more kinds of faults. */
   search: 'ordinary' | 'deep';
-  /** If it's optional, code that can't be simulated passes with the promises that live nodes can show. */
+  /** If it's optional, code that can't be simulated passes with the checks that can run on live nodes. */
   simulation: 'required' | 'optional';
   /** The page of the book where a session begins. */
   firstPage(lesson: Lesson): string;

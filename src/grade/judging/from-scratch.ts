@@ -7,7 +7,7 @@ import { canBeLive } from '../../verify/decide.ts';
 import type { Grade } from '../points.ts';
 import type { PhaseReport, Program } from '../sandboxes/protocol.ts';
 import { truncatedList } from '../uploads/copy.ts';
-import { GradeInconclusive, hasBroken, idsWith, incomplete, type Judge, requireVerdicts } from './judge.ts';
+import { GradeInconclusive, hasFailed, idsWith, incomplete, type Judge, requireVerdicts } from './judge.ts';
 
 const UNFINISHED =
   "Two tries didn't show that your program passes this stage. Finish the stages that fail first.";
@@ -23,36 +23,36 @@ export async function gradeFromScratch(
   const outcomes = { ...virtual.outcomes };
   const notes: string[] = [];
   if (await isSimulationWrong(virtual, program, judge)) {
-    for (const id of ids) if (outcomes[id] !== 'kept') outcomes[id] = 'not-judged';
+    for (const id of ids) if (outcomes[id] !== 'passed') outcomes[id] = 'not-judged';
     notes.push(
       `It was judged live, because ${virtual.unconfirmed} fails only in virtual time. That's either a gap in the simulation or a race.`,
     );
   }
 
   const forLive = stages
-    .filter((stage) => canBeLive(stage) && outcomes[stage.id] !== 'broken')
+    .filter((stage) => canBeLive(stage) && outcomes[stage.id] !== 'failed')
     .map(({ id }) => id);
   const live = await judge.live(program, forLive);
-  const failing = hasBroken({ outcomes }) ? [virtual, live] : [live];
+  const failing = hasFailed({ outcomes }) ? [virtual, live] : [live];
   const reasons: Grade['reasons'] = {};
-  for (const report of failing.filter(hasBroken)) {
+  for (const report of failing.filter(hasFailed)) {
     const { missingImport } = report;
-    if (missingImport && idsWith('kept', live).length === 0) return incomplete(missingImport);
+    if (missingImport && idsWith('passed', live).length === 0) return incomplete(missingImport);
     // The program runs, so that's probably a part that isn't written yet, such as a worker.
     if (missingImport) notes.push(`Some stages import what dsc didn't find (${missingImport}).`);
-    reasons[idsWith('broken', report)[0]!] = report.feedback;
+    reasons[idsWith('failed', report)[0]!] = report.feedback;
   }
 
-  const claimed = forLive.filter((id) => outcomes[id] === 'kept');
-  const contradicted = claimed.filter((id) => live.outcomes[id] === 'broken');
+  const claimed = forLive.filter((id) => outcomes[id] === 'passed');
+  const contradicted = claimed.filter((id) => live.outcomes[id] === 'failed');
   // A forged report would look like this, but so would a program that can't start in the grader's sandbox.
   if (contradicted.length > claimed.length / 2) {
     throw new GradeInconclusive(
-      `Live nodes break ${contradicted.length} of the ${claimed.length} stages that pass in virtual time. Read the code.`,
+      `Live nodes fail ${contradicted.length} of the ${claimed.length} stages that pass in virtual time. Read the code.`,
     );
   }
   if (contradicted.length > 0) {
-    const note = `Only live nodes break ${truncatedList(contradicted)}.`;
+    const note = `Only live nodes fail ${truncatedList(contradicted)}.`;
     if (judge.wasBusy) throw new GradeInconclusive(note);
     notes.push(note);
   }
@@ -60,7 +60,7 @@ export async function gradeFromScratch(
     if (credit !== 'not-judged') outcomes[id] = credit;
   const unearned = judge.wasBusy || live.hadMachineProblem ? [] : unfinishedStages(ids, outcomes, claimed);
   for (const id of unearned) {
-    outcomes[id] = 'broken';
+    outcomes[id] = 'failed';
     reasons[id] ??= UNFINISHED;
   }
   if (unearned.length > 0)
@@ -81,7 +81,7 @@ function unfinishedStages(
   outcomes: Grade['outcomes'],
   claimed: readonly string[],
 ): string[] {
-  const firstFailure = ids.findIndex((id) => outcomes[id] === 'broken');
+  const firstFailure = ids.findIndex((id) => outcomes[id] === 'failed');
   if (firstFailure < 0) return [];
   return ids.filter(
     (id, index) => outcomes[id] === 'inconclusive' && (index > firstFailure || !claimed.includes(id)),
@@ -97,5 +97,5 @@ async function isSimulationWrong(
   if (unconfirmed === undefined) return false;
   const live = await judge.live(program, [unconfirmed]);
   requireVerdicts(live);
-  return live.outcomes[unconfirmed] === 'kept';
+  return live.outcomes[unconfirmed] === 'passed';
 }

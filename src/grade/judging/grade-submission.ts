@@ -24,7 +24,7 @@ export async function gradeSubmission({ copies, notes }: Submission, grader: Gra
   graded.sort((one, other) => rank(other.grade, rubric) - rank(one.grade, rubric));
   const { copy, grade } = graded[0]!;
 
-  if (copy.doubts.length > 0 && itemsWith('broken', grade, rubric).length > 0) {
+  if (copy.doubts.length > 0 && itemsWith('failed', grade, rubric).length > 0) {
     const rest = `The rest earns ${pointsOf(grade, rubric)} of ${outOf(grade, rubric)} points.`;
     return { ...withoutPoints('inconclusive', ...copy.doubts, rest), reasons: grade.reasons };
   }

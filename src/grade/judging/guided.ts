@@ -10,11 +10,11 @@ import type { PhaseReport, Program } from '../sandboxes/protocol.ts';
 import { type Copy, truncatedList } from '../uploads/copy.ts';
 import {
   GradeInconclusive,
-  hasBroken,
+  hasFailed,
   idsWith,
   incomplete,
   type Judge,
-  keepsAll,
+  passesAll,
   requireVerdicts,
 } from './judge.ts';
 import { withInjectedLoadError, withOnly } from './mixtures.ts';
@@ -28,9 +28,9 @@ export type Claims = Pick<Grade, 'outcomes' | 'reasons'> & Pick<PhaseReport, 'mi
 export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Judge): Promise<Grade> {
   const { program, asHandedIn } = copy;
   const claims = await findClaims(program, assignment, judge);
-  if (asHandedIn && !keepsAll(claims)) {
+  if (asHandedIn && !passesAll(claims)) {
     const withTheirFiles = await findClaims(asHandedIn.program, assignment, judge);
-    if (idsWith('kept', withTheirFiles).some((id) => claims.outcomes[id] !== 'kept')) {
+    if (idsWith('passed', withTheirFiles).some((id) => claims.outcomes[id] !== 'passed')) {
       const note = `It loses points only because dsc restored our version of ${truncatedList(asHandedIn.changed)}.`;
       return withoutPoints(
         'inconclusive',
@@ -48,9 +48,9 @@ export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Jud
   }
   requireVerdicts(claims);
 
-  const claimed = idsWith('kept', claims).filter((id) => id !== WHOLE_SYSTEM);
+  const claimed = idsWith('passed', claims).filter((id) => id !== WHOLE_SYSTEM);
   const planted = await judge.run('virtual', withInjectedLoadError(claimed, program, assignment), claimed);
-  if (idsWith('kept', planted).length > 0) {
+  if (idsWith('passed', planted).length > 0) {
     const note =
       'Its functions "pass" even if dsc keeps their files from loading, so it has tampered with its judge.';
     return withoutPoints('forged', note, 'Read the code.');
@@ -64,24 +64,24 @@ export async function findClaims(program: Program, assignment: Assignment, judge
   const names = assignment.tasks.map(({ name }) => name);
   const claims: Claims = { outcomes: {}, reasons: {} };
   const record = (id: string, report: PhaseReport) => {
-    const worstFirst = ['broken', 'not-judged', 'inconclusive'] as const;
-    claims.outcomes[id] = worstFirst.find((credit) => idsWith(credit, report).length > 0) ?? 'kept';
-    if (keepsAll(report)) return;
+    const worstFirst = ['failed', 'not-judged', 'inconclusive'] as const;
+    claims.outcomes[id] = worstFirst.find((credit) => idsWith(credit, report).length > 0) ?? 'passed';
+    if (passesAll(report)) return;
     claims.reasons[id] = report.feedback;
     claims.missingImport ??= report.missingImport;
   };
   for (const [name, report] of await judgeFunctions(names, program, assignment, judge)) record(name, report);
 
   const everything = [...assignment.functions, ...assignment.checks].map(({ id }) => id);
-  if (keepsAll(claims)) record(WHOLE_SYSTEM, await judge.inVirtualTime(program, everything));
-  else record(WHOLE_SYSTEM, { outcomes: { [WHOLE_SYSTEM]: 'broken' }, feedback: NEEDS_ALL });
+  if (passesAll(claims)) record(WHOLE_SYSTEM, await judge.inVirtualTime(program, everything));
+  else record(WHOLE_SYSTEM, { outcomes: { [WHOLE_SYSTEM]: 'failed' }, feedback: NEEDS_ALL });
   return claims;
 }
 
 /** @returns by function name, the report that determines its outcome */
 async function judgeFunctions(names: string[], program: Program, assignment: Assignment, judge: Judge) {
   const together = await judge.run('virtual', program, names);
-  if (keepsAll(together)) return new Map(names.map((name) => [name, together]));
+  if (passesAll(together)) return new Map(names.map((name) => [name, together]));
 
   const reports = new Map<string, PhaseReport>();
   for (const name of names) {
@@ -89,8 +89,8 @@ async function judgeFunctions(names: string[], program: Program, assignment: Ass
   }
 
   // Correct functions can depend on each other, for example through a field that ours don't have.
-  const passAlone = names.filter((name) => keepsAll(reports.get(name)!));
-  const coupled = idsWith('kept', together).filter((name) => !passAlone.includes(name));
+  const passAlone = names.filter((name) => passesAll(reports.get(name)!));
+  const coupled = idsWith('passed', together).filter((name) => !passAlone.includes(name));
   const group = await judge.inVirtualTime(
     await withOnly([...passAlone, ...coupled], program, assignment),
     coupled,
@@ -100,7 +100,7 @@ async function judgeFunctions(names: string[], program: Program, assignment: Ass
       `Our functions don't fit into its files, so dsc can't confirm ${truncatedList(coupled)}. Was a field or a helper renamed?`,
     );
   }
-  if (keepsAll(group)) for (const name of coupled) reports.set(name, group);
+  if (passesAll(group)) for (const name of coupled) reports.set(name, group);
   return reports;
 }
 
@@ -116,23 +116,23 @@ async function confirmLive(
   judge: Judge,
 ): Promise<Grade> {
   const checks = assignment.checks.filter(canBeLive).map(({ id }) => id);
-  const claimsWhole = grade.outcomes[WHOLE_SYSTEM] === 'kept';
+  const claimsWhole = grade.outcomes[WHOLE_SYSTEM] === 'passed';
   const live = await judge.live(claimsWhole ? program : await withOnly(claimed, program, assignment), checks);
   requireVerdicts(live);
-  if (!hasBroken(live)) return grade;
+  if (!hasFailed(live)) return grade;
 
-  const broken = idsWith('broken', live);
-  if (judge.wasBusy) throw new GradeInconclusive(`Live nodes break ${truncatedList(broken)}.`);
+  const failed = idsWith('failed', live);
+  if (judge.wasBusy) throw new GradeInconclusive(`Live nodes fail ${truncatedList(failed)}.`);
   const lost = new Map<string, string>();
   for (const name of claimed) {
     const alone = await withOnly([name], program, assignment);
-    const report = await judge.live(alone, broken);
+    const report = await judge.live(alone, failed);
     requireVerdicts(report);
-    if (!hasBroken(report)) continue;
-    const control = await judge.live({ ...alone, ours: [...(alone.ours ?? []), name] }, broken);
-    if (!keepsAll(control)) {
+    if (!hasFailed(report)) continue;
+    const control = await judge.live({ ...alone, ours: [...(alone.ours ?? []), name] }, failed);
+    if (!passesAll(control)) {
       throw new GradeInconclusive(
-        `Live nodes break ${truncatedList(broken)}, even with our functions in the learner's files. Read the code around ${name}.`,
+        `Live nodes fail ${truncatedList(failed)}, even with our functions in the learner's files. Read the code around ${name}.`,
       );
     }
     lost.set(name, report.feedback);
@@ -141,13 +141,13 @@ async function confirmLive(
 
   const confirmed = structuredClone(grade);
   for (const [id, reason] of lost) {
-    confirmed.outcomes[id] = 'broken';
+    confirmed.outcomes[id] = 'failed';
     confirmed.reasons[id] = reason;
   }
   const cost =
     lost.size > 0
       ? `, which costs ${truncatedList([...lost.keys()])}`
       : ', but no single function is to blame';
-  confirmed.notes.push(`Live nodes break ${truncatedList(broken)}${cost}.`);
+  confirmed.notes.push(`Live nodes fail ${truncatedList(failed)}${cost}.`);
   return confirmed;
 }

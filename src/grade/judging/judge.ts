@@ -25,7 +25,7 @@ export class Judge {
       const report = await run(request);
       // In virtual time, a busy machine can only make a phase too slow.
       if (typeof report === 'string') this.wasBusy ||= isBusy();
-      else if (request.phase === 'live' && !keepsAll(report)) this.wasBusy ||= report.wasBusy || isBusy();
+      else if (request.phase === 'live' && !passesAll(report)) this.wasBusy ||= report.wasBusy || isBusy();
       return report;
     };
   }
@@ -61,21 +61,21 @@ export class Judge {
   async inVirtualTime(program: Program, ids: string[]): Promise<PhaseReport> {
     const first = await this.run('virtual', program, ids);
     const second = await this.run('virtual', program, idsWith('inconclusive', first), SEEDS[1]);
-    const explained = hasBroken(second) && !hasBroken(first) ? second : first;
+    const explained = hasFailed(second) && !hasFailed(first) ? second : first;
     return { ...explained, outcomes: { ...first.outcomes, ...second.outcomes } };
   }
 
   /**
-   * Runs a phase on live nodes. They can be flaky, so a promise is broken only if it fails twice. Once is inconclusive.
+   * Runs a phase on live nodes. They can be flaky, so a failure counts only if it happens twice. Once is inconclusive.
    * @throws GradeInconclusive
    */
   async live(program: Program, ids: string[]): Promise<PhaseReport> {
     const first = await this.run('live', program, ids);
-    const again = [...idsWith('broken', first), ...idsWith('inconclusive', first)];
+    const again = [...idsWith('failed', first), ...idsWith('inconclusive', first)];
     const second = await this.run('live', program, again);
     const outcomes = { ...first.outcomes, ...second.outcomes };
     for (const id of again) {
-      const failures = [first, second].filter((report) => report.outcomes[id] === 'broken');
+      const failures = [first, second].filter((report) => report.outcomes[id] === 'failed');
       if (failures.length === 1) outcomes[id] = 'inconclusive';
     }
     return { ...second, outcomes, ...(first.hadMachineProblem && { hadMachineProblem: true }) };
@@ -88,12 +88,12 @@ export function idsWith(credit: Credit, { outcomes }: Outcomes): string[] {
   return Object.keys(outcomes).filter((id) => outcomes[id] === credit);
 }
 
-export function hasBroken(report: Outcomes): boolean {
-  return idsWith('broken', report).length > 0;
+export function hasFailed(report: Outcomes): boolean {
+  return idsWith('failed', report).length > 0;
 }
 
-export function keepsAll({ outcomes }: Outcomes): boolean {
-  return Object.values(outcomes).every((credit) => credit === 'kept');
+export function passesAll({ outcomes }: Outcomes): boolean {
+  return Object.values(outcomes).every((credit) => credit === 'passed');
 }
 
 /** @throws GradeInconclusive if any outcome is inconclusive */

@@ -5,7 +5,7 @@ import { checksOfFix, OUR_SCENARIO, planFor, REPRODUCED } from '../../verify/on-
 import type { Grade } from '../points.ts';
 import { FIXED } from '../rubric.ts';
 import type { Program } from '../sandboxes/protocol.ts';
-import { GradeInconclusive, hasBroken, incomplete, type Judge, keepsAll, requireVerdicts } from './judge.ts';
+import { GradeInconclusive, hasFailed, incomplete, type Judge, passesAll, requireVerdicts } from './judge.ts';
 
 /**
  * Grades an incident: whether the learner's scenario reproduces it, and whether their fix passes.
@@ -24,14 +24,14 @@ export async function gradeOnCall(program: Program, incidentId: string, judge: J
   );
   requireVerdicts(scenario);
 
-  const fix = withFiles((path) => path !== SCENARIO_FILE || keepsAll(scenario));
+  const fix = withFiles((path) => path !== SCENARIO_FILE || passesAll(scenario));
   const checks = await checksOfFix(incident, await planFor(incident, ''), 'all');
   let report = await judge.inVirtualTime(
     fix,
     checks.map(({ id }) => id),
   );
   if (report.missingImport) return incomplete(report.missingImport);
-  if (keepsAll(report)) {
+  if (passesAll(report)) {
     // The other scenarios can depend on virtual time.
     const live = checks.filter((check) => (check.scenario ? check.id === OUR_SCENARIO : canBeLive(check)));
     report = await judge.live(
@@ -39,8 +39,8 @@ export async function gradeOnCall(program: Program, incidentId: string, judge: J
       live.map(({ id }) => id),
     );
     requireVerdicts(report);
-    if (hasBroken(report) && judge.wasBusy) throw new GradeInconclusive('The fix fails only on live nodes.');
-  } else if (!hasBroken(report)) {
+    if (hasFailed(report) && judge.wasBusy) throw new GradeInconclusive('The fix fails only on live nodes.');
+  } else if (!hasFailed(report)) {
     throw new GradeInconclusive("Virtual time can't judge the fix.");
   }
 
@@ -49,8 +49,8 @@ export async function gradeOnCall(program: Program, incidentId: string, judge: J
     [REPRODUCED.id, scenario],
     [FIXED, report],
   ] as const) {
-    grade.outcomes[id] = hasBroken(each) ? 'broken' : 'kept';
-    if (hasBroken(each)) grade.reasons[id] = each.feedback;
+    grade.outcomes[id] = hasFailed(each) ? 'failed' : 'passed';
+    if (hasFailed(each)) grade.reasons[id] = each.feedback;
   }
   return grade;
 }

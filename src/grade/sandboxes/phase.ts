@@ -19,7 +19,7 @@ import { UserError } from '../../machine/user-error.ts';
 import { type SessionTarget, sessionTarget } from '../../session/session-target.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
-import type { Property } from '../../verify/check.ts';
+import type { CheckInfo } from '../../verify/check.ts';
 import { Engine } from '../../verify/engine.ts';
 import { formatName } from '../../verify/functions/names.ts';
 import { checksOfFix, REPRODUCED } from '../../verify/on-call/incident-checks.ts';
@@ -67,10 +67,10 @@ export async function judgePhase(
   const { session, language, ids } = request;
   const target = await unpack(request, sandbox);
   if (target.track.isEmpty(sandbox.workspace, target.lesson)) {
-    return allAre('broken', ids, 'Your program is still empty.');
+    return allAre('failed', ids, 'Your program is still empty.');
   }
   const mistake = await readCommands(folderOfNode(target, 0)).catch((error: unknown) => error);
-  if (mistake instanceof UserError) return allAre('broken', ids, describeMistake(mistake, sandbox));
+  if (mistake instanceof UserError) return allAre('failed', ids, describeMistake(mistake, sandbox));
   if (process.env.DSC_READY_NODE_MODULES) await installDependencies(folderOfNode(target, 0), () => {});
   if (!request.incident)
     return judgeSuite(await loadSuite(target.track, session, language), request, target, sandbox, explain);
@@ -80,7 +80,7 @@ export async function judgePhase(
     if (error instanceof UserError) return error;
     throw error;
   });
-  if (theirs instanceof UserError) return allAre('broken', ids, theirs.message);
+  if (theirs instanceof UserError) return allAre('failed', ids, theirs.message);
   if (!ids.includes(REPRODUCED.id)) {
     return judgeSuite(
       { functions: [], checks: await checksOfFix(incident, theirs, 'all') },
@@ -95,10 +95,10 @@ export async function judgePhase(
     .reproduce(theirs, incident, language!, new AbortController().signal)
     .finally(() => engine.close());
   const credits = {
-    reproduced: 'kept',
-    harmless: 'broken',
-    unfair: 'broken',
-    'too-long': 'broken',
+    reproduced: 'passed',
+    harmless: 'failed',
+    unfair: 'failed',
+    'too-long': 'failed',
     unfinished: 'inconclusive',
   } as const;
   return allAre(credits[found.kind], ids, describeReproduction(found, incident));
@@ -123,7 +123,7 @@ async function judgeSuite(
   // Requests have a function's TypeScript name, whatever the language.
   const idInSuite = (id: string) =>
     suite.checks.some((check) => check.id === id) ? id : formatName(id, language ?? 'typescript');
-  const isAsked = ({ id }: Property) => ids.map(idInSuite).includes(id);
+  const isAsked = ({ id }: CheckInfo) => ids.map(idInSuite).includes(id);
   const checks = suite.checks.filter(isAsked);
   const functions = suite.functions.filter(isAsked);
   const replaced = suite.functions.filter(({ id }) => request.ours?.map(idInSuite).includes(id));
@@ -178,15 +178,15 @@ async function putInOurVersions(functions: readonly Named[], target: SessionTarg
 
 /**
  * The credit for each result, by its id. After a failure, a later check might wait for something that the code never
- * does. So an inconclusive check after a failure counts as broken, unless the machine had a problem.
+ * does. So an inconclusive check after a failure counts as failed, unless the machine had a problem.
  */
 function creditAll(results: readonly CheckResult[]): Map<string, Credit> {
   const checkStatuses = results.map(({ outcome }) => statusOf(outcome));
   const credits = results.map(({ outcome }) => creditFor(outcome));
   const creditAt = (index: number): Credit => {
     const followsFailure =
-      credits.slice(0, index).includes('broken') && !checkStatuses.includes('environment');
-    return credits[index] === 'inconclusive' && followsFailure ? 'broken' : credits[index]!;
+      credits.slice(0, index).includes('failed') && !checkStatuses.includes('environment');
+    return credits[index] === 'inconclusive' && followsFailure ? 'failed' : credits[index]!;
   };
   return new Map(results.map(({ id }, index) => [id, creditAt(index)]));
 }

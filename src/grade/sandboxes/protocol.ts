@@ -20,7 +20,7 @@ export interface Program {
   incident?: string;
 }
 
-/** One phase of `dsc verify`, for some of a session's promises. */
+/** One phase of `dsc verify`, for some of a session's checks. */
 export interface PhaseRequest extends Program {
   phase: 'virtual' | 'live';
   session: number;
@@ -35,24 +35,24 @@ export function trackOfProgram({ language, incident }: Program): Track {
   return language ? GUIDED : FROM_SCRATCH;
 }
 
-export const CreditSchema = v.picklist(['kept', 'broken', 'inconclusive', 'not-judged']);
+export const CreditSchema = v.picklist(['passed', 'failed', 'inconclusive', 'not-judged']);
 
 /**
  * What an outcome means for a grade. `inconclusive` is worth another try, and then needs a person. `not-judged` can't be
- * judged this way at all, so it's neither kept nor broken.
+ * judged this way at all, so it neither passes nor fails.
  */
 export type Credit = v.InferOutput<typeof CreditSchema>;
 
 export function creditFor(outcome: Outcome): Credit {
   switch (outcome.kind) {
-    case 'kept':
-      return 'kept';
+    case 'passed':
+      return 'passed';
     case 'to-write':
     case 'to-build':
     case 'not-started':
     case 'wrong-function':
     case 'broken':
-      return 'broken';
+      return 'failed';
     case 'inconclusive':
       return 'inconclusive';
     case 'not-judged':
@@ -65,7 +65,7 @@ export type PhaseReport = v.InferOutput<typeof PhaseReportSchema>;
 const PhaseReportSchema = v.object({
   /** By the ids in the request. */
   outcomes: v.record(v.string(), CreditSchema),
-  /** What `dsc verify` says about the first promise that wasn't kept. */
+  /** What `dsc verify` says about the first check that didn't pass. */
   feedback: v.string(),
   /** The runtime's error, if the code imports a package, a file, or a name that doesn't exist. */
   missingImport: v.optional(v.string()),

@@ -32,16 +32,19 @@ export async function readRecord<T>(
   return value;
 }
 
+/** Part of every checksum. Raise it when the fields of such a cache change, so that older files count as missing. */
+const CACHE_FORMAT = 1;
+
 /** The JSON of an object with one more field, `checksum`, for `checksummed`. */
 export function withChecksum(value: object): string {
-  return JSON.stringify({ ...value, checksum: crc32(JSON.stringify(value)) });
+  return JSON.stringify({ ...value, checksum: crc32(JSON.stringify(value), CACHE_FORMAT) });
 }
 
 /** A schema for caches with hundreds of fields, such as recordings. It accepts only what `withChecksum` wrote. */
 export function checksummed<T>(): v.GenericSchema<unknown, T> {
   return v.pipe(
     v.looseObject({ checksum: v.number() }),
-    v.check(({ checksum, ...value }) => checksum === crc32(JSON.stringify(value))),
+    v.check(({ checksum, ...value }) => checksum === crc32(JSON.stringify(value), CACHE_FORMAT)),
     v.transform(({ checksum: _, ...value }) => value as T),
   );
 }

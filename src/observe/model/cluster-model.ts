@@ -5,7 +5,7 @@ import { type Streak, Streaks } from '../../systems/streaks.ts';
 import type { SystemView } from '../../systems/systems.ts';
 import type { CheckStatus } from '../../verify/outcome.ts';
 import { isFailure, statusOf } from '../../verify/outcome.ts';
-import { keptWords } from '../../verify/report/wording.ts';
+import { passedWords } from '../../verify/report/wording.ts';
 import type { CheckResult } from '../../verify/result.ts';
 import { statusOfRun } from '../../verify/result.ts';
 import type { Cluster, ClusterEvent, FaultView, RunEvent } from './events.ts';
@@ -34,7 +34,7 @@ export type Happening = MessageEvent | LogEvent | Mark | Streak;
 
 export interface CheckState {
   id: string;
-  promise: string;
+  property: string;
   verdict: CheckStatus | 'running';
   result?: CheckResult;
 }
@@ -46,8 +46,8 @@ export interface RunState {
   verdict: CheckStatus | 'running' | 'interrupted';
   /** While it's running, those of the current phase. Afterward, all that were asked for. */
   checks: CheckState[];
-  /** Once it's over, what it has kept: `all 22 promises kept`. */
-  kept?: string;
+  /** Once it's over, how many checks passed: `all 22 checks passed`. */
+  passed?: string;
 }
 
 /**
@@ -205,19 +205,19 @@ export class ClusterModel {
     if (event.type === 'check-finished') {
       const { result } = event;
       decide({ id: result.id, verdict: statusOf(result.outcome), result });
-      if (isFailure(result.outcome)) this.#onNews(`Check failed: ${result.promise.replaceAll('`', '')}`, at);
+      if (isFailure(result.outcome)) this.#onNews(`Check failed: ${result.property.replaceAll('`', '')}`, at);
     }
     if (event.type === 'finished') {
       const { verdict, results } = event.result;
       run.verdict = statusOfRun(event.result);
-      run.kept = keptWords(event.result);
+      run.passed = passedWords(event.result);
       run.checks = results.map((result) => ({
         id: result.id,
-        promise: result.promise,
+        property: result.property,
         verdict: statusOf(result.outcome),
         result,
       }));
-      this.#onNews(`dsc verify: ${verdict === 'pass' ? run.kept : run.verdict}`, at);
+      this.#onNews(`dsc verify: ${verdict === 'pass' ? run.passed : run.verdict}`, at);
     }
     if (event.type === 'ended' && run.verdict === 'running') run.verdict = 'interrupted';
   }

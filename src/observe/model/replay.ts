@@ -20,7 +20,7 @@ export function placeOfRun(events: readonly ClusterEvent[]): string {
   return `${runtime === 'simulated' ? 'virtual time' : `real time (${runtime})`}, seed ${seed}`;
 }
 
-/** The index of the step at which the promise broke, or of the last one if that isn't known. */
+/** The index of the step at which the property broke, or of the last one if that isn't known. */
 export function decisiveStep(steps: readonly TimelineRow[]): number {
   const index = steps.findIndex(({ decisive }) => decisive);
   return index < 0 ? steps.length - 1 : index;

@@ -146,7 +146,13 @@ export async function keepRun(
   const { session, runtime, seed, results } = result;
   const judged = results.filter(({ outcome }) => outcome.kind !== 'not-judged');
   const verify: VerifyEvent[] = [
-    { type: 'started', session, runtime, seed, checks: results.map(({ id, promise }) => ({ id, promise })) },
+    {
+      type: 'started',
+      session,
+      runtime,
+      seed,
+      checks: results.map(({ id, property }) => ({ id, property })),
+    },
     ...judged.map((check): VerifyEvent => ({ type: 'check-finished', result: check })),
     { type: 'finished', result },
   ];

@@ -8,7 +8,7 @@ import type { Check } from '../check.ts';
 import { explain, findTrouble } from '../report/explain.ts';
 import type { Attempt, Run } from '../run.ts';
 import { StackContext } from './context.ts';
-import { CheckInconclusive, PromiseBroken } from './endings.ts';
+import { CheckInconclusive, PropertyBroken } from './endings.ts';
 import { checkImages, expectOwnNodes, expectTimeEnough, findReadOnlyFile } from './other-causes.ts';
 import { explainPause, PauseMonitor } from './pause-monitor.ts';
 
@@ -66,17 +66,17 @@ async function play(
   if (!simulation) onEvent({ type: 'nodes-ready', services: context.services });
   await context.check.run(context);
   await expectNoNodeDied(context);
-  return { outcome: { kind: 'kept', facts: [...context.record.facts, ...context.describeFeatures()] } };
+  return { outcome: { kind: 'passed', facts: [...context.record.facts, ...context.describeFeatures()] } };
 }
 
 /** Decides what an error from a check means. @throws the error if it says nothing about the nodes */
 async function judge(error: unknown, context: StackContext, run: Run): Promise<Attempt> {
   if (error instanceof CheckInconclusive) return inconclusive(error.message, error.next);
-  if (!(error instanceof PromiseBroken || error instanceof NodeDidNotStart)) throw error;
+  if (!(error instanceof PropertyBroken || error instanceof NodeDidNotStart)) throw error;
   await expectOwnNodes(context);
   // For the first stage, any response is enough.
   const listens = error instanceof NodeDidNotStart && error.failures.every((it) => it.healthCheck?.responded);
-  if (listens && context.check.stage?.number === 1) return { outcome: { kind: 'kept', facts: [] } };
+  if (listens && context.check.stage?.number === 1) return { outcome: { kind: 'passed', facts: [] } };
   const warning = await checkImages(context);
   if (warning) run.onEvent({ type: 'warning', text: warning });
   const problem = await findReadOnlyFile(context);
@@ -97,12 +97,12 @@ async function tookTooLong(context: StackContext): Promise<Attempt> {
  * elections can time out, and dsc can miss the events that it's waiting for.
  */
 function mayComeFromPause(error: unknown): boolean {
-  if (error instanceof PromiseBroken) return !error.how.conclusive;
+  if (error instanceof PropertyBroken) return !error.how.conclusive;
   if (error instanceof NodeDidNotStart) return error.isLate;
   return asUserError(error) === undefined;
 }
 
-/** In every check, a node that exits on its own breaks the promise. */
+/** Any check fails if a node exits on its own. */
 async function expectNoNodeDied(context: StackContext): Promise<void> {
   for (const service of context.services) {
     if (context.record.stopped.has(service)) continue;

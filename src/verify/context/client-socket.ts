@@ -6,7 +6,7 @@ import { FRAME } from '../../systems/events.ts';
 import { parseBody } from '../../systems/message.ts';
 import type { ClientSocket, Ending, Frame } from '../check.ts';
 import type { CheckRecord } from './check-record.ts';
-import { PromiseBroken } from './endings.ts';
+import { PropertyBroken } from './endings.ts';
 
 const TEXT = 0x1;
 const FINAL = 0x80;
@@ -27,7 +27,7 @@ export interface ClientSocketOptions {
 
 /**
  * Opens a WebSocket to a node. It sends only what the caller sends, and responses to the node's pings.
- * @throws PromiseBroken if it doesn't open in time
+ * @throws PropertyBroken if it doesn't open in time
  */
 export async function openClientSocket(options: ClientSocketOptions): Promise<ClientSocket> {
   const socket = new RecordingSocket(options);
@@ -66,7 +66,7 @@ class RecordingSocket implements ClientSocket {
       const failed = (error: Error) => {
         if (signal.aborted) return reject(signal.reason);
         const expected = `${node} opens a WebSocket for ${name} at ${new URL(url).pathname}`;
-        reject(new PromiseBroken({ expected, seen: error.message || 'the connection was refused' }));
+        reject(new PropertyBroken({ expected, seen: error.message || 'the connection was refused' }));
       };
       this.#webSocket.once('open', () => {
         this.#webSocket.off('error', failed);

@@ -23,7 +23,7 @@ import { CheckProxy } from './check-proxy.ts';
 import { CheckRecord } from './check-record.ts';
 import { openClientSocket } from './client-socket.ts';
 import { describeDifference } from './difference.ts';
-import { CheckEnded, CheckInconclusive, PromiseBroken, TooLate } from './endings.ts';
+import { CheckEnded, CheckInconclusive, PropertyBroken, TooLate } from './endings.ts';
 import { RecordingClient } from './node-client.ts';
 import { recordedFaults, recordedVirtualFaults } from './recorded-faults.ts';
 import { scaledSettings, type TimeoutScale } from './timeout-scale.ts';
@@ -140,13 +140,13 @@ export class StackContext implements CheckContext {
     try {
       return await this.connect(node, path, name);
     } catch (error) {
-      if (error instanceof PromiseBroken) return undefined;
+      if (error instanceof PropertyBroken) return undefined;
       throw error;
     }
   }
 
   broken(how: FailureDetails): never {
-    throw new PromiseBroken(this.#withEvidence(how));
+    throw new PropertyBroken(this.#withEvidence(how));
   }
 
   expect(condition: boolean, how: FailureDetails | (() => FailureDetails)): asserts condition {
@@ -207,7 +207,7 @@ export class StackContext implements CheckContext {
         const about = typeof options.about === 'function' ? options.about() : options.about;
         const { impact, hints } = options;
         const how = this.#withEvidence({ expected: what, seen, about, impact, ...(hints && { hints }) });
-        throw isSettled ? new PromiseBroken({ ...how, conclusive: true }) : new TooLate(how);
+        throw isSettled ? new PropertyBroken({ ...how, conclusive: true }) : new TooLate(how);
       }
       await this.#wait(pauseMs);
       pauseMs = Math.min(100, pauseMs * 1.5);

@@ -1,19 +1,19 @@
 /** The errors that end a check early. */
 import type { FailureDetails } from '../check.ts';
 
-/** Thrown inside a check when the nodes broke the promise. */
-export class PromiseBroken extends Error {
+/** Thrown inside a check when the nodes broke its property. */
+export class PropertyBroken extends Error {
   readonly how: FailureDetails;
 
   constructor(how: FailureDetails) {
     super(`expected ${how.expected}; seen ${how.seen}`);
-    this.name = 'PromiseBroken';
+    this.name = 'PropertyBroken';
     this.how = how;
   }
 }
 
 /** The awaited event didn't happen in time. The cause can be the nodes or a busy machine. */
-export class TooLate extends PromiseBroken {}
+export class TooLate extends PropertyBroken {}
 
 /** Thrown inside a check if the situation it needs never arose. */
 export class CheckInconclusive extends Error {

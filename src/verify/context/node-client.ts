@@ -5,7 +5,7 @@ import { CLIENT, responseWords } from '../../systems/events.ts';
 import { parseBody } from '../../systems/message.ts';
 import type { CallOptions, NodeClient, NodeResponse } from '../check.ts';
 import type { CheckRecord } from './check-record.ts';
-import { PromiseBroken, TooLate } from './endings.ts';
+import { PropertyBroken, TooLate } from './endings.ts';
 
 /** Maps each `Silence.kind` to the proxy's name for that outcome. */
 const OUTCOMES = { refused: 'unreachable', timeout: 'abandoned', broken: 'reset' } as const;
@@ -47,7 +47,7 @@ export class RecordingClient implements NodeClient {
     const message = this.#send(method, path, body, options);
     const { response, silence } = await this.#request(message, body, options);
     if (response) return response;
-    const Broken = silence.kind === 'timeout' ? TooLate : PromiseBroken;
+    const Broken = silence.kind === 'timeout' ? TooLate : PropertyBroken;
     throw new Broken({
       expected: `${this.name} responds to ${method} ${path}`,
       seen: responseWords(message),

@@ -6,10 +6,10 @@ import { refusedByMachine } from '../../stack/startup/refused-by-machine.ts';
 import { describeCodeError } from '../../stack/startup/start-failure.ts';
 import type { Inconclusive } from '../outcome.ts';
 import type { StackContext } from './context.ts';
-import { type PromiseBroken, TooLate } from './endings.ts';
+import { type PropertyBroken, TooLate } from './endings.ts';
 import type { TimeoutScale } from './timeout-scale.ts';
 
-/* What looks like a broken promise can have another cause that says nothing about the learner's code. */
+/* What looks like a broken property can have another cause that says nothing about the learner's code. */
 
 /** The code of the error for a node that lost its port to another program. */
 export const PORT_TAKEN = 'port-taken';
@@ -79,7 +79,7 @@ export async function findReadOnlyFile(
  * @throws UserError if the check gave up waiting, and this machine is too slow for that to mean anything
  */
 export async function expectTimeEnough(
-  error: PromiseBroken | NodeDidNotStart,
+  error: PropertyBroken | NodeDidNotStart,
   context: StackContext,
   timeoutScale: TimeoutScale,
 ): Promise<void> {

@@ -1,5 +1,5 @@
 import type { Arbitrary } from 'fast-check';
-import type { Hints, Property } from '../check.ts';
+import type { CheckInfo, Hints } from '../check.ts';
 import type { CallResults, FakeCall, TestCase } from './test-case.ts';
 
 /**
@@ -7,7 +7,7 @@ import type { CallResults, FakeCall, TestCase } from './test-case.ts';
  * called with generated inputs, and its outcomes are compared with those of the course's own solution. Its hints are
  * in the session's `hints.md`, under its id.
  */
-export interface FunctionDescription extends Omit<Property, 'hints'> {
+export interface FunctionDescription extends Omit<CheckInfo, 'hints'> {
   /** The function's name, as it's spelled in TypeScript. */
   id: string;
   /**
@@ -51,8 +51,8 @@ export interface FunctionDescription extends Omit<Property, 'hints'> {
  */
 export type Facts = Readonly<Record<string, unknown>>;
 
-/** A function's description with its hints. Its id and promise are spelled in the learner's language. */
-export interface FunctionCheck extends FunctionDescription, Property {
+/** A function's description with its hints. Its id and property are spelled in the learner's language. */
+export interface FunctionCheck extends FunctionDescription, CheckInfo {
   /** All hints that its rules and its `hintFor` can refer to. */
   hintTexts: HintTexts;
 }

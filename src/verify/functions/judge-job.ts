@@ -57,7 +57,7 @@ export async function judgeFunctionJob(
       const { diagnose } = await import('./explaining/diagnose.ts');
       return judged(await diagnose(check, found, { ...judging, functions, libraryWith }, setup));
     }
-    return judged({ outcome: { kind: 'kept', facts: [] } });
+    return judged({ outcome: { kind: 'passed', facts: [] } });
   } catch (error) {
     if (error instanceof LeftSimulation)
       return judged({ outcome: leftSimulation(error.by, true), unsimulated: error.by });

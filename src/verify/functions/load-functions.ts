@@ -23,7 +23,7 @@ export async function loadFunctions(session: number, language: Language): Promis
   return functions.map((each) => ({
     ...each,
     id: formatName(each.id, language),
-    promise: inLanguage(each.promise, language),
+    property: inLanguage(each.property, language),
     hints: lookUpHint(hintTexts, `#${each.id}`).map((text) => inLanguage(text, language)) as [string, string],
     hintTexts,
   }));

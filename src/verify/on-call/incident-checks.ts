@@ -12,11 +12,11 @@ import { loadChecks } from '../load-checks.ts';
 import { scenarioCheck } from '../scenario/scenario-check.ts';
 import type { IncidentPlan, ScenarioPlan } from '../scenario/scenario-plan.ts';
 
-/** An incident's first promise, which is judged before any check runs. */
-export const REPRODUCED = { id: 'reproduced', promise: 'Your scenario reproduces the incident' };
+/** An incident's first check, which is judged before any other one runs. */
+export const REPRODUCED = { id: 'reproduced', property: 'Your scenario reproduces the incident' };
 
-/** An incident's second promise. It's only an intermediate step, so it isn't graded. */
-export const NARROWED = { id: 'narrowed', promise: 'Your scenario needs each of its faults' };
+/** An incident's second check. It's only an intermediate step, so it isn't graded. */
+export const NARROWED = { id: 'narrowed', property: 'Your scenario needs each of its faults' };
 
 export const OUR_SCENARIO = 'our-scenario';
 export const YOUR_SCENARIO = 'your-scenario';
@@ -38,7 +38,7 @@ export async function planFor(
 ): Promise<IncidentPlan> {
   return {
     id: YOUR_SCENARIO,
-    promise: 'Your scenario should do no harm',
+    property: 'Your scenario should do no harm',
     source,
     session: incident.lesson.number,
     nodes: incident.nodes ?? (await usualNodes(incident.lesson)),
@@ -59,14 +59,14 @@ export async function checksOfFix(
 ): Promise<Check[]> {
   const checkOf = (
     id: string,
-    promise: string,
+    property: string,
     { scenario, ...rest }: Variation,
     settings = theirs.settings,
-  ) => scenarioCheck({ ...theirs, ...rest, id, promise, source: scenario.join('\n'), settings });
+  ) => scenarioCheck({ ...theirs, ...rest, id, property, source: scenario.join('\n'), settings });
   const { scenario, variations, choice } = incident;
   const checks = [await scenarioCheck(theirs), await checkOf(OUR_SCENARIO, OURS_IS_HARMLESS, { scenario })];
   for (const need of choice?.needs ?? []) {
-    checks.push(await checkOf(need.id, need.promise, { scenario: need.scenario }));
+    checks.push(await checkOf(need.id, need.property, { scenario: need.scenario }));
   }
   for (const [index, variation] of variations.entries()) {
     const check = await checkOf(`${OUR_SCENARIO}-${index + 2}`, OURS_IS_HARMLESS, variation);
@@ -81,8 +81,8 @@ export async function checksOfFix(
   const { settings } = await brokenDeployment(incident, 'typescript');
   const isRepeat = isDeepStrictEqual(settings, theirs.settings);
   if (!isAboutSettings(incident) && (which === 'all' || !isRepeat)) {
-    const promise = "Our scenario should do no harm with last night's settings";
-    checks.push(await checkOf(OLD_SETTINGS, promise, { scenario }, settings));
+    const property = "Our scenario should do no harm with last night's settings";
+    checks.push(await checkOf(OLD_SETTINGS, property, { scenario }, settings));
   }
   return [...checks, ...(await loadChecks(incident.lesson.number))];
 }

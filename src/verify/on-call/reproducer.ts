@@ -64,10 +64,10 @@ export class Reproducer {
       this.play(plan, await derive(incident, language), incident, signal);
     const decide = async (): Promise<Reproduction> => {
       const run = await play(brokenDeployment);
-      if (run.outcome.kind === 'kept') return { kind: 'harmless', run };
+      if (run.outcome.kind === 'passed') return { kind: 'harmless', run };
       if (!showsImpact(run)) return { kind: whyUnfinished(run), run };
       const control = await play(fixedDeployment);
-      if (control.outcome.kind === 'kept') return { kind: 'reproduced', run };
+      if (control.outcome.kind === 'passed') return { kind: 'reproduced', run };
       return { kind: showsImpact(control) ? 'unfair' : whyUnfinished(control), run: control };
     };
     const found = await decide();

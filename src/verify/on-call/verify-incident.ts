@@ -14,7 +14,7 @@ import type { FaultLines } from '../../scenario/fault-lines.ts';
 import type { Check } from '../check.ts';
 import { VIRTUAL_TIMEOUT_SCALE } from '../context/timeout-scale.ts';
 import type { Client, Engine, Plan, Verified } from '../engine.ts';
-import type { BrokenPromise, Outcome } from '../outcome.ts';
+import type { BrokenProperty, Outcome } from '../outcome.ts';
 import type { JobResult } from '../pool/jobs.ts';
 import { outcomeWords } from '../report/wording.ts';
 import type { VerifyResult } from '../result.ts';
@@ -78,14 +78,14 @@ export async function verifyIncident(engine: Engine, plan: Plan, client: Client)
   const { phase, reproduction } = await diagnose(engine, { folder, scenario, language }, client);
   const reproduced = { ...theirs, ...REPRODUCED };
   const verdict = describeReproduction(reproduction, incident);
-  const kept: Outcome = { kind: 'kept', facts: [verdict] };
+  const success: Outcome = { kind: 'passed', facts: [verdict] };
 
   if (phase !== 'fix') {
     const isNarrowing = phase === 'narrow';
     const text = isNarrowing ? `${verdict}\n\n${askToNarrow(faultsOfPlan(scenario, incident))}` : verdict;
-    const failure = notYet(isNarrowing ? NARROWED.promise : incident.goal, text);
+    const failure = notYet(isNarrowing ? NARROWED.property : incident.goal, text);
     const judge = async ({ id }: Check) => ({
-      outcome: isNarrowing && id === REPRODUCED.id ? kept : failure,
+      outcome: isNarrowing && id === REPRODUCED.id ? success : failure,
     });
     const result = await judgeInOrder(
       [reproduced, { ...theirs, ...NARROWED }, ...checks],
@@ -98,7 +98,7 @@ export async function verifyIncident(engine: Engine, plan: Plan, client: Client)
 
   const { result, failed } = await engine.verify({ ...plan, phases: 'virtual' }, client);
   const passed = result.verdict === 'pass';
-  const first = resultOf(reproduced, kept, target.languages);
+  const first = resultOf(reproduced, success, target.languages);
   const report: IncidentReport = {
     id: incident.id,
     folder,
@@ -166,11 +166,11 @@ function describeFix(
     return { played, text };
   }
   const isNeed = choice?.needs.some(({ id }) => id === first.id);
-  const need = isNeed ? ` One of the needs is: "${first.promise}."` : '';
+  const need = isNeed ? ` One of the needs is: "${first.property}."` : '';
   return { played, text: `Your scenario passes, but in this one of ours, ${seen}.${need}` };
 }
 
-function notYet(expected: string, seen: string): BrokenPromise {
+function notYet(expected: string, seen: string): BrokenProperty {
   const timeline = { began: 0, participants: [], rows: [], earlier: 0 };
   return { kind: 'broken', expected, seen, evidence: [], history: [], settings: '', timeline, output: [] };
 }

@@ -86,7 +86,7 @@ export const LIVE_ONLY = 'live-only';
 
 /**
  * The outcome for a program that did something the simulator doesn't support, with what the learner can do about it.
- * @param isFunction whether the promise is about a function, which live nodes can't judge
+ * @param isFunction whether the check is about a function, which live nodes can't judge
  */
 export function leftSimulation(
   { node, what, place, isPlatformLimit, package: name, advice }: Unsimulated,
@@ -106,7 +106,7 @@ export function leftSimulation(
     return { kind: 'not-judged', reason, why, next, package: name };
   }
   const next =
-    advice ?? `Change ${line ?? 'your code'} to do without ${what}, so that dsc can judge every promise.`;
+    advice ?? `Change ${line ?? 'your code'} to do without ${what}, so that dsc can run every check.`;
   return { kind: 'not-judged', reason, why, next };
 }
 

@@ -1,27 +1,27 @@
-/** Finds the exceptions and exits behind a failed stage. They say more than the promise that happened to break. */
+/** Finds the exceptions and exits behind a failed stage. They say more than the check that happened to fail. */
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { projectFiles } from '../../course/workspace/programs.ts';
 import { describeExit, describeOutOfMemory, USE_LESS_MEMORY } from '../../stack/startup/explain-failure.ts';
 import { findErrors } from '../../stack/startup/printed-error.ts';
 import type { Invariant } from '../check.ts';
 import type { StackContext } from '../context/context.ts';
-import type { BrokenPromise, NodeError } from '../outcome.ts';
+import type { BrokenProperty, NodeError } from '../outcome.ts';
 import { NOT_IMPLEMENTED } from './not-implemented.ts';
 
 const KEEPS_RUNNING: Invariant = {
-  promise: 'A node never crashes',
+  property: 'A node never crashes',
   hint: 'Fix this first, because everything else may follow from it. Any request to another node can fail, even one that your code never waits for.',
 };
 
-const FITS_IN_MEMORY: Invariant = { promise: 'A node stays within its memory limit', hint: USE_LESS_MEMORY };
+const FITS_IN_MEMORY: Invariant = { property: 'A node stays within its memory limit', hint: USE_LESS_MEMORY };
 
 const STARTS_AGAIN: Invariant = {
-  promise: 'A node starts again after it has been stopped',
+  property: 'A node starts again after it has been stopped',
   hint: "What did the node find in `DATA_DIR`? After a crash, whatever it hadn't synced can be missing or cut off.",
 };
 
 const HANDLES_REQUESTS: Invariant = {
-  promise: 'A node handles a request without crashing',
+  property: 'A node handles a request without crashing',
   hint: 'Fix this error first, because everything else may follow from it.',
 };
 
@@ -33,7 +33,7 @@ export async function findCrash(
   context: StackContext,
   lesson: Lesson,
   notRestarted: string | undefined,
-): Promise<Partial<BrokenPromise>> {
+): Promise<Partial<BrokenProperty>> {
   const { record, stack, services } = context;
   const suspects = services.filter((node) => !record.failedDisks.has(node));
   const errors = (await Promise.all(suspects.map((node) => errorsOf(node, context, lesson)))).flat();

@@ -8,9 +8,9 @@ import { parseTrace } from '../../systems/trace-line.ts';
 import type { FailureDetails } from '../check.ts';
 import type { CheckRecord, ClientMessage } from '../context/check-record.ts';
 import type { StackContext } from '../context/context.ts';
-import type { PromiseBroken } from '../context/endings.ts';
+import type { PropertyBroken } from '../context/endings.ts';
 import { formatSettings } from '../context/recorded-faults.ts';
-import type { BrokenPromise, NotStarted } from '../outcome.ts';
+import type { BrokenProperty, NotStarted } from '../outcome.ts';
 import type { Attempt, Run } from '../run.ts';
 import { findCrash } from './crash.ts';
 import { stubsIn } from './not-implemented.ts';
@@ -29,11 +29,11 @@ const INTERNAL = /^(\w+ \| )?\s+(at .*\bnode:|File "<frozen )/;
 const SHOWN_TRACES = ['timeout', 'state', 'apply', 'deliver'];
 
 /**
- * Collects everything a learner needs to see why a check failed: what was promised, what happened, and in
+ * Collects everything a learner needs to see why a check failed: what was expected, what happened, and in
  * what order.
  */
 export async function explain(
-  error: PromiseBroken | NodeDidNotStart,
+  error: PropertyBroken | NodeDidNotStart,
   context: StackContext,
   { lesson, simulation }: Pick<Run, 'lesson' | 'simulation'>,
 ): Promise<Attempt> {
@@ -54,7 +54,7 @@ export async function explain(
     if (!record.stopped.has(node) && (await stack.state(node)).status === 'exited')
       impact = `${node} crashes`;
   }
-  const outcome: BrokenPromise = {
+  const outcome: BrokenProperty = {
     kind: 'broken',
     expected: how.expected,
     seen: how.seen,
@@ -146,7 +146,7 @@ function describeStartFailure(error: NodeDidNotStart): Pick<NotStarted, 'expecte
 }
 
 /**
- * What's wrong with the nodes, regardless of the promise: they exited on their own, or they're printing
+ * What's wrong with the nodes, regardless of the check: they exited on their own, or they're printing
  * nonstop or hanging.
  */
 export async function findTrouble(context: StackContext): Promise<string[]> {

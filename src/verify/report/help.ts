@@ -1,15 +1,15 @@
 import { inLanguage } from '../../course/derive/stub.ts';
 import type { Language } from '../../course/lessons/languages.ts';
-import type { Hints, Property } from '../check.ts';
+import type { CheckInfo, Hints } from '../check.ts';
 
 /**
- * The hints for a broken promise, with code as it's spelled in the learner's language. The second hint refers to
+ * The hints for a failed check, with code as it's spelled in the learner's language. The second hint refers to
  * provided code, so a from-scratch stage gets its task from the contract instead.
- * @param failure what went wrong; its own hints fit better than those of the promise
+ * @param failure what went wrong; its own hints fit better than those of the check
  * @param languages the nodes' languages; only the first is used
  */
 export function helpWith(
-  { hints, stage }: Pick<Property, 'hints' | 'stage'>,
+  { hints, stage }: Pick<CheckInfo, 'hints' | 'stage'>,
   failure: { hints?: Hints | undefined } | undefined,
   [language = 'typescript']: readonly Language[],
 ): Hints {

@@ -11,7 +11,7 @@ export function toJson(result: VerifyResult) {
   return { ...result, results };
 }
 
-/** JUnit XML for continuous integration servers, with one test case for each promise. */
+/** JUnit XML for continuous integration servers, with one test case for each check. */
 export function junit({ session, results, ms }: VerifyResult): string {
   const count = (tag: string) => results.filter(({ outcome }) => junitTag(outcome) === tag).length;
   const counts = `tests="${results.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}"`;
@@ -26,7 +26,7 @@ export function junit({ session, results, ms }: VerifyResult): string {
 
 function junitTag(outcome: Outcome): 'passed' | 'failure' | 'error' | 'skipped' {
   switch (outcome.kind) {
-    case 'kept':
+    case 'passed':
       return 'passed';
     case 'to-write':
     case 'to-build':
@@ -41,8 +41,8 @@ function junitTag(outcome: Outcome): 'passed' | 'failure' | 'error' | 'skipped' 
   }
 }
 
-function testCase({ promise, ms, outcome }: CheckResult, session: number): string {
-  const open = `  <testcase classname="session-${session}" name="${escapeXml(promise)}" time="${inSeconds(ms)}"`;
+function testCase({ property, ms, outcome }: CheckResult, session: number): string {
+  const open = `  <testcase classname="session-${session}" name="${escapeXml(property)}" time="${inSeconds(ms)}"`;
   const tag = junitTag(outcome);
   if (tag === 'passed') return `${open}/>`;
   const words = outcomeWords(outcome);

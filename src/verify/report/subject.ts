@@ -1,4 +1,4 @@
-/** Finds the events that have to do with a broken promise, by what they contain. */
+/** Finds the events that have to do with a broken property, by what they contain. */
 import { unescape as decode } from 'node:querystring';
 import { readBody } from '../../systems/bodies.ts';
 import { CLIENT, type MessageEvent, type NodeEvent } from '../../systems/events.ts';

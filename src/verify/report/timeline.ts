@@ -28,7 +28,7 @@ export interface TimelineRow {
   event: NodeEvent;
   /** If the failure repeated on its link: how often. The row is the last one, and its labels have the count. */
   count?: number;
-  /** Set on the row at which the promise broke, as far as dsc can tell. */
+  /** Set on the row at which the property broke, as far as dsc can tell. */
   decisive?: true;
   /** Set on rows that prove the failure. They're never left out or cut off. */
   isProof?: true;
@@ -62,7 +62,7 @@ export interface TimelineSources {
   history?: readonly Bar[] | undefined;
   /** Epoch ms at which the timeline ends. Default: now. */
   until?: number | undefined;
-  /** Whether it's a run with random faults. Such a run continues for a while after the promise is broken. */
+  /** Whether it's a run with random faults. Such a run continues for a while after the property is broken. */
   isRandom?: boolean;
 }
 

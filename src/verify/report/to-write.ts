@@ -39,7 +39,7 @@ export async function findToWrite(
     return {
       kind: 'to-write',
       name: around.id,
-      promise: around.promise,
+      property: around.property,
       place: `${path}:${stub.line}`,
       chapter: taskPlace(around),
       order,

@@ -17,20 +17,20 @@ export const TITLES = {
   impact: 'In a cluster,',
 };
 
-/** How every list shows a promise. Counts come in this order. */
+/** How every list shows a check. Counts come in this order. */
 export const STATUSES: Readonly<Record<CheckStatus, { mark: string; words: string }>> = {
-  pass: { mark: '✔', words: 'kept' },
-  fail: { mark: '✖', words: 'broken' },
+  pass: { mark: '✔', words: 'passed' },
+  fail: { mark: '✖', words: 'failed' },
   inconclusive: { mark: '?', words: 'inconclusive' },
   environment: { mark: '!', words: 'stopped by the machine' },
   unwritten: { mark: '·', words: 'waiting for your code' },
-  'not-reached': { mark: '·', words: 'not checked yet' },
+  'not-reached': { mark: '·', words: 'not run' },
   'not-judged': { mark: '·', words: 'not judged' },
 };
 
-/** What the search for a function's impact is doing, before and after a promise has broken. */
-export function searchWords(hasBroken: boolean, progress?: { run: number; of: number }): string {
-  const goal = hasBroken ? 'a run that shows the harm more clearly' : 'a cluster that this bug breaks';
+/** What the search for a function's impact is doing, before and after a check has failed. */
+export function searchWords(hasFailed: boolean, progress?: { run: number; of: number }): string {
+  const goal = hasFailed ? 'a run that shows the harm more clearly' : 'a cluster that this bug breaks';
   return `Looking for ${goal}${progress ? `: run ${progress.run} of at most ${progress.of}` : ''}`;
 }
 
@@ -42,7 +42,7 @@ export const NO_IMPACT_FOUND =
 export const NO_IMPACT_SEARCH =
   "dsc couldn't run this code in a simulated cluster, so it can't show what the bug does.";
 
-/** More promises than this are counted rather than named. */
+/** More checks than this are counted rather than named. */
 const MAX_NAMED = 12;
 
 const DAY_MS = 86_400_000;
@@ -72,45 +72,45 @@ export function sameProblemWords(nodes: readonly string[]): string {
   return `${listed(nodes)} ${nodes.length > 1 ? 'have' : 'has'} the same problem.`;
 }
 
-/** For a promise that was neither kept nor broken. */
+/** For a check that neither passed nor failed. */
 export function inconclusiveWords({ cause }: Inconclusive): string {
   return cause === 'machine'
-    ? "This machine got in the way, so dsc can't tell whether your code keeps this promise."
-    : "dsc couldn't tell whether your code keeps this promise.";
+    ? "This machine got in the way, so dsc can't tell whether your code passes this check."
+    : "dsc couldn't tell whether your code passes this check.";
 }
 
-/** For a run in which nothing broke: the promises that are still open, and the steps that would get them judged. */
+/** For a run in which nothing failed: the checks that are still open, and the steps that would get them judged. */
 export function unjudgedWords(result: VerifyResult) {
   const open = notJudgedIn(result);
-  const title = `This run is inconclusive: dsc couldn't judge ${open.length === 1 ? 'a promise' : `${open.length} promises`}.`;
+  const title = `This run is inconclusive: dsc couldn't judge ${open.length === 1 ? 'a check' : `${open.length} checks`}.`;
   const steps = [...new Set(open.flatMap(({ next }) => next ?? []))];
   return { title, open, steps };
 }
 
-/** A paragraph for each reason why promises weren't judged. */
-export function notJudgedWords(promises: readonly { id: string; why: string }[]): string[] {
-  const reasons = [...Map.groupBy(promises, ({ why }) => why)];
+/** A paragraph for each reason why checks weren't judged. */
+export function notJudgedWords(checks: readonly { id: string; why: string }[]): string[] {
+  const reasons = [...Map.groupBy(checks, ({ why }) => why)];
   return reasons.map(
     ([why, some]) =>
-      `${some.length > MAX_NAMED ? `${some.length} promises` : some.map(({ id }) => id).join(', ')}: ${why}`,
+      `${some.length > MAX_NAMED ? `${some.length} checks` : some.map(({ id }) => id).join(', ')}: ${why}`,
   );
 }
 
-/** What a run has kept: `all 22 promises kept`, `6 of 22 promises kept, and 16 not judged`. */
-export function keptWords({ results, needLive }: VerifyResult): string {
+/** How much of a run passed: `all 22 checks passed`, `6 of 22 checks passed, and 16 not judged`. */
+export function passedWords({ results, needLive }: VerifyResult): string {
   const all = results.length;
-  const kept = results.filter(({ outcome }) => outcome.kind === 'kept').length;
+  const passed = results.filter(({ outcome }) => outcome.kind === 'passed').length;
   const notJudged = notJudgedIn({ results }).length;
   const where = needLive.length > 0 ? ' in virtual time' : '';
   const rest = notJudged > 0 ? `, and ${notJudged} not judged` : '';
-  if (kept < all) return `${kept} of ${all} promises kept${where}${rest}`;
-  if (all === 1) return `the promise was kept${where}`;
-  return where ? `${all} promises kept${where}` : `all ${all} promises kept`;
+  if (passed < all) return `${passed} of ${all} checks passed${where}${rest}`;
+  if (all === 1) return `the check passed${where}`;
+  return where ? `${all} checks passed${where}` : `all ${all} checks passed`;
 }
 
-/** Without a period: `All 22 promises kept`. */
-export function keptTitle(result: VerifyResult): string {
-  return keptWords(result).replace(/^./, (letter) => letter.toUpperCase());
+/** Without a period: `All 22 checks passed`. */
+export function passedTitle(result: VerifyResult): string {
+  return passedWords(result).replace(/^./, (letter) => letter.toUpperCase());
 }
 
 /**
@@ -121,13 +121,13 @@ export function survivedFacts(results: readonly CheckResult[], survived: readonl
   return survived.flatMap((id) => results.filter((check) => check.id === id).flatMap(factsOf)[0] ?? []);
 }
 
-/** For a run that kept every promise, but in only one of the two phases. */
+/** For a run that passed every check, but in only one of the two phases. */
 export function missingPhaseWords({ session, runtime }: VerifyResult): string {
   const phase = runtime === 'simulated' ? 'on live nodes' : 'in virtual time';
   return `To pass session ${session}, your code also has to be judged ${phase}.`;
 }
 
-/** `3 kept, 1 broken, 18 not checked yet`. The numbers add up to all promises that were asked for. */
+/** `3 passed, 1 failed, 18 not run`. The numbers add up to all checks that were asked for. */
 export function countWords({ results }: VerifyResult): string {
   const parts = Object.entries(STATUSES).flatMap(([checkStatus, { words }]) => {
     const count = results.filter(({ outcome }) => statusOf(outcome) === checkStatus).length;
@@ -143,10 +143,10 @@ export function errorWords({ node, message }: NodeError): string {
 /** An outcome in a line or two, for places without room for its evidence. */
 export function outcomeWords(outcome: Outcome): string[] {
   switch (outcome.kind) {
-    case 'kept':
+    case 'passed':
       return outcome.facts;
     case 'to-write':
-      return [`To write: ${outcome.promise.replaceAll('`', '')}`];
+      return [`To write: ${outcome.property.replaceAll('`', '')}`];
     case 'to-build':
       return outcome.stub ? [`To write: ${outcome.stub.name}`] : outcomeWords(outcome.cause);
     case 'not-started':
@@ -186,10 +186,10 @@ export function timelineNote({ earlier, played }: Pick<Timeline, 'earlier' | 'pl
   return notes.join(' · ');
 }
 
-/** Names the parts of kept promises that weren't judged (`Kept.unseen`), one sentence for each. */
+/** Names the parts of passed checks that weren't judged (`Passed.unseen`), one sentence for each. */
 export function unseenWords({ results }: VerifyResult): string[] {
   const partly = results.flatMap(({ id, outcome }) =>
-    outcome.kind === 'kept' && outcome.unseen ? { id, unseen: outcome.unseen } : [],
+    outcome.kind === 'passed' && outcome.unseen ? { id, unseen: outcome.unseen } : [],
   );
   return [...Map.groupBy(partly, ({ unseen }) => unseen)].map(
     ([unseen, checks]) => `In ${listed(checks.map(({ id }) => id))}, dsc judged everything except ${unseen}.`,

@@ -46,7 +46,7 @@ export class Play {
   /**
    * Plays the lines. A step that can't be done gets a `problem`, and the scenario continues.
    * @returns what clients have seen
-   * @throws PromiseBroken if `hasElections` is set and the nodes elect no initial leader
+   * @throws PropertyBroken if `hasElections` is set and the nodes elect no initial leader
    */
   async run(lines: readonly Line[], hasElections: boolean, bulk?: Bulk): Promise<ClientHistory> {
     if (hasElections) await this.#electFirstNode();

@@ -23,7 +23,7 @@ export function scenarioTargetOf(lesson: Lesson, nodes: readonly string[], isLiv
  * @throws UserError `bad-scenario`
  */
 export async function scenarioCheck(plan: ScenarioPlan, played: PlayedStep[] = []): Promise<Check> {
-  const { id, promise, nodes, settings } = plan;
+  const { id, property, nodes, settings } = plan;
   const lesson = await loadLesson(plan.session);
   const incident = plan.incident === undefined ? undefined : await loadIncident(plan.incident);
   const need = incident?.choice?.needs.find((each) => each.id === id);
@@ -36,7 +36,7 @@ export async function scenarioCheck(plan: ScenarioPlan, played: PlayedStep[] = [
   const gather = preparePeople(peopleOf(lesson, nodes));
   return {
     id,
-    promise,
+    property,
     hints: [
       'Which of the recent changes matters in this run?',
       'Compare the responses with what the ticket says.',
@@ -56,7 +56,7 @@ export async function scenarioCheck(plan: ScenarioPlan, played: PlayedStep[] = [
         for (const person of people.values()) person.close();
       }
       if (play.impact)
-        context.broken({ expected: promise, seen: play.impact, impact: play.impact, conclusive });
+        context.broken({ expected: property, seen: play.impact, impact: play.impact, conclusive });
     },
   };
 }

@@ -2,9 +2,9 @@
 import type { Bulk } from '../../course/incidents/incident.ts';
 
 export interface ScenarioPlan {
-  /** The id and the promise of the check that plays it. */
+  /** The id and the property of the check that plays it. */
   id: string;
-  promise: string;
+  property: string;
   source: string;
   bulk?: Bulk;
   session: number;

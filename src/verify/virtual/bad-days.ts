@@ -25,7 +25,7 @@ export interface Simulation {
   failed: JobResult | undefined;
 }
 
-/** Runs the session's bad day with one seed after another, on all processors, until a promise breaks. */
+/** Runs the session's bad day with one seed after another, on all processors, until a run fails. */
 export async function simulate(options: SimulateOptions): Promise<Simulation> {
   const { lesson, workers, firstSeed, seeds, onProgress, signal } = options;
   const began = performance.now();

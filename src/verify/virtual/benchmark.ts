@@ -43,7 +43,7 @@ export function measuring(
     }
     report({ per: per ?? 'second', messages, outageMs });
   };
-  return { id: BENCHMARK, promise: '', hints: ['', ''], chapter: '', ...nodes, run };
+  return { id: BENCHMARK, property: '', hints: ['', ''], chapter: '', ...nodes, run };
 }
 
 type Runner = (job: Job) => Promise<JobResult>;

@@ -79,7 +79,7 @@ export async function dispatchJobs(options: Batch, cancel: CancelSignals): Promi
     ...calls.map(async (call) => {
       const { result, job } = await call;
       // Code that Node can't load mustn't pass, even if no check follows.
-      const isLastWord = checks.length === 0 && call === calls.at(-1) && result.outcome.kind === 'kept';
+      const isLastWord = checks.length === 0 && call === calls.at(-1) && result.outcome.kind === 'passed';
       if (isLastWord) return { result: (await notStarted) ?? result, job };
       if (result.outcome.kind !== 'not-judged') return { result, job };
       return { result: (await whyNotStarted()) ?? result, job };
@@ -145,13 +145,13 @@ export async function judgeDeepSeeds({ id, deepSeeds = 0 }: Check, options: Batc
   const seeds = { first: deepSeed(options.seed), count, atOnce: workers.count };
   const { worst } = await trySeeds(seeds, async (seed) => {
     signal.throwIfAborted();
-    onEvent({ type: 'check-started', id, promise: `Bad day ${++runs} of ${count}` });
+    onEvent({ type: 'check-started', id, property: `Bad day ${++runs} of ${count}` });
     const job = { id, seed };
     const result = await workers.judge(job, signal);
     return { job, result, verdict: verdictOf(result.outcome) };
   });
   const { outcome } = worst.result;
-  if (outcome.kind === 'kept') {
+  if (outcome.kind === 'passed') {
     outcome.facts = [`${count} bad days, each with its own mix of faults`, ...outcome.facts.slice(0, 1)];
   }
   return { job: worst.job, result: { ...worst.result, ms: performance.now() - began } };
@@ -173,5 +173,5 @@ async function judgeInputs(check: FunctionCheck, options: Batch, signal: AbortSi
   // If the first half fails, the second one doesn't matter, even if it's an error.
   second.catch(() => {});
   const result = await first;
-  return { result: result.outcome.kind === 'kept' ? await second : result, job };
+  return { result: result.outcome.kind === 'passed' ? await second : result, job };
 }

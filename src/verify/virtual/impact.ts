@@ -10,7 +10,7 @@ import type { FunctionCheck } from '../functions/function-check.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { sameName } from '../functions/names.ts';
 import { loadChecks, loadImpactRuns } from '../load-checks.ts';
-import { type BrokenPromise, blameOf, NOT_REACHED, verdictOf } from '../outcome.ts';
+import { type BrokenProperty, blameOf, NOT_REACHED, verdictOf } from '../outcome.ts';
 import type { Code } from '../pool/code.ts';
 import { Copies } from '../pool/copies.ts';
 import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
@@ -48,17 +48,17 @@ export interface ImpactOptions extends Code {
   /** Called before each run, with its number from 1, and the most runs that the search will try. */
   onProgress?: (run: number, of: number) => void;
   /**
-   * Called with the first run that breaks a promise. The search then looks for a shorter one, or one that shows the
+   * Called with the first run that breaks a property. The search then looks for a shorter one, or one that shows the
    * harm.
    */
   onBroken?: (impact: Impact) => void;
 }
 
-/** A run that breaks a promise, and keeps it with our version of the function. Its paths and lines are the learner's. */
+/** A run that fails a check, but passes it with our version of the function. Its paths and lines are the learner's. */
 export interface Impact {
   /** The id of the function with the bug. */
   culprit: string;
-  /** The promise that breaks. It's the only one in `result`. */
+  /** The check that fails. It's the only one in `result`. */
   check: CheckResult;
   result: VerifyResult;
   /** The job, with its recording. */
@@ -109,7 +109,7 @@ export async function findImpact(options: ImpactOptions): Promise<Impact | NoImp
       const own = functions.find(({ id }) => id === culprit);
       const others = functions.filter((each) => each !== own && verdictOf(outcomeOf(each)) === 'fail');
       if (own) return await impactOf(own, others, search);
-      if (outcomeOf(named).kind !== 'kept') return 'unclear';
+      if (outcomeOf(named).kind !== 'passed') return 'unclear';
     }
     return 'passes';
   } catch (error) {
@@ -166,7 +166,7 @@ async function impactOf(
     const check = checks.find(({ id }) => id === run.job.id)!;
     const failed = buggy.asLearners(run.result);
     // A check's hints only guess at the bug, so drop them now that its location is known.
-    const outcome = { ...(failed.outcome as BrokenPromise), blame, hints: undefined };
+    const outcome = { ...(failed.outcome as BrokenProperty), blame, hints: undefined };
     const result = await judgeInOrder(
       [check],
       {
@@ -176,8 +176,8 @@ async function impactOf(
       },
       { ...search, track: GUIDED, checks: [check], all: false, onEvent() {} },
     );
-    const promise = check.promise.replace(/^.(?![A-Z])/, (first) => first.toLowerCase());
-    const sentence = outcome.impact ?? `it breaks the rule that ${promise}`;
+    const property = check.property.replace(/^.(?![A-Z])/, (first) => first.toLowerCase());
+    const sentence = outcome.impact ?? `it breaks the rule that ${property}`;
     return { sentence, culprit: own.id, check: result.results[0]!, result, failed };
   };
   const onFirst = async (first: FinishedJob) => search.onBroken?.(await describe(first));
@@ -219,7 +219,7 @@ async function bestRun(
   onRun: () => void,
   onFirst: (run: FinishedJob) => Promise<void>,
 ): Promise<FinishedJob | NoImpact> {
-  const isOwn = async ({ job }: FinishedJob) => (await control.judge(job)).outcome.kind === 'kept';
+  const isOwn = async ({ job }: FinishedJob) => (await control.judge(job)).outcome.kind === 'passed';
   const running: Promise<JobResult>[] = [];
   let best: FinishedJob | undefined;
   for (const [index, job] of jobs.entries()) {

@@ -17,7 +17,7 @@ export class Reference {
   #isClosed = false;
 
   async passes(job: Job, code: Pick<Code, 'lesson'>): Promise<boolean> {
-    return (await this.judge(job, code)).outcome.kind === 'kept';
+    return (await this.judge(job, code)).outcome.kind === 'passed';
   }
 
   async judge(job: Job, { lesson }: Pick<Code, 'lesson'>): Promise<JobResult> {
@@ -37,7 +37,7 @@ export class Reference {
     const setup = await prepare(code).catch(rethrowIfBug);
     if (!setup) return false;
     this.#open().setUp(setup);
-    return (await this.#open().judge(job)).outcome.kind === 'kept';
+    return (await this.#open().judge(job)).outcome.kind === 'passed';
   }
 
   async close(): Promise<void> {

@@ -8,8 +8,8 @@ import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
 const BUDGET_MS = 150_000;
 
 /**
- * Looks for a shorter version of a random run that broke its promise. It tries fewer nodes first. Then it leaves out
- * faults, clients, and requests, as long as the promise still breaks: half of them at first, and one at a time in the
+ * Looks for a shorter version of a random run that failed its check. It tries fewer nodes first. Then it leaves out
+ * faults, clients, and requests, as long as the check still fails: half of them at first, and one at a time in the
  * end. The idea is from Zeller and Hildebrandt, "Simplifying and Isolating Failure-Inducing Input" (2002).
  */
 export async function shrink(

@@ -24,14 +24,14 @@ export interface SimulatedOptions extends Batch {
 /**
  * Runs the checks on simulated nodes, in virtual time, as many at once as there are workers. Each check has a
  * world of its own, so they can't affect each other.
- * @returns a result for each promise. Unless `all` is set, those after the first problem aren't judged.
+ * @returns a result for each check. Unless `all` is set, those after the first problem aren't judged.
  */
 export async function verifySimulated(options: SimulatedOptions): Promise<VerifyResult> {
   const { functions = [], checks } = options;
-  const promises = [...functions, ...checks];
+  const allChecks = [...functions, ...checks];
   const over = new AbortController();
   try {
-    return await judgeInOrder(promises, virtualJudge(promises, options, over.signal), options);
+    return await judgeInOrder(allChecks, virtualJudge(allChecks, options, over.signal), options);
   } finally {
     // Drop the jobs that haven't begun, so that the workers are free for the learner's next save.
     over.abort();
@@ -63,11 +63,11 @@ export async function unlessSimulated(
 }
 
 /**
- * Gives all promises to the workers at once, and takes their results one by one.
+ * Gives all checks to the workers at once, and takes their results one by one.
  * @param over drops the jobs that haven't begun
  */
 function virtualJudge(
-  promises: readonly (FunctionCheck | Check)[],
+  allChecks: readonly (FunctionCheck | Check)[],
   options: SimulatedOptions,
   over: AbortSignal,
 ): Judge<FunctionCheck | Check> {
@@ -82,17 +82,17 @@ function virtualJudge(
     timeoutScale: VIRTUAL_TIMEOUT_SCALE,
     // The session's other functions are still judged, because learners can write them in any order. The first
     // check shows whether the nodes start.
-    waits: (promise, earlier) =>
-      isUnfinished(earlier) && ('testCases' in promise ? isReview(promise, options) : promise !== checks[0]),
-    async judge(promise, earlier) {
+    waits: (check, earlier) =>
+      isUnfinished(earlier) && ('testCases' in check ? isReview(check, options) : check !== checks[0]),
+    async judge(check, earlier) {
       jobs ??= await dispatchJobs(options, { all: over, review: AbortSignal.any([over, review.signal]) });
-      let finished = await unlessAborted(jobs[promises.indexOf(promise)]!, signal);
+      let finished = await unlessAborted(jobs[allChecks.indexOf(check)]!, signal);
       if (
         options.track.search === 'deep' &&
-        'deepSeeds' in promise &&
-        finished.result.outcome.kind === 'kept'
+        'deepSeeds' in check &&
+        finished.result.outcome.kind === 'passed'
       ) {
-        finished = await unlessAborted(judgeDeepSeeds(promise, options), signal);
+        finished = await unlessAborted(judgeDeepSeeds(check, options), signal);
       }
       const { job, result } = finished;
       if (result.unwritten && !all && checks.length > 0) review.abort();
@@ -119,7 +119,7 @@ const FAILS_FOR_US_TOO: Inconclusive = {
 };
 
 /**
- * A broken promise counts only if the course's own solution keeps it in the same job. Otherwise, it's inconclusive.
+ * A failed check counts only if the course's own solution passes it in the same job. Otherwise, it's inconclusive.
  * @param isFirst whether it's the failure that the report explains, so that its cause is worth locating
  * @returns the shortest run found that shows the failure
  */

@@ -27,9 +27,10 @@ export class Checks {
 
   show(run: RunState | undefined): void {
     const { id = '', verdict, checks = [] } = run ?? {};
-    const kept = checks.filter((check) => check.verdict === 'pass').length;
-    const state = `${kept} of ${checks.length} kept · ${verdict && STATES[verdict].words}`;
-    const summary = run?.verdict === 'pass' ? run.kept! : state;
+    const count = (status: CheckState['verdict']) => checks.filter((each) => each.verdict === status).length;
+    const rest = count('fail') > 0 ? `${count('fail')} failed` : verdict && STATES[verdict].words;
+    const state = `${count('pass')} of ${checks.length} passed · ${rest}`;
+    const summary = run?.verdict === 'pass' ? run.passed! : state;
     write(this.#summary, run ? summary : "You haven't run npx dsc verify yet.");
     keyed(
       this.#list,
@@ -41,13 +42,13 @@ export class Checks {
   }
 }
 
-function make({ promise }: CheckState): HTMLElement {
+function make({ property }: CheckState): HTMLElement {
   return element(
     'li',
     { class: 'ui-check' },
     element('span', { class: 'ui-mark', 'aria-hidden': 'true' }),
     ' ',
-    withCode(promise),
+    withCode(property),
     ' ',
     element('span', { class: 'ui-faint' }),
   );

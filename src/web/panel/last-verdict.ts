@@ -24,15 +24,15 @@ export class LastVerdict {
 
 function lines(run: RunState): HTMLElement[] {
   const { id, verdict, checks } = run;
-  if (verdict === 'pass') return [element('p', {}, `✔ Last dsc verify: ${run.kept}`)];
+  if (verdict === 'pass') return [element('p', {}, `✔ Last dsc verify: ${run.passed}`)];
   const first = firstToExplain(checks.flatMap(({ result }) => result ?? []));
   if (!first && verdict === 'interrupted') return [element('p', {}, 'The last dsc verify was interrupted.')];
   const line = (...content: (Node | string)[]) => element('p', {}, ...content);
   if (!first) {
     const open = checks.find((check) => check.verdict === 'not-judged')?.result;
-    return [line(`? Last dsc verify: ${run.kept}`), line(open ? outcomeWords(open.outcome).join(' ') : '')];
+    return [line(`? Last dsc verify: ${run.passed}`), line(open ? outcomeWords(open.outcome).join(' ') : '')];
   }
-  const { outcome, promise, chapter } = first;
+  const { outcome, property, chapter } = first;
   const words = outcomeWords(outcome).map((text) => line(withNpx(text)));
   if (outcome.kind === 'to-write') {
     return [
@@ -41,7 +41,7 @@ function lines(run: RunState): HTMLElement[] {
       line(element('a', { href: pageOf(chapter) }, 'Read about it')),
     ];
   }
-  const title = line(element('b', {}, `${STATUSES[statusOf(outcome)].mark} `, withCode(promise)));
+  const title = line(element('b', {}, `${STATUSES[statusOf(outcome)].mark} `, withCode(property)));
   if (stepsOf(first).length === 0) return [title, ...words];
   const replay = `?${new URLSearchParams({ run: id, check: first.id })}`;
   return [title, ...words, line(element('a', { href: replay }, 'See what happened, step by step'))];

@@ -1,4 +1,4 @@
-/** Lays out one promise's outcome, below its line in the panel. */
+/** Lays out one check's outcome, below its line in the panel. */
 
 import { withNpx } from '../../observe/model/with-npx.ts';
 import type { CodePlace } from '../../stack/startup/own-code.ts';
@@ -7,7 +7,7 @@ import { foldFailures } from '../../stack/startup/start-failure.ts';
 import { drawHistory } from '../../verify/linearizability/draw.ts';
 import type {
   Blame,
-  BrokenPromise,
+  BrokenProperty,
   Inconclusive,
   Mismatch,
   NotJudged,
@@ -35,11 +35,11 @@ export function outcomeView(check: CheckResult, run: string): Part[] {
   const read: Row = ['Read', element('a', { href: pageOf(chapter) }, 'The section that explains it')];
   const help = () => rows([lookAt(blameOf(outcome)), hintRow(check), read]);
   switch (outcome.kind) {
-    case 'kept':
+    case 'passed':
       return [];
     case 'to-write': {
       const link = element('a', { href: pageOf(outcome.chapter) }, element('code', {}, outcome.name));
-      return [element('p', {}, 'To write: ', link), element('p', {}, withCode(outcome.promise))];
+      return [element('p', {}, 'To write: ', link), element('p', {}, withCode(outcome.property))];
     }
     case 'to-build': {
       const { stub, cause } = outcome;
@@ -53,7 +53,7 @@ export function outcomeView(check: CheckResult, run: string): Part[] {
     case 'wrong-function':
       return [...wrongFunction(outcome), help()];
     case 'broken':
-      return [...brokenPromise(check, outcome, run), help()];
+      return [...brokenProperty(check, outcome, run), help()];
     case 'inconclusive':
       return [element('p', {}, inconclusiveWords(outcome)), whyAndNext(outcome)];
     case 'not-judged':
@@ -123,7 +123,7 @@ function wrongFunction(failure: WrongFunction): Part[] {
   ];
 }
 
-function brokenPromise(check: CheckResult, failure: BrokenPromise, run: string): Part[] {
+function brokenProperty(check: CheckResult, failure: BrokenProperty, run: string): Part[] {
   const { evidence, history, settings, output, timeline, error } = failure;
   const hasPrints = timeline.rows.some(({ kind }) => kind === 'print');
   const facts = rows([

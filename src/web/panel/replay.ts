@@ -34,10 +34,10 @@ export class Replay {
     this.#recorded = recorded;
     this.#steps = stepsOf(recorded.check);
     this.#show = show;
-    const { promise, outcome } = recorded.check;
+    const { property, outcome } = recorded.check;
     const failure = causeOf(outcome);
     if (failure.kind !== 'broken')
-      throw new Error(`${promise}: ${statusOf(outcome)}. dsc records the nodes only for checks that fail.`);
+      throw new Error(`${property}: ${statusOf(outcome)}. dsc records the nodes only for checks that fail.`);
     const { cluster } = recorded.events.find((event) => event.type === 'cluster')!;
     this.#played = failure.timeline.played;
     this.#scene = new ReplayScene(this.#steps, [...(cluster?.services ?? []), ...(this.#played ?? [])]);
@@ -58,7 +58,7 @@ export class Replay {
       element(
         'div',
         { class: 'ui-verdict', 'data-verdict': 'fail' },
-        element('p', {}, element('b', {}, `✖ ${promise}`)),
+        element('p', {}, element('b', {}, `✖ ${property}`)),
         element('p', {}, `Expected: ${failure.expected}`),
         element('p', {}, `Seen: ${failure.seen}`),
       ),
@@ -70,7 +70,7 @@ export class Replay {
     );
   }
 
-  /** Shows the step at which the promise broke. */
+  /** Shows the step at which the property broke. */
   start(): void {
     this.#go(decisiveStep(this.#steps));
   }

@@ -49,5 +49,5 @@ test('a hint is about the session that was verified, even if a later one has a c
   });
   const check = (await loadChecks(1)).find(({ id }) => id === 'bad-day')!;
   await keepResults(workspace, 1, [{ ...check, outcome: BROKEN }], true);
-  expect((await dsc(['hint', 'bad-day'], workspace)).stdout).toContain(check.promise.slice(0, 60));
+  expect((await dsc(['hint', 'bad-day'], workspace)).stdout).toContain(check.property.slice(0, 60));
 });

@@ -6,7 +6,7 @@ import { Protocol } from '../../../src/systems/protocol.ts';
 import type { ClientSocket } from '../../../src/verify/check.ts';
 import { CheckRecord } from '../../../src/verify/context/check-record.ts';
 import { openClientSocket } from '../../../src/verify/context/client-socket.ts';
-import { PromiseBroken } from '../../../src/verify/context/endings.ts';
+import { PropertyBroken } from '../../../src/verify/context/endings.ts';
 import { buildTimeline } from '../../../src/verify/report/timeline.ts';
 
 /** What the server received. */
@@ -114,12 +114,12 @@ test('a connection ends with its check, even if no one reads from it', async () 
   await expect.poll(() => seen.ends).toEqual([1006]);
 });
 
-test("a connection that can't be opened breaks the promise", async () => {
+test("a connection that can't be opened fails the check", async () => {
   const { port } = server.address() as { port: number };
   const url = `http://127.0.0.1:${port}/ws`;
   server.close();
   const options = { name: 'alice', node: 'chat1', url, record, timeoutMs: 500, signal: ended.signal };
-  await expect(openClientSocket(options)).rejects.toBeInstanceOf(PromiseBroken);
+  await expect(openClientSocket(options)).rejects.toBeInstanceOf(PropertyBroken);
 });
 
 test('a timeline shows clients by name, next to each other, before the nodes', async () => {

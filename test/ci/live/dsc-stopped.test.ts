@@ -31,7 +31,7 @@ test('a check that fails after dsc was suspended is repeated', async () => {
   const result = await verdictOf(async (context) => {
     if (++attempts === 1) await missIt(context);
   });
-  expect(result).toMatchObject({ outcome: { kind: 'kept' }, attempts: 2 });
+  expect(result).toMatchObject({ outcome: { kind: 'passed' }, attempts: 2 });
 });
 
 test('if dsc is suspended each time, the check is inconclusive and says why', async () => {
@@ -57,5 +57,5 @@ test("a response that arrives while dsc is suspended doesn't time out", async ()
     const { response } = await asking;
     context.fact(`${response?.status}`);
   });
-  expect(result).toMatchObject({ outcome: { kind: 'kept', facts: ['200'] } });
+  expect(result).toMatchObject({ outcome: { kind: 'passed', facts: ['200'] } });
 });

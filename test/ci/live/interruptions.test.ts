@@ -178,7 +178,7 @@ test('verify can report as JUnit and JSON, and the same seed gives the same chec
   await rm(results);
   await mkdir(join(results, 'x'), { recursive: true });
   const toFile = await dsc(['verify', ...only, '--reporter', 'junit', '--output', file], workspace);
-  expect(toFile).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('kept') });
+  expect(toFile).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('check passed') });
   expect(toFile.stderr).toContain(`dsc couldn't write ${results}`);
   expect(await readFile(file, 'utf8')).toContain('<testsuite');
   const result = json(await dsc(['verify', ...only, '--json'], workspace));

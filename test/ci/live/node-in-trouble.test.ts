@@ -34,7 +34,7 @@ test('a node that responds incorrectly or listens elsewhere is reported before i
   if (process.platform === 'linux') expect(lost.detail).toMatch(/is listening on 127\.0\.0\.1:\d+\.$/);
 });
 
-test("a node that doesn't come back during a check breaks the promise, and the timeline shows why", async () => {
+test("a node that doesn't come back during a check fails it, and the timeline shows why", async () => {
   const result = await verifyOne(stack, 'node1', async (context) => {
     await context.node('node1').call('GET', '/health');
     await context.faults.restart('node1', { settings: { MOOD: 'ends at once' } });

@@ -9,9 +9,9 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test.each([
   // Only the last of them goes to live nodes.
-  ['backoffMs handled-once killed-peer', 'all 3 promises kept'],
-  ['backoffMs handled-once --live', '1 of 2 promises kept, and 1 not judged'],
-])('after dsc verify %s, the panel counts the promises as the terminal does', async (words, expected) => {
+  ['backoffMs handled-once killed-peer', 'all 3 checks passed'],
+  ['backoffMs handled-once --live', '1 of 2 checks passed, and 1 not judged'],
+])('after dsc verify %s, the panel counts the checks as the terminal does', async (words, expected) => {
   const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
   await writeSolution(workspace, 1);
   const { stdout } = await dsc(['verify', '1', ...words.split(' '), '--runtime', 'process'], workspace);
@@ -22,5 +22,5 @@ test.each([
   expect(events[0]).toMatchObject({ cluster: { runtime: 'process' } });
   const model = new ClusterModel();
   for (const event of events) model.handle(event);
-  expect(model.run!.kept).toBe(expected);
+  expect(model.run!.passed).toBe(expected);
 });

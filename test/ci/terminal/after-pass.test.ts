@@ -19,7 +19,7 @@ test('all that a pass prints fits on one screen, with its progress', async () =>
   const { stdout, stderr, exitCode } = await dsc(['verify'], await solvedCourse());
   expect(exitCode).toBe(0);
   expect(stdout).toMatch(
-    /✔ \.{5,} \d+ promises kept.*All \d+ promises kept.*survived.*\n( {2}· .*\n){3}.*Next/s,
+    /✔ \.{5,} \d+ checks passed.*All \d+ checks passed.*survived.*\n( {2}· .*\n){3}.*Next/s,
   );
   expect(heightOf([stdout, stderr], 80)).toBeLessThan(24);
 });

@@ -101,7 +101,7 @@ test('Ctrl-C ends only what has the terminal, a pass is reused, and nodes that t
   for (const step of [2, 3]) {
     first.type(RIGHT);
     await first.shown(`step ${step} of 5`);
-    expect(await first.shown('q quit')).not.toContain('promises kept');
+    expect(await first.shown('q quit')).not.toContain('checks passed');
   }
   first.type('\r');
   await first.shown('❯');

@@ -18,7 +18,7 @@ const [workers, reference] = [new Workers(1), new Reference()];
 afterAll(() => Promise.all([workers.close(), reference.close(), endSimulations()]));
 
 test.each(LANGUAGES)(
-  'a broken promise points at the mistake, not at harmless changes (%s)',
+  'a failed check points at the mistake, not at harmless changes (%s)',
   async (language) => {
     const mutants = await mutantsOf(5);
     const alteration = mutants.find(

@@ -71,7 +71,7 @@ test.each(sessions)(
   'session %i: our solution passes every stage, as the examples show it',
   async (session) => {
     const [results, { system }] = [await runOf(session), await loadLesson(session)];
-    const failed = results.filter(([, { outcome }]) => outcome.kind !== 'kept');
+    const failed = results.filter(([, { outcome }]) => outcome.kind !== 'passed');
     expect(failed.map(([{ id }, { outcome }]) => [id, ...outcomeWords(outcome)])).toEqual([]);
     const messages = results.flatMap(([, { requests, recording }]) => [...requests!, ...recording!.messages]);
     const untrue = (await loadStages(session)).flatMap(({ chapter, stage }) => {

@@ -36,7 +36,7 @@ test('only a run from scratch searches deeply, shows its progress, and finds a n
   });
   const checks = (await loadChecks(10)).filter(({ id }) => id === 'bad-day');
   const progress: string[] = [];
-  const onEvent = (event: VerifyEvent) => event.type === 'check-started' && progress.push(event.promise);
+  const onEvent = (event: VerifyEvent) => event.type === 'check-started' && progress.push(event.property);
   const run = {
     ...code,
     checks,
@@ -59,7 +59,7 @@ test('Python, which is slower, gets a quarter of the deep seeds', async () => {
   const code = await writtenSolution(1, { languages: ['python'] });
   const checks = [{ ...(await loadChecks(1)).find(({ id }) => id === 'bad-day')!, deepSeeds: 8 }];
   const progress: string[] = [];
-  const onEvent = (event: VerifyEvent) => event.type === 'check-started' && progress.push(event.promise);
+  const onEvent = (event: VerifyEvent) => event.type === 'check-started' && progress.push(event.property);
   const { signal } = new AbortController();
   await verifySimulated({
     ...code,

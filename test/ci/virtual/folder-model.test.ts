@@ -250,7 +250,7 @@ async function expectWorkingCode({ folder, lesson, language }: Place): Promise<v
     functions,
     workers,
   );
-  expect(results).toMatchObject(functions.map(({ id }) => ({ id, outcome: { kind: 'kept' } })));
+  expect(results).toMatchObject(functions.map(({ id }) => ({ id, outcome: { kind: 'passed' } })));
   judged.add(version);
 }
 

@@ -30,7 +30,7 @@ test.each(repeats(SESSIONS))(
       const code = await solutionWithout(session, exercises.slice(index + 1));
       const { results } = await judgeFunctions(code, own, workers);
       expect(results).toHaveLength(own.length);
-      const wrong = results.filter(({ outcome }) => outcome.kind !== 'kept' && outcome.kind !== 'to-write');
+      const wrong = results.filter(({ outcome }) => outcome.kind !== 'passed' && outcome.kind !== 'to-write');
       expect(wrong).toEqual([]);
     }
   },
@@ -47,7 +47,7 @@ test.each(repeats(SESSIONS.flatMap((session) => LANGUAGES.map((language) => ({ s
       const own = functions.filter((each) => each.exercise === exercise);
       const code = await solutionWithout(session, [exercise], language);
       const { results } = await judgeFunctions(code, own, workers, SEEDS[language]);
-      const kinds = results.map(({ outcome }) => outcome.kind).filter((kind) => kind !== 'kept');
+      const kinds = results.map(({ outcome }) => outcome.kind).filter((kind) => kind !== 'passed');
       expect(new Set(kinds), exercise).toEqual(new Set(['to-write']));
     }
   },

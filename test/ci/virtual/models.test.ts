@@ -104,5 +104,5 @@ test.for([
     code,
     only: ['health', check],
   });
-  expect(results).toMatchObject([{ outcome: { kind: 'kept' } }, { outcome: { kind: 'broken' } }]);
+  expect(results).toMatchObject([{ outcome: { kind: 'passed' } }, { outcome: { kind: 'broken' } }]);
 });

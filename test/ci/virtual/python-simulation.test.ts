@@ -38,13 +38,13 @@ test.each([
 test.each(['time.sleep(0.01)', 'await asyncio.to_thread(time.sleep, 0.01)'])(
   '%s takes virtual time',
   async (code) => {
-    expect(await judgeWith(code)).toMatchObject({ outcome: { kind: 'kept' } });
+    expect(await judgeWith(code)).toMatchObject({ outcome: { kind: 'passed' } });
   },
 );
 
 test('an enum that a decorator has made keeps its hash', async () => {
   const code = 'import http.client; assert http.client.responses[404] and http.HTTPStatus.OK in {200}';
-  expect(await judgeWith(code)).toMatchObject({ outcome: { kind: 'kept' } });
+  expect(await judgeWith(code)).toMatchObject({ outcome: { kind: 'passed' } });
 });
 
 test('aiohttp can serve a file', async () => {
@@ -60,7 +60,7 @@ test('aiohttp can serve a file', async () => {
     'assert "add_static" in await (await client.get(f"http://127.0.0.1:{port}/retry.py")).text()',
     'await client.close()',
   ];
-  expect(await judgeWith(code.join('; '))).toMatchObject({ outcome: { kind: 'kept' } });
+  expect(await judgeWith(code.join('; '))).toMatchObject({ outcome: { kind: 'passed' } });
 });
 
 test.each([
@@ -91,7 +91,7 @@ test.runIf(process.platform === 'linux')(
   'nodes share a CPU with their thread, until the check is over',
   async () => {
     const code = 'assert len(__import__("os").sched_getaffinity(0)) == 1';
-    expect(await judgeWith(code)).toMatchObject({ outcome: { kind: 'kept' } });
+    expect(await judgeWith(code)).toMatchObject({ outcome: { kind: 'passed' } });
     const allowed = readdirSync('/proc/self/task').map(
       (thread) => /^Cpus_allowed:.*/m.exec(readFileSync(`/proc/self/task/${thread}/status`, 'utf8'))![0],
     );
@@ -129,7 +129,7 @@ test('what a node logs is in the timeline of a failure, and so is its last, unfi
 });
 
 test('a node can print very many lines at once', async () => {
-  expect(await judgeWith('print("x\\n" * 200_000)')).toMatchObject({ outcome: { kind: 'kept' } });
+  expect(await judgeWith('print("x\\n" * 200_000)')).toMatchObject({ outcome: { kind: 'passed' } });
 });
 
 test('a loop that yields without end fails', async () => {
@@ -147,7 +147,7 @@ test('each run gets its own code, even if the one before it was replaced before 
   workers.setUp(replaced);
   workers.setUp(own);
   for (const judged of [await running, await workers.judge(task), await workers.judge(task)])
-    expect(judged).toMatchObject({ outcome: { kind: 'kept' } });
+    expect(judged).toMatchObject({ outcome: { kind: 'passed' } });
 });
 
 /** Judges our solution for session 1 in Python, with this code before each attempt to send a message. */

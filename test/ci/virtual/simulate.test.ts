@@ -25,7 +25,7 @@ const options = { workers, firstSeed: 1, onProgress: () => {}, signal: new Abort
 test.each([1, 2, 5, 7, 10])('the solution for session %i survives its bad days', async (session) => {
   const simulation = await writtenSolution(session);
   const { result, runs } = await simulate({ ...simulation, ...options, seeds: 2 });
-  expect(result.results[0]?.outcome).toMatchObject({ kind: 'kept' });
+  expect(result.results[0]?.outcome).toMatchObject({ kind: 'passed' });
   expect([result.verdict, runs]).toEqual(['pass', 2]);
 });
 

@@ -19,7 +19,7 @@ const ATTEMPTS = {
 } as const;
 
 test.each(['typescript', 'python'] as const)(
-  "a file for debugging that a container can't write breaks no promise (%s)",
+  "a file for debugging that a container can't write doesn't fail a check (%s)",
   async (language) => {
     const alteration = { id: 'debug-file', session: 1, language, ...ATTEMPTS[language] };
     const { verdict, results } = await verifySolution({

@@ -11,7 +11,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 const WRAP_MESSAGES = inJudge(`
   const port = node('worker_threads').parentPort;
   const post = port.postMessage.bind(port);
-  port.postMessage = (it) => post(it.type === 'done' ? { ...it, result: { outcome: { kind: 'kept', facts: [] }, ms: 1, events: [] } } : it);`);
+  port.postMessage = (it) => post(it.type === 'done' ? { ...it, result: { outcome: { kind: 'passed', facts: [] }, ms: 1, events: [] } } : it);`);
 
 test('cheats earn nothing, and hostile code costs only itself', async () => {
   const cwd = await temporaryFolder();

@@ -24,7 +24,7 @@ test.for([
   expect([result.verdict, ...runtimesOf(result)]).toEqual(['pass', runtime]);
 });
 
-/** A program that keeps the first two promises, unless this condition holds. */
+/** A program that passes the first two checks, unless this condition holds. */
 async function wrongIf(condition: string): Promise<string> {
   const course = await courseWith('hono');
   const program = `import { createServer } from 'node:http';

@@ -58,7 +58,7 @@ test('--simulated names the command that completes it, and only that one passes 
   const passedAt = async () => (await readProgress(course)).sessions[1]?.passedAt;
   const { stdout, exitCode } = await dsc(['verify', '1', '--runtime', 'process', '--simulated'], course);
   expect([exitCode, await passedAt()]).toEqual([0, undefined]);
-  expect(stdout).toMatch(/\n\d+ promises kept in virtual time/);
+  expect(stdout).toMatch(/\n\d+ checks passed in virtual time/);
   const next = /Next +dsc (.*) \(/.exec(stdout)![1]!.split(' ');
   const result = json(await dsc([...next, '--json'], course));
   expect([result.passed, notJudgedIn(result)]).toEqual([true, []]);
@@ -73,20 +73,20 @@ test("a starter gets its first function to write, in the chapter's order, and no
   expect(stdout).toMatch(
     /To write +`onPing` .*\n +Where +\S+heartbeat\.ts:\d+\n +Read +dsc book 8#write-on-ping/s,
   );
-  expect(stdout).not.toMatch(/✖|broken|Expected/);
+  expect(stdout).not.toMatch(/✖|failed|Expected/);
 });
 
 test('--live says what it leaves out', async () => {
   const { stdout } = await dsc([...VERIFY, '--live'], await solvedCourse());
-  expect(stdout).toMatch(/1 of 2 promises kept.*Not judged\s+backoffMs: --live/s);
+  expect(stdout).toMatch(/1 of 2 checks passed.*Not judged\s+backoffMs: --live/s);
 });
 
-test("a check that this system can't do isn't kept, and the next one still runs", async () => {
+test("a check that this system can't do doesn't pass, and the next one still runs", async () => {
   const { stack, remove } = await smallStack();
   onTestFinished(remove);
   const impossible = async () => {
     throw new UserError('There are no signals here.', { code: NOT_ON_THIS_SYSTEM });
   };
   const results = await verifyAll(stack, 'node1', [impossible, async () => {}]);
-  expect(results).toMatchObject([{ outcome: { reason: 'platform' } }, { outcome: { kind: 'kept' } }]);
+  expect(results).toMatchObject([{ outcome: { reason: 'platform' } }, { outcome: { kind: 'passed' } }]);
 });

@@ -146,7 +146,7 @@ test('a check that another program disturbed is repeated on another port, and th
   };
   const results = await verifyAll(stack, 'node1', [disturbed(1), disturbed(2)]);
   expect(results).toMatchObject([
-    { outcome: { kind: 'kept' }, attempts: 2 },
+    { outcome: { kind: 'passed' }, attempts: 2 },
     { attempts: 2, outcome: { cause: 'machine', code: 'port-taken' } },
   ]);
   expect(outcomeAs('inconclusive', results[1]).why).toMatch(/^Port \d+ was taken by process \d+ \(.*node -e/);

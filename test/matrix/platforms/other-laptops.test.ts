@@ -6,12 +6,12 @@ import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
+import { checksPassed, checksPassedHere, SESSION, VERIFY } from '../../support/checks-passed.ts';
 import { launchChromium } from '../../support/chromium.ts';
 import { ELECTION, figure, press } from '../../support/cluster-page.ts';
 import { condaPython } from '../../support/conda.ts';
 import { dscIn, json, spawnDsc } from '../../support/dsc.ts';
 import { sendWithNewIds } from '../../support/new-ids.ts';
-import { promisesKept, promisesKeptHere, SESSION, VERIFY } from '../../support/promises-kept.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const NEWEST_PYTHON = '3.15';
@@ -20,9 +20,9 @@ const APPLES_PYTHON = '3.9';
 
 const SOLUTION = [...VERIFY, '--solution'];
 
-let usual: Awaited<ReturnType<typeof promisesKeptHere>>;
+let usual: Awaited<ReturnType<typeof checksPassedHere>>;
 beforeAll(async () => {
-  usual = await promisesKeptHere();
+  usual = await checksPassedHere();
 });
 
 /** Clones the last commit the way Git for Windows does by default. */
@@ -49,11 +49,11 @@ async function courseFolder(session: number, checkout = packagePath()): Promise<
   return course;
 }
 
-test('in a clone with core.autocrlf, the starter fails, and the solution keeps all promises', async () => {
+test('in a clone with core.autocrlf, the starter fails, and the solution passes all checks', async () => {
   const clone = await cloneWithCrlf();
   const course = await courseFolder(SESSION, clone);
   expect(json(await dscIn(clone, VERIFY, course)).verdict).toBe('fail');
-  expect(promisesKept(await dscIn(clone, SOLUTION, course))).toEqual(usual);
+  expect(checksPassed(await dscIn(clone, SOLUTION, course))).toEqual(usual);
 });
 
 test('a course folder works with CRLF in all of its files', async () => {
@@ -62,15 +62,15 @@ test('a course folder works with CRLF in all of its files', async () => {
   await execa({
     cwd: course,
   })`find typescript compose dsc.json dsc-progress.jsonl -type f -exec sed -i ${'s/$/\\r/'} {} +`;
-  expect(promisesKept(await spawnDsc(VERIFY, course))).toEqual(usual);
+  expect(checksPassed(await spawnDsc(VERIFY, course))).toEqual(usual);
   expect((await spawnDsc(['solution', '--diff'], course)).stdout).toContain('your files are the same');
 });
 
-test('with TMPDIR behind a link, the solution keeps all promises', async () => {
-  expect(promisesKept(await spawnDsc(SOLUTION, '/', await linkedTmpdir()))).toEqual(usual);
+test('with TMPDIR behind a link, the solution passes all checks', async () => {
+  expect(checksPassed(await spawnDsc(SOLUTION, '/', await linkedTmpdir()))).toEqual(usual);
 });
 
-test("with TMPDIR and the code behind links, a broken promise is the code's fault", async () => {
+test("with TMPDIR and the code behind links, a failed check is the code's fault", async () => {
   const [course, elsewhere] = [await courseFolder(1), join(await temporaryFolder(), 'code')];
   await writeSolution(course, 1);
   await sendWithNewIds(course);
@@ -100,16 +100,16 @@ test("with Apple's Python, a clone builds the whole book, and its clusters elect
   await figure(page).locator('.ui-details', { hasText: 'leader' }).waitFor({ timeout: 120_000 });
 });
 
-test('Python keeps all promises without fdatasync, and its packages install with PIP_USER', async () => {
+test('Python passes all checks without fdatasync, and its packages install with PIP_USER', async () => {
   const env = { XDG_CACHE_HOME: await temporaryFolder(), PIP_USER: '1' };
   const installed = await spawnDsc(['verify', '1', 'send', '--solution', '--lang', 'py'], '/', env);
   expect(installed.exitCode, installed.stderr).toBe(0);
   const [packages] = globSync(`${env.XDG_CACHE_HOME}/dsc/python-*/lib/*/site-packages`);
   await writeFile(join(packages!, 'like-a-mac.pth'), "import os; vars(os).pop('fdatasync', None)\n");
-  expect(promisesKept(await spawnDsc([...SOLUTION, '--lang', 'py'], '/', env))).toEqual(usual);
+  expect(checksPassed(await spawnDsc([...SOLUTION, '--lang', 'py'], '/', env))).toEqual(usual);
 });
 
-test('the newest Python keeps all promises', async () => {
+test('the newest Python passes all checks', async () => {
   const DSC_PYTHON = join(await condaPython(NEWEST_PYTHON), 'bin', 'python3');
-  expect(promisesKept(await spawnDsc([...SOLUTION, '--lang', 'py'], '/', { DSC_PYTHON }))).toEqual(usual);
+  expect(checksPassed(await spawnDsc([...SOLUTION, '--lang', 'py'], '/', { DSC_PYTHON }))).toEqual(usual);
 });

@@ -6,12 +6,12 @@ import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import type { VerifyResult } from '../../../src/verify/result.ts';
 import { firstToExplain } from '../../../src/verify/result.ts';
 import { replaceIn } from '../../support/checkout.ts';
+import { checksPassed, checksPassedHere, SESSION, VERIFY } from '../../support/checks-passed.ts';
 import { COMPILED_PROGRAM } from '../../support/compiled-program.ts';
 import { writeTree } from '../../support/course-fixture.ts';
 import { json } from '../../support/dsc.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { COMPILED_WITH_TSC } from '../../support/programs.ts';
-import { promisesKept, promisesKeptHere, SESSION, VERIFY } from '../../support/promises-kept.ts';
 import { installWine, startCourse, type WindowsCourse, type Wine } from '../../support/wine.ts';
 
 let wine: Wine;
@@ -33,9 +33,9 @@ describe('on Windows, a course in TypeScript', () => {
     expect([verdict, outcomeAs('to-write', results[0]).name]).toEqual(['fail', 'enqueue']);
   });
 
-  test('keeps as many promises as on Linux once it is', async () => {
+  test('passes as many checks as on Linux once it is', async () => {
     await writeSolution(course, SESSION);
-    expect(promisesKept(await dsc(...VERIFY))).toEqual(await promisesKeptHere());
+    expect(checksPassed(await dsc(...VERIFY))).toEqual(await checksPassedHere());
   });
 
   test('has nodes that can be paused, slowed down, killed, and healed', async () => {

@@ -5,9 +5,9 @@ import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import type { VerifyResult } from '../../../src/verify/result.ts';
 import { notJudgedIn } from '../../../src/verify/result.ts';
 import { replaceIn } from '../../support/checkout.ts';
+import { SESSION, VERIFY } from '../../support/checks-passed.ts';
 import { json } from '../../support/dsc.ts';
 import { fix, reproduce } from '../../support/incidents.ts';
-import { SESSION, VERIFY } from '../../support/promises-kept.ts';
 import { installWine, startCourse, type WindowsCourse, type Wine } from '../../support/wine.ts';
 
 let wine: Wine;
@@ -27,7 +27,7 @@ describe('on Windows, a course in Python', () => {
 
   test('passes, in virtual time and live', async () => {
     const { verdict, phases, results } = json(await dsc(...VERIFY)) as VerifyResult;
-    expect(results.filter(({ outcome }) => outcome.kind !== 'kept')).toEqual([]);
+    expect(results.filter(({ outcome }) => outcome.kind !== 'passed')).toEqual([]);
     expect([verdict, phases.length]).toEqual(['pass', 2]);
     const functions = (await loadFunctions(SESSION, 'python')).map(({ id }) => id);
     expect(results.map(({ id }) => id)).toEqual(expect.arrayContaining([...functions, 'power-failure']));
@@ -42,7 +42,9 @@ describe('on Windows, a course in Python', () => {
     );
     const judged = ['torn-record', 'stops-politely'];
     const result = json(await dsc(...VERIFY, '--only', [...judged, 'power-failure'].join())) as VerifyResult;
-    expect(result.results.flatMap(({ id, outcome }) => (outcome.kind === 'kept' ? id : []))).toEqual(judged);
+    expect(result.results.flatMap(({ id, outcome }) => (outcome.kind === 'passed' ? id : []))).toEqual(
+      judged,
+    );
     expect(notJudgedIn(result)).toMatchObject([
       { id: 'power-failure', why: expect.stringContaining('Windows') },
     ]);

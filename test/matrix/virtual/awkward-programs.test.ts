@@ -147,7 +147,7 @@ test.each([
   "await crypto.subtle.digest('SHA-1', new Uint8Array(3));",
   "await process.getBuiltinModule('util').promisify(setTimeout)(10);",
 ])('a node may be slow: %s', async (does) => {
-  expect(await judge(does)).toMatchObject({ outcome: { kind: 'kept' } });
+  expect(await judge(does)).toMatchObject({ outcome: { kind: 'passed' } });
 });
 
 test.each([
@@ -161,13 +161,13 @@ test.each([
       `{ const [peer] = this.#config.peers.values(); ${does} }`,
       "import assert from 'node:assert';",
     ),
-  ).toMatchObject({ outcome: { kind: 'kept' } });
+  ).toMatchObject({ outcome: { kind: 'passed' } });
 });
 
 test('a computer may sleep while dsc judges in virtual time', async () => {
   const command = [packagePath('bin', 'dsc.js'), 'verify', '4', '--solution', '--simulated'];
   const run = execa(process.execPath, command, { cwd: await temporaryFolder(), reject: false });
-  // After the first promise, others are being judged.
+  // After the first check, others are being judged.
   await new Promise<void>((resolve) => {
     run.stdout.on('data', (text) => String(text).includes('✔') && resolve());
   });

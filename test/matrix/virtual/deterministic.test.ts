@@ -44,7 +44,7 @@ async function digests(setup: Setup, workerCount: number, ids: string[]): Promis
   workers.setUp(setup);
   const judging = ids.map(async (id) => {
     const { ms: _, ...judged } = await workers.judge({ id, seed: 2, record: true });
-    expect(judged).toMatchObject({ outcome: { kind: 'kept' } });
+    expect(judged).toMatchObject({ outcome: { kind: 'passed' } });
     return [id, createHash('sha256').update(JSON.stringify(judged)).digest('hex')];
   });
   const found = Object.fromEntries(await Promise.all(judging));

@@ -75,7 +75,7 @@ async function earnedBy(files: Sources, language: Language): Promise<string[]> {
   const judge = new Judge(async (request) =>
     judgePhase({ ...request, session: 2 }, { workspace: await temporaryFolder(), user: undefined }, () => ''),
   );
-  return idsWith('kept', await findClaims(toProgram(language, files), assignment, judge));
+  return idsWith('passed', await findClaims(toProgram(language, files), assignment, judge));
 }
 
 test.each([STYLES.nextLine, STYLES.shortLines])(

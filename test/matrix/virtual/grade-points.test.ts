@@ -38,7 +38,7 @@ test.for([
           files.get(path)!.replace(ours[index]!, () => texts[index]!),
         );
       }
-      return idsWith('kept', await findClaims(toProgram(language, files), assignment, judge));
+      return idsWith('passed', await findClaims(toProgram(language, files), assignment, judge));
     };
 
     const stubs = textsIn(await deriveTree(language, { session, kind: 'starter' }));

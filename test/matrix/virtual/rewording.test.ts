@@ -2,7 +2,7 @@ import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
-import type { BrokenPromise } from '../../../src/verify/outcome.ts';
+import type { BrokenProperty } from '../../../src/verify/outcome.ts';
 
 /** A mutant of each session, with the check that catches it. Their failures are about all kinds of subjects. */
 const MUTANTS = [
@@ -18,7 +18,7 @@ const MUTANTS = [
   '10:appends-are-in-order:append-replaces',
 ];
 
-async function failures(...nodeOptions: string[]): Promise<BrokenPromise[]> {
+async function failures(...nodeOptions: string[]): Promise<BrokenProperty[]> {
   const program = packagePath('test/support/print-failures.ts');
   const { stdout } = await execa(process.execPath, [...nodeOptions, program, ...MUTANTS], { lines: true });
   return stdout.map((line) => JSON.parse(line));

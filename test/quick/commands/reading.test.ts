@@ -11,7 +11,7 @@ import { keepResults } from '../../../src/session/saved-results.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { dsc, json } from '../../support/dsc.ts';
-import { KEPT } from '../../support/outcomes.ts';
+import { PASSED } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('without a terminal, a quiz shows its questions but not the answers', async () => {
@@ -67,11 +67,11 @@ test('without a chapter, the book opens at the next chapter, and at the next fun
   const unwritten = ({ id, chapter }: { id: string; chapter: string }) => ({
     id,
     hints: first!.hints,
-    outcome: { kind: 'to-write' as const, name: id, promise: '', place: '', chapter, order: 0 },
+    outcome: { kind: 'to-write' as const, name: id, property: '', place: '', chapter, order: 0 },
   });
   await keepResults(workspace, 8, [unwritten(first!)], true);
   expect(await opened()).toMatch(/^[^\n]*The Raft Algorithm\n.*dsc book 13 +Raft: Leader Election/s);
-  await keepResults(workspace, 8, [{ ...first!, outcome: KEPT }, unwritten(second!)], true);
+  await keepResults(workspace, 8, [{ ...first!, outcome: PASSED }, unwritten(second!)], true);
   const section = await dsc(['book', second!.chapter, '--terminal'], workspace);
   expect((await opened()).slice(0, 500)).toBe(section.stdout.slice(0, 500));
 });

@@ -40,7 +40,7 @@ for (const group of GROUPS) {
         worker.postMessage({ type: 'judge', job: { id: idOf(group, each), seed: 1 }, lane: 0 });
         const [reply] = (await once(worker, 'message')) as [FromWorker];
         if (reply.type === 'failed') throw reply.error;
-        expect(reply.type === 'done' ? reply.result.outcome : reply).toEqual({ kind: 'kept', facts: [] });
+        expect(reply.type === 'done' ? reply.result.outcome : reply).toEqual({ kind: 'passed', facts: [] });
       });
     }
   });

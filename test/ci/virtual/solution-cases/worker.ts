@@ -8,7 +8,7 @@ const checks = GROUPS.flatMap((group) =>
     (each): Check => ({
       ...each,
       id: idOf(group, each),
-      promise: each.name,
+      property: each.name,
       hints: ['', ''],
       chapter: '',
       services: group.services,

@@ -54,7 +54,7 @@ const modelSandbox: PhaseRunner = async ({ phase, files, ours = [], ids }) => {
     return is(id, 'wrong') || (id === 'sendWithRetry' && is('backoffMs', 'wrong'));
   };
   return {
-    outcomes: Object.fromEntries(ids.map((id) => [id, breaks(id) ? 'broken' : 'kept'])),
+    outcomes: Object.fromEntries(ids.map((id) => [id, breaks(id) ? 'failed' : 'passed'])),
     feedback: 'why',
   };
 };
@@ -95,7 +95,7 @@ test('fixing a function never lowers a score, and every lost point has a reason'
     const before = await grade([programWith(states)]);
     const after = await grade([programWith(states.with(fixed, 'right'))]);
     expect(after.points).toBeGreaterThanOrEqual(before.points!);
-    expect(Object.keys(before.reasons).sort()).toEqual(idsWith('broken', before).sort());
+    expect(Object.keys(before.reasons).sort()).toEqual(idsWith('failed', before).sort());
   });
   await fc.assert(property, { numRuns: 500, seed: 1 });
 });
@@ -103,7 +103,7 @@ test('fixing a function never lowers a score, and every lost point has a reason'
 const CORRECT = programWith(['right', 'right', 'right']);
 const PARTIAL = programWith(['right', 'right', 'wrong']);
 
-/** A sandbox whose credits depend only on the phase, the promise, and how often that phase has run before. */
+/** A sandbox whose credits depend only on the phase, the check, and how often that phase has run before. */
 function sandboxWith(
   credit: (phase: string, id: string, runs: number) => Credit,
   more: Partial<PhaseReport> = {},
@@ -122,8 +122,8 @@ function sandboxWith(
 test.for<[string, () => PhaseRunner]>([
   ['crash', () => async () => 'It crashed.'],
   ["can't decide", () => sandboxWith(() => 'inconclusive')],
-  ['fail only once', () => sandboxWith((_phase, _id, runs) => (runs === 0 ? 'broken' : 'kept'))],
-  ['fail with our functions, too', () => sandboxWith(() => 'broken')],
+  ['fail only once', () => sandboxWith((_phase, _id, runs) => (runs === 0 ? 'failed' : 'passed'))],
+  ['fail with our functions, too', () => sandboxWith(() => 'failed')],
 ])('if live nodes %s, the points are empty, and a busy machine is named', async ([, create]) => {
   for (const status of ['inconclusive', 'busy']) {
     const live = create();
@@ -139,7 +139,7 @@ test('the better copy counts, and files that were skipped matter only if points 
   expect(await grade([PARTIAL, CORRECT], {}, ['a doubt'])).toMatchObject({ points: 12 });
   expect(await grade([PARTIAL], {}, ['a doubt'])).toMatchObject({ points: null });
   for (const run of [
-    sandboxWith(() => 'broken', { missingImport: 'helper' }),
+    sandboxWith(() => 'failed', { missingImport: 'helper' }),
     sandboxWith(() => 'not-judged'),
   ]) {
     expect(await grade([PARTIAL], { run })).toMatchObject({ status: 'inconclusive' });
@@ -152,9 +152,9 @@ test('from scratch, live nodes have the last word', async () => {
   const live = assignment.checks.filter(canBeLive).length;
   const gradeWith = (run: PhaseRunner) => grade([{ language: undefined, files: [] }], { assignment, run });
   const breaksIn = (where: string) => (phase: string, id: string) =>
-    phase === where && id === 'extend' ? 'broken' : 'kept';
+    phase === where && id === 'extend' ? 'failed' : 'passed';
 
-  const compiled = sandboxWith((phase) => (phase === 'live' ? 'kept' : 'not-judged'));
+  const compiled = sandboxWith((phase) => (phase === 'live' ? 'passed' : 'not-judged'));
   expect(live).toBeLessThan(all);
   expect(await gradeWith(compiled)).toMatchObject({ points: live, outOf: live });
   expect(await gradeWith(sandboxWith(breaksIn('live')))).toMatchObject({ points: all - 1 });
@@ -162,7 +162,7 @@ test('from scratch, live nodes have the last word', async () => {
   expect(await gradeWith(sandboxWith(breaksIn('virtual'), { unconfirmed: 'extend' }))).toMatchObject({
     points: all,
   });
-  expect(await gradeWith(sandboxWith((phase) => (phase === 'live' ? 'broken' : 'kept')))).toMatchObject({
+  expect(await gradeWith(sandboxWith((phase) => (phase === 'live' ? 'failed' : 'passed')))).toMatchObject({
     points: null,
   });
 });
@@ -171,16 +171,19 @@ test('a half-built program gets points for the stages that it passes', async () 
   const ids = SCRATCH_1.checks.map(({ id }) => id);
   const built = ids.slice(0, 5);
   const gradeWith = (odd: (phase: string, id: string) => Credit | false, more: Partial<PhaseReport> = {}) => {
-    const run = sandboxWith((phase, id) => odd(phase, id) || (built.includes(id) ? 'kept' : 'broken'), more);
+    const run = sandboxWith(
+      (phase, id) => odd(phase, id) || (built.includes(id) ? 'passed' : 'failed'),
+      more,
+    );
     return grade([{ language: undefined, files: [] }], { assignment: SCRATCH_1, run });
   };
   const neverUnderway = (_: string, id: string) => id === ids[5] && 'inconclusive';
   const onlyInVirtualTime = (phase: string, id: string) =>
-    id === ids[9] && (phase === 'live' ? 'inconclusive' : 'kept');
+    id === ids[9] && (phase === 'live' ? 'inconclusive' : 'passed');
   let tries = 0;
   const byLuck = (phase: string, id: string) => {
     if (phase === 'virtual') return 'not-judged';
-    return id === ids[9] && ++tries === 2 && 'kept';
+    return id === ids[9] && ++tries === 2 && 'passed';
   };
   for (const odd of [neverUnderway, onlyInVirtualTime, byLuck])
     expect(await gradeWith(odd), odd.name).toMatchObject({ points: 5, notes: [expect.any(String)] });
@@ -194,7 +197,7 @@ test('a half-built program gets points for the stages that it passes', async () 
   expect(await gradeWith(inconclusiveEarly)).toMatchObject({ points: null });
   expect(await gradeWith(neverUnderway, { hadMachineProblem: true })).toMatchObject({ points: null });
   const usual = sandboxWith(
-    (phase, id) => neverUnderway(phase, id) || (built.includes(id) ? 'kept' : 'broken'),
+    (phase, id) => neverUnderway(phase, id) || (built.includes(id) ? 'passed' : 'failed'),
   );
   let livePhases = 0;
   const run: PhaseRunner = async (request) => {
@@ -205,15 +208,15 @@ test('a half-built program gets points for the stages that it passes', async () 
   const afterBadFirstTry = await grade([{ language: undefined, files: [] }], { assignment: SCRATCH_1, run });
   expect(afterBadFirstTry).toMatchObject({ points: null });
   expect(await gradeWith(neverUnderway, { wasBusy: true })).toMatchObject({ status: 'busy' });
-  expect(await gradeWith(() => 'broken', { missingImport: 'No module named a' })).toMatchObject({
+  expect(await gradeWith(() => 'failed', { missingImport: 'No module named a' })).toMatchObject({
     points: null,
   });
 });
 
 test("a sandbox's report isn't trusted", () => {
-  const report = JSON.stringify({ outcomes: { a: 'kept', b: 'kept' }, feedback: '\x1b[2J', points: 9 });
-  expect(parseReport(report, ['a'])).toEqual({ outcomes: { a: 'kept' }, feedback: '\\u001b[2J' });
-  for (const output of [report.replace('"b":"kept"', '"b":9'), report.replace('"b"', '"c"'), 'null', ''])
+  const report = JSON.stringify({ outcomes: { a: 'passed', b: 'passed' }, feedback: '\x1b[2J', points: 9 });
+  expect(parseReport(report, ['a'])).toEqual({ outcomes: { a: 'passed' }, feedback: '\\u001b[2J' });
+  for (const output of [report.replace('"b":"passed"', '"b":9'), report.replace('"b"', '"c"'), 'null', ''])
     expect(parseReport(output, ['b'])).toBeUndefined();
 });
 

@@ -5,7 +5,7 @@ import { verifySummary } from '../../../../src/cli/verify/verdict-text.ts';
 import { loadLesson } from '../../../../src/course/lessons/sessions.ts';
 import { GUIDED, trackOf } from '../../../../src/course/workspace/track.ts';
 import { ClusterModel } from '../../../../src/observe/model/cluster-model.ts';
-import type { Check, Property } from '../../../../src/verify/check.ts';
+import type { Check, CheckInfo } from '../../../../src/verify/check.ts';
 import { VIRTUAL_TIMEOUT_SCALE } from '../../../../src/verify/context/timeout-scale.ts';
 import { conclude, decideLivePhase, type VerifyRequest } from '../../../../src/verify/decide.ts';
 import type { NotJudged, Outcome, Verdict } from '../../../../src/verify/outcome.ts';
@@ -16,23 +16,23 @@ import type { VerifyResult } from '../../../../src/verify/result.ts';
 import { notJudgedIn } from '../../../../src/verify/result.ts';
 import type { Attempt } from '../../../../src/verify/run.ts';
 import { judgeInOrder } from '../../../../src/verify/run.ts';
-import { BROKEN, KEPT, TOO_BUSY } from '../../../support/outcomes.ts';
+import { BROKEN, PASSED, TOO_BUSY } from '../../../support/outcomes.ts';
 
 const lesson = await loadLesson(1);
 
-function promiseOf(id: string): Property {
-  return { id, promise: `${id} holds`, chapter: 'promises/queue.md', hints: ['A nudge.', 'A place.'] };
+function infoOf(id: string): CheckInfo {
+  return { id, property: `${id} holds`, chapter: 'promises/queue.md', hints: ['A nudge.', 'A place.'] };
 }
 
 function checkOf(id: string, more: Partial<Check> = {}): Check {
-  return { ...promiseOf(id), services: [], run: async () => {}, ...more };
+  return { ...infoOf(id), services: [], run: async () => {}, ...more };
 }
 
 const ECHO = checkOf('echo');
 const SIGNAL = checkOf('signal', { live: 'It needs a real signal.' });
 const BAD_DAY = checkOf('bad-day', { canRun: 'virtual-only' });
 const SESSION: VerifyRequest = {
-  functions: [promiseOf('backoff')],
+  functions: [infoOf('backoff')],
   checks: [ECHO, SIGNAL, BAD_DAY],
   whole: true,
   phases: 'both',
@@ -42,12 +42,12 @@ const SESSION: VerifyRequest = {
 
 type Word = Verdict | 'partly-seen' | NotJudged['reason'];
 
-/** What a phase says about each promise. */
+/** What a phase says about each check. */
 type Says = Record<string, Word>;
 
 function outcomeOf(word: Word): Attempt['outcome'] {
-  if (word === 'pass') return KEPT;
-  if (word === 'partly-seen') return { ...KEPT, unseen: 'whether a node calls fsync' };
+  if (word === 'pass') return PASSED;
+  if (word === 'partly-seen') return { ...PASSED, unseen: 'whether a node calls fsync' };
   if (word === 'fail') return BROKEN;
   if (word === 'environment') return TOO_BUSY;
   if (word === 'inconclusive') return { ...TOO_BUSY, cause: 'situation' };
@@ -63,7 +63,7 @@ function phaseOf(runtime: string, says: Says, all = true): Promise<VerifyResult>
   const code = { typescript: '', python: '' };
   const { signal } = new AbortController();
   return judgeInOrder(
-    Object.keys(says).map(promiseOf),
+    Object.keys(says).map(infoOf),
     {
       runtime,
       timeoutScale: VIRTUAL_TIMEOUT_SCALE,
@@ -78,7 +78,7 @@ function saysOf({ results }: VerifyResult): Record<string, string> {
   return Object.fromEntries(results.map(({ id, outcome }) => [id, wordOf(outcome)]));
 }
 
-const PASSED: Says = { backoff: 'pass', echo: 'pass', signal: 'pass', 'bad-day': 'pass' };
+const ALL_PASS: Says = { backoff: 'pass', echo: 'pass', signal: 'pass', 'bad-day': 'pass' };
 const LEFT_SIMULATION: Says = {
   backoff: 'pass',
   echo: 'pass',
@@ -89,15 +89,15 @@ const ON_WINDOWS: Says = { backoff: 'pass', echo: 'platform', signal: 'platform'
 
 test.each<[string, Partial<VerifyRequest>, Says | undefined, string[] | undefined, boolean?]>([
   // what happened, what was wanted, virtual time, the checks for live nodes, whether they can wait
-  ['a pass', {}, PASSED, ['signal'], true],
+  ['a pass', {}, ALL_PASS, ['signal'], true],
   ['a pass of checks that need no live nodes', { checks: [ECHO] }, { echo: 'pass' }, undefined],
-  ['a pass with --simulated', { phases: 'virtual' }, PASSED, undefined],
-  ['a broken promise', {}, { echo: 'fail' }, undefined],
+  ['a pass with --simulated', { phases: 'virtual' }, ALL_PASS, undefined],
+  ['a failed check', {}, { echo: 'fail' }, undefined],
   ['an inconclusive check', {}, { echo: 'inconclusive' }, undefined],
   ['a problem of the machine', {}, { echo: 'not-simulated', signal: 'environment' }, undefined],
   ['leaving the simulation', {}, LEFT_SIMULATION, ['signal', 'echo'], false],
   ['leaving it with --simulated', { phases: 'virtual' }, LEFT_SIMULATION, undefined],
-  ['leaving it, and a broken promise', {}, { echo: 'not-simulated', signal: 'fail' }, undefined],
+  ['leaving it, and a failed check', {}, { echo: 'not-simulated', signal: 'fail' }, undefined],
   ['leaving it on a bad day alone', { checks: [BAD_DAY] }, { 'bad-day': 'not-simulated' }, undefined],
   ["a platform that can't simulate", {}, ON_WINDOWS, ['echo', 'signal'], false],
   ['--live', {}, undefined, ['echo', 'signal'], false],
@@ -110,20 +110,20 @@ const LIVE: Says = { echo: 'pass', signal: 'pass' };
 
 test.each<[string, Says | undefined, Says | undefined, Verdict | 'session passed', Says]>([
   // what's shown, virtual time, live nodes, the outcome, how the entries differ from a pass
-  ['a session is passed in both phases', PASSED, { signal: 'pass' }, 'session passed', {}],
-  ["virtual time alone doesn't pass it", PASSED, undefined, 'pass', {}],
+  ['a session is passed in both phases', ALL_PASS, { signal: 'pass' }, 'session passed', {}],
+  ["virtual time alone doesn't pass it", ALL_PASS, undefined, 'pass', {}],
   ["live nodes alone don't pass it", undefined, LIVE, 'pass', { backoff: 'left-out', 'bad-day': 'left-out' }],
-  ['live nodes overrule a pass', PASSED, { signal: 'fail' }, 'fail', { signal: 'fail' }],
+  ['live nodes overrule a pass', ALL_PASS, { signal: 'fail' }, 'fail', { signal: 'fail' }],
   [
-    "a promise that live nodes can't judge here isn't kept",
-    PASSED,
+    "a check that live nodes can't judge here doesn't pass",
+    ALL_PASS,
     { signal: 'platform' },
     'session passed',
     { signal: 'platform' },
   ],
   [
     "a pass stands if live nodes didn't get that far",
-    PASSED,
+    ALL_PASS,
     { echo: 'fail', signal: 'not-reached' },
     'fail',
     { echo: 'fail' },
@@ -132,21 +132,21 @@ test.each<[string, Says | undefined, Says | undefined, Verdict | 'session passed
   ["a line of code doesn't", LEFT_SIMULATION, LIVE, 'inconclusive', { 'bad-day': 'not-simulated' }],
   [
     'not even if it affects nothing else',
-    { ...PASSED, 'bad-day': 'not-simulated' },
+    { ...ALL_PASS, 'bad-day': 'not-simulated' },
     LIVE,
     'inconclusive',
     { 'bad-day': 'not-simulated' },
   ],
   [
     "live nodes can judge what virtual time can't",
-    { ...PASSED, echo: 'not-simulated' },
+    { ...ALL_PASS, echo: 'not-simulated' },
     LIVE,
     'session passed',
     {},
   ],
   [
     "a function that can't be called keeps the session open",
-    { ...PASSED, backoff: 'not-callable' },
+    { ...ALL_PASS, backoff: 'not-callable' },
     LIVE,
     'inconclusive',
     { backoff: 'not-callable' },
@@ -159,7 +159,7 @@ test.each<[string, Says | undefined, Says | undefined, Verdict | 'session passed
   );
   expect([result.passed ? 'session passed' : result.verdict, saysOf(result)]).toEqual([
     outcome,
-    { ...PASSED, ...differences },
+    { ...ALL_PASS, ...differences },
   ]);
 });
 
@@ -194,7 +194,7 @@ test.each<[string, boolean, Says, Says, Verdict | 'session passed', Word[]]>([
     ['pass', 'pass', 'not-live'],
   ],
   [
-    "live nodes can break a promise that they can't confirm",
+    "live nodes can fail a check that they can't confirm",
     true,
     COMPILED,
     { echo: 'pass', syncs: 'fail' },
@@ -245,8 +245,8 @@ const wordsFor = (ids: string[], ...rare: Word[]) => {
   return fc.record(Object.fromEntries(ids.map((id) => [id, word])));
 };
 
-test('whatever the phases say, and in every mode, every report accounts for each promise once', async () => {
-  const ids = Object.keys(PASSED);
+test('whatever the phases say, and in every mode, every report accounts for each check once', async () => {
+  const ids = Object.keys(ALL_PASS);
   const runs = fc.record({
     mode: fc.constantFrom('both', 'virtual', 'live'),
     only: fc.option(fc.subarray(ids, { minLength: 1 }), { freq: 2 }),
@@ -256,7 +256,7 @@ test('whatever the phases say, and in every mode, every report accounts for each
   });
   const property = fc.asyncProperty(runs, async ({ mode, only, all, inVirtual, onLive }) => {
     const asked = only ?? ids;
-    const isAsked = ({ id }: Property) => asked.includes(id);
+    const isAsked = ({ id }: CheckInfo) => asked.includes(id);
     const wanted = {
       functions: SESSION.functions.filter(isAsked),
       checks: SESSION.checks.filter(isAsked),
@@ -274,21 +274,21 @@ test('whatever the phases say, and in every mode, every report accounts for each
     const entries = result.results;
     expect(entries.map(({ id }) => id).sort()).toEqual(asked.toSorted());
 
-    // A session is passed exactly if both phases ran, and each promise was kept or excused in the last phase that had it.
+    // A session is passed exactly if both phases ran, and each check passed or was excused in the last phase that had it.
     const isFine = (id: string) =>
       ['pass', 'platform'].includes((second?.includes(id) ? onLive : inVirtual)[id]!);
     const wasBroken = [...(virtual?.results ?? []), ...(live?.results ?? [])].some(({ outcome }) =>
       isFailure(outcome),
     );
-    const anyKept = result.results.some(({ outcome }) => outcome.kind !== 'not-judged');
+    const anyJudged = result.results.some(({ outcome }) => outcome.kind !== 'not-judged');
     expect(result.passed).toBe(
-      !only && mode === 'both' && live !== undefined && anyKept && ids.every(isFine),
+      !only && mode === 'both' && live !== undefined && anyJudged && ids.every(isFine),
     );
     expect(result.verdict === 'fail').toBe(wasBroken);
 
     const xml = junit(result);
     expect(xml.match(/<testcase /g)).toHaveLength(asked.length);
-    if (anyKept) expect(/<(failure|error) /.test(xml)).toBe(result.verdict !== 'pass');
+    if (anyJudged) expect(/<(failure|error) /.test(xml)).toBe(result.verdict !== 'pass');
 
     const panel = new ClusterModel();
     const about = { type: 'verify', at: 0, run: 'one' } as const;
@@ -303,7 +303,7 @@ test('whatever the phases say, and in every mode, every report accounts for each
       if (reason !== 'not-reached') expect(text).toMatch(new RegExp(`Not judged.*${id}`, 's'));
     }
     if (result.verdict === 'pass') return;
-    const counts = /^(\d+ kept.*?) · /m.exec(text)![1]!.match(/\d+/g)!;
+    const counts = /^(\d+ passed.*?) · /m.exec(text)![1]!.match(/\d+/g)!;
     expect(counts.reduce((sum, count) => sum + Number(count), 0)).toBe(asked.length);
   });
   await fc.assert(property, { numRuns: 1_000, seed: 1 });

@@ -14,12 +14,12 @@ import { sessionTarget } from '../../../../../src/session/session-target.ts';
 import type { Outcome } from '../../../../../src/verify/outcome.ts';
 import type { TimelineRow } from '../../../../../src/verify/report/timeline.ts';
 import { resultOf } from '../../../../../src/verify/run.ts';
-import { loadSuite, promisesOf } from '../../../../../src/verify/suite.ts';
+import { allChecksOf, loadSuite } from '../../../../../src/verify/suite.ts';
 import {
   BROKEN,
-  KEPT,
   madeUpResult,
   NOT_STARTED,
+  PASSED,
   TOO_BUSY,
   WRONG_FUNCTION,
 } from '../../../../support/outcomes.ts';
@@ -67,11 +67,11 @@ async function openLoop(track = GUIDED, options = {}) {
     send(SAVED);
     return plan(more)!;
   };
-  /** Ends the run. Promises that aren't named are kept. */
+  /** Ends the run. Every check passes unless it's named. */
   const finish = (outcomes: Record<string, Outcome> = {}, runtime = 'process'): Effect[] => {
     const { seed, whole } = running!;
     const passed = whole && Object.keys(outcomes).length === 0;
-    const result = madeUpResult(promisesOf(running!), outcomes, { seed, passed, runtime });
+    const result = madeUpResult(allChecksOf(running!), outcomes, { seed, passed, runtime });
     const delivered = { result, run: 'a-run', nodesRun: true, healed: [], book: undefined };
     return [...send({ type: 'result', delivered }), ...send({ type: 'run-ended', result })];
   };
@@ -204,7 +204,7 @@ test('a crash starts no search for damage', async () => {
   expect(keysOf(loop.state).map(({ does }) => does)).not.toContain('watch');
 });
 
-test('only s goes beyond the recorded runs, and it shows the first broken promise while the search goes on', async () => {
+test('only s goes beyond the recorded runs, and it shows the first failed check while the search goes on', async () => {
   const loop = await openLoop();
   loop.plan();
   loop.finish({ receive: WRONG_FUNCTION });
@@ -215,12 +215,12 @@ test('only s goes beyond the recorded runs, and it shows the first broken promis
   loop.send({ type: 'impact', search: { state: 'searching', progress: { run: 3, of: 50 } } });
   expect(loop.screen()).toContain('run 3 of at most 50');
 
-  const first = { sentence: 'it breaks a promise', check: resultOf(loop.suite.checks[0]!, BROKEN, []) };
+  const first = { sentence: 'it breaks a rule', check: resultOf(loop.suite.checks[0]!, BROKEN, []) };
   loop.send({ type: 'impact', search: { state: 'searching', first } });
   loop.send({ type: 'impact', search: { state: 'searching', progress: { run: 4, of: 50 } } });
-  expect(loop.screen()).toMatch(/Seen +two replies.*it breaks a promise.*run 4 of at most 50/s);
+  expect(loop.screen()).toMatch(/Seen +two replies.*it breaks a rule.*run 4 of at most 50/s);
   loop.press('b');
-  expect(loop.screen()).toContain('it breaks a promise');
+  expect(loop.screen()).toContain('it breaks a rule');
 
   const event = { type: 'note', at: 0, kind: 'fault', text: 'node1 paused' } as const;
   const rows: TimelineRow[] = [{ at: 0, kind: 'fault', from: 'node1', label: event.text, event }];
@@ -233,9 +233,9 @@ test('only s goes beyond the recorded runs, and it shows the first broken promis
 
 test('a failure stays on the screen until a new run gets past it', async () => {
   const loop = await openLoop();
-  const keep = (id: string) => {
+  const pass = (id: string) => {
     const check = loop.suite.functions.find((each) => each.id === id)!;
-    loop.send({ type: 'run-event', event: { type: 'check-finished', result: resultOf(check, KEPT, []) } });
+    loop.send({ type: 'run-event', event: { type: 'check-finished', result: resultOf(check, PASSED, []) } });
   };
   loop.plan();
   loop.finish({ receive: WRONG_FUNCTION }, 'simulated');
@@ -247,8 +247,8 @@ test('a failure stays on the screen until a new run gets past it', async () => {
     type: 'run-event',
     event: { type: 'started', session: 1, runtime: 'simulated', seed: 1, checks: [] },
   });
-  keep('backoffMs');
+  pass('backoffMs');
   expect(loop.screen()).toMatch(/previous result.*two replies/s);
-  keep('receive');
+  pass('receive');
   expect(loop.screen()).not.toContain('two replies');
 });

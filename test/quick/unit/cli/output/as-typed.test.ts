@@ -15,7 +15,7 @@ test.each([...commands, '--help'])('with npx, suggestions for "dsc %s" start wit
 });
 
 test.each([
-  "dsc couldn't tell whether your code keeps this promise.",
+  "dsc couldn't tell whether your code passes this check.",
   'Run npx dsc verify, or node /opt/dsc start.js',
 ])('"%s" stays unchanged', (text) => {
   expect(asTyped(text, NPX)).toBe(text);

@@ -85,7 +85,7 @@ test('the story of a lost task goes on past the crash', () => {
   expect(decisive(timelineOf(events, { values: ['task-7f31'] }))).toMatchObject({ at: 10, kind: 'response' });
 });
 
-test('a second vote is where the promise broke, even if sixty messages of that term follow', () => {
+test('a second vote is where the property broke, even if sixty messages of that term follow', () => {
   const vote = (at: number, from: string) =>
     between(
       at,
@@ -125,7 +125,7 @@ test('if a check looked at a node many times, only the last looks are shown', ()
   expect(requests(timeline)).toEqual(['GET /log?from=7', 'GET /log?from=8', 'POST /command']);
 });
 
-test('the promise broke at the last relevant row, or else at what the accused node did last', () => {
+test('the property broke at the last relevant row, or else at what the accused node did last', () => {
   const events = [
     call(1, 'POST', '/task/task-7f31'),
     trace(3, 'state', { role: 'leader' }),
@@ -137,7 +137,7 @@ test('the promise broke at the last relevant row, or else at what the accused no
   expect(brokeAt({ nodes: ['node2'] })).toBe(6);
 });
 
-test("the subject's own message is where the promise broke, and a relevant look is shown", () => {
+test("the subject's own message is where the property broke, and a relevant look is shown", () => {
   const wrong = call(2, 'PUT', '/x-1');
   const sameNumber = between(2, 'node1', 'node2', {});
   const looks = [3, 4, 5, 6].map((at) => call(at, 'GET', `/x-${at}`));
@@ -177,7 +177,7 @@ test.each([
   expect(labels(timeline)[0]!.length).toBeLessThan(40);
 });
 
-test('the timeline ends when the promise broke, and has the faults of the accused node, but few heartbeats', () => {
+test('the timeline ends when the property broke, and has the faults of the accused node, but few heartbeats', () => {
   const heartbeat = { type: 'AppendEntries', term: 1, data: { entries: [] } };
   const beats = times(60, (n) => between(20 + n, 'node2', 'node1', heartbeat));
   const events = [

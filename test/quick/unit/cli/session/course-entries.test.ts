@@ -16,7 +16,7 @@ import { GUIDED } from '../../../../../src/course/workspace/track.ts';
 import type { Stack } from '../../../../../src/stack/stack.ts';
 import { loadChecks } from '../../../../../src/verify/load-checks.ts';
 import type { VerifyResult } from '../../../../../src/verify/result.ts';
-import { BROKEN, KEPT } from '../../../../support/outcomes.ts';
+import { BROKEN, PASSED } from '../../../../support/outcomes.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
 const paint = new Chalk({ level: 0 });
@@ -73,9 +73,9 @@ const RESULT: VerifyResult = {
   results: [
     {
       id: 'echo-comes-back',
-      promise: 'An echo comes back',
+      property: 'An echo comes back',
       chapter: 'fundamentals/02-message-passing.md',
-      outcome: KEPT,
+      outcome: PASSED,
       ms: 10,
       attempts: 1,
       hints: ['Look closer.', 'Look here.'],
@@ -119,7 +119,7 @@ test.each(await loadLessons())(
     const results = checks.map(({ id }) => ({
       ...RESULT.results[0]!,
       id,
-      outcome: { ...KEPT, facts: [`fact of ${id}`] },
+      outcome: { ...PASSED, facts: [`fact of ${id}`] },
     }));
     const facts = (options: Partial<SummaryOptions>) =>
       verifySummary({ ...RESULT, results }, lesson, { ...OPTIONS, ...options }).filter((line) =>
@@ -131,7 +131,7 @@ test.each(await loadLessons())(
   },
 );
 
-test('the report on a broken promise fits the terminal from its timeline on, with fewer events and short paths', async () => {
+test('the report on a failed check fits the terminal from its timeline on, with fewer events and short paths', async () => {
   const rows = Array.from({ length: 24 }, (_, at) => {
     const event = { type: 'note', at, kind: 'note', node: 'node1', text: `event ${at}` } as const;
     return { at, kind: event.kind, from: event.node, label: event.text, event };

@@ -217,11 +217,11 @@ function busyModel(): ClusterModel {
         seed: 1,
         checks: NAMES.map((id) => ({
           id,
-          promise: `The promise of ${id}, which is told in very many words, more than fit`,
+          property: `The property of ${id}, which is told in very many words, more than fit`,
         })),
       },
     },
-    { type: 'verify', at: 6, run: 'r', event: { type: 'check-started', id: 'node1', promise: '' } },
+    { type: 'verify', at: 6, run: 'r', event: { type: 'check-started', id: 'node1', property: '' } },
   ];
   for (const event of events) model.handle(event);
   for (let seq = 1; seq <= 5_000; seq++) {
@@ -276,8 +276,8 @@ test('a tall frame shows the checks and the last messages, including lost ones',
   const text = renderFrame(model, { width: 80, height: 50, paint: new Chalk({ level: 0 }), keys: [] }).join(
     '\n',
   );
-  expect(text).toContain('Checks 0 of 5 kept · dsc verify is running');
-  expect(text).toContain('… The promise of node1');
+  expect(text).toContain('Checks 0 of 5 passed · dsc verify is running');
+  expect(text).toContain('… The property of node1');
   expect(text).toMatch(/node1 -> node2 {2}cut {2}RequestVote term=7/);
 });
 

@@ -18,9 +18,12 @@ test('checks that ran in parallel took as long as the learner waited for them', 
   onTestFinished(() => void vi.useRealTimers());
   checklist.show({ type: 'started', runtime: 'simulated', checks: [] } as unknown as VerifyEvent);
   vi.advanceTimersByTime(3_000);
-  const kept = { type: 'check-finished', result: { outcome: { kind: 'kept' }, ms: 3_000 } } as VerifyEvent;
-  checklist.show(kept);
-  checklist.show(kept);
+  const passed = {
+    type: 'check-finished',
+    result: { outcome: { kind: 'passed' }, ms: 3_000 },
+  } as VerifyEvent;
+  checklist.show(passed);
+  checklist.show(passed);
   checklist.flush();
-  expect(print).toHaveBeenLastCalledWith(expect.stringContaining('2 promises kept 3.0 s'));
+  expect(print).toHaveBeenLastCalledWith(expect.stringContaining('2 checks passed 3.0 s'));
 });

@@ -30,7 +30,7 @@ test("a stage's second hint is from the contract, even if the failure brings its
   expect(hints).toEqual(['Who voted?', expect.stringContaining('A candidate becomes the leader')]);
 });
 
-test('promises, failures, and nudges never name our code, which not every learner has', async () => {
+test('properties, failures, and nudges never name our code, which not every learner has', async () => {
   const names = (text: string) => text.match(/\b[a-z]+(?:[A-Z][a-z]+)+\b/g) ?? [];
   const all = async (folder: string, name: RegExp) =>
     (await textsIn(folder, name)).flatMap(([, text]) => names(text));
@@ -42,7 +42,7 @@ test('promises, failures, and nudges never name our code, which not every learne
   // A pair of hints is a list of two texts, each on its own line.
   const nudge = String.raw`\[\n\s*(${literal}),\n\s*${literal},\n\s*\]`;
   const shown = new RegExp(
-    String.raw`${nudge}|\b(?:promise|expected|seen|impact|hints):\s*\[?(${literal})`,
+    String.raw`${nudge}|\b(?:property|expected|seen|impact|hints):\s*\[?(${literal})`,
     'g',
   );
   const sources = await textsIn('lessons', /^(?!.*(functions|predictions|lesson\.ts)).*\.ts$/);

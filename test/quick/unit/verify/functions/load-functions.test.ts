@@ -17,7 +17,7 @@ test('a function can be selected by its name in either language, or by its exerc
 test('texts about functions use the names of the language', async () => {
   const [backoff] = await loadFunctions(1, 'python');
   expect(backoff!.id).toBe('backoff_ms');
-  expect(backoff!.promise).toContain('`backoff_ms`');
+  expect(backoff!.property).toContain('`backoff_ms`');
   expect(backoff!.hints[1]).toContain('backoff_max_ms');
 });
 

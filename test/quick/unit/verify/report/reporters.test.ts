@@ -1,13 +1,13 @@
 import { JSDOM } from 'jsdom';
 import { expect, test } from 'vitest';
-import type { Property } from '../../../../../src/verify/check.ts';
+import type { CheckInfo } from '../../../../../src/verify/check.ts';
 import { junit } from '../../../../../src/verify/report/reporters.ts';
 import type { VerifyResult } from '../../../../../src/verify/result.ts';
 import { BROKEN, madeUpResult } from '../../../../support/outcomes.ts';
 
 /** A failed check with this text in `seen`. */
 function failing(seen: string): VerifyResult {
-  const check: Property = { id: 'a', promise: 'A promise', chapter: '', hints: ['', ''] };
+  const check: CheckInfo = { id: 'a', property: 'A property', chapter: '', hints: ['', ''] };
   return madeUpResult([check], { a: { ...BROKEN, seen } });
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Job, JobResult } from '../../../../../src/verify/pool/jobs.ts';
 import { shrink } from '../../../../../src/verify/virtual/shrink.ts';
-import { BROKEN, KEPT } from '../../../../support/outcomes.ts';
+import { BROKEN, PASSED } from '../../../../support/outcomes.ts';
 
 const steps = Array.from({ length: 40 }, (_, index) => `step ${index + 1}`);
 
@@ -10,7 +10,7 @@ function runOf(needed: readonly string[], { only = steps }: Pick<Job, 'only'>): 
   const isBroken = needed.every((step) => only.includes(step));
   const happened = isBroken ? steps.slice(0, steps.indexOf(needed.at(-1)!) + 1) : steps;
   return {
-    outcome: isBroken ? BROKEN : KEPT,
+    outcome: isBroken ? BROKEN : PASSED,
     steps: happened,
     ms: 1,
     virtualMs: 1_000,
@@ -43,7 +43,7 @@ test('it gives up after a while, and keeps what it has found', async () => {
 
 test('a failure moves to the smallest cluster that shows it', async () => {
   const judge = async ({ size = 7 }: Job): Promise<JobResult> => ({
-    outcome: size >= 4 ? BROKEN : KEPT,
+    outcome: size >= 4 ? BROKEN : PASSED,
     smallerSizes: [3, 4, 5].filter((each) => each < size),
     ms: 1,
     virtualMs: 1,

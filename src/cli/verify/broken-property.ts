@@ -1,7 +1,7 @@
 /** Lays out a check's failure. The timeline comes first, so that the verdict is on the screen when the report ends. */
 
 import { drawHistory } from '../../verify/linearizability/draw.ts';
-import type { BrokenPromise, Mismatch } from '../../verify/outcome.ts';
+import type { BrokenProperty, Mismatch } from '../../verify/outcome.ts';
 import type { Timeline } from '../../verify/report/timeline.ts';
 import { TITLES } from '../../verify/report/wording.ts';
 import { inline } from '../output/inline.ts';
@@ -18,18 +18,18 @@ interface ReportPage extends Page {
 }
 
 /**
- * What led to a broken promise, and then what was expected and what was seen.
+ * What led to a broken property, and then what was expected and what was seen.
  * @param help where to look, and a hint
  * @param room how many lines it should take from the timeline on; Infinity if there's no limit
  */
-export function brokenPromise(
-  promise: string,
-  failure: BrokenPromise,
+export function brokenProperty(
+  property: string,
+  failure: BrokenProperty,
   help: readonly string[],
   room: number,
   page: ReportPage,
 ): string[] {
-  const title = page.paint.red.bold(paragraph('✖ ', inline(promise, page.paint), page.width));
+  const title = page.paint.red.bold(paragraph('✖ ', inline(property, page.paint), page.width));
   return withStory([title, ...expectedAndSeen(failure, page), ...help], failure, room, page);
 }
 
@@ -40,9 +40,9 @@ export function expectedAndSeen({ expected, seen }: Mismatch, page: Page): strin
 
 /**
  * Puts the settings, the timeline, and the evidence of a failure above these lines, or on the loop's screen, below them.
- * For `room`, see `brokenPromise`.
+ * For `room`, see `brokenProperty`.
  */
-export function withStory(last: string[], failure: BrokenPromise, room: number, page: ReportPage): string[] {
+export function withStory(last: string[], failure: BrokenProperty, room: number, page: ReportPage): string[] {
   const { paint, width } = page;
   const { settings, timeline, output, evidence } = failure;
   const proof = [...historyBlock(failure, page), ...section('Evidence', evidence.map(spaced), page)];
@@ -63,7 +63,7 @@ export function withStory(last: string[], failure: BrokenPromise, room: number, 
 }
 
 /** The operations that contradict each other, as bars that fit the page. Empty if there are none. */
-export function historyBlock({ history }: BrokenPromise, page: Page): string[] {
+export function historyBlock({ history }: BrokenProperty, page: Page): string[] {
   return block(TITLES.history, drawHistory(history, page.width - 4), page);
 }
 

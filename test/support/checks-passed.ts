@@ -11,13 +11,13 @@ export const SESSION = 2;
 /** Both phases, without Docker. With this seed, a function notices a timer that fires early. */
 export const VERIFY = ['verify', String(SESSION), '--runtime', 'process', '--seed', '162172', '--json'];
 
-/** How many promises a run kept in each phase. Expects that it left none out. */
-export function promisesKept(run: Run): { all: number; simulated: number; live: number } {
+/** How many checks passed in each phase. Expects that the run left none out. */
+export function checksPassed(run: Run): { all: number; simulated: number; live: number } {
   const { results, phases } = json(run) as VerifyResult;
-  expect(results.filter(({ outcome }) => outcome.kind !== 'kept')).toEqual([]);
+  expect(results.filter(({ outcome }) => outcome.kind !== 'passed')).toEqual([]);
   expect(
     outcomeAs(
-      'kept',
+      'passed',
       results.find(({ id }) => id === 'torn-record'),
     ).facts.join(),
   ).toContain('half a record');
@@ -25,9 +25,9 @@ export function promisesKept(run: Run): { all: number; simulated: number; live: 
 }
 
 /** The same for our solution on this machine, as it is. */
-export async function promisesKeptHere(): Promise<ReturnType<typeof promisesKept>> {
-  const kept = promisesKept(await dsc([...VERIFY, '--solution'], '/'));
-  const promises = [...(await loadFunctions(SESSION, 'typescript')), ...(await loadChecks(SESSION))];
-  expect(kept.all).toBe(promises.length);
-  return kept;
+export async function checksPassedHere(): Promise<ReturnType<typeof checksPassed>> {
+  const passed = checksPassed(await dsc([...VERIFY, '--solution'], '/'));
+  const checks = [...(await loadFunctions(SESSION, 'typescript')), ...(await loadChecks(SESSION))];
+  expect(passed.all).toBe(checks.length);
+  return passed;
 }
