@@ -92,7 +92,7 @@ export function folded(summary: string, block: string): string {
 
 /** What readers in the terminal see in place of a solution. */
 export function howToSeeSolution({ chapter }: Pick<Use, 'chapter'>, what = 'our version'): string {
-  const number = chapter ? ` ${chapterNumber(chapter)}` : '';
+  const number = chapter ? ` chapter-${chapterNumber(chapter)}` : '';
   return `Try it first. \`npx dsc book${number} --terminal --with-solution\` shows ${what}.`;
 }
 

@@ -28,7 +28,7 @@ export const quiz: Directive = {
     const chapter = chapterOf(use);
     if (!chapter) return '';
     const more = chapter.goingFurther.length > 0 ? ' (In the browser, there are optional ones, too.)' : '';
-    return `This chapter's questions: \`dsc quiz ${chapterNumber(chapter)}\`${more}`;
+    return `This chapter's questions: \`dsc quiz chapter-${chapterNumber(chapter)}\`${more}`;
   },
 };
 

@@ -29,7 +29,7 @@ export async function chapterPages(numbers: readonly number[]): Promise<(PageEnt
 }
 
 /**
- * @param text as a reader types it: `3`, `03`, `ch03`, `glossary`, `03-queue-system`, or its path, optionally with a
+ * @param text as a reader types it: `3`, `chapter-3`, `ch03`, `glossary`, `03-queue-system`, or its path, optionally with a
  * `#heading`
  * @returns the page, and the heading's anchor
  * @throws UserError `no-such-page`
@@ -48,7 +48,7 @@ export async function findPage(text: string): Promise<PageEntry & { anchor: stri
   throw new UserError(`The book has no page "${text}".`, {
     code: 'no-such-page',
     why: `It has ${pages.map(nameOf).join(', ')}.`,
-    fix: 'dsc book opens it where you are. Or name a page: dsc book 1, dsc book glossary',
+    fix: 'dsc book opens it where you are. Or name a page: dsc book chapter-1, dsc book glossary',
     exitCode: ExitCode.usage,
   });
 }

@@ -105,7 +105,7 @@ function lettersOf(text: string, { name, quiz }: Chapter): string[] {
   throw new UserError(`The quiz has ${quiz.length} questions, but --answers has ${letters.length} letters.`, {
     code: 'wrong-answers',
     why: '--answers takes one letter for each question, in order.',
-    fix: `dsc quiz ${chapterNumber({ name })} shows the questions. Then, for example: --answers ${'abcab'.padEnd(quiz.length, 'c').slice(0, quiz.length)}`,
+    fix: `dsc quiz chapter-${chapterNumber({ name })} shows the questions. Then, for example: --answers ${'abcab'.padEnd(quiz.length, 'c').slice(0, quiz.length)}`,
     exitCode: ExitCode.usage,
   });
 }
@@ -118,7 +118,7 @@ function show(chapter: Chapter, context: Context): void {
       context.print(item(`   ${optionLetter(option)}) `, text, context));
     }
   }
-  context.say('', `Answer with: dsc quiz ${chapterNumber(chapter)} --answers <letters>`);
+  context.say('', `Answer with: dsc quiz chapter-${chapterNumber(chapter)} --answers <letters>`);
 }
 
 /** Asks one question after another, and explains each answer right away. */

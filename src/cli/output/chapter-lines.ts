@@ -13,6 +13,10 @@ export async function chapterLines(
   notes: readonly string[] = [],
 ): Promise<string[]> {
   return (await chapterPages(numbers)).map(({ number, title }, index) =>
-    paragraph(asTyped(`  dsc ${command} ${String(number).padEnd(4)}`), title + (notes[index] ?? ''), width),
+    paragraph(
+      asTyped(`  dsc ${command} chapter-${String(number).padEnd(4)}`),
+      title + (notes[index] ?? ''),
+      width,
+    ),
   );
 }

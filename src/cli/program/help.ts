@@ -69,6 +69,7 @@ export function overview(this: Command): string {
     ...(helpWidth() >= 80 ? columns : others),
     '',
     say(`${dsc}<command> --help shows a command's options. Also: --verbose, --version.`),
+    '',
   ].join('\n');
 }
 

@@ -89,7 +89,7 @@ test("if mdBook can't be installed, the pages stay plain and say why", async () 
 test("with --no-book, dsc start doesn't serve the book", async () => {
   const workspace = join(await temporaryFolder(), 'course');
   const words = ['start', 'session-1', '--runtime', 'process', '--yes', '--no-book', '--dir', workspace];
-  expect((await dscIn(clone, words, '/tmp')).stdout).toContain('Read:  npx dsc book 1');
+  expect((await dscIn(clone, words, '/tmp')).stdout).toContain('Read:  npx dsc book chapter-1');
   expect(existsSync(join(workspace, '.dsc', 'book.json'))).toBe(false);
   await dsc(['stop'], workspace);
 });

@@ -50,8 +50,8 @@ async function inSession8(): Promise<string> {
 test("without a chapter, the quiz asks what the session's learner hasn't answered, chapter by chapter", async () => {
   const workspace = await inSession8();
   const piped = (await dsc(['quiz'], workspace)).stdout;
-  expect(piped).toMatch(/dsc quiz 11 +What Is Consensus\? \(2 of 6 right\)/);
-  expect(piped).toContain('Answer with: dsc quiz 12 --answers');
+  expect(piped).toMatch(/dsc quiz chapter-11 +What Is Consensus\? \(2 of 6 right\)/);
+  expect(piped).toContain('Answer with: dsc quiz chapter-12 --answers');
   expect(json(await dsc(['quiz', '--json'], workspace)).chapter).toBe('12-raft-algorithm');
   for (const [number, { quiz }] of [...(await loadChapters()).entries()].slice(11, 13))
     await dsc(['quiz', String(number + 1), '--answers', quiz.map(rightLetter).join('')], workspace);
@@ -70,7 +70,7 @@ test('without a chapter, the book opens at the next chapter, and at the next fun
     outcome: { kind: 'to-write' as const, name: id, property: '', place: '', chapter, order: 0 },
   });
   await keepResults(workspace, 8, [unwritten(first!)], true);
-  expect(await opened()).toMatch(/^[^\n]*The Raft Algorithm\n.*dsc book 13 +Raft: Leader Election/s);
+  expect(await opened()).toMatch(/^[^\n]*The Raft Algorithm\n.*dsc book chapter-13 +Raft: Leader Election/s);
   await keepResults(workspace, 8, [{ ...first!, outcome: PASSED }, unwritten(second!)], true);
   const section = await dsc(['book', second!.chapter, '--terminal'], workspace);
   expect((await opened()).slice(0, 500)).toBe(section.stdout.slice(0, 500));

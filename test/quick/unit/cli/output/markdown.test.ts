@@ -60,7 +60,7 @@ test('the terminal shows what learners write only if they ask for it', async () 
   const [first, solved] = await Promise.all(
     [false, true].map((withSolution) => terminalPage(page, { language: 'typescript', withSolution })),
   );
-  expect(first).toContain('`npx dsc book 2 --terminal --with-solution`');
+  expect(first).toContain('`npx dsc book chapter-2 --terminal --with-solution`');
   expect(first).not.toContain('function backoffMs');
   expect(solved).toContain('function backoffMs');
   const answer = 'Without the memory, the counter ends up well above 10';
