@@ -4,6 +4,8 @@
 declare const path_to_root: string;
 
 interface Window {
+  /** From mdBook, and replaced by copy.js. */
+  playground_text(block: HTMLPreElement): string;
   /** Loaded by diagrams.js. */
   mermaid?: {
     initialize(options: object): void;

@@ -1,6 +1,6 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { drawn, read } from '../../support/read-book.ts';
 import { BOOK_URL, type RenderedBook, renderBook } from '../../support/rendered-book.ts';
@@ -49,6 +49,36 @@ describe('every page', () => {
         }
       }
     }
+  });
+});
+
+describe('the copy button', () => {
+  /** Clicks the block's button, and pastes into a text box. */
+  async function copied(block: Locator): Promise<string> {
+    const page = block.page();
+    await block.hover();
+    await block.getByRole('button', { name: 'Copy to clipboard' }).click();
+    await page.setContent('<textarea></textarea>');
+    await page.getByRole('textbox').press('ControlOrMeta+V');
+    return page.getByRole('textbox').inputValue();
+  }
+
+  test('copies commands without their prompts and output', async () => {
+    const { page } = await read(book, MESSAGES);
+    const block = page.locator('pre.terminal:visible:has(.line:not(.typed) ~ .typed)').first();
+    const commands = (await block.textContent())!.match(/(?<=^\$ ).*/gm)!;
+    expect(commands.length).toBeGreaterThan(1);
+    expect(await copied(block)).toBe(commands.join('\n'));
+  });
+
+  test('copies code as it is in its file', async () => {
+    const { page } = await read(book, ELECTION);
+    await page.evaluate(() => {
+      for (const details of document.querySelectorAll('details')) details.open = true;
+    });
+    const block = page.locator('pre:visible', { hasText: 'function onRequestVoteResponse' }).first();
+    const lines = ['  if (!data.voteGranted) return;', '  node.votes.add(from);'];
+    expect(await copied(block)).toContain(lines.join('\n'));
   });
 });
 
