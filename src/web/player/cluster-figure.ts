@@ -21,7 +21,7 @@ import type { Story } from './story.ts';
 export interface AddedPart {
   /** Goes below the client's requests. */
   verdict: HTMLElement;
-  /** Goes above the diagram. */
+  /** Goes at the end. */
   body: HTMLElement;
   show(): void;
 }
@@ -77,8 +77,9 @@ export class ClusterFigure {
     this.#parts = [nodes, ...list, faults, news, ...client];
     this.#results.append(...client.map(({ body }) => body));
     const acts = element('div', { class: 'cluster-acts' }, faults.body);
-    // If the run goes on by itself, the first thing to do is to break it.
-    const [above, below] = autoplay ? [acts, this.#controls.body] : [this.#controls.body, acts];
+    const controls = this.#controls.body;
+    // If the run goes on by itself, the first thing to do is to break it. Otherwise, it's to watch it.
+    const [above, ...below] = autoplay ? [acts, controls, this.#canvas] : [controls, this.#canvas, acts];
     this.body = element(
       'div',
       // mdBook uses single keys to turn pages and to search.
@@ -92,8 +93,7 @@ export class ClusterFigure {
         this.#results,
         element('div', { class: 'cluster-nodes' }, nodes.body, ...list.map(({ body }) => body)),
       ),
-      below,
-      this.#canvas,
+      ...below,
     );
   }
 
@@ -101,7 +101,7 @@ export class ClusterFigure {
   add(part: AddedPart): void {
     this.#parts.push(part);
     this.#results.append(part.verdict);
-    this.#canvas.before(part.body);
+    this.body.append(part.body);
     part.show();
   }
 

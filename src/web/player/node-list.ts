@@ -28,10 +28,10 @@ export class NodeList {
     this.body = element(
       'div',
       { class: 'cluster-nodes' },
+      this.#ring,
       this.#cards.list,
       this.#faults,
       this.#legend,
-      this.#ring,
       this.#system.body,
     );
   }
