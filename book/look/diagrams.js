@@ -74,7 +74,6 @@
     xyChart: {
       backgroundColor: 'transparent',
       plotColorPalette: `${text}, ${border}`,
-      legendTextColor: text,
       xAxisLabelColor: text,
       xAxisTitleColor: text,
       xAxisTickColor: line,
@@ -122,7 +121,8 @@
       securityLevel: 'strict',
       flowchart: { htmlLabels: false },
       state: { nodeSpacing: 90 },
-      xyChart: { width: 640, height: 320 },
+      // Narrow enough for a phone.
+      xyChart: { width: 340, height: 280 },
       // Narrow enough for five participants on a page.
       sequence: { width: 100, actorMargin: 30 },
     });
