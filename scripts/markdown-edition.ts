@@ -15,7 +15,7 @@ const CONTENTS = 'README.md';
 const PREFACE = `# Distributed Systems Course
 
 This is the book as plain Markdown. Code and tasks are here in TypeScript and in Python, and names in the text are
-TypeScript's. Where the text has you run a cluster inside the page, you get one moment of that run. To play with those
+TypeScript's. Where the text has you run a cluster inside the page, you get a description of that run. To play with those
 clusters, or to watch your own nodes beside the text, run \`npx dsc book\`.`;
 
 /**

@@ -12,7 +12,7 @@ requests:
   Read: GET /roof
 question: >-
   Three nodes have just started. Each blue arc is a timer running down, and each heartbeat resets it.
-  Which node will ask for votes first? And who takes over when we kill it?
+  Which node will ask for votes first? And who takes over when we kill it? **Step** shows one event at a time.
 caption: >-
   `node1`'s timer runs out first, so it asks for votes in term 1. Its own vote and one more are a majority, and it becomes
   the leader. When we kill it, its heartbeats stop. `node2`'s timer runs out, and `node3`'s vote makes it the leader of

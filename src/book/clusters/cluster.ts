@@ -10,6 +10,7 @@ import { pictureOf } from './picture.ts';
 /**
  * `{{#cluster raft-election}}`: a cluster that runs in the page and tells the story of `book/clusters/raft-election.yaml`.
  * Without JavaScript, on paper, and in the terminal, it's a picture of the story's most important moment.
+ * In Markdown, it's only the caption.
  */
 export const cluster: Directive<Promise<string>> = {
   async html(use) {
@@ -32,6 +33,7 @@ export const cluster: Directive<Promise<string>> = {
     const { text } = await pictureOf(await storyOf(script), script);
     return `${text}\n\n${script.caption} (In the browser, you can play with this cluster: \`dsc book\`)`;
   },
+  markdown: async (use) => `> ${(await scriptOf(use))?.caption}`,
 };
 
 async function scriptOf({ argument, report }: Use): Promise<FigureScript | undefined> {
