@@ -145,6 +145,7 @@ function report(figures: ReadonlyMap<RaftSystem, Figures>, diskMs: number): stri
   const measurements = [...LOADS.map(({ what }) => what), FAILOVER];
   return [
     `Raft on three nodes, with an \`fdatasync\` before each response, which takes ${diskMs.toFixed(1)} ms here.`,
+    'etcd is measured through its JSON gateway. Its gRPC interface is faster, so these ratios flatter us.',
     '',
     ...table(
       ['what', 'system', 'median', 'lowest', 'highest', "ratio to etcd's", 'CPU for each'],

@@ -1,10 +1,14 @@
 /** Whole commands of dsc on Docker, compared with Compose on the same course folder. Images are cached for both. */
 import { appendFile, cp } from 'node:fs/promises';
 import { join } from 'node:path';
+import { until } from '../src/machine/wait.ts';
 import { type Comparison, comparisons, type Pair } from './table.ts';
 import { DSC, inWorkspace, timed } from './workspace.ts';
 
 const ROUNDS = Number(process.env.DSC_BENCH_PAIRS ?? 1);
+
+/** Where the Compose file publishes its nodes. */
+const PORTS = [8081, 8082, 8083];
 
 const LANGUAGES = [
   { lang: 'ts', folder: 'typescript', comment: '//' },
@@ -18,7 +22,22 @@ export async function measureStack(): Promise<string[]> {
     const measure = (workspace: string) => measureIn(workspace, language);
     rows.push(...(await inWorkspace({ lang: language.lang, runtime: 'docker' }, measure)));
   }
-  return comparisons(rows);
+  return [
+    'On both sides, starting includes the wait until every node responds to `/health`.',
+    '',
+    ...comparisons(rows),
+  ];
+}
+
+/** @returns how long it took until every node responded to `/health`, ms */
+async function timeUntilHealthy(): Promise<number> {
+  const began = performance.now();
+  for (const port of PORTS) {
+    const url = `http://127.0.0.1:${port}/health`;
+    const responds = async () => (await fetch(url).catch(() => undefined))?.ok;
+    await until(responds, { what: `a response from ${url}`, withinMs: 60_000, everyMs: 20 });
+  }
+  return performance.now() - began;
 }
 
 async function measureIn(
@@ -28,6 +47,8 @@ async function measureIn(
   const dsc = (command: string) => timed(process.execPath, [DSC, ...command.split(' ')], workspace);
   const compose = (command: string) =>
     timed('docker', ['compose', ...command.split(' ')], join(workspace, 'compose', '00-messages'));
+  // `up --wait` would mostly wait for the first probe of our own HEALTHCHECK.
+  const composeUp = async () => compose('up --build --detach') + (await timeUntilHealthy());
   const edit = () =>
     appendFile(join(workspace, folder, 'messaging', `retry.${lang}`), `${comment} ${Date.now()}\n`);
   dsc('solution --out solved');
@@ -43,19 +64,16 @@ async function measureIn(
     await edit();
     const wholeSession = dsc('verify --seed 1');
     const stop = dsc('stop');
-    const up = compose('up --build --wait');
+    const up = await composeUp();
     await edit();
-    const upAfterEdit = compose('up --build --wait');
+    const upAfterEdit = await composeUp();
     const down = compose('down --volumes');
-    const detached = compose('up --build --detach');
-    compose('down --volumes');
-    rounds.push({ start, oneCheck, wholeSession, stop, up, upAfterEdit, down, detached });
+    rounds.push({ start, oneCheck, wholeSession, stop, up, upAfterEdit, down });
   }
   const compared = [
-    ['`dsc start`', 'start', '`docker compose up --build --wait`', 'up', 1],
-    ['`dsc start`', 'start', "`up --build --detach`, which doesn't wait for the nodes", 'detached'],
-    ['after an edit, `dsc verify` of one live check', 'oneCheck', '`up --build --wait`', 'upAfterEdit', 1],
-    ['after an edit, `dsc verify` of session 1', 'wholeSession', '`up --build --wait`', 'upAfterEdit', 1],
+    ['`dsc start`', 'start', '`docker compose up --build --detach`', 'up', 1],
+    ['after an edit, `dsc verify` of one live check', 'oneCheck', '`up --build --detach`', 'upAfterEdit', 1],
+    ['after an edit, `dsc verify` of session 1', 'wholeSession', '`up --build --detach`', 'upAfterEdit', 1],
     ['`dsc stop`', 'stop', '`down --volumes`', 'down'],
   ] as const;
   return compared.map(([what, ours, peer, theirs, limit]) => ({
