@@ -4,10 +4,15 @@ import { packagePath } from '../../../../src/machine/package-root.ts';
 
 const read = (path: string) => readFile(packagePath(path), 'utf8');
 
-test('the landing page starts the course in the same way as the README', async () => {
-  const [readme, page] = await Promise.all(['README.md', 'book/src/index.md'].map(read));
+test.each(['index.md', 'introduction.md'])('%s starts the course as the README does', async (name) => {
+  const [readme, page] = await Promise.all(['README.md', `book/src/${name}`].map(read));
   const [, command] = /<!-- start-command -->\n```\n(.*)\n```/.exec(readme!)!;
   expect(page).toContain(`$ ${command}\n`);
+});
+
+test('the introduction says the same about platforms as the README', async () => {
+  const [platforms] = /We've tested dsc on .*\*\*/.exec(await read('README.md'))!;
+  expect((await read('book/src/introduction.md')).replaceAll('\n', ' ')).toContain(platforms);
 });
 
 test("the README's setup is one npm script, so that it works in every shell", async () => {
