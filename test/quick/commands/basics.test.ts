@@ -73,7 +73,9 @@ test('an unknown session is one clear error', async () => {
 test('help fits on a screen and names every command, and each has its own help', async () => {
   const folder = await temporaryFolder();
   const help = (await dsc(['--help'], folder)).stdout;
-  expect(help).toMatch(/^(.*\n){1,23}$/);
+  expect(help.split('\n').length).toBeLessThan(24);
+  // `stdout` comes without its final newline.
+  expect(buildProgram(async () => {}).helpInformation()).toMatch(/\.\n$/);
   expect(help).not.toMatch(/.{81}/);
   for (const command of buildProgram(async () => {}).commands) expect(help).toContain(` ${command.name()} `);
   expect((await dsc(['verify', '--help'], folder)).stdout).toMatch(/Exit codes:\n {2}0 +success/);

@@ -50,9 +50,9 @@ function requestsPerSecond({ createState, step }: Core): number[] {
   return counts;
 }
 
-async function chartRow(name: string): Promise<number[]> {
+async function chartLines(): Promise<number[][]> {
   const chapter = await readFile(packagePath('book/src/consensus/14-log-replication.md'), 'utf8');
-  return JSON.parse(new RegExp(`"${name}" (\\[.*\\])`).exec(chapter)![1]!);
+  return chapter.match(/(?<=^ +line )\[.*\]/gm)!.map((values) => JSON.parse(values));
 }
 
 test("chapter 14's chart shows what our core does, with the fix and without it", async () => {
@@ -61,6 +61,5 @@ test("chapter 14's chart shows what our core does, with the fix and without it",
   await replaceIn(join(copy, 'consensus/replication.ts'), 'if (matchIndex === known) return;', '');
   const fixed = await import('../../../../solutions/consensus/core.ts');
   const unfixed = await import(join(copy, 'consensus/core.ts'));
-  expect(requestsPerSecond(fixed)).toEqual(await chartRow('with the fix'));
-  expect(requestsPerSecond(unfixed)).toEqual(await chartRow('without the fix'));
+  expect(await chartLines()).toEqual([requestsPerSecond(unfixed), requestsPerSecond(fixed)]);
 });
