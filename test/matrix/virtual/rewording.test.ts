@@ -30,9 +30,9 @@ test('rewording every failure changes no timeline', async () => {
   expect(reworded.map(({ seen }) => seen)).toEqual(MUTANTS.map(() => 'reworded'));
   expect(reworded.map(({ timeline }) => timeline)).toEqual(original.map(({ timeline }) => timeline));
 
-  // node1 counts a refusal as a vote, and then sends AppendEntries for a long time.
+  // node1 counts a refusal as a vote. The rule breaks when that makes it the leader.
   const { rows } = original[7]!.timeline;
-  expect(rows.find(({ decisive }) => decisive)!.label).toBe('term=2 voteGranted=false');
+  expect(rows.find(({ decisive }) => decisive)!.label).toBe('state role=leader term=1 leader=node1');
   const essential = rows.filter(({ isFiller }) => !isFiller).map(({ label }) => label);
-  expect(essential).toContain('state role=leader term=2 leader=node1');
+  expect(essential).toContain('term=1 voteGranted=false');
 });
