@@ -24,6 +24,7 @@ export async function measureStack(): Promise<string[]> {
   }
   return [
     'On both sides, starting includes the wait until every node responds to `/health`.',
+    'Before the nodes, dsc also starts a container for the proxy that injects network faults.',
     '',
     ...comparisons(rows),
   ];
