@@ -363,6 +363,8 @@ export interface Stage {
   /** From 1. */
   number: number;
   of: number;
+  /** Set if it's from an earlier session of a project, and runs again at the end of the last one. */
+  fromSession?: number;
   /** What to build, in Markdown. */
   task: string;
   /** Lines that show what dsc sends and what it expects. */

@@ -4,8 +4,8 @@ import { describeIgnored } from '../../course/workspace/compose-folder.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionEvent } from '../../session/verify-session.ts';
 import { causeOf, impactCulpritOf } from '../../verify/outcome.ts';
-import { worksWords } from '../../verify/report/wording.ts';
-import type { VerifyResult } from '../../verify/result.ts';
+import { stageNumber, worksWords } from '../../verify/report/wording.ts';
+import type { CheckResult, VerifyResult } from '../../verify/result.ts';
 import { firstToExplain, subjectOf } from '../../verify/result.ts';
 import { inline } from '../output/inline.ts';
 import { editedFirst } from './edits.ts';
@@ -66,11 +66,18 @@ export function onPlanned(state: LoopState, found: Snapshot): Effect[] {
     return [{ type: 'load-activity', stepsBack: 0 }];
   }
 
-  const stuck = plan.checks.findIndex(({ id }) => id === state.stuckAt);
-  const isResumed = occasion === 'saved' && plan.whole && stuck > 0;
-  state.run = { phase: 'judging', occasion, snapshot, isResumed };
-  if (!isResumed) return [verify(plan, occasion)];
-  return [verify({ ...plan, checks: plan.checks.slice(stuck), whole: false, phases: 'live' }, occasion)];
+  const resumed = occasion === 'saved' ? resumedPlan(plan, state.stuckAt) : undefined;
+  state.run = { phase: 'judging', occasion, snapshot, isResumed: resumed !== undefined };
+  return [verify(resumed ?? plan, occasion)];
+}
+
+/** The part of a plan that runs first. Undefined if the run has to begin with the first stage anyway. */
+function resumedPlan(plan: SessionPlan, stuckAt: LoopState['stuckAt']): SessionPlan | undefined {
+  const stuck = plan.checks.findIndex(({ id }) => id === stuckAt?.id);
+  if (!plan.whole || stuck <= 0) return undefined;
+  // Live stages are so slow that the earlier ones wait until all later ones have passed.
+  if (stuckAt?.isLiveOnly) return { ...plan, checks: plan.checks.slice(stuck), whole: false, phases: 'live' };
+  return { ...plan, checks: [plan.checks[stuck]!], whole: false };
 }
 
 export function onResult({ run, view }: LoopState, delivered: Delivered): Effect[] {
@@ -110,6 +117,9 @@ export function onRunEnded(state: LoopState, result: VerifyResult | undefined): 
     return [];
   }
   if (run.isResumed && !firstToExplain(result.results)) {
+    const [{ stage, outcome }] = result.results as [CheckResult];
+    if (outcome.kind === 'passed')
+      view.news.push({ text: `Stage ${stageNumber(stage!)} passes now.`, isGood: true });
     // The fix might have broken an earlier stage.
     state.run = { ...run, isResumed: false };
     return [verify(run.snapshot.plan, run.occasion)];
@@ -138,9 +148,7 @@ export function showRunEvent({ run, view }: LoopState, event: SessionEvent): voi
       break;
     case 'check-started': {
       const stage = plan.checks.find(({ id }) => id === event.id)?.stage;
-      const place = stage
-        ? `stage ${stage.number} of ${stage.of}`
-        : `${ids.indexOf(event.id) + 1} of ${ids.length}`;
+      const place = stage ? `stage ${stageNumber(stage)}` : `${ids.indexOf(event.id) + 1} of ${ids.length}`;
       view.busy = `${where}, ${place}: ${inline(event.property).replaceAll('`', '')}`;
       break;
     }
@@ -212,5 +220,8 @@ function rememberFailure(
   // If the nodes didn't start, as after a compile error, keep the stage at which the next run resumes.
   if (first && causeOf(first.outcome).kind === 'not-started') return;
   const isLiveOnly = notSimulated !== undefined || phases.every(({ runtime }) => runtime !== 'simulated');
-  state.stuckAt = first?.stage && isLiveOnly && state.options.simulated !== true ? first.id : undefined;
+  state.stuckAt = first?.stage && {
+    id: first.id,
+    isLiveOnly: isLiveOnly && state.options.simulated !== true,
+  };
 }

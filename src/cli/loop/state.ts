@@ -27,8 +27,8 @@ export interface LoopState {
   due: { occasion: RunTrigger; news: string | undefined } | undefined;
   /** The seed of the last failure. The next run reuses it, so that a rare bug doesn't seem fixed by chance. */
   seed: number | undefined;
-  /** The stage at which the last run on live nodes ended. The next save resumes there, because live stages are slow. */
-  stuckAt: string | undefined;
+  /** The stage at which the last run ended. The next save begins there, to show quickly whether a fix has worked. */
+  stuckAt: { id: string; isLiveOnly: boolean } | undefined;
   /** The files as the last run found them. */
   files: SavedFiles;
   /** Warnings that apply to every run. */

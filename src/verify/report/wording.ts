@@ -1,5 +1,6 @@
 /** The sentences of a verdict, which the terminal and the panel each lay out in their own way. */
 
+import type { Stage } from '../check.ts';
 import { drawHistory } from '../linearizability/draw.ts';
 import type { CheckStatus, Inconclusive, NodeError, Outcome, StoryEvent } from '../outcome.ts';
 import { causeOf, statusOf } from '../outcome.ts';
@@ -119,6 +120,11 @@ export function passedTitle(result: VerifyResult): string {
  */
 export function survivedFacts(results: readonly CheckResult[], survived: readonly string[]): string[] {
   return survived.flatMap((id) => results.filter((check) => check.id === id).flatMap(factsOf)[0] ?? []);
+}
+
+/** `7 of 29`, or `7 of 29 from session 8` */
+export function stageNumber({ number, of, fromSession }: Stage): string {
+  return fromSession ? `${number} of ${of} from session ${fromSession}` : `${number} of ${of}`;
 }
 
 /** For a run that passed every check, but in only one of the two phases. */

@@ -71,7 +71,12 @@ async function openLoop(track = GUIDED, options = {}) {
   const finish = (outcomes: Record<string, Outcome> = {}, runtime = 'process'): Effect[] => {
     const { seed, whole } = running!;
     const passed = whole && Object.keys(outcomes).length === 0;
-    const result = madeUpResult(allChecksOf(running!), outcomes, { seed, passed, runtime });
+    const result = madeUpResult(allChecksOf(running!), outcomes, {
+      seed,
+      passed,
+      runtime,
+      phases: [{ runtime, checks: 1, ms: 1 }],
+    });
     const delivered = { result, run: 'a-run', nodesRun: true, healed: [], book: undefined };
     return [...send({ type: 'result', delivered }), ...send({ type: 'run-ended', result })];
   };
@@ -155,6 +160,15 @@ test('a save resumes at the stage that failed, and the earlier stages run again 
     { type: 'save-last-run', run: { version: 'new' } },
     { type: 'load-activity' },
   ]);
+});
+
+test('in virtual time, a save runs only the stage that failed, and says that it passes before the rest runs', async () => {
+  const loop = await openLoop(FROM_SCRATCH);
+  loop.plan();
+  loop.finish({ 'one-id': BROKEN }, 'simulated');
+  expect(loop.save().checks.map(({ id }) => id)).toEqual(['one-id']);
+  expect(loop.finish({}, 'simulated')).toMatchObject([{ type: 'verify', plan: { whole: true } }]);
+  expect(loop.screen()).toMatch(/Stage \d+ of \d+ passes now/);
 });
 
 test.each([TOO_BUSY, NOT_STARTED])('$kind is shown, and keeps the stage', async (outcome) => {
