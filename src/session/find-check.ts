@@ -22,7 +22,8 @@ export async function findCheck(
   const sessions = await availableSessions();
   for (const number of [session, ...sessions.filter((other) => other !== session)]) {
     if (number === 0) continue;
-    const check = findInSuite(await loadSuite(track, number, language), id);
+    // A project has all stages of a whole program, and a few more.
+    const check = findInSuite(await loadSuite(track, number, language, 'project'), id);
     if (check) return { session: number, check };
   }
   const checks = session === 0 ? [] : allChecksOf(await loadSuite(track, session, language));

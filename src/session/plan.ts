@@ -9,6 +9,7 @@ import {
   parseProgramLanguage,
 } from '../course/lessons/languages.ts';
 import { sessionNumber } from '../course/lessons/sessions.ts';
+import { programKind } from '../course/workspace/programs.ts';
 import { readProgress } from '../course/workspace/progress.ts';
 import { trackOf } from '../course/workspace/track.ts';
 import { findWorkspace } from '../course/workspace/workspace.ts';
@@ -62,7 +63,7 @@ export async function planVerify(options: PlanOptions, cwd: string): Promise<Ses
   const { number } = target.lesson;
   const whole = names.length === 0;
   const [language] = courseLanguages(target.languages);
-  const suite = await loadSuite(target.track, number, language);
+  const suite = await loadSuite(target.track, number, language, programKind(target.workspace, target.lesson));
   if (solution && !whole) {
     // Learners who build from scratch can try any of their stages on our solution.
     const steps = (await loadStages(number)).filter(({ isStep }) => isStep);

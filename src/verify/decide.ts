@@ -53,8 +53,9 @@ export function decideLivePhase(
   if (wanted.phases === 'virtual' || hasProblem(virtual)) return undefined;
   // If what the live nodes run was simulated, they get only the checks that need them. Otherwise, all they can judge.
   const isSimulated = wanted.checks.every((check) => hasPassed(virtual, check));
-  const needed =
-    isSimulated && !wanted.hasOwnImage ? possible.filter(({ live }) => live !== undefined) : possible;
+  const needsLive = ({ live, stage }: Check) =>
+    live !== undefined || (wanted.hasOwnImage && !stage?.fromSession);
+  const needed = isSimulated ? possible.filter(needsLive) : possible;
   if (needed.length === 0) return undefined;
   // What live nodes can't show doesn't matter if virtual time has shown it.
   const withoutCaveat = ({ liveCannotShow: _, ...check }: Check) => check;

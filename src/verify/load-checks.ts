@@ -8,6 +8,9 @@ import type { Predict } from './predictions/prediction.ts';
 
 const ORDER = 'order';
 
+/** How many stages every session begins with. */
+const SHARED_STAGES = 2;
+
 /**
  * The checks of a session that guided learners run, in the order given by `checks/order.ts`. Each is a file
  * `checks/<id>.ts`.
@@ -33,6 +36,32 @@ export async function loadStages(session: number): Promise<Check[]> {
     stage: { number: index + 1, of: all.length, ...(await readSection(section)) },
   }));
   return Promise.all(stages);
+}
+
+/**
+ * The stages of a project's session. The last session ends with those of the earlier ones, because they all judge the
+ * same files. Each of them gets an id like `session-8-bad-day`, and needs no live nodes this time.
+ * @throws like `loadChecks`
+ */
+export async function loadProjectStages(session: number): Promise<Check[]> {
+  const { project } = await loadLesson(session);
+  const stages = await loadStages(session);
+  if (project?.sessions.at(-1) !== session) return stages;
+  for (const fromSession of project.sessions.slice(0, -1)) {
+    for (const { live: _, ...check } of (await loadStages(fromSession)).slice(SHARED_STAGES)) {
+      stages.push({
+        ...check,
+        id: repeatedId(fromSession, check.id),
+        stage: { ...check.stage!, fromSession },
+      });
+    }
+  }
+  return stages;
+}
+
+/** The id that a stage has when a project's last session runs it again. */
+export function repeatedId(session: number, id: string): string {
+  return `session-${session}-${id}`;
 }
 
 /** A check, and its section of the contract, below `book/src/promises/`: `messaging.md#send`. */

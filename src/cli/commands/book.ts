@@ -82,8 +82,8 @@ async function placeToRead(workspace: string, lesson: Lesson, progress: Progress
   const { quizzes } = progress;
   const track = trackOf(progress);
   if (track.suite === 'stages') {
-    const { loadStages } = await import('../../verify/load-checks.ts');
-    const stages = results?.session === lesson.number ? await loadStages(lesson.number) : [];
+    const { loadProjectStages } = await import('../../verify/load-checks.ts');
+    const stages = results?.session === lesson.number ? await loadProjectStages(lesson.number) : [];
     return stages.find(({ id }) => id === results?.latest)?.chapter ?? track.firstPage(lesson);
   }
   const hasBegun = Object.entries(results?.sessions[lesson.number] ?? {}).some(

@@ -2,6 +2,7 @@
 
 import { FINALE } from '../../course/incidents/incidents.ts';
 import { incidentOf, titleOf } from '../../course/workspace/track.ts';
+import { stageNumber } from '../../verify/report/wording.ts';
 import { firstToExplain, subjectOf } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
 import { renderError } from '../output/error.ts';
@@ -94,7 +95,7 @@ function placeOf({ result, snapshot }: Judged): string | undefined {
   if (result.passed) return 'passed';
   const first = firstToExplain(result.results);
   if (!first || first.outcome.kind === 'not-started') return undefined;
-  if (first.stage) return `stage ${first.stage.number} of ${first.stage.of}`;
+  if (first.stage) return `stage ${stageNumber(first.stage)}`;
   const among = (what: string, all: readonly { id: string }[]) => {
     const index = all.findIndex(({ id }) => id === subjectOf(first));
     return index < 0 ? undefined : `${what} ${index + 1} of ${all.length}`;

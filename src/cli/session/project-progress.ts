@@ -1,5 +1,6 @@
 import type { Project } from '../../course/lessons/lesson.ts';
-import { loadLessons } from '../../course/lessons/sessions.ts';
+import { loadLesson, loadLessons } from '../../course/lessons/sessions.ts';
+import { programKind } from '../../course/workspace/programs.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { findFromScratch } from '../../course/workspace/workspace.ts';
 import { readResults } from '../../session/saved-results.ts';
@@ -19,15 +20,20 @@ export async function projectProgress(cwd: string): Promise<ProjectProgress[]> {
   const projects = new Set((await loadLessons()).flatMap(({ project }) => project ?? []));
   const all = [...projects].map(async ({ title, sessions }): Promise<ProjectProgress> => {
     if (!sessions.some((session) => progress[session])) return { title, sessions, state: 'open' };
-    const { loadStages } = await import('../../verify/load-checks.ts');
+    const { loadStages, repeatedId } = await import('../../verify/load-checks.ts');
+    const last = sessions.at(-1)!;
+    const kind = programKind(workspace!, await loadLesson(last));
+    // A project's last session includes the others.
+    const isPassed = (kind === 'project' ? [last] : sessions).every((session) => progress[session]?.passedAt);
     const stages = { passed: 0, of: 0 };
     for (const session of sessions) {
       for (const { id } of await loadStages(session)) {
+        const atFirst = progress[session]?.passedAt || results?.sessions[session]?.[id] === 'pass';
+        const again = results?.sessions[last]?.[repeatedId(session, id)];
         stages.of += 1;
-        if (progress[session]?.passedAt || results?.sessions[session]?.[id] === 'pass') stages.passed += 1;
+        if (isPassed || again === 'pass' || (atFirst && again !== 'fail')) stages.passed += 1;
       }
     }
-    const isPassed = sessions.every((session) => progress[session]?.passedAt);
     return { title, sessions, state: isPassed ? 'passed' : 'started', stages };
   });
   return Promise.all(all);

@@ -1,11 +1,13 @@
 import { chapterPages } from '../../book/pages/list-pages.ts';
 import { loadTasks } from '../../course/derive/tasks.ts';
 import { loadLesson, parseSession } from '../../course/lessons/sessions.ts';
+import { programKind } from '../../course/workspace/programs.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { trackOf } from '../../course/workspace/track.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { readResults } from '../../session/saved-results.ts';
+import type { Stage } from '../../verify/check.ts';
 import { sameName } from '../../verify/functions/names.ts';
 import type { CheckStatus } from '../../verify/outcome.ts';
 import { allChecksOf, loadSuite } from '../../verify/suite.ts';
@@ -55,10 +57,11 @@ export async function showSession(
 /** A session's functions and checks, each with a mark for its last result. */
 export async function renderChecks(session: number, context: Context): Promise<string[]> {
   const { paint, width } = context;
-  const checks = await checksOf(session, context.cwd);
+  const all = await checksOf(session, context.cwd);
+  const checks = all.filter(({ fromSession }) => !fromSession);
   const verified = checks.some(({ verdict, why }) => verdict !== null || why);
   const column = Math.max(...checks.map(({ id }) => id.length));
-  const open = checks.flatMap(({ id, why }) => (why ? [{ id, why }] : []));
+  const open = all.flatMap(({ id, why }) => (why ? [{ id, why }] : []));
   const title = checks[0]?.stage ? 'Stages' : 'Checks';
   const status = verified ? '(in your last run)' : '(not verified yet)';
   const heading = `${paint.bold(title)} ${paint.dim(status)}`;
@@ -68,27 +71,49 @@ export async function renderChecks(session: number, context: Context): Promise<s
     const label = `  ${mark} ${number}${id.padEnd(column)}  `;
     return paragraph(label, inline(property, paint), width);
   });
-  return [heading, ...rows, ...notJudgedSection(open, context)];
+  const repeated = [...Map.groupBy(all.slice(checks.length), ({ fromSession }) => fromSession)];
+  const groups = repeated.map(([earlier, stages]) => {
+    const first = stages.find(({ verdict }) => verdict !== 'pass');
+    const mark = markOf(first ? (first.verdict ?? 'not-judged') : 'pass', context);
+    const failure = first?.verdict === 'fail' ? `: ${first.id} fails` : '';
+    return paragraph(`  ${mark} `, `The stages of session ${earlier}, again${failure}`, width);
+  });
+  return [heading, ...rows, ...groups, ...notJudgedSection(open, context)];
 }
 
-/**
- * A session's functions and checks, in the order that dsc asks for them. `verdict` is the last result, or null if there's
- * none. In that case, `why` can give the reason.
- */
-async function checksOf(
-  session: number,
-  cwd: string,
-): Promise<{ id: string; property: string; stage?: number; verdict: CheckStatus | null; why?: string }[]> {
+interface ListedCheck extends Pick<Stage, 'fromSession'> {
+  id: string;
+  property: string;
+  stage?: number;
+  /** The last result, or null if there's none. In that case, `why` can give the reason. */
+  verdict: CheckStatus | null;
+  why?: string;
+}
+
+/** A session's functions and checks, in the order that dsc asks for them. */
+async function checksOf(session: number, cwd: string): Promise<ListedCheck[]> {
+  const lesson = await loadLesson(session);
   const workspace = await findWorkspace(cwd);
   const verdicts = (workspace && (await readResults(workspace))?.sessions[session]) || {};
   const progress = workspace ? await readProgress(workspace) : undefined;
-  const suite = await loadSuite(trackOf(progress), session, progress?.languages[0]);
-  const tasks = suite.functions.length > 0 ? await loadTasks([await loadLesson(session)]) : [];
+  const suite = await loadSuite(
+    trackOf(progress),
+    session,
+    progress?.languages[0],
+    workspace ? programKind(workspace, lesson) : 'empty',
+  );
+  const tasks = suite.functions.length > 0 ? await loadTasks([lesson]) : [];
   const asked = tasks.flatMap(({ name }) => suite.functions.filter(({ id }) => sameName(id, name)));
   const all = [...new Set([...asked, ...allChecksOf(suite)])];
   return all.map(({ id, property, stage }) => {
     const saved = verdicts[id];
-    const check = { id, property, ...(stage && { stage: stage.number }) };
+    const { fromSession } = stage ?? {};
+    const check = {
+      id,
+      property,
+      ...(stage && { stage: stage.number }),
+      ...(fromSession && { fromSession }),
+    };
     if (typeof saved !== 'object') return { ...check, verdict: saved ?? null };
     // A stage that wasn't reached needs no reason, because stages always run in order.
     if (stage && saved.reason === 'not-reached') return { ...check, verdict: null };

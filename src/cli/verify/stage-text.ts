@@ -1,7 +1,7 @@
 /** Lays out the stage that someone who builds from scratch has reached. */
 import type { Stage } from '../../verify/check.ts';
 import type { BrokenProperty, NotStarted, ToBuild } from '../../verify/outcome.ts';
-import { errorWords } from '../../verify/report/wording.ts';
+import { errorWords, stageNumber } from '../../verify/report/wording.ts';
 import type { CheckResult } from '../../verify/result.ts';
 import { bookCommand } from '../output/book-command.ts';
 import { inline } from '../output/inline.ts';
@@ -82,7 +82,7 @@ function whereRow(place: string | undefined, page: StartFailuresPage): string[] 
 }
 
 function titleOf({ stage, property }: StageResult, mark: string, { paint, width }: Page): string {
-  return paragraph(mark, `Stage ${stage.number} of ${stage.of}: ${inline(property, paint)}`, width);
+  return paragraph(mark, `Stage ${stageNumber(stage)}: ${inline(property, paint)}`, width);
 }
 
 /**

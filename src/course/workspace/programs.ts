@@ -38,6 +38,12 @@ export function projectFiles(folder: string, { project }: Lesson): string[] {
   return hasPlumbing ? project.files.map((file) => exerciseFile(file, language)) : [];
 }
 
+/** Whether the course folder's program for this session is a project. One that doesn't exist counts as empty. */
+export function programKind(workspace: string, lesson: Lesson): ProgramKind {
+  const folder = join(workspace, lesson.system);
+  return existsSync(folder) && projectFiles(folder, lesson).length > 0 ? 'project' : 'empty';
+}
+
 /**
  * The files that a program begins with. It's empty if the session or the language has no project.
  * @returns each file's text, by its path in the program's folder

@@ -18,7 +18,7 @@ import type { Check } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { judgeFunctionJob } from '../functions/judge-job.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
-import { loadBenchmark } from '../load-checks.ts';
+import { loadBenchmark, loadProjectStages } from '../load-checks.ts';
 import { BENCHMARK, measuring } from '../virtual/benchmark.ts';
 import type { FromWorker, Job, JobResult, NodeProgram, Setup, ToWorker } from './jobs.ts';
 import { judgeCheck } from './judge-check.ts';
@@ -150,8 +150,11 @@ async function checkOf(
     const { scenarioCheck } = await import('../scenario/scenario-check.ts');
     return scenarioCheck(job.scenario, measured.played);
   }
-  if (job.id !== BENCHMARK) return checks.find(({ id }) => id === job.id)!;
-  return measuring(await loadBenchmark(lesson.number), (figures) => Object.assign(measured, { figures }));
+  if (job.id === BENCHMARK)
+    return measuring(await loadBenchmark(lesson.number), (figures) => Object.assign(measured, { figures }));
+  const isWanted = ({ id }: Check) => id === job.id;
+  // Loading a project's stages in advance would delay everyone's first verdict.
+  return checks.find(isWanted) ?? (await loadProjectStages(lesson.number)).find(isWanted)!;
 }
 
 function nodesOf(

@@ -41,8 +41,8 @@ function junitTag(outcome: Outcome): 'passed' | 'failure' | 'error' | 'skipped' 
   }
 }
 
-function testCase({ property, ms, outcome }: CheckResult, session: number): string {
-  const open = `  <testcase classname="session-${session}" name="${escapeXml(property)}" time="${inSeconds(ms)}"`;
+function testCase({ property, ms, outcome, stage }: CheckResult, session: number): string {
+  const open = `  <testcase classname="session-${stage?.fromSession ?? session}" name="${escapeXml(property)}" time="${inSeconds(ms)}"`;
   const tag = junitTag(outcome);
   if (tag === 'passed') return `${open}/>`;
   const words = outcomeWords(outcome);
