@@ -24,6 +24,20 @@ export async function writeCatches(catches: Catches): Promise<void> {
   await write('mutants', new Map(names.map((name) => [name, catches.get(name)])));
 }
 
+/** The stage that catches each wrong patch of a finished project, by its name. Survivors have no entry. */
+export function readProjectCatches(): Promise<Map<string, string>> {
+  return read<string>('projects');
+}
+
+/** Writes the catches in the order of these projects, without those of patches that no longer exist. */
+export async function writeProjectCatches(
+  catches: ReadonlyMap<string, string>,
+  projects: readonly { name: string }[],
+): Promise<void> {
+  const caught = projects.filter(({ name }) => catches.has(name));
+  await write('projects', new Map(caught.map(({ name }) => [name, catches.get(name)])));
+}
+
 /** The fates of the generated mutants, by session and language: `1 typescript`. */
 export function readFates(): Promise<Map<string, Fates>> {
   return read<Fates>('generated');

@@ -8,6 +8,7 @@ import { composeFile } from '../src/course/workspace/compose-folder.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 import type { Code } from '../src/verify/pool/code.ts';
 import { type Alteration, alter, byFile, type Of } from './alteration.ts';
+import { type FinishedProject, writeProject } from './finished-projects.ts';
 
 /** A session's complete solution, or something in its place. */
 export interface Solution {
@@ -18,6 +19,8 @@ export interface Solution {
   alteration?: Of<Alteration> | undefined;
   /** The folder of another system to use instead of the solution. */
   code?: string;
+  /** A finished project to use instead of the solution. */
+  project?: FinishedProject;
 }
 
 /**
@@ -25,11 +28,12 @@ export interface Solution {
  * @throws Error if the alteration doesn't fit the solution
  */
 export async function withCode<T>(
-  { session, languages, alteration, code }: Solution,
+  { session, languages, alteration, code: given, project }: Solution,
   work: (code: Code, home: string) => Promise<T>,
 ): Promise<T> {
   const home = await mkdtemp(join(tmpdir(), 'dsc-accuracy-'));
   try {
+    const code = project ? await writeProject(project, home) : given;
     if (!code) await writeSolution(home, session);
     for (const part of alteration ? byFile(alteration) : []) {
       const path = join(home, alteration!.language, part.file);
