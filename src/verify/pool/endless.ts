@@ -25,7 +25,7 @@ export class Inspector {
   /** The id of the inspector's session in each thread. */
   readonly #threads = new Map<number, string>();
   readonly #waiting = new Map<number | string, (content: unknown) => void>();
-  /** The names of the scripts, by id. */
+  /** The names of the scripts, by thread and id. */
   readonly #scripts = new Map<string, string>();
   #last = 0;
 
@@ -37,10 +37,10 @@ export class Inspector {
       // the inspector found the threads.
       this.#threads.set(Number(/\d+/.exec(workerInfo.title)), sessionId);
     });
-    this.#session.on('NodeWorker.receivedMessageFromWorker', ({ params }) => {
-      const { id, method, result, params: content } = JSON.parse(params.message);
-      if (method === 'Debugger.scriptParsed') this.#scripts.set(content.scriptId, content.url);
-      this.#waiting.get(id ?? method)?.(result ?? content);
+    this.#session.on('NodeWorker.receivedMessageFromWorker', ({ params: { sessionId: thread, message } }) => {
+      const { id, method, result, params: content } = JSON.parse(message);
+      if (method === 'Debugger.scriptParsed') this.#scripts.set(`${thread} ${content.scriptId}`, content.url);
+      this.#waiting.get(id ?? `${thread} ${method}`)?.(result ?? content);
     });
     this.#session.post('NodeWorker.enable', { waitForDebuggerOnStart: false });
   }
@@ -64,11 +64,11 @@ export class Inspector {
 
   /** Pauses the thread in the debugger, and returns the innermost line of the learner's program on its stack. */
   async #haltedLine(thread: string, program: Program): Promise<number | undefined> {
-    const halted = this.#event<Debugger.PausedEventDataType>('Debugger.paused');
+    const halted = this.#event<Debugger.PausedEventDataType>(`${thread} Debugger.paused`);
     await this.#call(thread, 'Debugger.enable');
     await this.#call(thread, 'Debugger.pause');
     const calls = await Promise.race([halted, sleep(HALTS_WITHIN_MS, undefined, { ref: false })]);
-    const isOwn = (id: string) => this.#scripts.get(id)?.endsWith(program.file);
+    const isOwn = (id: string) => this.#scripts.get(`${thread} ${id}`)?.endsWith(program.file);
     await this.#call(thread, 'Debugger.disable');
     const own = calls?.callFrames.find(({ location }) => isOwn(location.scriptId));
     return own && own.location.lineNumber + 1;
@@ -104,7 +104,7 @@ export class Inspector {
     return response;
   }
 
-  /** Waits for the result of the call with this id, or for the next event with this name. */
+  /** Waits for the result of the call with this id, or for the next event with this thread and name. */
   #event<Content>(name: number | string): Promise<Content> {
     return new Promise((resolve) => this.#waiting.set(name, resolve as (content: unknown) => void));
   }
