@@ -39,6 +39,15 @@ export const check: Check = {
       1,
       `the retries of ${failed.id}, which had failed once before,`,
     );
+    const repeated = await queue.complete(doing, 'well done');
+    context.expect(repeated.status === 200, {
+      expected: `the same complete of ${done.id} gets a 200 again, even after a restart`,
+      seen: `it got a ${repeated.status}`,
+      hints: [
+        'The crash might have swallowed the first response. How does the new process recognize the report that it has already accepted?',
+        'Which lease completed the task has to be on disk, too.',
+      ],
+    });
     await expectLeaseRevoked(context, queue, before);
     const second = await leaseAgain(context, queue, before);
     await crash(context, queue);
@@ -79,10 +88,14 @@ async function expectLeaseRevoked(context: CheckContext, queue: Queue, old: Gran
 }
 
 async function refused(queue: Queue, old: Grant): Promise<void> {
-  const what = `completing ${old.task.id} under ${old.leaseId}, a lease from before the crash`;
-  await queue.expectUnchanged(old.task.id, what, async () =>
-    queue.expectLeaseLost(await queue.complete(old, 'late'), what),
-  );
+  for (const [doing, report] of [
+    ['completing', () => queue.complete(old, 'late')],
+    ['failing', () => queue.fail(old, 'late')],
+    ['extending', () => queue.extend(old)],
+  ] as const) {
+    const what = `${doing} ${old.task.id} under ${old.leaseId}, a lease from before the crash`;
+    await queue.expectUnchanged(old.task.id, what, async () => queue.expectLeaseLost(await report(), what));
+  }
 }
 
 /** `Queue` checks that the new lease has a higher number than the old one. */

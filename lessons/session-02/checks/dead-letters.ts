@@ -1,8 +1,12 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
-import { Queue } from '../queue.ts';
+import { CLOCK_GRAIN_MS, Queue } from '../queue.ts';
 import { longTimeouts, poisoned } from '../settings.ts';
 
 const MAX_RETRIES = Number(poisoned.MAX_RETRIES);
+/** The first pause is short, and the fourth one would take at least four times as long. */
+const patient = { ...longTimeouts, BACKOFF_MAX_MS: '60000' } as const;
+/** A pause may always be this much too long, on any machine, ms. */
+const ALWAYS_ALLOWED_MS = 1_500;
 
 export const check: Check = {
   id: 'dead-letters',
@@ -23,7 +27,7 @@ export const check: Check = {
     const fails = await queue.add({ op: 'fail', times: 99 });
     await deliverUntilFailed(context, queue, fails.id, true);
     // That failure was the last request before the crash. From here on, leases don't have to run out.
-    await context.faults.restart('broker', { settings: { ...longTimeouts } });
+    await context.faults.restart('broker', { settings: patient });
     queue.voidLeases();
     const ids = [killer.id, fails.id];
     for (const id of ids) {
@@ -47,6 +51,7 @@ export const check: Check = {
       expected: "a failed task isn't given out",
       seen: `w9 got ${none?.leaseId}`,
     });
+    await startsOver(context, queue, fails.id);
     await revive(context, queue, ids);
     context.fact(
       `set aside after ${MAX_RETRIES + 1} deliveries each (MAX_RETRIES is ${MAX_RETRIES}), retried by hand, and completed`,
@@ -96,6 +101,54 @@ async function expectAlive(context: CheckContext, queue: Queue, id: string): Pro
     async () => (await queue.task(id)).status !== 'processing',
     { withinMs: 3_000, about: { values: [id] } },
   );
+}
+
+/** A retried task begins like a new one. In the end, it's a dead letter again. */
+async function startsOver(context: CheckContext, queue: Queue, id: string): Promise<void> {
+  const hints = [
+    'A task that was retried by hand starts over. Does anything from its earlier deliveries still count?',
+    "Its place in line depends on when it was retried. Its pauses and its limit depend on retries, which is 0 again, and not on its lease's number.",
+  ] as const;
+  const about = { values: [id] };
+  const ahead = await queue.add('is available before the retry');
+  await context.elapse(2 * CLOCK_GRAIN_MS);
+  context.expectStatus(await queue.broker.call('POST', `/task/${id}/retry`), 200, `POST /task/${id}/retry`);
+  const first = await queue.expectLease('w1', `${ahead.id} and ${id} are waiting`);
+  context.expect(first.task.id === ahead.id, {
+    expected: `${ahead.id} is given out first, because it was available before ${id} was retried`,
+    seen: `${first.task.id} was given out first`,
+    about,
+    hints,
+  });
+  await queue.complete(first);
+  await queue.fail(await queue.expectLease('w1', `${id} was retried`), 'once more');
+  const pauseMs = Number(patient.BACKOFF_BASE_MS);
+  const second = await queue.lease('w2', Math.round(pauseMs + ALWAYS_ALLOWED_MS + context.slackMs));
+  const { status, retries } = await queue.task(id);
+  context.expect(second !== undefined, {
+    expected: `after its retry by hand, ${id} fails once, and is given out again within ${pauseMs} ms (BACKOFF_BASE_MS)`,
+    seen: `w2 got a 204, and the task is ${status} with retries ${retries}`,
+    about,
+    hints,
+  });
+  await expectLowerLimit(context, queue, id);
+}
+
+/** The task has failed once, and a worker holds it. */
+async function expectLowerLimit(context: CheckContext, queue: Queue, id: string): Promise<void> {
+  await context.faults.restart('broker', { settings: { ...patient, MAX_RETRIES: '0' } });
+  queue.voidLeases();
+  await queue.fail(await queue.expectLease('w1', `the restart has voided the lease of ${id}`), 'yet again');
+  const { status, retries } = await queue.task(id);
+  context.expect(status === 'failed', {
+    expected: `${id} is failed, because MAX_RETRIES is 0 since the restart`,
+    seen: `it's ${status} with retries ${retries}`,
+    about: { values: [id] },
+    hints: [
+      'The limit was lowered, so this task was already past it. How does your code compare retries with the limit?',
+      'Any failure that leaves retries above the current MAX_RETRIES makes a dead letter.',
+    ],
+  });
 }
 
 async function revive(context: CheckContext, queue: Queue, ids: string[]): Promise<void> {

@@ -56,6 +56,7 @@ async function failAll(context: CheckContext, queue: Queue): Promise<Pause[]> {
     const failures = pauses.filter(({ id }) => id === task.id).length;
     context.expectEqual(task.retries, failures, `the retries of ${task.id} at delivery ${failures + 1}`);
     if (task.retries === MAX_RETRIES) {
+      await expectOldLeasesRefused(context, queue, grant);
       context.expectStatus(await queue.complete(grant), 200, `completing ${task.id} at its last try`);
       open.delete(task.id);
       return;
@@ -79,6 +80,23 @@ async function failAll(context: CheckContext, queue: Queue): Promise<Pause[]> {
   }
   await Promise.all(Array.from({ length: TASKS }, (_, index) => work(`w${index + 1}`)));
   return pauses;
+}
+
+/** The tenth lease's id begins with the first one's, and as text, it sorts before the ninth one's. */
+async function expectOldLeasesRefused(context: CheckContext, queue: Queue, current: Grant): Promise<void> {
+  const { id } = current.task;
+  for (const leaseId of [`${id}:1`, `${id}:${current.number - 1}`]) {
+    const { status } = await queue.broker.call('POST', `/task/${id}/complete`, { leaseId });
+    context.expect(status === 409, {
+      expected: `completing ${id} under ${leaseId} gets a 409, because the current lease is ${current.leaseId}`,
+      seen: `it got a ${status}`,
+      about: { values: [leaseId, current.leaseId] },
+      hints: [
+        "The task's lease number now has two digits. How does your code compare a report's lease with the current one?",
+        'A report counts only if its whole leaseId equals that of the current lease.',
+      ],
+    });
+  }
 }
 
 async function neverBack(context: CheckContext, queue: Queue, open: string[]): Promise<never> {

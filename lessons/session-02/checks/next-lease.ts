@@ -22,6 +22,14 @@ export const check: Check = {
     await context.elapse(0.7 * LEASE_MS);
     await queue.fail(first, 'no luck');
     const second = await queue.expectLease('w2', `${id} has failed, and its pause is short`);
+    context.expect(second.task.worker === 'w2', {
+      expected: `the "worker" of ${id} is w2, the last worker that got it`,
+      seen: `it's ${JSON.stringify(second.task.worker)}`,
+      hints: [
+        'The task has been given out a second time. Is anything in it left over from the first lease?',
+        "Set the task's worker each time you grant a lease.",
+      ],
+    });
     await context.elapse(0.6 * LEASE_MS);
     const response = await queue.complete(second);
     const heldMs = performance.now() - second.askedAt;

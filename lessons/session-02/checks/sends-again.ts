@@ -1,14 +1,21 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { stageCheck } from '../../shared/stages.ts';
+import { ACTIONS, expectPauses, FAILURES, type Outage } from '../outage.ts';
 import { Queue } from '../queue.ts';
 import { longTimeouts } from '../settings.ts';
 
 /** No lease runs out, so a report that's dropped is never made up for. */
-const settings = { ...longTimeouts, PRODUCER_TASKS: '2', TASK_INTERVAL_MS: '10' } as const;
+const settings = {
+  ...longTimeouts,
+  LEASE_MS: '600000',
+  PRODUCER_TASKS: '2',
+  TASK_INTERVAL_MS: '10',
+} as const;
 
 export const check = stageCheck({
   id: 'sends-again',
-  property: 'After a 5xx, a worker and the producer send the same request again',
+  property:
+    'After a 5xx or a broken connection, a worker and the producer pause, and send the same request again',
   services: ['broker', 'worker1', 'producer'],
   settings,
   async run(context: CheckContext) {
@@ -17,10 +24,8 @@ export const check = stageCheck({
     await context.faults.kill('producer');
     await context.faults.kill('worker1');
     await context.faults.restart('broker', { wipe: true });
-    context.proxy.respondAs('broker', () => ({
-      status: 500,
-      body: { error: 'internal', message: 'Not now.' },
-    }));
+    let status = 500;
+    context.proxy.respondAs('broker', () => ({ status, body: { error: 'internal', message: 'Not now.' } }));
     for (const from of ['producer', 'worker1'])
       await context.proxy.intercept({ from, to: 'broker', path: '/task', action: 'fake-peer', times: 1 });
 
@@ -47,5 +52,48 @@ export const check = stageCheck({
       },
       { seen: () => `the broker has ${added} of them`, about: { nodes: ['producer'] } },
     );
+    status = 503;
+    await Promise.all([interruptWorker(context, queue), interruptProducer(context)]);
   },
 });
+
+async function interruptWorker(context: CheckContext, queue: Queue): Promise<void> {
+  for (const action of ACTIONS) {
+    const at = (path: string) => ({ from: 'worker1', path, action });
+    const [done, failing] = [context.unique('task'), context.unique('fails-once')];
+    // The task ends the request that's already waiting at the broker.
+    await interrupt(context, at('/lease'), () => queue.add('soup'));
+    await interrupt(context, at(`/task/${done}/complete`), () => queue.add('cake', done));
+    await interrupt(context, at(`/task/${failing}/fail`), () => queue.add({ op: 'fail', times: 1 }, failing));
+  }
+}
+
+async function interruptProducer(context: CheckContext): Promise<void> {
+  for (const action of ACTIONS)
+    await interrupt(context, { from: 'producer', path: '/task', action }, () =>
+      context.faults.restart('producer'),
+    );
+}
+
+/** Expects pauses during the outage, and another attempt after it. */
+async function interrupt(
+  context: CheckContext,
+  outage: Outage,
+  begin: () => Promise<unknown>,
+): Promise<void> {
+  const { from, path, action } = outage;
+  await expectPauses(context, outage, begin);
+  const last = async () => (await context.proxy.messages({ from, to: 'broker', path })).at(-1);
+  await context.eventually(
+    `${from} keeps sending POST ${path}, a few seconds apart at most, however often it ends in ${FAILURES[action]}`,
+    async () => typeof (await last())?.deliveredAt === 'number',
+    {
+      seen: () => "the broker is back, but that request doesn't come again",
+      about: { nodes: [from], values: [path] },
+      hints: [
+        'This request has failed several times in a row. Does your loop ever give up, and how long can its pause get?',
+        'Repeat the request until it gets a response below 500, and put a limit on the pause.',
+      ],
+    },
+  );
+}

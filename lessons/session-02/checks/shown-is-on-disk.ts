@@ -2,7 +2,7 @@ import type { CheckContext, NodeResponse } from '../../../src/verify/authoring.t
 import { brief } from '../../shared/brief.ts';
 import { stageCheck } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
-import { longTimeouts } from '../settings.ts';
+import { expiring, longTimeouts } from '../settings.ts';
 
 /** The longest time that a sync takes, ms. */
 const SLOW_SYNC_MS = 500;
@@ -11,36 +11,62 @@ const GAP_MS = 5;
 /** A sync takes a random time, so a single round could miss it. */
 const ROUNDS = 2;
 
-/** A request whose response can show a change to the task `id`. */
-interface Observer {
-  change: 'exists' | 'is completed';
-  request(id: string): [method: string, path: string, body?: unknown];
-  shows(response: NodeResponse): boolean;
-}
+/** One failure makes a dead letter. */
+const settings = { ...longTimeouts, MAX_RETRIES: '0' } as const;
 
-const OBSERVERS: Observer[] = [
-  { change: 'exists', request: (id) => ['GET', `/task/${id}`], shows: ({ status }) => status === 200 },
-  {
-    change: 'is completed',
-    request: (id) => ['GET', `/task/${id}`],
-    shows: ({ body }) => body?.status === 'completed',
-  },
-  {
-    change: 'is completed',
-    request: () => ['GET', '/tasks'],
-    shows: ({ body }) => body?.[0]?.status === 'completed',
-  },
-  { change: 'is completed', request: () => ['GET', '/stats'], shows: ({ body }) => body?.completed === 1 },
-  {
-    change: 'is completed',
-    request: (id) => ['POST', '/task', { id, data: 'soup' }],
-    shows: ({ body }) => body?.status === 'completed',
-  },
-  {
-    change: 'exists',
-    request: (id) => ['POST', '/task', { id, data: 'cake' }],
-    shows: ({ status }) => status === 409,
-  },
+type Request = [method: string, path: string, body?: unknown];
+type RequestFor = (id: string) => Request;
+
+const get: RequestFor = (id) => ['GET', `/task/${id}`];
+const list: RequestFor = () => ['GET', '/tasks'];
+const stats: RequestFor = () => ['GET', '/stats'];
+const post: RequestFor = (id) => ['POST', '/task', { id, data: 'soup' }];
+const conflict: RequestFor = (id) => ['POST', '/task', { id, data: 'cake' }];
+const lease: RequestFor = () => ['POST', '/lease', { worker: 'w1' }];
+const extend: RequestFor = (id) => ['POST', `/task/${id}/extend`, { leaseId: `${id}:1` }];
+const complete: RequestFor = (id) => ['POST', `/task/${id}/complete`, { leaseId: `${id}:1` }];
+const fail: RequestFor = (id) => ['POST', `/task/${id}/fail`, { leaseId: `${id}:1`, error: 'no eggs' }];
+const retry: RequestFor = (id) => ['POST', `/task/${id}/retry`];
+
+/** The requests that lead to each change, of which the last one makes it, and the task's status afterward. */
+const CHANGES = {
+  exists: { steps: [post], status: 'pending' },
+  'is completed': { steps: [post, lease, complete], status: 'completed' },
+  'is a dead letter': { steps: [post, lease, fail], status: 'failed' },
+  'is pending again': { steps: [post, lease, fail, retry], status: 'pending' },
+};
+
+/** A request whose response can show a change to a task. */
+type Observer = [
+  change: keyof typeof CHANGES,
+  request: RequestFor,
+  shows: (response: NodeResponse) => boolean,
+];
+
+const isOk = ({ status }: NodeResponse) => status === 200;
+const isRefused = ({ status }: NodeResponse) => status === 409;
+const isCompleted = ({ body }: NodeResponse) => body?.status === 'completed';
+
+/** These can also show a change that arrives while they wait for the disk. */
+const READERS: Observer[] = [
+  ['exists', get, isOk],
+  ['exists', conflict, isRefused],
+  ['is completed', get, isCompleted],
+  ['is completed', list, ({ body }) => body?.[0]?.status === 'completed'],
+  ['is completed', stats, ({ body }) => body?.completed === 1],
+  ['is completed', post, isCompleted],
+  ['is completed', extend, isCompleted],
+];
+
+/** The other repetitions and refusals. If the task didn't exist, a refusal would be a 404. */
+const OTHERS: Observer[] = [
+  ['exists', post, isOk],
+  ['exists', extend, isRefused],
+  ['exists', complete, isRefused],
+  ['exists', fail, isRefused],
+  ['is completed', complete, isOk],
+  ['is a dead letter', get, ({ body }) => body?.status === 'failed'],
+  ['is pending again', retry, isRefused],
 ];
 
 const HINTS = {
@@ -61,34 +87,55 @@ export const check = stageCheck({
   canRun: 'virtual-only',
   liveCannotShow: 'whether a node calls fsync',
   services: ['broker'],
-  settings: longTimeouts,
+  settings,
   async run(context: CheckContext) {
     for (const changeArrives of ['before', 'after'] as const)
-      for (const observer of OBSERVERS)
+      for (const observer of changeArrives === 'before' ? [...READERS, ...OTHERS] : READERS)
         for (let round = 0; round < ROUNDS; round++) await observeAndCrash(context, observer, changeArrives);
+    await observeExpiryAndCrash(context);
   },
 });
+
+/** No request makes this change, but a read shows it. */
+async function observeExpiryAndCrash(context: CheckContext): Promise<void> {
+  await context.faults.restart('broker', { wipe: true, settings: expiring });
+  const queue = new Queue(context, expiring);
+  const { id } = await queue.add('its worker is silent');
+  await queue.expectLease('w1', `${id} is waiting`);
+  await context.eventually(`the lease of ${id} runs out`, async () => (await queue.task(id)).retries === 1);
+  await context.faults.kill('broker');
+  await context.faults.restart('broker');
+  const { retries } = await queue.task(id);
+  context.expect(retries === 1, {
+    expected: `${id} has retries 1 after the crash, because a read showed that its lease had run out`,
+    seen: `it has retries ${retries}`,
+    impact: 'a task that kills its workers never becomes a dead letter',
+    about: { values: [id] },
+    hints: [
+      'A lease that runs out changes its task, although no request asked for that. When does that change reach the disk?',
+      'Record an expiry like any other failed delivery.',
+    ],
+  });
+}
 
 /** Kills the broker as soon as it responds to the observer. What it has shown must be true after the restart. */
 async function observeAndCrash(
   context: CheckContext,
-  { request, change, shows }: Observer,
+  [change, request, shows]: Observer,
   changeArrives: 'before' | 'after',
 ): Promise<void> {
   await context.faults.restart('broker', { wipe: true });
-  const queue = new Queue(context, longTimeouts);
-  const { broker } = queue;
+  const broker = context.node('broker');
   const id = context.unique('task');
-  let sendChange = () => broker.try('POST', '/task', { id, data: 'soup' });
-  if (change === 'is completed') {
-    await queue.add('soup', id);
-    const { leaseId } = await queue.expectLease('w1', `${id} is waiting`);
-    sendChange = () => broker.try('POST', `/task/${id}/complete`, { leaseId });
+  const { steps, status } = CHANGES[change];
+  for (const step of steps.slice(0, -1)) {
+    const [method, path, body] = step(id);
+    context.expectStatus(await broker.call(method, path, body), [200, 201], `${method} ${path}`);
   }
 
   const makeChange = async () => {
     await context.elapse(changeArrives === 'before' ? GAP_MS : 3 * GAP_MS);
-    await sendChange();
+    await broker.try(...steps.at(-1)!(id));
   };
   const observe = async () => {
     await context.elapse(2 * GAP_MS);
@@ -103,11 +150,11 @@ async function observeAndCrash(
   await context.faults.restart('broker');
   if (!shows(shown)) return;
 
-  const again = await broker.call(...request(id));
+  const again = await broker.call(...get(id));
   const [method, path] = request(id);
-  context.expect(shows(again), {
+  context.expect(again.body?.status === status, {
     expected: `${id} ${change} after the crash, because the ${shown.status} for ${method} ${path} showed that before it`,
-    seen: `the same request now gets ${again.status} ${brief(again.body)}`,
+    seen: `GET /task/${id} now gets ${again.status} ${brief(again.body)}`,
     impact: `a client sees that ${id} ${change}, and then a crash undoes that`,
     about: { values: [id], message: again },
     hints: HINTS[changeArrives],

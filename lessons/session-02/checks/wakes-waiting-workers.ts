@@ -1,4 +1,5 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
+import { postAndHangUp } from '../../shared/hang-up.ts';
 import { stageCheck } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
 import { expectWoken, WAIT_MS } from '../waiting.ts';
@@ -25,5 +26,26 @@ export const check = stageCheck({
     await queue.fail(await queue.expectLease('w1', `${id} is waiting`), 'not yet');
     await expectWoken(context, queue.lease('w2', WAIT_MS), `the pause of ${id} ends`);
     await expectWoken(context, queue.lease('w3', WAIT_MS), `the lease of ${id} runs out`);
+    // On live nodes, the lease could run out before the worker has hung up.
+    if (context.virtual) await expectGoneSkipped(context, queue, id);
   },
 });
+
+async function expectGoneSkipped(context: CheckContext, queue: Queue, id: string): Promise<void> {
+  await postAndHangUp(context, 'broker', '/lease', { worker: 'gone', waitMs: WAIT_MS });
+  await context.elapse(4 * Number(settings.LEASE_MS));
+  const { worker } = await queue.task(id);
+  context.expect(worker !== 'gone', {
+    expected: `when the lease of ${id} runs out, a worker that has hung up doesn't get the task`,
+    seen: 'its "worker" is the one that hung up',
+    about: { values: [id, 'gone'] },
+    hints: [
+      'This time, no new task ended the wait: a lease ran out. Does your code notice on that path, too, that the worker has hung up?',
+      'Right before you lease a task to a waiting worker, make sure that its connection is still open.',
+    ],
+  });
+  await queue.expectLease('w1', `${id} is waiting`);
+  await postAndHangUp(context, 'broker', '/lease', { worker: 'gone', waitMs: WAIT_MS });
+  const when = `the lease of ${id} runs out, even if a worker that waited longer has hung up`;
+  await expectWoken(context, queue.lease('w2', WAIT_MS), when);
+}

@@ -3,9 +3,12 @@ import { postAndHangUp } from '../../shared/hang-up.ts';
 import { stageCheck } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
 import { longTimeouts } from '../settings.ts';
+import { ARRIVES_MS, expectWoken, WAIT_MS } from '../waiting.ts';
 
 /** How long the broker gets to notice that a connection is closed, ms. If the first time isn't enough, it gets the second. */
 const NOTICED_MS = [100, 1_000];
+/** Long enough for a waiting request to find a new task, even if it only looks now and then, ms. */
+const FOUND_MS = 2_000;
 
 export const check = stageCheck({
   id: 'worker-hangs-up',
@@ -23,7 +26,8 @@ export const check = stageCheck({
       await postAndHangUp(context, 'broker', '/lease', { worker: 'gone', waitMs: 30_000 });
       await context.elapse(context.scaleTimeout(ms));
       const { id } = await queue.add('for a worker that is still there');
-      if (await queue.lease('w1', context.scaleTimeout(ms))) return;
+      await context.elapse(FOUND_MS);
+      if (await queue.lease('w1', context.scaleTimeout(ms))) return expectNextInLine(context, queue);
       const { status } = await queue.task(id);
       lost = `w1 got a 204, and ${id} is ${status}`;
     }
@@ -34,3 +38,15 @@ export const check = stageCheck({
     });
   },
 });
+
+/** A worker that has hung up mustn't use up the wake-up call of the one behind it. */
+async function expectNextInLine(context: CheckContext, queue: Queue): Promise<void> {
+  await postAndHangUp(context, 'broker', '/lease', { worker: 'gone', waitMs: WAIT_MS });
+  await context.elapse(context.scaleTimeout(NOTICED_MS.at(-1)!));
+  const addTask = async () => {
+    await context.elapse(ARRIVES_MS);
+    await queue.add('for the worker that is next in line');
+  };
+  const when = 'there is one, even if a worker that waited longer has hung up';
+  await Promise.all([expectWoken(context, queue.lease('w2', WAIT_MS), when), addTask()]);
+}
