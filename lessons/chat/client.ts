@@ -1,7 +1,9 @@
 import {
+  type Check,
   type CheckContext,
   type ClientSocket,
   describeFrame,
+  type EventuallyOptions,
   type Frame,
   runs,
 } from '../../src/verify/authoring.ts';
@@ -270,8 +272,17 @@ export class ChatClient {
    *
    * @param withinMs the time limit on an idle machine
    */
-  async upTo(roomId: string, last: number, withinMs = WITHIN_MS): Promise<ChatMessage[]> {
-    const expected = `${this.who} gets the messages of ${roomId} up to ${last}`;
+  upTo(roomId: string, last: number, withinMs = WITHIN_MS): Promise<ChatMessage[]> {
+    return this.#upTo(roomId, last, `${this.who} gets the messages of ${roomId} up to ${last}`, { withinMs });
+  }
+
+  /** Like upTo, in a situation that needs its own hints. `when` describes it. */
+  async gets(roomId: string, last: number, when: string, hints: Check['hints']): Promise<void> {
+    const expected = `${when}, ${this.who} gets the messages of ${roomId} up to ${last}`;
+    await this.#upTo(roomId, last, expected, { withinMs: WITHIN_MS, hints });
+  }
+
+  #upTo(roomId: string, last: number, expected: string, options: EventuallyOptions): Promise<ChatMessage[]> {
     return this.#context.eventually(
       expected,
       () => {
@@ -281,7 +292,7 @@ export class ChatClient {
         return undefined;
       },
       {
-        withinMs,
+        ...options,
         seen: () => `it got ${runs(this.view(roomId).messages.map(({ sequenceNumber }) => sequenceNumber))}`,
         impact: `${this.user} misses messages in ${roomId}`,
         about: { nodes: [this.socket.name], values: [roomId] },

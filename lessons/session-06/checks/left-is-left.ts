@@ -58,8 +58,18 @@ export const check: Check = {
     });
     const back = await ChatClient.enter(context, 'chat1', 'bob', room, { name: 'bob again' });
     await alice.sees('bob', room, 'online', 'he came back');
+    await bob.expectError('not_joined', `a leave of ${room} by bob's first connection`, leaveAgain);
     await alice.say(room, 'welcome');
     await back.upTo(room, 3);
+    context.expect(alice.view(room).statusesOf('bob').at(-1) === 'online', {
+      expected: `a leave that is refused changes nothing: bob's second connection is still in ${room}`,
+      seen: 'alice was told that he is offline',
+      about: { nodes: ['alice'], fields: { userId: 'bob', roomId: room } },
+      hints: [
+        "A connection that isn't in the room asks to leave it. What happens before it's refused?",
+        'Check whether this connection is a member before you change or announce anything.',
+      ],
+    });
     for (const client of [alice, back]) await client.leave(room);
     const { sequenceNumber } = await alice.join(room);
     context.expectEqual(

@@ -43,11 +43,22 @@ export const check: Check = {
     const [one, two] = sides as [Side, Side];
     const id = context.unique('outbox');
     await context.faults.partition([['chat1'], ['chat2']]);
-    await expectNoEntry(context, one.near, two.room);
+    const isRefused = await expectNoEntry(context, one.near, two.room);
+    // A member whose join fails stays in the room.
+    await expectNoEntry(context, two.far, two.room);
     await expectNoList(context, two);
     await Promise.all(sides.map((side) => whileCut(context, side, id)));
     await context.faults.heal();
     await Promise.all(sides.map((side) => afterward(context, side, id)));
+    context.expect(!isRefused || one.near.view(two.room).messages.length === 0, {
+      expected: `${one.near.who}, whose join of ${two.room} failed, gets none of its messages`,
+      seen: JSON.stringify(one.near.view(two.room).messages[0]),
+      about: { nodes: [one.near.socket.name], values: [two.room] },
+      hints: [
+        'The client was told that its join failed. What had the server already done for it?',
+        'A failed join leaves everything as it was: a member stays in, and anyone else stays out.',
+      ],
+    });
     context.fact(
       `during the cut, each server refused the other's room; after the network healed, ${2 * MISSED} missed messages arrived`,
     );
@@ -57,8 +68,9 @@ export const check: Check = {
 /**
  * If a room's server can't be reached, a client can't join the room, or gets only the messages that its own
  * server already has. The attempt must not keep it from getting messages from the rooms it's in.
+ * @returns whether the join was refused
  */
-async function expectNoEntry(context: CheckContext, client: ChatClient, room: string): Promise<void> {
+async function expectNoEntry(context: CheckContext, client: ChatClient, room: string): Promise<boolean> {
   const what = `the join of ${room}, which is numbered on the other side of the cut,`;
   const expected = `${what} gets an error frame with the code room_unavailable, or the messages that are known here`;
   const from = client.socket.frames.length;
@@ -72,6 +84,7 @@ async function expectNoEntry(context: CheckContext, client: ChatClient, room: st
     expected,
     seen: JSON.stringify(response),
   });
+  return response.type !== 'joined';
 }
 
 /** As with a join, a server that responds from its copy is let through. */

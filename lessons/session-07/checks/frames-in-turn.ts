@@ -17,6 +17,7 @@ export const check: Check = {
   chapter: 'real-time/08-websockets.md#the-heartbeat',
   services: SERVERS,
   settings: highLimits,
+  timeLimits: ['PUBLISH_TIMEOUT_MS'],
   async run(context: CheckContext) {
     const { room: far } = await roomOf(context, 'chat2');
     const { room: near } = await roomOf(context, 'chat1');
@@ -30,6 +31,7 @@ export const check: Check = {
       async () => (await interceptor.caught()).length > 0,
     );
     await alice.ping();
+    await expectOthersServed(context, near, "alice's message");
     await context.elapse(WRITTEN_MS);
     await interceptor.release();
     const acknowledged = () =>
@@ -53,6 +55,26 @@ export const check: Check = {
       async () => (await asked.caught()).length > 0,
     );
     await bob.ping();
+    await expectOthersServed(context, near, "bob's join");
     context.fact('a pong came while a message was waiting for the other server, and the next message waited');
   },
 };
+
+/** Another client uses a room that chat1 numbers itself, while a frame waits for chat2. */
+async function expectOthersServed(context: CheckContext, room: string, waiting: string): Promise<void> {
+  const carol = await ChatClient.connect(context, 'chat1', 'carol');
+  carol.socket.send({ type: 'join', roomId: room });
+  carol.post(room, 'this needs no other server');
+  await context.eventually(
+    `while ${waiting} waits for chat2, carol joins ${room}, which chat1 numbers, and gets an ack`,
+    () => carol.socket.frames.some(({ body }) => body?.type === 'ack'),
+    {
+      seen: () => 'no ack arrived',
+      about: { nodes: ['carol'], values: [room] },
+      hints: [
+        "One client's frame waits for another server. Who else has to wait for it?",
+        "Only that client's later frames do. Look for a lock or a queue that all rooms share.",
+      ],
+    },
+  );
+}

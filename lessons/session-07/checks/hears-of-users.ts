@@ -23,7 +23,8 @@ export const check = stageCheck({
     await tell(9, 'carol');
     await alice.sees('bob', room, 'offline', 'he is no longer in the list of chat2');
     await tell(8, 'bob');
-    const what = `after version 9 and then 8, GET /rooms/${room}/presence`;
+    await tell(9, 'bob');
+    const what = `after versions 9, 8, and 9 again, GET /rooms/${room}/presence`;
     expectOnline(context, await presenceOf(context, 'chat1', room), ['alice', 'carol'], what);
     await tell(10);
     await alice.sees('carol', room, 'offline', 'the list of chat2 is empty');

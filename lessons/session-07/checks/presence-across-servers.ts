@@ -1,11 +1,14 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectOnline } from '../../chat/presence.ts';
-import { SERVERS } from '../../chat/servers.ts';
+import { otherThan, SERVERS } from '../../chat/servers.ts';
 import { shortPresenceTimeout } from '../../chat/settings.ts';
 
 const TIMEOUT_MS = Number(shortPresenceTimeout.PRESENCE_TIMEOUT_MS);
 const WALKS = 60;
+const NO_HEARTBEATS = { HEARTBEAT_MS: '60000', PRESENCE_TIMEOUT_MS: '600000' };
+/** Long enough for a server to send a change, even if it collects them for a moment, ms. */
+const SHARED_MS = 500;
 /**
  * If a server has been told this many times that a user is online and still doesn't show it, more time won't
  * help.
@@ -21,18 +24,58 @@ export const check: Check = {
   ],
   chapter: 'real-time/10-chat-system.md#two-servers-and-a-wire',
   services: SERVERS,
+  sizes: [3],
   settings: shortPresenceTimeout,
   worthKeeping:
     'Exchanging presence between servers is given; the check shows learners who change it what broke.',
   async run(context: CheckContext) {
     const room = context.unique('den');
     const alice = await ChatClient.enter(context, 'chat1', 'alice', room, { mayBeMissed: true });
+    await anEmptyServerReports(context);
     await oneUserAtTwoServers(context, room, alice);
     await aClientFallsSilent(context, room, alice);
+    if (context.services.includes('chat3')) await aServerIsSlow(context);
     const ms = await aServerDies(context, room, alice);
+    if (context.virtual) await everyChangeIsShared(context);
     context.fact(`carol was offline ${ms} ms after her server was killed; the timeout is ${TIMEOUT_MS} ms`);
   },
 };
+
+async function anEmptyServerReports(context: CheckContext): Promise<void> {
+  const lists = () => context.proxy.messages({ from: 'chat2', to: 'chat1', path: '/_presence' });
+  const before = (await lists()).length;
+  await context.eventually(
+    'chat2 sends chat1 its list every HEARTBEAT_MS, even while it has no clients',
+    async () => (await lists()).length >= before + 2,
+    {
+      seen: () => "it doesn't keep sending /_presence",
+      about: { nodes: ['chat2'] },
+      hints: [
+        'The list that said that the last user had left can get lost. How does the other server find out then?',
+        'Send the list with every heartbeat, even if it is empty or the same as before.',
+      ],
+    },
+  );
+}
+
+/** Without heartbeats, a server hears only of changes. It needs even those that no client is told about. */
+async function everyChangeIsShared(context: CheckContext): Promise<void> {
+  for (const server of context.services) await context.faults.restart(server, { settings: NO_HEARTBEATS });
+  const room = context.unique('porch');
+  const hints = [
+    "bob was at both servers for a while, so nothing changed for the clients. But each server's own list did. Was it sent?",
+    'Send the list whenever one of your own clients joins or leaves a room.',
+  ] as const;
+  const first = await ChatClient.enter(context, 'chat2', 'bob', room, { name: 'bob at chat2' });
+  await expectBothShow(context, room, ['bob']);
+  const second = await ChatClient.enter(context, 'chat1', 'bob', room, { name: 'bob at chat1' });
+  await context.elapse(SHARED_MS);
+  await first.leave(room);
+  await context.elapse(SHARED_MS);
+  await expectBothShow(context, room, ['bob'], hints);
+  await second.leave(room);
+  await expectBothShow(context, room, [], hints);
+}
 
 async function oneUserAtTwoServers(context: CheckContext, room: string, alice: ChatClient): Promise<void> {
   const bob = await ChatClient.enter(context, 'chat2', 'bob', room, { mayBeMissed: true });
@@ -59,6 +102,30 @@ async function aClientFallsSilent(context: CheckContext, room: string, alice: Ch
   silent.socket.pauseReading();
   await alice.sees('silent', room, 'online', 'it joined at chat2');
   await alice.sees('silent', room, 'offline', `the server has heard nothing from it for ${TIMEOUT_MS} ms`);
+}
+
+/** One server takes its time with chat3's lists. The other one must keep getting them. */
+async function aServerIsSlow(context: CheckContext): Promise<void> {
+  for (const slow of SERVERS) {
+    const room = context.unique('hall');
+    const erin = await ChatClient.enter(context, otherThan(slow), 'erin', room);
+    const dave = await ChatClient.enter(context, 'chat3', 'dave', room);
+    await erin.sees('dave', room, 'online', 'he joined at chat3');
+    const lists = { from: 'chat3', to: slow, path: '/_presence' };
+    const held = await context.proxy.intercept({ ...lists, action: 'hold-response', times: 0 });
+    await context.elapse(1.5 * TIMEOUT_MS);
+    context.expect(!erin.view(room).statusesOf('dave').includes('offline'), {
+      expected: `while ${slow} takes its time with /_presence, ${erin.who} keeps seeing ${dave.who} online`,
+      seen: 'she was told that he is offline',
+      about: { nodes: ['chat3', erin.socket.node], fields: { userId: 'dave' } },
+      hints: [
+        `${slow} hasn't responded to chat3 yet. When does ${erin.socket.node} get its next list?`,
+        "Send each server its lists separately, without waiting for another server's response.",
+      ],
+    });
+    await held.remove();
+    for (const { socket } of [erin, dave]) socket.close();
+  }
 }
 
 /** Returns how long it took until its user was offline, ms. */
@@ -107,18 +174,23 @@ async function updatesAbout(context: CheckContext, user: string): Promise<number
   return words.filter(({ body, status }) => status === 200 && body.includes(`"${user}"`)).length;
 }
 
-async function expectBothShow(context: CheckContext, room: string, users: readonly string[]): Promise<void> {
+async function expectBothShow(
+  context: CheckContext,
+  room: string,
+  users: readonly string[],
+  hints?: Check['hints'],
+): Promise<void> {
   for (const server of SERVERS) {
     let seen: unknown;
     await context.eventually(
-      `${server} shows ${users.join(' and ')} online in ${room}`,
+      `${server} shows ${users.join(' and ') || 'no one'} online in ${room}`,
       async () => {
         const { body } = await context.node(server).call('GET', `/rooms/${room}/presence`);
         seen = body;
         const online = body.filter((each: any) => each?.status === 'online').map((each: any) => each.userId);
         return users.every((user) => online.includes(user)) && new Set(online).size === users.length;
       },
-      { seen: () => JSON.stringify(seen) },
+      { seen: () => JSON.stringify(seen), ...(hints && { hints }) },
     );
     expectOnline(context, seen, users, `GET /rooms/${room}/presence at ${server}`);
   }

@@ -24,5 +24,22 @@ export const check = stageCheck({
     // If a busy machine has cost alice her connection, this makes the check inconclusive.
     await alice.ping();
     expectOnline(context, presence, ['alice'], `after a late copy of version 7, GET /rooms/${room}/presence`);
+    await tellPresence(context, room, 8, ['bob']);
+    // On a busy machine, he may be offline again before the check looks, so it looks at all that alice was told.
+    const told = () => alice.view(room).statusesOf('bob').join(', ');
+    const expected =
+      'after version 8 and another silence, alice is told that bob is online, and offline again';
+    const isTold = () => {
+      alice.expectOpen(expected);
+      return /offline, .*online, .*offline$/.test(told());
+    };
+    await context.eventually(expected, isTold, {
+      seen: () => `since the start, she was told: ${told()}`,
+      about: { nodes: ['alice'], fields: { userId: 'bob' } },
+      hints: [
+        'chat2 came back with the same users, and fell silent again. What is left over from its first silence?',
+        'Compare a new list with what counts now, which is an empty one. Each new list starts the timeout again.',
+      ],
+    });
   },
 });

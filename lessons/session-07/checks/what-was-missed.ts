@@ -5,11 +5,13 @@ import { roomOf } from '../../chat/sequencer.ts';
 import { SERVERS } from '../../chat/servers.ts';
 import { longTimeouts } from '../../chat/settings.ts';
 
-/** More messages than one server sends the other at once. */
-const ALL = 120;
+/** One more message than a server sends the other at once. */
+const ALL = 101;
 const LATEST = 50;
 /** How many more messages are sent while the other server has no clients. */
 const LATER = 3;
+/** Long enough for a request to arrive, ms. */
+const STEP_MS = 50;
 
 /** What a client has, and what it should get: from this number to the last one. */
 const CASES: [after: number | undefined, first: number][] = [
@@ -45,6 +47,7 @@ export const check: Check = {
     }
     for (let n = 1; n <= LATER; n++) await alice.say(room, `while the other server has no clients, ${n}`);
     await expectHistory(context, room, ALL + LATER);
+    await expectNoOldFetch(context, alice, room, ALL + LATER);
     context.fact(`${CASES.length} ways to ask for missed messages, at both servers`);
   },
 };
@@ -79,6 +82,34 @@ async function expectOverHttp(context: CheckContext, server: string, room: strin
   const numbers = page.map(({ sequenceNumber }) => sequenceNumber);
   const what = `the numbers of GET /rooms/${room}/messages?after=9&limit=5 at ${server}`;
   context.expectEqual(numbers, [10, 11, 12, 13, 14], what);
+}
+
+/** A response that was already on its way when a client asked can't bring the copy up to date for that client. */
+async function expectNoOldFetch(
+  context: CheckContext,
+  alice: ChatClient,
+  room: string,
+  last: number,
+): Promise<void> {
+  const fetches = { from: 'chat2', to: 'chat1', path: '/_subscribe', contains: room };
+  const held = await context.proxy.intercept({ ...fetches, action: 'hold-response', times: 1 });
+  const read = () => readPage(context, 'chat2', room, last, 1);
+  const readLater = async () => {
+    await context.elapse(STEP_MS);
+    await alice.say(room, 'between two reads');
+    await context.elapse(STEP_MS);
+    const [page] = await Promise.all([read(), context.elapse(STEP_MS).then(() => held.remove())]);
+    return page;
+  };
+  const [, page] = await Promise.all([read(), readLater()]);
+  context.expect(page.length === 1, {
+    expected: `chat2 lists message ${last + 1} of ${room}, which was acknowledged before the client asked`,
+    seen: `its list ends at ${last}`,
+    hints: [
+      'chat2 was still waiting for an earlier /_subscribe when the client asked. How old is what that response says?',
+      'A reader needs a /_subscribe that was sent after it asked.',
+    ],
+  });
 }
 
 /** A client that claims to have messages that don't exist yet gets nothing, and does no harm. */
