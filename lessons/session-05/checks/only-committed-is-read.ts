@@ -1,8 +1,13 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
+import { position } from '../../shared/position.ts';
+import type { LogEntry } from '../../store/cluster.ts';
 import { expectEventually } from '../../store/expect-eventually.ts';
 import { StorePeer } from '../../store/peer.ts';
 import { SessionClient } from '../../store/session-client.ts';
+
+/** Long enough for a node to notice that its election timer has fired, ms. */
+const TIMED_OUT_MS = 200;
 
 export const check: Check = {
   id: 'only-committed-is-read',
@@ -38,8 +43,26 @@ export const check: Check = {
     await misses(two.key!, `after the leader of term ${term + 1} has committed another entry ${two.index}`);
     await peer.append(end, [one], { term: term + 1, from: 'node3', leaderCommit: two.index });
     await misses(two.key!, `after a Replicate that shows only that the logs match up to entry ${one.index}`);
+    if (context.virtual) {
+      const draft = await loseElection(context, peer, one);
+      await misses(
+        draft.key!,
+        `after it has lost an election to a node that committed another entry ${draft.index}`,
+      );
+    }
     context.fact(
       'one entry could be read once it was committed; another one never was committed, and never could be read',
     );
   },
 };
+
+/** A node can also enter a term through its own timer. @returns an entry that it got in the term before */
+async function loseElection(context: CheckContext, peer: StorePeer, committed: LogEntry): Promise<LogEntry> {
+  const term = committed.term + 1;
+  const [kept, draft] = peer.entries(committed.index, [term, term], context.unique('f'));
+  await peer.append(position(committed), [kept, draft], { term, from: 'node3', leaderCommit: kept.index });
+  context.virtual!.fireElectionTimer(NODE_UNDER_TEST);
+  await context.elapse(TIMED_OUT_MS);
+  await peer.heartbeat(term + 1, { from: 'node2', commitIndex: draft.index });
+  return draft;
+}

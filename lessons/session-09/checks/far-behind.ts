@@ -1,12 +1,14 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { startCommandClients } from '../../consensus/commands.ts';
-import { NODES, without } from '../../consensus/nodes.ts';
+import { divided, NODES, without } from '../../consensus/nodes.ts';
 import { withElections } from '../../consensus/settings.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
 
 const CLIENTS = 20;
 const COMMANDS = 200;
+/** Enough for a few elections and a round trip for each command, but not for a heartbeat for each, ms. */
+const CATCH_UP_MS = 8_000;
 
 export const check: Check = {
   id: 'far-behind',
@@ -34,6 +36,39 @@ export const check: Check = {
     const ms = Math.round(performance.now() - began);
     expectInLog(context, clients.acknowledged, log, 'all logs');
     await cluster.applied(clients.acknowledged.at(-1)!.index);
+    await catchesUpWithNewLeader(context, cluster);
     context.fact(`${away} missed ${COMMANDS} commands and had them all ${ms} ms after it came back`);
   },
 };
+
+/** A new leader doesn't know where the follower's log ends, and can't commit anything without it. */
+async function catchesUpWithNewLeader(context: CheckContext, cluster: RaftCluster): Promise<void> {
+  const { node: leader } = await cluster.leader();
+  const { needed, spare } = divided(leader);
+  for (const node of spare) await context.faults.kill(node);
+  const clients = startCommandClients(context, [leader, ...needed], CLIENTS);
+  await clients.more(COMMANDS);
+  await clients.stop();
+  await context.faults.kill(leader);
+  const away = spare[0]!;
+  await context.faults.restart(away);
+  const { index } = clients.acknowledged.at(-1)!;
+  let has = 0;
+  const hasAll = async () => {
+    has = (await cluster.status(away)).lastLogIndex;
+    return has >= index;
+  };
+  await context.eventually(
+    `${away}, which missed ${COMMANDS} commands, gets them from a new leader`,
+    hasAll,
+    {
+      withinMs: CATCH_UP_MS,
+      seen: () => `its log ends at ${has}, not at ${index}`,
+      about: { nodes: [away] },
+      hints: [
+        'A new leader begins at the end of its log, and may need hundreds of steps back. How long does each one take?',
+        'Send the next message as soon as you have the response to the last one, without waiting for a heartbeat.',
+      ],
+    },
+  );
+}

@@ -1,7 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { command } from '../../consensus/commands.ts';
-import { NODES } from '../../consensus/nodes.ts';
+import { MAJORITY, NODES, without } from '../../consensus/nodes.ts';
 import { withElections } from '../../consensus/settings.ts';
 import { type Acknowledged, expectInLog } from '../../shared/acknowledged.ts';
 import { killAll } from '../../shared/kill-all.ts';
@@ -33,6 +33,35 @@ export const check: Check = {
     expectInLog(context, written, await cluster.logsAgree(), 'all logs after all nodes were killed');
     // No client sends anything, so the new leader commits what it found with an entry of its own.
     await cluster.applied(written.at(-1)!.index);
+    await keepsItsFirstEntry(context, cluster);
     context.fact(`${COMMANDS} commands were there, and committed, after all nodes were killed`);
   },
 };
+
+/** With a bare majority, a leader commits its first entry only by counting its own copy. No command follows it. */
+async function keepsItsFirstEntry(context: CheckContext, cluster: RaftCluster): Promise<void> {
+  const old = await cluster.leader();
+  const among = without(old.node).slice(0, MAJORITY);
+  for (const node of without(...among)) await context.faults.kill(node);
+  const { id, commitIndex, lastLogTerm } = await context.eventually(
+    'a new leader commits its first entry',
+    async () => {
+      const all = await Promise.all(among.map((node) => cluster.status(node)));
+      return all.find(
+        (it) => it.state === 'leader' && it.lastLogTerm > old.term && it.commitIndex === it.lastLogIndex,
+      );
+    },
+  );
+  await Promise.all(among.map((node) => context.faults.kill(node)));
+  await context.faults.restart(id);
+  const log = await cluster.log(id);
+  context.expect(log[commitIndex - 1]?.term === lastLogTerm, {
+    expected: `after a restart, ${id} still has entry ${commitIndex}, which it committed by counting its own copy`,
+    seen: `its log ends at ${log.length}`,
+    about: { nodes: [id], fields: { index: commitIndex } },
+    hints: [
+      'A new leader writes an entry without a command. When does that entry reach its own disk?',
+      "Save the log whenever it changes, even if the entry isn't a client's.",
+    ],
+  });
+}

@@ -128,7 +128,17 @@ async function lockRepeatedly(
     'the error of a request that is older than the last one',
   );
   await store.expectValue('node1', key, 'ab', 'an older request was refused');
-  await client.send(4, 409, 'sent again after an older one was refused', take('node2', 'nobody'));
+  const after = 'sent again after an older one was refused';
+  const again = await client.send(4, 409, after, take('node2', 'nobody'));
+  context.expect(again.body?.error === 'mismatch', {
+    expected: `request 4, ${after}, gets the same "mismatch" as before`,
+    seen: `its error is ${JSON.stringify(again.body?.error)}`,
+    impact: 'a client sends the same request again, and gets a different response',
+    hints: [
+      'An older request of this client was refused in between. What did that do to the result that the node remembers?',
+      "A stale request changes nothing, not even the client's latest number and result.",
+    ],
+  });
 }
 
 /** Puts and deletes are no exception: executing them again would undo what others have written since. */

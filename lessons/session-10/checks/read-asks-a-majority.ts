@@ -17,6 +17,8 @@ export const check: Check = {
   ],
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
   services: [NODE_UNDER_TEST],
+  // In a cluster of three, any one follower makes a majority.
+  sizes: [5],
   settings: {
     ...withElections.settings,
     ELECTION_MIN_MS: '500',
@@ -26,7 +28,7 @@ export const check: Check = {
   },
   async run(context: CheckContext) {
     const store = new KeyValues(context);
-    const voters = await Voters.play(context);
+    const voters = await playOthers(context);
     const key = context.unique('old');
     await voters.leads();
     await store.write(NODE_UNDER_TEST, key, 'old');
@@ -49,6 +51,16 @@ export const check: Check = {
   },
 };
 
+/** In a cluster with a size, all nodes are running, and have to make way for the checker. */
+async function playOthers(context: CheckContext): Promise<Voters> {
+  const names = context.services.filter((node) => node !== NODE_UNDER_TEST);
+  if (names.length === 0) return Voters.play(context);
+  await Promise.all(context.services.map((node) => context.faults.kill(node)));
+  const voters = await Voters.play(context, { names });
+  await context.faults.restart(NODE_UNDER_TEST, { wipe: true });
+  return voters;
+}
+
 interface Situation {
   key: string;
   what: string;
@@ -58,7 +70,7 @@ interface Situation {
 
 /**
  * Sends a read while the responses to earlier heartbeats are on their way. Later messages get theirs only
- * once the read is over.
+ * once the read is over, except from followers that are too few for a majority.
  * @returns the status of the read's response
  */
 async function expectUnconfirmed(
@@ -73,8 +85,10 @@ async function expectUnconfirmed(
   const later = Promise.withResolvers<void>();
   const over = Promise.withResolvers<void>();
   const held = new Set<string>();
+  const tooFew = voters.names.slice(0, voters.names.length / 2 - 1);
   let wasRequested = false;
   voters.onAppend = async ({ message }) => {
+    if (wasRequested && tooFew.includes(message.to)) return { data: voters.handle(message) };
     if (wasRequested) return over.promise.then(() => ({ data: voters.handle(message) }));
     held.add(message.to);
     const data = voters.handle(message);
@@ -95,7 +109,7 @@ async function expectUnconfirmed(
   ]);
   over.resolve();
   context.expect(response?.status !== 200 && response?.status !== 404, {
-    expected: `${NODE_UNDER_TEST}, which leads in term ${currentTerm} as far as it knows, doesn't serve ${what}, because no message that it has sent since then got a response, and another node may have been elected`,
+    expected: `${NODE_UNDER_TEST}, which leads in term ${currentTerm} as far as it knows, doesn't serve ${what}, because no majority of the ${voters.names.length + 1} nodes has responded to a message that it has sent since then, and another node may have been elected`,
     seen: `${response?.status} ${JSON.stringify(response?.body)}`,
     about: { message: response },
   });

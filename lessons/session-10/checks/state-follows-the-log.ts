@@ -1,12 +1,15 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
-import { KeyValues } from '../../consensus/key-values.ts';
-import type { Command } from '../../consensus/messages.ts';
+import { KeyValues, pathOf } from '../../consensus/key-values.ts';
+import type { Command, LogEntry } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { EMPTY_LOG, position } from '../../shared/position.ts';
 
 /** How long a node can take to apply committed entries, ms. */
 const APPLIED_WITHIN_MS = 1_500;
+/** More than a table of 10,000 clients holds. */
+const CLIENTS = 10_050;
+const ENTRIES_PER_MESSAGE = 250;
 
 export const check: Check = {
   id: 'state-follows-the-log',
@@ -45,11 +48,13 @@ export const check: Check = {
     for (let n = 1; n <= entries.length; n++) {
       await peer.append(position(last), [], { leaderCommit: n });
       await expectCopy(n, 'entries are committed, one by one');
+      await expectVersions(context, keys, steps.slice(0, n));
     }
     await context.faults.kill(NODE_UNDER_TEST);
     await context.faults.restart(NODE_UNDER_TEST);
     await peer.append(position(last), [], { leaderCommit: last.index });
     await expectCopy(last.index, 'entries are committed, all at once, after a restart');
+    if (context.virtual) await expectOldestClientKept(context, peer, store, draft);
     context.fact(`${entries.length} commands gave the same copy, one by one and all at once after a restart`);
   },
 };
@@ -82,6 +87,28 @@ function commandsAndCopies(key: string, gone: string): Steps {
     [{ op: 'cas', key, expected: false, value: 'wrong' }, 0, 'e'],
     [{ op: 'cas', key, expected: 0, value: '' }, '', 'e'],
     [{ op: 'cas', key, expected: '', value: 'f' }, 'f', 'e'],
+    // A refused command has had its turn, even if it would succeed later.
+    [{ op: 'put', key, value: 1 }, 1, 'e'],
+    [{ op: 'append', key, value: 'wrong', ...numbered, requestId: 9 }, 1, 'e'],
+    [{ op: 'put', key, value: 'g' }, 'g', 'e'],
+    [{ op: 'append', key, value: 'wrong', ...numbered, requestId: 9 }, 'g', 'e'],
+    [{ op: 'append', key, value: 'h', ...numbered, requestId: 10 }, 'gh', 'e'],
+    // A lower number is stale, even if it was never used.
+    [{ op: 'put', key, value: 'wrong', ...numbered, requestId: 7 }, 'gh', 'e'],
+    [{ op: 'delete', key, ...numbered, requestId: 8 }, 'gh', 'e'],
+    [{ op: 'cas', key, expected: 'gh', value: 'wrong', ...numbered, requestId: 9 }, 'gh', 'e'],
+    // Nothing is left of a key that was deleted.
+    [{ op: 'delete', key: gone }, 'gh', undefined],
+    [{ op: 'cas', key: gone, expected: 'e', value: 'wrong' }, 'gh', undefined],
+    [{ op: 'cas', key: gone, expected: null, value: 'i' }, 'gh', 'i'],
+    // A command that finds nothing to do has had its turn, too.
+    [{ op: 'delete', key: gone }, 'gh', undefined],
+    [{ op: 'delete', key: gone, ...numbered, requestId: 11 }, 'gh', undefined],
+    [{ op: 'put', key: gone, value: 'j' }, 'gh', 'j'],
+    [{ op: 'delete', key: gone, ...numbered, requestId: 11 }, 'gh', 'j'],
+    [{ op: 'cas', key, expected: 'k', value: 'wrong', ...numbered, requestId: 12 }, 'gh', 'j'],
+    [{ op: 'put', key, value: 'k' }, 'k', 'j'],
+    [{ op: 'cas', key, expected: 'k', value: 'wrong', ...numbered, requestId: 12 }, 'k', 'j'],
   ];
 }
 
@@ -115,4 +142,68 @@ async function expectHeld(
       isSettled: async () => (await peer.status()).lastApplied >= applied.length,
     },
   );
+}
+
+/** In these steps, every command that takes effect gives its key another value. */
+async function expectVersions(context: CheckContext, keys: readonly string[], applied: Steps): Promise<void> {
+  for (const [k, key] of keys.entries()) {
+    const values = applied.map(([, ...held]) => held[k]);
+    if (values.at(-1) === undefined) continue;
+    const version = values.findLastIndex((value, n) => value !== values[n - 1]) + 1;
+    const { body } = await context.node(NODE_UNDER_TEST).call('GET', `${pathOf(key)}?local=true`);
+    context.expect(body?.version === version, {
+      expected: `${key} has version ${version}, the index of the last entry that changed it`,
+      seen: `it has version ${body?.version} after entry ${applied.length}, ${JSON.stringify(applied.at(-1)![0])}`,
+      about: { values: [key] },
+      hints: [
+        'Did this command change the key, or was it refused, repeated, or stale? What should happen to the version then?',
+        "Set a key's version to the entry's index when the command takes effect, and only then.",
+      ],
+    });
+  }
+}
+
+/** One client appends, thousands of others write, and then the first one's command comes again. */
+async function expectOldestClientKept(
+  context: CheckContext,
+  peer: RaftPeer,
+  store: KeyValues,
+  end: LogEntry,
+): Promise<void> {
+  const key = context.unique('once');
+  const oldest = { op: 'append', key, value: 'a', clientId: 'oldest', requestId: 1 };
+  const others = Array.from({ length: CLIENTS }, (_, n) => ({
+    key: 'k',
+    value: n,
+    clientId: `c${n}`,
+    requestId: 1,
+  }));
+  const commands = [oldest, ...others, oldest, { op: 'append', key, value: 'b' }];
+  const log = [end, ...commands.map((command, n) => ({ index: end.index + n + 1, term: end.term, command }))];
+  for (let n = 1; n < log.length; n += ENTRIES_PER_MESSAGE) {
+    const entries = log.slice(n, n + ENTRIES_PER_MESSAGE);
+    const leaderCommit = entries.at(-1)!.index;
+    await peer.expectAccepted(`${entries.length} more entries`, position(log[n - 1]!), entries, {
+      leaderCommit,
+    });
+  }
+  let value: unknown;
+  await context.eventually(
+    `${NODE_UNDER_TEST} applies ${commands.length} more committed entries`,
+    async () => {
+      value = await store.local(NODE_UNDER_TEST, key);
+      return String(value).endsWith('b');
+    },
+    { seen: () => `${key} holds ${JSON.stringify(value) ?? 'nothing'}, without the "b" of the last entry` },
+  );
+  context.expect(value === 'ab', {
+    expected: `${key} holds "ab", because the append of "a" takes effect once, even if it's repeated ${CLIENTS} clients later`,
+    seen: `it holds ${JSON.stringify(value)}`,
+    impact: 'a client repeats its request after a long silence, and it takes effect twice',
+    about: { values: [key] },
+    hints: [
+      'The node recognized repeated commands while it knew only a few clients. What has happened to the oldest one?',
+      'A request can be repeated at any time, so a node never forgets a client.',
+    ],
+  });
 }
