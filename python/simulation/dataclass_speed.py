@@ -1,6 +1,7 @@
-"""Makes `dataclasses.asdict` as fast as it is from Python 3.12 on. Nodes call it for every message."""
+"""Makes dataclasses faster, where the simulation would otherwise spend much of its time."""
 
 import dataclasses
+import functools
 import sys
 from collections.abc import Callable
 from typing import Any
@@ -9,7 +10,14 @@ from typing import Any
 _UNCHANGING = frozenset({type(None), bool, int, float, str, bytes})
 
 
+def speed_up_definitions() -> None:
+    """If a module is loaded many times, much of that time would go to compiling the methods of its dataclasses."""
+    compiled = functools.cache(lambda text: compile(text, "<string>", "exec"))
+    vars(dataclasses)["exec"] = lambda text, *namespaces: exec(compiled(text), *namespaces)
+
+
 def speed_up_asdict() -> None:
+    """Makes `asdict` as fast as it is from Python 3.12 on. Nodes call it for every message."""
     if sys.version_info >= (3, 12):
         return
     convert: Callable[[Any, Any], Any] = dataclasses._asdict_inner  # type: ignore[attr-defined]

@@ -16,7 +16,7 @@ import traceback
 import warnings
 from collections.abc import Callable, Sequence
 from types import FrameType, ModuleType
-from typing import IO, Any, NoReturn
+from typing import IO, TYPE_CHECKING, Any, NoReturn
 
 from simulation.alone import Alone
 from simulation.blocking import BlockingCalls
@@ -35,6 +35,9 @@ from simulation.sources import use_sources
 from simulation.unsimulated import Guard
 from simulation.values import NotCallable, read_floats
 from simulation.watchdog import MAX_CPU_S, Limits, OnStuck, Watchdog
+
+if TYPE_CHECKING:
+    from simulation.random_runs.host import Host
 
 _end_process = os._exit
 _raise_real_signal = signal.raise_signal
@@ -184,7 +187,8 @@ class Node:
 
         Args:
             inbox: Has a list of test cases on each line, as JSON. An object makes the modules load again,
-                from its texts (see `use_sources`).
+                from its texts (see `use_sources`). A list can also have just one `randomRun`, with the
+                name of its adapter and the arguments of `Host.play`.
             outbox: Gets a line of JSON for each list: `outcomes`, and `endless`, `unsimulated`, or
                 `notCallable` if not all test cases have ended. In that case, the process ends.
         """
@@ -203,6 +207,7 @@ class Node:
         functions = Functions(self._clock, self._entropy)
         self._output.print = functions.print
         self._skip_prompts(functions)
+        host: Host | None = None
 
         def answer(**why: Any) -> None:
             watchdog.lift_limit()
@@ -219,7 +224,19 @@ class Node:
         def report_endless(frame: FrameType | None) -> NoReturn:
             if self._is_loading:
                 self._guard.notice("a module that never finishes loading")
+            if host and frame:
+                functions.outcomes = [host.interrupt(frame)]
             give_up(endless=self._learners_place(frame))
+
+        def play(adapter: str, **run: Any) -> None:
+            nonlocal host
+            if host is None:
+                # Few stages need this, and loading it in advance would delay every verdict.
+                from simulation.random_runs.host import Host
+
+                host = Host(self._folder, self._clock, self._entropy, self._channel, adapter)
+                self._output.print = host.print
+            functions.outcomes = [host.play(**run)]
 
         self._channel.is_listening = True
         watchdog = self._watch(outbox, report_endless, lambda *why: give_up(unsimulated=why))
@@ -235,8 +252,11 @@ class Node:
             watchdog.limit(TEST_CASES_CPU_S, lambda _: self._guard.notice("a computation that takes seconds"))
             self._channel.open(Alone())
             try:
-                self._load_for_functions()
-                functions.perform(test_cases)
+                if test_cases and "randomRun" in test_cases[0]:
+                    play(**test_cases[0]["randomRun"])
+                else:
+                    self._load_for_functions()
+                    functions.perform(test_cases)
             except NotCallable as error:
                 give_up(notCallable=str(error))
             answer()

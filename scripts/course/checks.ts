@@ -44,14 +44,14 @@ const STAGE = { task: 300, lines: 8, columns: 74 };
 /** Every stage must name a section of the contract that begins with its task, and has an example. */
 export async function checkStages(session: number): Promise<Problem[]> {
   const file = `lessons/${sessionFolder(session)}/checks/order.ts`;
-  return (await loadStages(session)).flatMap(({ id, chapter, stage }) => {
+  return (await loadStages(session, 'project')).flatMap(({ id, chapter, stage, randomRuns }) => {
     const { task, example } = stage!;
     const isTooBig = example.length > STAGE.lines || example.some(({ length }) => length > STAGE.columns);
     const problems = [
       !task && 'there is no heading with this { #anchor }',
       /^[`|-]{3}|^[|-] /.test(task) && 'it must begin with a paragraph',
       inline(task).length > STAGE.task && `its first paragraph has more than ${STAGE.task} characters`,
-      task && example.length === 0 && id !== 'bad-day' && 'it has no `exchange` block',
+      task && example.length === 0 && id !== 'bad-day' && !randomRuns && 'it has no `exchange` block',
       isTooBig && `its exchange must fit in ${STAGE.lines} lines of ${STAGE.columns} columns`,
     ];
     return problems.flatMap((problem) => (problem ? problemAt(file, id, `${chapter}: ${problem}`) : []));

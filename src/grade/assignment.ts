@@ -13,5 +13,7 @@ export interface Assignment extends Suite {
 
 export async function loadAssignment(lesson: Lesson, track: Track): Promise<Assignment> {
   const tasks = track.hasExercises ? await loadTasks([lesson]) : [];
-  return { ...(await loadSuite(track, lesson.number)), lesson, track, tasks };
+  const { functions, checks } = await loadSuite(track, lesson.number, 'typescript', 'project');
+  // Earlier sessions have grades of their own. For a whole program, a stage that only projects get isn't judged.
+  return { functions, checks: checks.filter(({ stage }) => !stage?.fromSession), lesson, track, tasks };
 }

@@ -69,5 +69,7 @@ export type { Caller, PythonHost, PythonProgram } from './python/program.ts';
 export { startPython } from './python/start.ts';
 export type { MakeNode, Recording, StateChange } from './runtime.ts';
 export { EPOCH } from './world/clock.ts';
-export { type CompiledProgram, PARAMETERS } from './world/program-process.ts';
+export { SimulatedProcess } from './world/process.ts';
+export { type CompiledProgram, PARAMETERS, type Surroundings } from './world/program-process.ts';
+export type { Scheduled } from './world/scheduler.ts';
 export { type LeavingDetails, LeftSimulation, type Place, type Unsimulated, World } from './world/world.ts';

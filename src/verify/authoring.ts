@@ -71,3 +71,4 @@ export {
 } from './functions/test-case.ts';
 export type { SentRequest } from './linearizability/history.ts';
 export type { MeasuredAnswer, Predict, PredictionQuestion, ProbedCluster } from './predictions/prediction.ts';
+export type * from './random-runs/random-runs.ts';

@@ -1,6 +1,7 @@
 import type { Fault, FaultFunctions } from '../stack/faults/fault.ts';
 import type { Interceptor, ProxyMessage } from '../stack/proxy/protocol.ts';
 import type { Bar } from './linearizability/explain.ts';
+import type { RandomRuns } from './random-runs/random-runs.ts';
 import type { ScenarioPlan } from './scenario/scenario-plan.ts';
 
 /** A node's response. */
@@ -201,6 +202,8 @@ export interface Invariant {
   property: string;
   /** It has to fit a program of any design. */
   hint: string;
+  /** Where the book has this rule, if that isn't the stage's own section. */
+  chapter?: string;
 }
 
 /** Two hints: a gentle one, and then one that says where to look. */
@@ -412,6 +415,8 @@ export interface Check extends CheckInfo {
   isStep?: boolean;
   /** Set if it plays a scenario. A worker thread rebuilds the check from this plan. */
   scenario?: ScenarioPlan;
+  /** Set if it runs a project's protocol directly. Other programs don't get it, and `run` is never called. */
+  randomRuns?: RandomRuns;
   run(context: CheckContext): Promise<void>;
 }
 

@@ -52,7 +52,7 @@ export function decideLivePhase(
   if (!virtual) return { checks: possible, canWait: false };
   if (wanted.phases === 'virtual' || hasProblem(virtual)) return undefined;
   // If what the live nodes run was simulated, they get only the checks that need them. Otherwise, all they can judge.
-  const isSimulated = wanted.checks.every((check) => hasPassed(virtual, check));
+  const isSimulated = wanted.checks.every((check) => check.randomRuns || hasPassed(virtual, check));
   const needsLive = ({ live, stage }: Check) =>
     live !== undefined || (wanted.hasOwnImage && !stage?.fromSession);
   const needed = isSimulated ? possible.filter(needsLive) : possible;

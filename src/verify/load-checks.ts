@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import { hasLessonModule, importLessonModule, lessonModulesIn } from '../course/lessons/lesson-modules.ts';
 import { loadLesson, sessionFolder } from '../course/lessons/sessions.ts';
+import type { ProgramKind } from '../course/workspace/programs.ts';
 import { lessonsPath } from '../machine/package-root.ts';
 import type { Benchmark, Check } from './check.ts';
 import { readSection } from './contract.ts';
@@ -24,10 +25,13 @@ export async function loadChecks(session: number, lessons = lessonsPath()): Prom
 /**
  * The stages of the from-scratch track: the two that every session begins with, and then the session's checks,
  * including those with `isStep`. The `chapter` of each is its section of the contract.
+ * @param kind only a project gets random runs of its protocol
  * @throws like `loadChecks`
  */
-export async function loadStages(session: number): Promise<Check[]> {
-  const listed = await loadListed(session, lessonsPath());
+export async function loadStages(session: number, kind: ProgramKind = 'empty'): Promise<Check[]> {
+  const listed = (await loadListed(session, lessonsPath())).filter(
+    ({ check }) => kind === 'project' || !check.randomRuns,
+  );
   const shared = await importFrom<{ firstStages(like: Check): Listed[] }>(lessonsPath(), 'shared/stages');
   const all = [...shared.firstStages(listed[0]!.check), ...listed];
   const stages = all.map(async ({ check, section }, index) => ({
@@ -45,10 +49,10 @@ export async function loadStages(session: number): Promise<Check[]> {
  */
 export async function loadProjectStages(session: number): Promise<Check[]> {
   const { project } = await loadLesson(session);
-  const stages = await loadStages(session);
+  const stages = await loadStages(session, 'project');
   if (project?.sessions.at(-1) !== session) return stages;
   for (const fromSession of project.sessions.slice(0, -1)) {
-    for (const { live: _, ...check } of (await loadStages(fromSession)).slice(SHARED_STAGES)) {
+    for (const { live: _, ...check } of (await loadStages(fromSession, 'project')).slice(SHARED_STAGES)) {
       stages.push({
         ...check,
         id: repeatedId(fromSession, check.id),

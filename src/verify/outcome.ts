@@ -119,6 +119,7 @@ export interface Inconclusive {
  * - `not-simulated`: the code does something that can't be simulated.
  * - `not-callable`: the function can't be called on its own, usually because it was moved.
  * - `platform`: this operating system can't do it.
+ * - `own-plumbing`: the learner has changed a project's plumbing, which this stage does without.
  * - `not-live`: live nodes can't show it, and the track doesn't require a simulation.
  */
 export const NOT_JUDGED_REASONS = [
@@ -127,6 +128,7 @@ export const NOT_JUDGED_REASONS = [
   'not-simulated',
   'not-callable',
   'platform',
+  'own-plumbing',
   'not-live',
 ] as const;
 

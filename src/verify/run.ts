@@ -145,7 +145,7 @@ export function resultOf(check: CheckInfo, outcome: Outcome, languages: NodeCode
   return {
     id,
     property: invariant?.property ?? property,
-    chapter: chapter ?? check.chapter,
+    chapter: chapter ?? invariant?.chapter ?? check.chapter,
     hints: invariant ? [invariant.hint, ''] : hints,
     ...(stage && { stage }),
     outcome,

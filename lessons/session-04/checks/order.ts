@@ -30,5 +30,6 @@ export const order = {
   'bad-input': 'store.md#bad-input',
   'stops-politely': 'every-node.md#stopping',
   'any-peers': 'store.md#any-peers',
+  'random-runs': 'store.md#random-runs',
   'bad-day': 'store.md#replicated-bad-day',
 };

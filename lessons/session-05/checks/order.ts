@@ -24,5 +24,6 @@ export const order = {
   'tells-its-lag': 'store.md#lag',
   'bad-levels': 'store.md#bad-levels',
   'stops-politely': 'every-node.md#stopping',
+  'random-runs': 'store.md#random-runs',
   'bad-day': 'store.md#levels-bad-day',
 };

@@ -26,5 +26,6 @@ export const order = {
   'bad-input': 'consensus.md#bad-messages',
   'stops-politely': 'every-node.md#stopping',
   'any-peers': 'consensus.md#any-peers',
+  'random-runs': 'consensus.md#random-runs',
   'bad-day': 'every-node.md#bad-days',
 };

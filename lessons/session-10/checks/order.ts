@@ -21,5 +21,6 @@ export const order = {
   'one-copy-cut-up': 'consensus.md#one-copy',
   'bad-input': 'consensus.md#bad-requests',
   'stops-politely': 'every-node.md#stopping',
+  'random-runs': 'consensus.md#random-runs',
   'bad-day': 'every-node.md#bad-days',
 };

@@ -12,8 +12,6 @@ src/simulator/python/together.ts sends them.
 import asyncio
 import builtins
 import contextlib
-import dataclasses
-import functools
 import gc
 import importlib.util
 import io
@@ -33,6 +31,7 @@ from typing import IO, Any, NoReturn
 
 from simulation import values
 from simulation.channel import Ended, encode
+from simulation.dataclass_speed import speed_up_definitions
 from simulation.event_loop import VirtualEventLoop
 from simulation.functions import Chances
 from simulation.loading import load_packages
@@ -65,9 +64,7 @@ class Driver:
         self._can_look = False
         self.node = SharedNode(self._processes, self._supervisor)
         handle_signal(SIGINT, self._look)
-        # Much of a module's loading time would go to compiling the methods of its dataclasses.
-        compiled = functools.cache(lambda text: compile(text, "<string>", "exec"))
-        vars(dataclasses)["exec"] = lambda text, *namespaces: exec(compiled(text), *namespaces)
+        speed_up_definitions()
         collect()
         gc.freeze()
 

@@ -27,7 +27,7 @@ export async function projectProgress(cwd: string): Promise<ProjectProgress[]> {
     const isPassed = (kind === 'project' ? [last] : sessions).every((session) => progress[session]?.passedAt);
     const stages = { passed: 0, of: 0 };
     for (const session of sessions) {
-      for (const { id } of await loadStages(session)) {
+      for (const { id } of await loadStages(session, kind)) {
         const atFirst = progress[session]?.passedAt || results?.sessions[session]?.[id] === 'pass';
         const again = results?.sessions[last]?.[repeatedId(session, id)];
         stages.of += 1;

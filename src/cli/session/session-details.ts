@@ -59,7 +59,7 @@ export async function renderChecks(session: number, context: Context): Promise<s
   const { paint, width } = context;
   const all = await checksOf(session, context.cwd);
   const checks = all.filter(({ fromSession }) => !fromSession);
-  const verified = checks.some(({ verdict, why }) => verdict !== null || why);
+  const verified = all.some(({ verdict, why }) => verdict !== null || why);
   const column = Math.max(...checks.map(({ id }) => id.length));
   const open = all.flatMap(({ id, why }) => (why ? [{ id, why }] : []));
   const title = checks[0]?.stage ? 'Stages' : 'Checks';
@@ -73,10 +73,11 @@ export async function renderChecks(session: number, context: Context): Promise<s
   });
   const repeated = [...Map.groupBy(all.slice(checks.length), ({ fromSession }) => fromSession)];
   const groups = repeated.map(([earlier, stages]) => {
-    const first = stages.find(({ verdict }) => verdict !== 'pass');
-    const mark = markOf(first ? (first.verdict ?? 'not-judged') : 'pass', context);
-    const failure = first?.verdict === 'fail' ? `: ${first.id} fails` : '';
-    return paragraph(`  ${mark} `, `The stages of session ${earlier}, again${failure}`, width);
+    const title = `The stages of session ${earlier}, again`;
+    const failed = stages.find(({ verdict }) => verdict === 'fail');
+    if (failed) return paragraph(`  ${markOf('fail', context)} `, `${title}: ${failed.id} fails`, width);
+    const isPassed = stages.every(({ verdict }) => verdict === 'pass');
+    return paragraph(`  ${markOf(isPassed ? 'pass' : 'not-judged', context)} `, title, width);
   });
   return [heading, ...rows, ...groups, ...notJudgedSection(open, context)];
 }

@@ -66,7 +66,9 @@ export function failedStage(
   const found = [...errorRows, ...expectedAndSeen(failure, page)];
   if (failure.kind === 'broken' && failure.invariant) {
     // The stage's own task would lead to code that works.
-    return withStory([title, ...found, ...hint, ...(footer ?? [])], failure, footer ? room : Infinity, page);
+    const read = failure.invariant.chapter ? [readRow(check.chapter, page)] : [];
+    const rows = [...found, ...whereRow(failure.blame?.place, page), ...hint, ...read, ...(footer ?? [])];
+    return withStory([title, ...rows], failure, footer ? room : Infinity, page);
   }
   const card = fittedCard(check, { title, found, hint, footer: footer ?? [] }, room, STORY_LINES, page);
   if (failure.kind === 'not-started') {
@@ -79,6 +81,10 @@ export function failedStage(
 
 function whereRow(place: string | undefined, page: StartFailuresPage): string[] {
   return place ? [row('Where', unbroken(page.shownPath(place)), page)] : [];
+}
+
+function readRow(chapter: string, page: Page): string {
+  return row('Read', unbroken(`${bookCommand(chapter)} --terminal`), page);
 }
 
 function titleOf({ stage, property }: StageResult, mark: string, { paint, width }: Page): string {
@@ -102,7 +108,7 @@ function fittedCard(
     [paragraph('  ', inline(task, paint), width)],
     example.map((line) => `    ${paint.cyan(line)}`),
   ];
-  const next = [row('Read', unbroken(`${bookCommand(chapter)} --terminal`), page), ...card.footer];
+  const next = [readRow(chapter, page), ...card.footer];
   if (page.hasKeys) return [card.title, ...card.found, ...card.hint, FOLD, ...stacked(...toBuild, next)];
   const groups = (hint: string[]) => [[card.title], ...toBuild, [...card.found, ...hint, ...next]];
   const spacious = stacked(...groups(card.hint));

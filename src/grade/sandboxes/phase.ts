@@ -12,6 +12,7 @@ import { loadLesson } from '../../course/lessons/sessions.ts';
 import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { installDependencies, installNodePackages } from '../../course/workspace/node-packages.ts';
 import { readCommands } from '../../course/workspace/program-commands.ts';
+import { programKind } from '../../course/workspace/programs.ts';
 import { programFile } from '../../machine/bundle/programs.ts';
 import { writeTree } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
@@ -72,8 +73,15 @@ export async function judgePhase(
   const mistake = await readCommands(folderOfNode(target, 0)).catch((error: unknown) => error);
   if (mistake instanceof UserError) return allAre('failed', ids, describeMistake(mistake, sandbox));
   if (process.env.DSC_READY_NODE_MODULES) await installDependencies(folderOfNode(target, 0), () => {});
-  if (!request.incident)
-    return judgeSuite(await loadSuite(target.track, session, language), request, target, sandbox, explain);
+  if (!request.incident) {
+    const suite = await loadSuite(
+      target.track,
+      session,
+      language,
+      programKind(sandbox.workspace, target.lesson),
+    );
+    return judgeSuite(suite, request, target, sandbox, explain);
+  }
 
   const incident = await loadIncident(request.incident);
   const theirs = await readScenario(folderOfNode(target, 0), incident).catch((error: unknown) => {

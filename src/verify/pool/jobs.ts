@@ -33,6 +33,8 @@ export interface NodeProgram {
   mains: Partial<Record<Language, string | undefined>>;
   /** The learner's program in TypeScript. Undefined if no node runs it. */
   program: Program | undefined;
+  /** A project's TypeScript modules, if a stage runs them directly. */
+  protocol?: Program;
 }
 
 /** Programs whose functions can be called. */
@@ -62,6 +64,8 @@ export type Half = 'first' | 'second';
 export interface Job {
   id: string;
   isFunction?: boolean;
+  /** Set if it runs `NodeProgram.protocol`. */
+  isProtocol?: boolean;
   /** Set if the check isn't one of the session's. */
   scenario?: ScenarioPlan | undefined;
   /** How many inputs a function gets. Checks don't have this. */

@@ -132,6 +132,10 @@ async function judgeJob(job: Job, lane: number, cluster: NodeProgram | undefined
   const whole = { ...setup, ...cluster! };
   const measured: Measured = {};
   const check = await checkOf(job, checks, setup, measured);
+  if (check.randomRuns) {
+    const { judgeRandomRuns } = await import('../random-runs/judge-runs.ts');
+    return judgeRandomRuns(check.randomRuns, job, whole, python, workerData.counter);
+  }
   const run = () => judgeCheck(check, job, whole, nodesOf(whole, python), workerData.counter);
   return { ...(await (python ? python.inLane(lane, run) : run())), ...measured };
 }

@@ -1,4 +1,4 @@
 import { loadStages } from '../load-checks.ts';
 import { serveJobs } from './serve-jobs.ts';
 
-serveJobs(loadStages);
+serveJobs((session) => loadStages(session, 'project'));

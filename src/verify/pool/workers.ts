@@ -183,9 +183,10 @@ export class Workers {
     });
   }
 
-  #findEndless(worker: Thread, { isFunction }: Job): Promise<Hang> {
-    const program = isFunction ? this.#setup?.functions?.own : this.#setup?.cluster?.program;
-    return worker.findEndless(program);
+  #findEndless(worker: Thread, { isFunction, isProtocol }: Job): Promise<Hang> {
+    const { functions, cluster } = this.#setup ?? {};
+    if (isFunction) return worker.findEndless(functions?.own);
+    return worker.findEndless(isProtocol ? cluster?.protocol : cluster?.program);
   }
 
   #replace(worker: Thread): Thread {

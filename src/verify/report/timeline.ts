@@ -173,7 +173,7 @@ function asPlayed(row: TimelineRow, stopped: readonly string[]): TimelineRow {
 }
 
 /** Sets `shortLabel` to the fields that differ between requests of the same type. */
-function addShortLabels(rows: readonly TimelineRow[]): void {
+export function addShortLabels(rows: readonly TimelineRow[]): void {
   const requests = rows.flatMap((row) => {
     const { event, kind } = row;
     if (kind !== 'message' || event.type !== 'message' || event.method === FRAME || event.faults.length > 0)
@@ -317,7 +317,8 @@ function endOf({ outcome, sentAt, deliveredAt, respondedAt, returnedAt }: Messag
   return returnedAt ?? respondedAt ?? (outcome === 'response-lost' ? (deliveredAt ?? sentAt) : null);
 }
 
-function rowsOf(event: NodeEvent): TimelineRow[] {
+/** A row for the event, and another for a message's response. */
+export function rowsOf(event: NodeEvent): TimelineRow[] {
   const { at } = event;
   if (event.type !== 'message') {
     const kindOfLog = isPrint(event) ? 'print' : 'note';

@@ -1,6 +1,7 @@
 /** Decides which jobs the workers get, and in which order. */
 import { setImmediate } from 'node:timers/promises';
 import type { Language } from '../../course/lessons/languages.ts';
+import { buildLibrary } from '../../simulator/node/program.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../check.ts';
 import { prepareFunctions } from '../functions/calling/prepare-functions.ts';
@@ -102,6 +103,8 @@ async function addCluster(options: Batch, signal: AbortSignal): Promise<JobResul
     await setImmediate();
     signal.throwIfAborted();
     const cluster = await prepareCluster(options, signal);
+    const modules = options.checks.find(({ randomRuns }) => randomRuns)?.randomRuns?.modules;
+    if (modules && cluster.program) cluster.protocol = await buildLibrary(options.code.typescript, modules);
     signal.throwIfAborted();
     options.workers.addCluster(cluster);
     return undefined;
@@ -121,12 +124,12 @@ function fromBothEnds(checks: readonly Check[]): Check[] {
 
 /** @returns the check's first run that failed, or else didn't pass, or its very first one if they all passed */
 async function judgeSeeds(
-  { id, seeds = 1, scenario }: Check,
+  { id, seeds = 1, scenario, randomRuns }: Check,
   { seed, workers }: Batch,
   signal: AbortSignal,
 ): Promise<FinishedJob> {
   const { worst } = await trySeeds({ first: seed, count: seeds, all: true, atOnce: seeds }, async (seed) => {
-    const job = { id, seed, ...(scenario && { scenario }) };
+    const job = { id, seed, ...(scenario && { scenario }), ...(randomRuns && { isProtocol: true }) };
     const result = await workers.judge(job, signal);
     return { job, result, verdict: verdictOf(result.outcome) };
   });

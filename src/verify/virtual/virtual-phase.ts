@@ -128,7 +128,14 @@ async function confirmed(
   isFirst: boolean,
   options: SimulatedOptions,
 ): Promise<JobResult> {
-  const { reference, workers, track, signal } = options;
+  const { reference, workers, track, signal, checks } = options;
+  const { randomRuns } = checks.find(({ id }) => id === failed.job.id) ?? {};
+  if (randomRuns && failed.result.outcome.kind === 'broken') {
+    // Our solution would have other runs with the same seed, so it has nothing to confirm.
+    const { unlessOwnPlumbing } = await import('../random-runs/changed-plumbing.ts');
+    const outcome = await unlessOwnPlumbing(failed.result.outcome, randomRuns, options);
+    return outcome ? { ...failed.result, outcome } : failed.result;
+  }
   if (!reference || failed.result.outcome.kind !== 'broken' || failed.result.unwritten) return failed.result;
   const shortest = await shrink(failed, (job) => workers.judge(job, signal));
   for (const { job, result } of new Set([shortest, failed])) {

@@ -2,6 +2,10 @@ import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { finishedFiles } from '../../../accuracy/finished-projects.ts';
+import { RAFT } from '../../../lessons/shared/projects.ts';
+import { sessionProgress, updateProgress } from '../../../src/course/workspace/progress.ts';
+import { writeTree } from '../../../src/machine/files/files.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { projectFolder } from '../../support/projects.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -61,4 +65,26 @@ test.each([
   const core = join(program, 'consensus', 'core.ts');
   await writeFile(core, (await readFile(core, 'utf8')).replace(/throw .*not implemented.*/, step));
   expect((await dsc(['verify', stage, '--simulated', '--seed', '1'], course)).stdout).toMatch(report);
+});
+
+test("a project's last session repeats the earlier stages, and isn't finished while one of them fails", async () => {
+  const { course, program } = await projectFolder(10, 'typescript');
+  await writeTree(program, await finishedFiles('typescript', RAFT));
+  const core = join(program, 'consensus', 'core.ts');
+  await writeFile(
+    core,
+    (await readFile(core, 'utf8')).replace('if (!isUpToDate(node, data)) return false;', ''),
+  );
+  await updateProgress(course, (progress) => {
+    for (const session of [8, 9]) sessionProgress(progress, session).passedAt = new Date().toISOString();
+  });
+  const raft = async () => json(await dsc(['list', '--json'], course)).projects.at(-1);
+  const before = await raft();
+
+  const { checks } = json(await dsc(['list', '10', '--json'], course));
+  expect(checks.at(-1)).toMatchObject({ id: 'session-9-bad-day', fromSession: 9 });
+  const { stdout } = await dsc(['verify', '10', 'session-8-votes-for-newer-logs', '--simulated'], course);
+  expect(stdout).toMatch(/✖ Stage 6 of \d+ from session 8: /);
+  expect(await raft()).toMatchObject({ state: 'started', stages: { passed: before.stages.passed - 1 } });
+  expect((await dsc(['list', '10'], course)).stdout).toContain('session-8-votes-for-newer-logs fails');
 });

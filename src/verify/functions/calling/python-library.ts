@@ -8,8 +8,9 @@ import {
 } from '../../../simulator/index.ts';
 import { type CallResults, type Library, NotCallable, type TestCase } from '../test-case.ts';
 
-interface Response {
-  outcomes: CallResults[];
+/** What Python says about a list of test cases. */
+export interface Response<Outcome = CallResults> {
+  outcomes: Outcome[];
   /** Where the last test case hangs. */
   endless?: [file: string, line: number] | [null, null];
   /** What the last test case used that isn't simulated, and where. */
@@ -35,11 +36,7 @@ export class PythonLibrary implements Library {
     const response = (await this.#caller.exchange(testCases.map(forPython))) as Response | undefined;
     if (!response) throw new NotCallable('Python exited');
     const { outcomes, endless, unsimulated, notCallable } = response;
-    if (unsimulated) {
-      const [what, file, line, details] = unsimulated;
-      const place = file && line && { place: { file, line } };
-      throw new LeftSimulation({ node: 'node1', what, ...place, ...details });
-    }
+    if (unsimulated) throw leftFrom(unsimulated);
     if (notCallable !== undefined) throw new NotCallable(notCallable);
     if (endless) outcomes.at(-1)!.calls[0]!.endless = placeOf(endless);
     return outcomes;
@@ -49,6 +46,11 @@ export class PythonLibrary implements Library {
     this.#caller?.end(true);
     this.#caller = undefined;
   }
+}
+
+export function leftFrom([what, file, line, details]: NonNullable<Response['unsimulated']>): LeftSimulation {
+  const place = file && line && { place: { file, line } };
+  return new LeftSimulation({ node: 'node1', what, ...place, ...details });
 }
 
 function placeOf([file, line]: NonNullable<Response['endless']>): Place | true {

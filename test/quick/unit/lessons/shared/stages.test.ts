@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { checkStages } from '../../../../../scripts/course/checks.ts';
+import { anchorsOfBook, checkStages } from '../../../../../scripts/course/checks.ts';
 import { availableSessions } from '../../../../../src/course/lessons/sessions.ts';
 import { packagePath } from '../../../../../src/machine/package-root.ts';
 import { loadStages } from '../../../../../src/verify/load-checks.ts';
@@ -56,4 +56,17 @@ test('properties, failures, and nudges never name our code, which not every lear
     names(text).some((name) => ours.has(name)) ||
     /: .*(\bprovided\b|TODO|\w\.(ts|py)\b|\bexercise)/.test(text);
   expect(texts.filter(namesOurCode)).toEqual([]);
+});
+
+test('only the Raft and store projects get random runs, right before the bad day, and each rule has its section', async () => {
+  const anchors = await anchorsOfBook();
+  for (const session of await availableSessions()) {
+    expect((await loadStages(session)).filter(({ randomRuns }) => randomRuns)).toEqual([]);
+    const { randomRuns } = (await loadStages(session, 'project')).at(-2)!;
+    expect(randomRuns !== undefined).toBe([4, 5, 8, 9, 10].includes(session));
+    for (const { chapter } of Object.values(randomRuns?.rules ?? {})) {
+      const [page, anchor] = chapter.split('#');
+      expect(anchors.get(page!)).toContain(anchor);
+    }
+  }
 });

@@ -1,0 +1,127 @@
+import { join } from 'node:path';
+import { exerciseFile, languageOf } from '../../course/lessons/languages.ts';
+import { EPOCH, placesOfError, type Recording } from '../../simulator/index.ts';
+import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
+import { messageEvent, type NodeEvent, type NoteEvent, traceEvent } from '../../systems/events.ts';
+import { Protocol } from '../../systems/protocol.ts';
+import type { BrokenProperty } from '../outcome.ts';
+import type { JobResult, Setup } from '../pool/jobs.ts';
+import { addShortLabels, rowsOf, type Timeline } from '../report/timeline.ts';
+import type {
+  ProtocolRule,
+  RandomRuns,
+  RuleViolation,
+  RunEvent,
+  RunMessage,
+  RunNote,
+} from './random-runs.ts';
+
+/** How many of the last events of each kind a timeline has. */
+const SHOWN = { message: 8, lost: 2, state: 3, note: 2, fault: 2, print: 6 };
+
+/** Turns a violation into a failure like that of any other stage, with a timeline and a recording. */
+export function explainViolation(
+  violation: RuleViolation,
+  { rules, path }: RandomRuns,
+  { lesson, languages, code }: Setup,
+): Pick<JobResult, 'outcome' | 'recording' | 'events'> {
+  const { property, hint, chapter, expected, isAbout } = rules[violation.rule]!;
+  const language = languageOf(languages, 0);
+  const places = violation.places ?? placesOfError(violation.error);
+  const ownFiles = lesson.project!.files.map((file) => exerciseFile(file, language));
+  const [place = places[0], ...callers] = places.filter(({ file }) => ownFiles.includes(file));
+  const protocol = new Protocol(lesson.system, lesson.number);
+  const eventOf = (event: RunEvent, seq: number): NodeEvent =>
+    event.type === 'message' ? messageEvent(proxyMessage(event, seq, path), protocol) : noteEvent(event);
+  const outcome: BrokenProperty = {
+    kind: 'broken',
+    invariant: { property, hint, chapter },
+    expected: expected.replaceAll('`', ''),
+    seen: violation.seen,
+    evidence: callers.slice(0, 2).map(({ file, line }) => `called from ${file}:${line}`),
+    history: [],
+    settings: '',
+    output: [],
+    timeline: timelineOf(violation, isAbout, eventOf),
+    ...(place && { blame: { place: `${join(code[language], place.file)}:${place.line}` } }),
+  };
+  const notes = violation.events.filter((event) => event.type !== 'message');
+  const events = notes.map(noteEvent).filter((event): event is NoteEvent => event.type === 'note');
+  return { outcome, events, recording: recordingOf(violation.events, path) };
+}
+
+/** The last events that concern the node that broke the rule. The very last ones prove the failure. */
+function timelineOf(
+  { size, events, node, cause = 0 }: RuleViolation,
+  isAbout: ProtocolRule['isAbout'],
+  eventOf: (event: RunEvent, seq: number) => NodeEvent,
+): Timeline {
+  const isRelevant = (event: RunEvent) => {
+    if (event.type !== 'message') return kindOf(event) === 'fault' ? event.at > 0 : event.node === node;
+    return [event.from, event.to].includes(node) && isAbout(event.request);
+  };
+  // An old message can be what the node has just handled.
+  const lastAt = (event: RunEvent) => (event.type === 'message' ? event.changedAt : event.at);
+  const relevant = events.filter(isRelevant).sort((one, other) => lastAt(one) - lastAt(other));
+  const latest = [...Map.groupBy(relevant, kindOf)].flatMap(([kind, all]) => all.slice(-SHOWN[kind]));
+  const lastOf = (type: RunEvent['type']) => relevant.findLast((event) => event.type === type);
+  const proof = [events[cause - 1], lastOf('state'), lastOf('message')];
+  const shown = events.filter((event) => latest.includes(event) || proof.includes(event));
+  const rows = shown.flatMap((event, seq) => {
+    const own = rowsOf(eventOf(event, seq));
+    if (proof.includes(event)) own.at(-1)!.isProof = true;
+    return own;
+  });
+  rows.sort((one, other) => one.at - other.at);
+  addShortLabels(rows);
+  const last = rows.findLast(({ kind }) => kind !== 'print' && kind !== 'fault');
+  if (last) last.decisive = true;
+  const participants = Array.from({ length: size }, (_, n) => `node${n + 1}`);
+  return { began: EPOCH, participants, rows, earlier: events.length - shown.length };
+}
+
+function kindOf(event: RunEvent): keyof typeof SHOWN {
+  if (event.type === 'message')
+    return ['request-lost', 'unreachable'].includes(event.outcome) ? 'lost' : 'message';
+  return event.type === 'start' || event.type === 'kill' ? 'fault' : event.type;
+}
+
+function noteEvent({ type, at, node, text, fields = {} }: RunNote): NodeEvent {
+  if (type === 'state') return traceEvent(node, { ts: EPOCH + at, event: 'state', more: fields });
+  if (type === 'print') return { type: 'log', at: EPOCH + at, node, text };
+  return { type: 'note', at: EPOCH + at, kind: type === 'note' ? 'note' : 'fault', node, text };
+}
+
+function proxyMessage(message: RunMessage, seq: number, path: string): ProxyMessage {
+  const { from, to, outcome, faults } = message;
+  const sentAt = EPOCH + message.at;
+  const changedAt = EPOCH + message.changedAt;
+  const hasResponse = outcome === 'responded' || outcome === 'response-lost';
+  const status = message.response ? 200 : 503;
+  return {
+    ...{ seq, from, to, method: 'POST', path, sentAt, outcome, faults, delayMs: 0 },
+    body: JSON.stringify(message.request),
+    deliveredAt: hasResponse ? changedAt : null,
+    respondedAt: hasResponse ? changedAt : null,
+    returnedAt: outcome === 'responded' ? changedAt : null,
+    status: hasResponse ? status : null,
+    response: hasResponse ? JSON.stringify(message.response) : null,
+  };
+}
+
+function recordingOf(events: readonly RunEvent[], path: string): Recording {
+  const recording: Recording = { messages: [], output: {}, states: [] };
+  for (const [seq, event] of events.entries()) {
+    if (event.type === 'message') {
+      recording.messages.push(proxyMessage(event, seq, path));
+      continue;
+    }
+    const { type, node, fields } = event;
+    const at = EPOCH + event.at;
+    recording.output[node] ??= [];
+    if (type === 'state') recording.output[node].push(JSON.stringify({ ts: at, event: type, ...fields }));
+    if (type === 'start') recording.states.push({ at, node, status: 'running' });
+    if (type === 'kill') recording.states.push({ at, node, status: 'exited' });
+  }
+  return recording;
+}
