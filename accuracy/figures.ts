@@ -3,7 +3,8 @@ import { availableSessions } from '../src/course/lessons/sessions.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 import { mutantsOf, nameOf, variantsOf } from './alteration.ts';
 import { CONTROLS } from './controls/index.ts';
-import { type Fates, readCatches, readFates } from './results.ts';
+import { finishedProjects } from './finished-projects.ts';
+import { type Fates, readCatches, readFates, readProjectCatches } from './results.ts';
 
 /** The page with the table of figures, by its path in the project. */
 export const FIGURES_PAGE = 'accuracy/README.md';
@@ -16,7 +17,13 @@ export async function withCurrentFigures(): Promise<string> {
     ['solutions', 'how many', 'result', 'command'],
     ['---', '---:', '---', '---'],
   ];
-  const rows = [...header, await listedRow(), await generatedRow(), ...(await correctRows())];
+  const rows = [
+    ...header,
+    await listedRow(),
+    await generatedRow(),
+    await projectsRow(),
+    ...(await correctRows()),
+  ];
   const table = rows.map((cells) => `| ${cells.join(' | ')} |\n`).join('');
   return (await readFile(packagePath(FIGURES_PAGE), 'utf8')).replace(TABLE, () => table);
 }
@@ -49,6 +56,18 @@ async function generatedRow(): Promise<string[]> {
     format(caught + equivalent + survived),
     results.join(', '),
     '`npm run accuracy -- mutants --generate`',
+  ];
+}
+
+async function projectsRow(): Promise<string[]> {
+  const wrong = (await finishedProjects()).filter(({ kind }) => kind === 'wrong');
+  const catches = await readProjectCatches();
+  const caught = wrong.filter(({ name }) => catches.has(name));
+  return [
+    '[finished projects](projects), with one subtle bug each',
+    format(wrong.length),
+    `[${format(caught.length)} are caught](results/projects.json)`,
+    '`npm run accuracy -- projects`',
   ];
 }
 

@@ -15,6 +15,7 @@ const TESTS: Readonly<Record<string, string>> = {
   functions: 'correct functions pass with a thousand inputs',
   worlds: 'correct solutions pass every check with many seeds',
   'bad-days': 'correct solutions survive random operations and faults',
+  'random-runs': "correct protocols break no rule in a hundred times as many of a project's random runs",
   stress: 'our own solutions survive load, silence, size, and odd input',
   soak: 'live nodes pass on an overloaded machine',
   repeats: 'the same bad day records the same bytes each time',

@@ -51,7 +51,7 @@ test.each(FIRST_SESSIONS)(
   "session $session's empty methods in $language exist, as do their stages",
   async ({ language, project }) => {
     const skeletons = await Promise.all(project.files.map((file) => readSkeleton(file, language)));
-    const stages = (await Promise.all(project.sessions.map(loadStages))).flat();
+    const stages = (await Promise.all(project.sessions.map((session) => loadStages(session)))).flat();
     for (const [name, stage] of Object.entries(project.emptyUntil)) {
       expect(skeletons.join()).toContain(` ${language === 'python' ? snakeCase(name) : name}(`);
       expect(stages.map(({ id }) => id)).toContain(stage);
