@@ -27,7 +27,7 @@ from simulation.entropy import Entropy
 from simulation.event_loop import VirtualEventLoop
 from simulation.functions import Functions
 from simulation.identity import number_objects
-from simulation.loading import find_shadowing, load_in_advance
+from simulation.loading import find_shadowing, forget_modules, load_in_advance
 from simulation.other_loops import replace_other_loops
 from simulation.output import Output
 from simulation.packages import direct_package, package_of
@@ -37,7 +37,7 @@ from simulation.values import NotCallable, read_floats
 from simulation.watchdog import MAX_CPU_S, Limits, OnStuck, Watchdog
 
 if TYPE_CHECKING:
-    from simulation.random_runs.host import Host
+    from simulation.random_runs.player import Player
 
 _end_process = os._exit
 _raise_real_signal = signal.raise_signal
@@ -188,7 +188,7 @@ class Node:
         Args:
             inbox: Has a list of test cases on each line, as JSON. An object makes the modules load again,
                 from its texts (see `use_sources`). A list can also have just one `randomRun`, with the
-                name of its adapter and the arguments of `Host.play`.
+                name of its adapter and the arguments of `Player.play`.
             outbox: Gets a line of JSON for each list: `outcomes`, and `endless`, `unsimulated`, or
                 `notCallable` if not all test cases have ended. In that case, the process ends.
         """
@@ -207,7 +207,7 @@ class Node:
         functions = Functions(self._clock, self._entropy)
         self._output.print = functions.print
         self._skip_prompts(functions)
-        host: Host | None = None
+        player: Player | None = None
 
         def answer(**why: Any) -> None:
             watchdog.lift_limit()
@@ -224,19 +224,22 @@ class Node:
         def report_endless(frame: FrameType | None) -> NoReturn:
             if self._is_loading:
                 self._guard.notice("a module that never finishes loading")
-            if host and frame:
-                functions.outcomes = [host.interrupt(frame)]
+            if player and frame:
+                functions.outcomes = [player.interrupt(frame)]
             give_up(endless=self._learners_place(frame))
 
         def play(adapter: str, **run: Any) -> None:
-            nonlocal host
-            if host is None:
+            nonlocal player
+            if player is None:
                 # Few stages need this, and loading it in advance would delay every verdict.
                 from simulation.random_runs.host import Host
+                from simulation.random_runs.player import Player
 
-                host = Host(self._folder, self._clock, self._entropy, self._channel, adapter)
+                host = Host(self._folder, self._clock, self._entropy, self._channel)
                 self._output.print = host.print
-            functions.outcomes = [host.play(**run)]
+                forget_modules(self._folder)
+                player = Player(host, adapter)
+            functions.outcomes = [player.play(**run)]
 
         self._channel.is_listening = True
         watchdog = self._watch(outbox, report_endless, lambda *why: give_up(unsimulated=why))

@@ -2,6 +2,6 @@
 
 It runs the learner's protocol in whole clusters, without HTTP or files, and checks the rules after every step. Read
 `world` first, then `network`, and then `rules`. `raft` and `store` are the adapters. lessons/random-runs/ has the same
-files for TypeScript, and the wording of each rule. `host` provides virtual time, and
-src/verify/random-runs/ is its other end.
+files for TypeScript, and the wording of each rule. `host` provides virtual time, and `player`
+serves src/verify/random-runs/.
 """

@@ -20,7 +20,6 @@ from simulation.clock import Clock
 from simulation.dataclass_speed import speed_up_definitions
 from simulation.entropy import Entropy
 from simulation.identity import Future, Task
-from simulation.loading import forget_modules
 
 # What the monotonic clock shows when a run begins, in s. A real one is never near 0.
 BOOTED_S = 1000
@@ -110,9 +109,9 @@ class Process(asyncio.BaseEventLoop):
 
 
 class Host:
-    """Plays random runs of the learner's code, one after another."""
+    """Virtual time, and processes that run the learner's code."""
 
-    def __init__(self, folder: str, clock: Clock, entropy: Entropy, channel: Channel, adapter: str) -> None:
+    def __init__(self, folder: str, clock: Clock, entropy: Entropy, channel: Channel) -> None:
         self._folder = folder + os.sep
         self._clock, self._entropy, self._channel = clock, entropy, channel
         self.now = 0.0
@@ -123,37 +122,18 @@ class Host:
         self._events: list[tuple[float, int, Process | None, Callable[..., object], tuple[Any, ...]]] = []
         self._order = itertools.count()
         self._line = ""
-        self._world: Any = None
         speed_up_definitions()
         get_code = SourceFileLoader.get_code
         compiled = functools.cache(lambda name, path: get_code(SourceFileLoader(name, path), name))
         SourceFileLoader.get_code = lambda loader, name: compiled(name, loader.path)  # type: ignore[method-assign, assignment, attr-defined]
-        # The adapter imports the learner's plumbing, which all nodes share.
-        forget_modules(folder)
-        self._adapter = f"simulation.random_runs.{adapter}"
-        sys.modules.pop(self._adapter, None)
         self._own_modules: list[str] = []
 
-    def play(self, topic: str, seed: str, size: int | None = None, untilMs: float | None = None) -> Any:
-        """Returns the violation as JSON, or None if no rule breaks."""
-        from simulation.random_runs.world import World
-
+    def begin(self, seed: str) -> None:
+        """Drops what the last run has left behind."""
         self.now = 0
         self._events.clear()
         self.random.seed(seed)
         self._entropy.begin(self.random.getrandbits(32))
-        try:
-            adapter = importlib.import_module(self._adapter).ADAPTER
-        except Exception as error:
-            unplayed = {"rule": "no-exception", "node": "node1", "size": 0, "at": 0, "events": []}
-            return {**unplayed, "seen": repr(error), "places": self.places_of(error)}
-        self._world = World(self, adapter, topic, size, untilMs)
-        return self._world.play()
-
-    def interrupt(self, frame: FrameType) -> Any:
-        """Like the end of `play`, if this frame never stops running."""
-        self.listener.on_endless(self.running.name if self.running else "", self.places(frame))
-        return self._world.violation
 
     def print(self, text: str) -> None:
         *lines, self._line = (self._line + text).split("\n")

@@ -1,20 +1,16 @@
 """Carries requests and responses between nodes. Until the faults end, it loses, delays, and repeats them."""
 
-from typing import TYPE_CHECKING
-
 from simulation.random_runs.mix import ELECTION_MIN_MS, HEARTBEAT_MS, LONG_MS
-from simulation.random_runs.node import Call, Node, OnEnd, Request, Response
-
-if TYPE_CHECKING:
-    from simulation.random_runs.world import World
+from simulation.random_runs.node import Call, Cluster, Node, OnEnd, Request, Response
+from simulation.random_runs.rules import Rules
 
 # A node that has this many requests on their way gets no more. That ends a leader's burst, but not a loop.
 MAX_BACKLOG = 40
 
 
 class Network:
-    def __init__(self, world: "World") -> None:
-        self._world, self._host, self._mix, self._rules = world, world.host, world.mix, world.rules
+    def __init__(self, world: Cluster, rules: Rules) -> None:
+        self._world, self._host, self._mix, self._rules = world, world.host, world.mix, rules
         # By sender and receiver: when the link works again.
         self._cut_until: dict[tuple[str, str], float] = {}
         # The responses that are held back.

@@ -7,7 +7,8 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass, field
 from typing import Any, Literal, NamedTuple
 
-from simulation.random_runs.host import Process
+from simulation.random_runs.host import Host, Process
+from simulation.random_runs.mix import Mix
 
 
 class Position(NamedTuple):
@@ -167,6 +168,32 @@ class Node:
     def follows(self, leader: str, term: int) -> bool:
         """Whether it names this leader in this term. A leader names itself."""
         return self.status.leader == leader and self.status.term == term
+
+
+class Cluster(typing.Protocol):
+    """What the network and the rules need from the world."""
+
+    host: Host
+    topic: str
+    mix: Mix
+    ids: list[str]
+    majority: int
+    nodes: dict[str, Node]
+    disks: dict[str, Disk]
+    events: list[Call | dict[str, Any]]
+    phase: str
+
+    def fail(
+        self, rule: str, node: str, seen: str, places: Sequence[object] = (), cause: int = 0
+    ) -> None: ...
+
+    def note(self, type: str, node: str, text: str, **fields: object) -> None: ...
+
+    def happens(self, probability: float) -> bool: ...
+
+    def up_to(self, limit: float) -> float: ...
+
+    def on_transition(self, node: Node, transition: str) -> None: ...
 
 
 def end_of(log: Sequence[Entry]) -> Entry:

@@ -7,11 +7,12 @@ does no harm in this run. lessons/random-runs/texts.ts has their wording.
 import math
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, Any
+from typing import Any
 
 from simulation.random_runs.mix import ELECTION_MAX_MS
 from simulation.random_runs.node import (
     Call,
+    Cluster,
     Entry,
     Node,
     Peer,
@@ -22,9 +23,6 @@ from simulation.random_runs.node import (
     has_entry,
     is_behind,
 )
-
-if TYPE_CHECKING:
-    from simulation.random_runs.world import World
 
 # This many requests in a row that bring no progress are a flood. Correct nodes send a few hundred.
 FLOOD = 4_000
@@ -42,7 +40,7 @@ class Read:
 
 
 class Rules:
-    def __init__(self, world: "World", value_of: Callable[[Entry], Any]) -> None:
+    def __init__(self, world: Cluster, value_of: Callable[[Entry], Any]) -> None:
         self._world = world
         self._value_of = value_of
         # By term: its leader, and the log that it had.

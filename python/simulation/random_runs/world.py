@@ -59,7 +59,7 @@ class World:
         self.events: list[Call | dict[str, Any]] = []
         self.phase = "faults"
         self.rules = Rules(self, adapter.value_of)
-        self.network = Network(self)
+        self.network = Network(self, self.rules)
         self.violation: dict[str, Any] | None = None
         self._adapter = adapter
         self._random = host.random.random
