@@ -60,7 +60,8 @@ export const check = stageCheck({
 async function interruptWorker(context: CheckContext, queue: Queue): Promise<void> {
   for (const action of ACTIONS) {
     const at = (path: string) => ({ from: 'worker1', path, action });
-    const [done, failing] = [context.unique('task'), context.unique('fails-once')];
+    const done = context.unique('task');
+    const failing = context.unique('fails-once');
     // The task ends the request that's already waiting at the broker.
     await interrupt(context, at('/lease'), () => queue.add('soup'));
     await interrupt(context, at(`/task/${done}/complete`), () => queue.add('cake', done));

@@ -5,7 +5,8 @@ import { highLimits } from '../../chat/settings.ts';
 import { stageCheck } from '../../shared/stages.ts';
 
 /** chat2 numbers these rooms, with two servers and with three. */
-const [ROOM, UNUSED_ROOM] = [ROOM_BY_SEQUENCER.chat2, 'attic'];
+const ROOM = ROOM_BY_SEQUENCER.chat2;
+const UNUSED_ROOM = 'attic';
 const TO_CHAT1 = { from: 'chat2', to: 'chat1', path: '/_deliver' };
 /** The longest that a slow sync takes, ms. */
 const SYNC_MS = 1_000;

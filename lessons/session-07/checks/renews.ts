@@ -12,7 +12,8 @@ const STUCK = roomsNamed('quiet', 40);
 /** One of them that chat2 numbers. */
 const STUCK_ROOM = 'quiet-8';
 /** chat2 numbers both. alice joins one before all other rooms, and one after them. */
-const [OLDEST, NEWEST] = [ROOM_BY_SEQUENCER.chat2, 'attic'];
+const OLDEST = ROOM_BY_SEQUENCER.chat2;
+const NEWEST = 'attic';
 /** How many other rooms alice is in. On live nodes, so many renewals would keep the machine busy. */
 const OTHERS_IN_VIRTUAL_TIME = 140;
 
