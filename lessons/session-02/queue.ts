@@ -167,6 +167,12 @@ export class Queue {
     });
   }
 
+  /** Adds a task to an empty queue, and has w1 lease it. */
+  async leaseNew(data: string): Promise<Grant> {
+    const { id } = await this.add(data);
+    return this.expectLease('w1', `${id} is waiting`);
+  }
+
   async complete(grant: Grant, result?: unknown): Promise<NodeResponse> {
     this.#running.delete(grant.task.id);
     const response = await this.#settle(grant, 'complete', { result });

@@ -24,17 +24,15 @@ export const check = stageCheck({
   settings: { ...settings, MAX_RETRIES: '0' },
   async run(context: CheckContext) {
     const queue = new Queue(context, settings);
-    const dead = await leaseNew(queue, 'a dead letter');
+    const dead = await queue.leaseNew('a dead letter');
     await queue.fail(dead, 'no eggs');
     await context.faults.restart('broker', { settings });
-    const done = await leaseNew(queue, 'completed');
+    const done = await queue.leaseNew('completed');
     await queue.complete(done, 'hot');
-    const paused = await leaseNew(queue, 'in its pause');
+    const paused = await queue.leaseNew('in its pause');
     await queue.fail(paused, 'no eggs');
-    const [held, silent] = [
-      await leaseNew(queue, 'takes long'),
-      await leaseNew(queue, 'its worker is silent'),
-    ];
+    const held = await queue.leaseNew('takes long');
+    const silent = await queue.leaseNew('its worker is silent');
 
     await workOffBacklog(context, queue);
     context.expectStatus(await queue.complete(held), 200, `completing ${held.task.id}, ${LATER},`);
@@ -51,11 +49,6 @@ export const check = stageCheck({
     context.expectEqual(await queue.stats(), stats, 'GET /stats in the end');
   },
 });
-
-async function leaseNew(queue: Queue, data: string): Promise<Grant> {
-  const { id } = await queue.add(data);
-  return queue.expectLease('w1', `${id} is waiting`);
-}
 
 /** All tasks are pending at once, then processing, and then completed. */
 async function workOffBacklog(context: CheckContext, queue: Queue): Promise<void> {

@@ -42,7 +42,7 @@ export const check = stageCheck({
   async run(context: CheckContext) {
     const queue = new Queue(context, settings);
     const grants: Grant[] = [];
-    for (const _ of RACES) grants.push(await leaseNew(queue));
+    for (const _ of RACES) grants.push(await queue.leaseNew('soup'));
     for (const [n, race] of RACES.entries()) await expectOneOrder(context, queue, grants[n]!, race);
     await expectOnePayload(context, queue);
     if (!context.virtual) return;
@@ -53,11 +53,6 @@ export const check = stageCheck({
     }
   },
 });
-
-async function leaseNew(queue: Queue): Promise<Grant> {
-  const { id } = await queue.add('soup');
-  return queue.expectLease('w1', `${id} is waiting`);
-}
 
 /** Sends these requests while the disk is busy with another task. Returns the statuses of their responses. */
 async function postDuringSync(context: CheckContext, requests: [path: string, body: unknown][]) {
@@ -121,14 +116,15 @@ async function reportAsLeaseEnds(context: CheckContext, action: string): Promise
   const short = { ...settings, LEASE_MS: `${SHORT_LEASE_MS}` };
   await context.faults.restart('broker', { wipe: true, settings: short });
   const queue = new Queue(context, short);
-  const grant = await leaseNew(queue);
+  const grant = await queue.leaseNew('soup');
   const { id } = grant.task;
   const [reported] = await postDuringSync(context, [requestOf(grant, action)]);
   await context.elapse(SLOW_SYNC_MS);
   const { status, retries } = await queue.task(id);
   const isDone = action === 'complete' && reported === 200;
-  context.expect(status === (isDone ? 'completed' : 'failed') && retries === (isDone ? 0 : 1), {
-    expected: `${id} is ${isDone ? 'completed with retries 0' : 'failed with retries 1'}, because its "${action}" got a ${reported}`,
+  const wanted = isDone ? { status: 'completed', retries: 0 } : { status: 'failed', retries: 1 };
+  context.expect(status === wanted.status && retries === wanted.retries, {
+    expected: `${id} is ${wanted.status} with retries ${wanted.retries}, because its "${action}" got a ${reported}`,
     seen: `it's ${status} with retries ${retries}`,
     about: { values: [id] },
     hints: [
@@ -142,7 +138,7 @@ async function extendAsLeaseEnds(context: CheckContext): Promise<void> {
   const long = { ...settings, LEASE_MS: `${LONG_LEASE_MS}` };
   await context.faults.restart('broker', { wipe: true, settings: long });
   const queue = new Queue(context, long);
-  const grant = await leaseNew(queue);
+  const grant = await queue.leaseNew('soup');
   await context.elapse(LONG_LEASE_MS - SHORT_LEASE_MS);
   const [reported] = await postDuringSync(context, [requestOf(grant, 'extend')]);
   await context.elapse(SLOW_SYNC_MS);
