@@ -1,5 +1,6 @@
 import type { Language } from '../course/lessons/languages.ts';
 import { availableSessions } from '../course/lessons/sessions.ts';
+import type { ProgramKind } from '../course/workspace/programs.ts';
 import { GUIDED } from '../course/workspace/track.ts';
 import { nearest } from '../machine/nearest.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
@@ -18,12 +19,13 @@ export async function findCheck(
   session: number,
   language: Language = 'typescript',
   track = GUIDED,
+  // A project has all stages of a whole program, and a few more.
+  kind: ProgramKind = 'project',
 ): Promise<{ session: number; check: CheckInfo }> {
   const sessions = await availableSessions();
   for (const number of [session, ...sessions.filter((other) => other !== session)]) {
     if (number === 0) continue;
-    // A project has all stages of a whole program, and a few more.
-    const check = findInSuite(await loadSuite(track, number, language, 'project'), id);
+    const check = findInSuite(await loadSuite(track, number, language, kind), id);
     if (check) return { session: number, check };
   }
   const checks = session === 0 ? [] : allChecksOf(await loadSuite(track, session, language));

@@ -68,7 +68,8 @@ export async function keepResults(
   }
   // If two failures have the same culprit, the report showed the first one.
   for (const result of results.toReversed()) {
-    if (firstHintOf(result)) hints[subjectOf(result)] = result.hints;
+    const [nudge, where] = result.hints;
+    if (firstHintOf(result) !== undefined) hints[subjectOf(result)] = [nudge, where];
   }
   const first = firstToExplain(results.filter(({ outcome }) => outcome.kind !== 'inconclusive'));
   const kept: Results = {

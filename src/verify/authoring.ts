@@ -21,11 +21,13 @@ export type {
   FailureDetails,
   FakePeerResponse,
   Frame,
+  Hints,
   Invariant,
   NodeClient,
   NodeResponse,
   Subject,
 } from './check.ts';
+export { NO_HINTS, withHints } from './context/endings.ts';
 export {
   DONE,
   found,
@@ -70,5 +72,6 @@ export {
   type TestCase,
 } from './functions/test-case.ts';
 export type { SentRequest } from './linearizability/history.ts';
+export type { ProjectNotes } from './load-checks.ts';
 export type { MeasuredAnswer, Predict, PredictionQuestion, ProbedCluster } from './predictions/prediction.ts';
 export type * from './random-runs/random-runs.ts';

@@ -1,3 +1,4 @@
+import type { ProgramKind } from '../course/workspace/programs.ts';
 import type { Fault, FaultFunctions } from '../stack/faults/fault.ts';
 import type { Interceptor, ProxyMessage } from '../stack/proxy/protocol.ts';
 import type { Bar } from './linearizability/explain.ts';
@@ -206,8 +207,13 @@ export interface Invariant {
   chapter?: string;
 }
 
-/** Two hints: a gentle one, and then one that says where to look. */
-export type Hints = readonly [string, string];
+/**
+ * Two hints: a gentle one, and then one that says where to look. Each can be empty. If the second one names code that a
+ * project doesn't have, the third takes its place there.
+ */
+export type Hints =
+  | readonly [nudge: string, where: string]
+  | readonly [nudge: string, where: string, whereInProject: string];
 
 /** How `eventually` waits. */
 export interface EventuallyOptions {
@@ -368,8 +374,11 @@ export interface Stage {
   of: number;
   /** Set if it's from an earlier session of a project, and runs again at the end of the last one. */
   fromSession?: number;
+  program: ProgramKind;
   /** What to build, in Markdown. */
   task: string;
+  /** What the task means in a project, if it speaks of something that the plumbing handles. In Markdown. */
+  note?: string;
   /** Lines that show what dsc sends and what it expects. */
   example: string[];
 }

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { SystemName } from '../course/lessons/lesson.ts';
 import { hasLessonModule, importLessonModule, lessonModulesIn } from '../course/lessons/lesson-modules.ts';
 import { loadLesson, sessionFolder } from '../course/lessons/sessions.ts';
 import type { ProgramKind } from '../course/workspace/programs.ts';
@@ -34,12 +35,22 @@ export async function loadStages(session: number, kind: ProgramKind = 'empty'): 
   );
   const shared = await importFrom<{ firstStages(like: Check): Listed[] }>(lessonsPath(), 'shared/stages');
   const all = [...shared.firstStages(listed[0]!.check), ...listed];
-  const stages = all.map(async ({ check, section }, index) => ({
-    ...check,
-    chapter: `promises/${section}`,
-    stage: { number: index + 1, of: all.length, ...(await readSection(section)) },
-  }));
+  const notes = kind === 'project' ? await loadProjectNotes(session) : {};
+  const stages = all.map(async ({ check, section }, index) => {
+    const note = notes[section];
+    const place = { number: index + 1, of: all.length, program: kind };
+    const stage = { ...place, ...(await readSection(section)), ...(note && { note }) };
+    return { ...check, chapter: `promises/${section}`, stage };
+  });
   return Promise.all(stages);
+}
+
+/** By system, and by section of the contract: a `Stage.note`, with TypeScript's names. */
+export type ProjectNotes = Partial<Record<SystemName, Record<string, string>>>;
+
+async function loadProjectNotes(session: number): Promise<Record<string, string>> {
+  const { notes } = await importFrom<{ notes: ProjectNotes }>(lessonsPath(), 'shared/project-notes');
+  return notes[(await loadLesson(session)).system] ?? {};
 }
 
 /**

@@ -1,11 +1,12 @@
-import type { NodeCode } from '../course/lessons/languages.ts';
+import { inLanguage } from '../course/derive/stub.ts';
+import type { Language, NodeCode } from '../course/lessons/languages.ts';
 import { courseLanguages } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import type { Track } from '../course/workspace/track.ts';
 import type { BareStack } from '../stack/bare-stack.ts';
 import type { ProxyMessage } from '../stack/proxy/protocol.ts';
 import type { NoteEvent } from '../systems/events.ts';
-import type { Check, CheckInfo, Simulation } from './check.ts';
+import type { Check, CheckInfo, Simulation, Stage } from './check.ts';
 import type { TimeoutScale } from './context/timeout-scale.ts';
 import type { BrokenProperty, Outcome, ToBuild, ToWrite } from './outcome.ts';
 import { blameOf, causeOf, NOT_REACHED } from './outcome.ts';
@@ -147,11 +148,15 @@ export function resultOf(check: CheckInfo, outcome: Outcome, languages: NodeCode
     property: invariant?.property ?? property,
     chapter: chapter ?? invariant?.chapter ?? check.chapter,
     hints: invariant ? [invariant.hint, ''] : hints,
-    ...(stage && { stage }),
+    ...(stage && { stage: withNoteIn(courseLanguages(languages), stage) }),
     outcome,
     ms: 0,
     attempts: 0,
   };
+}
+
+function withNoteIn([language = 'typescript']: readonly Language[], stage: Stage): Stage {
+  return stage.note ? { ...stage, note: inLanguage(stage.note, language) } : stage;
 }
 
 /** Turns a failure into `to-build` or `to-write` if its cause is code that isn't written yet. */

@@ -3,7 +3,8 @@ import { dedent, findFunction } from '../../course/derive/our-versions.ts';
 import { inLanguage } from '../../course/derive/stub.ts';
 import { loadTasks } from '../../course/derive/tasks.ts';
 import { exerciseFile, type Language, languageOf } from '../../course/lessons/languages.ts';
-import { loadLessons } from '../../course/lessons/sessions.ts';
+import { loadLesson, loadLessons } from '../../course/lessons/sessions.ts';
+import { programKind } from '../../course/workspace/programs.ts';
 import { readProgress, sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
 import { trackOf } from '../../course/workspace/track.ts';
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
@@ -18,12 +19,13 @@ import type { Context } from '../context.ts';
 import { bookCommand } from '../output/book-command.ts';
 import { inline } from '../output/inline.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
+import { stacked } from '../output/rows.ts';
 import type { OptionsOf } from '../program/program.ts';
 
 /**
  * `dsc hint`: shows the hints so far, and one more: a nudge, then where to look, and then the steps, if a function's
  * task only states a goal. A nudge in the last failure's report counts as the first. `--solution` shows our version of
- * the function. For a stage, it shows the nudge and the stage's section of the contract.
+ * the function.
  */
 export async function run(options: OptionsOf<'hint'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
@@ -43,9 +45,8 @@ export async function run(options: OptionsOf<'hint'>, context: Context): Promise
   context.print(...(await hintLines(hint, isSolution, context)), '');
   const { id, chapter } = hint.check;
   if (isSolution) context.say("Your file hasn't changed. Compare the two, and then run dsc verify.");
-  else if (hint.check.stage) context.say(`In the browser: ${bookCommand(chapter)}`);
-  else if (hint.given === 1) context.say(context.paint.dim(`Where to look: dsc hint ${id}`));
-  else if (hint.given === 2 && hint.steps)
+  else if (hint.next === 'where') context.say(context.paint.dim(`Where to look: dsc hint ${id}`));
+  else if (hint.next === 'steps')
     context.say(`Read: ${bookCommand(chapter)}`, `For the steps: dsc hint ${id}`);
   else {
     const ours = `Still stuck? See our version: ${unbroken(`dsc hint ${id} --solution`)}`;
@@ -63,6 +64,8 @@ export interface Hint {
   languages: readonly Language[];
   /** How many hints to show. The third is `steps`. */
   given: number;
+  /** What asking again would add. Undefined if there are no more hints. */
+  next: 'where' | 'steps' | undefined;
   /** Step-by-step instructions, as Markdown, for a function whose task only states a goal. */
   steps: string | undefined;
   /** The error that kept dsc from recording it, such as a full disk. The hint is shown anyway. */
@@ -73,21 +76,30 @@ export interface Hint {
 export async function takeHint(workspace: string, wanted: { session: number; id: string }): Promise<Hint> {
   const progress = await readProgress(workspace);
   const { languages } = progress;
-  const { session, check } = await findCheck(wanted.id, wanted.session, languages[0], trackOf(progress));
+  const kind = programKind(workspace, await loadLesson(wanted.session || 1));
+  const found = await findCheck(wanted.id, wanted.session, languages[0], trackOf(progress), kind);
+  const { session, check } = found;
   const results = await readResults(workspace);
   const shown =
     results?.session === session ? (results.hints?.[wanted.id] ?? results.hints?.[check.id]) : undefined;
   const before = sessionProgress(progress, session).hints[check.id];
   const steps = await stepsOf(check, languages);
-  const given = Math.min((before ?? (shown ? 1 : 0)) + 1, steps ? 3 : 2);
+  const hints = shown ?? helpWith(check, undefined, languages);
+  const isNudgeKnown = shown !== undefined || hints[0] === '';
+  const given = Math.min((before ?? (isNudgeKnown ? 1 : 0)) + 1, steps ? 3 : 2);
   const notRecorded = await updateProgress(workspace, (progress) => {
     sessionProgress(progress, session).hints[check.id] = given;
   }).then(
     () => undefined,
     (error: unknown) => error,
   );
-  const hints = shown ?? helpWith(check, undefined, languages);
-  return { check: { ...check, hints }, session, languages, given, steps, notRecorded };
+  const next = nextHint(given, hints[1], steps);
+  return { check: { ...check, hints }, session, languages, given, next, steps, notRecorded };
+}
+
+function nextHint(given: number, where: string, steps: string | undefined): Hint['next'] {
+  if (given === 1 && where) return 'where';
+  return given < 3 && steps ? 'steps' : undefined;
 }
 
 async function stepsOf(check: CheckInfo, languages: readonly Language[]): Promise<string | undefined> {
@@ -133,18 +145,17 @@ export async function hintLines(hint: Hint, isSolution: boolean, context: Contex
   if (isSolution) return renderSolution(hint, context);
   const { check, given, steps } = hint;
   const { paint, width } = context;
-  const texts = check.hints.slice(0, check.stage ? 1 : given).filter((text) => text !== '');
+  const texts = check.hints.slice(0, given).filter((text) => text !== '');
   const hints = texts.map((text) => paragraph('  ', inline(text, paint), width));
-  const lines = [paint.bold(paragraph('', inline(check.property, paint), width)), '', ...hints];
+  const title = paint.bold(paragraph('', inline(check.property, paint), width));
+  const lines = stacked([title], hints);
   if (given === 3 && steps) {
     const { renderMarkdown } = await import('../output/markdown.ts');
     return [...lines, '', paint.bold('The steps'), renderMarkdown(steps, context)];
   }
-  if (!check.stage) return lines;
-  const { placeAsText } = await import('./book.ts');
-  const [path = '', anchor] = check.chapter.split('#');
-  const reader = { language: languageOf(hint.languages, 0), withSolution: false };
-  return [...lines, ...(hints.length > 0 ? [''] : []), await placeAsText({ path, anchor }, reader, context)];
+  if (hint.next || isFunction(check)) return lines;
+  const noMore = hints.length > 0 ? 'There are no more hints for this.' : "There's no hint for this.";
+  return stacked(lines, [paint.dim(noMore)]);
 }
 
 const isFunction = (check: CheckInfo): check is FunctionCheck => 'testCases' in check;

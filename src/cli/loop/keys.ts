@@ -132,10 +132,8 @@ function hintKeys(state: LoopState, { snapshot }: Judged, check: CheckResult): K
   const takeHint = (): Effect[] => [...openPage(state, { name: 'hint' }), { type: 'take-hint', id }];
   if (content?.name !== 'hint') return [{ name: 'h', does: 'hint', press: takeHint }];
   const { hint } = content;
-  if (!hint || (hint.given === 1 && !check.stage))
-    return [{ name: 'h', does: 'where to look', press: takeHint }];
-  const keys: Key[] = [];
-  if (hint.given === 2 && hint.steps) keys.push({ name: 'h', does: 'the steps', press: takeHint });
+  if (!hint || hint.next === 'where') return [{ name: 'h', does: 'where to look', press: takeHint }];
+  const keys: Key[] = hint.next ? [{ name: 'h', does: 'the steps', press: takeHint }] : [];
   if (snapshot.plan.functions.some((each) => each.id === id))
     keys.push({ name: 'v', does: 'our version', press: () => openPage(state, { name: 'solution', hint }) });
   return keys;

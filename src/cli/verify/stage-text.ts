@@ -103,9 +103,10 @@ function fittedCard(
   page: Page & { hasKeys?: boolean },
 ): string[] {
   const { paint, width } = page;
-  const { task, example } = stage;
+  const { task, note, example } = stage;
+  const inProject = note ? [row('Project', inline(note, paint), page)] : [];
   const toBuild = [
-    [paragraph('  ', inline(task, paint), width)],
+    [paragraph('  ', inline(task, paint), width), ...inProject],
     example.map((line) => `    ${paint.cyan(line)}`),
   ];
   const next = [readRow(chapter, page), ...card.footer];

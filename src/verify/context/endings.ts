@@ -1,5 +1,5 @@
 /** The errors that end a check early. */
-import type { FailureDetails } from '../check.ts';
+import type { FailureDetails, Hints } from '../check.ts';
 
 /** Thrown inside a check when the nodes broke its property. */
 export class PropertyBroken extends Error {
@@ -9,6 +9,19 @@ export class PropertyBroken extends Error {
     super(`expected ${how.expected}; seen ${how.seen}`);
     this.name = 'PropertyBroken';
     this.how = how;
+  }
+}
+
+/** For a failure that none of the check's hints fits. */
+export const NO_HINTS: Hints = ['', ''];
+
+/** Runs a part of a check whose failures get these hints in place of the check's, unless they bring their own. */
+export async function withHints<T>(hints: Hints, part: () => T | Promise<T>): Promise<T> {
+  try {
+    return await part();
+  } catch (error) {
+    if (error instanceof PropertyBroken) error.how.hints ??= hints;
+    throw error;
   }
 }
 

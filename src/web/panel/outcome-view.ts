@@ -46,7 +46,9 @@ export function outcomeView(check: CheckResult, run: string): Part[] {
       const found: Row[] = stub
         ? [['Write', element('code', {}, stub.name)], where(stub.place)]
         : mismatch(cause);
-      return [rows([['To build', check.stage && prose(check.stage.task)], ...found, read])];
+      const task: Row = ['To build', check.stage && prose(check.stage.task)];
+      const note: Row = ['Project', check.stage?.note && prose(check.stage.note)];
+      return [rows([task, note, ...found, read])];
     }
     case 'not-started':
       return foldFailures(outcome.nodes).flatMap((failure) => notStarted(failure));
