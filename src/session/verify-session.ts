@@ -200,6 +200,8 @@ class SessionRun {
         this.#recorder = await RunRecorder.begin(target.workspace, { ...target, stack }).catch(rethrowIfBug);
       }
       result = await judge(stack).finally(() => this.#recorder?.end());
+      // If live nodes have added nothing, the run to replay is the one in virtual time.
+      if (result.unconfirmed) return result;
       await this.#deliver({ result, run: this.#recorder?.id, nodesRun: afterward === 'restart', healed });
       return result;
     } finally {
@@ -216,8 +218,8 @@ class SessionRun {
     try {
       await putBack(nodes, { wait });
     } catch (error) {
-      // If the machine was at fault, the report has already said so.
-      if (result?.verdict !== 'environment') throw error;
+      // If the machine was at fault, the report is all that the learner needs.
+      if (result?.verdict !== 'environment' && !result?.unconfirmed) throw error;
     }
   }
 

@@ -78,6 +78,8 @@ export function checkToConfirm(
 ): Check | undefined {
   if (target.track.simulation === 'required' || !failed?.isWithoutFaults) return undefined;
   const first = firstToExplain(virtual.results);
+  // A method that isn't written yet is no better on live nodes.
+  if (first?.outcome.kind === 'to-build' && first.outcome.stub) return undefined;
   return checks.find((check) => check.id === first?.id && canBeLive(check) && check.world !== 'rough');
 }
 

@@ -10,7 +10,7 @@ import type { FunctionCheck } from './functions/function-check.ts';
 import type { AnyCode } from './pool/code.ts';
 import type { JobResult } from './pool/jobs.ts';
 import { Workers } from './pool/workers.ts';
-import type { VerifyResult } from './result.ts';
+import { notJudgedIn, type VerifyResult } from './result.ts';
 import type { RunOptions, VerifyEvent } from './run.ts';
 import { compare } from './virtual/benchmark.ts';
 import { Reference } from './virtual/reference.ts';
@@ -74,16 +74,21 @@ export class Engine {
     };
     const doubted = virtual && checkToConfirm(plan, virtual, failed);
     const phase = doubted ? { checks: [doubted], canWait: false } : decideLivePhase(plan, virtual);
-    if (!phase || !withNodes || plan.phases === 'virtual') {
+    const inVirtualTimeOnly = () => {
       const result = conclude(plan, virtual, undefined);
       if (doubted) result.unconfirmed = doubted.id;
-      return { result: finish(result), failed };
-    }
+      return finish(result);
+    };
+    if (!phase || !withNodes || plan.phases === 'virtual') return { result: inVirtualTimeOnly(), failed };
+    const loop = virtual && notJudgedIn(virtual).find(({ isLoop }) => isLoop);
+    if (loop) onEvent({ type: 'warning', text: `${loop.why} ${loop.next}` });
 
     const { notBuilt, verifyLive } = await import('./live-phase.ts');
     const judge = async (stack: Stack) => {
       const live = await verifyLive({ ...options, checks: phase.checks, stack });
-      if (!virtual || !doubted || live.verdict !== 'pass') return finish(conclude(plan, virtual, live));
+      if (!virtual || !doubted || live.verdict === 'fail') return finish(conclude(plan, virtual, live));
+      // Live nodes without a verdict, as on a busy machine, say nothing against the failure.
+      if (live.verdict !== 'pass') return inVirtualTimeOnly();
       const gap = simulationGap(doubted);
       onEvent({ type: 'warning', text: gap.why });
       const trusted = withoutFailures(virtual, gap);
@@ -91,7 +96,8 @@ export class Engine {
       return finish(conclude(plan, trusted, await verifyLive({ ...options, checks, stack })));
     };
     try {
-      return { result: await withNodes(judge, phase), failed: undefined };
+      const result = await withNodes(judge, phase);
+      return { result, failed: result.unconfirmed ? failed : undefined };
     } catch (error) {
       if (!(error instanceof NodeDidNotStart)) throw error;
       const live = await notBuilt(error, { ...options, checks: phase.checks });

@@ -141,6 +141,8 @@ export interface NotJudged {
   next?: string | undefined;
   /** Set if one of the learner's packages is the reason. */
   package?: string;
+  /** Set if the code sends or wakes up too often for a simulation. */
+  isLoop?: true;
 }
 
 export const NOT_REACHED: NotJudged = {

@@ -41,7 +41,7 @@ export interface VerifyResult {
   needLive: string[];
   /** Why the code can't be simulated, if it can't. */
   notSimulated?: string | undefined;
-  /** The id of a failed stage that would have been repeated on live nodes, if this run had any. */
+  /** The id of a failed stage that live nodes should confirm, if this run had none, or they gave no verdict. */
   unconfirmed?: string | undefined;
   /** Set if a program that's built from scratch has passed all checks in virtual time. */
   comparison?: Comparison;

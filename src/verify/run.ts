@@ -12,7 +12,6 @@ import type { BrokenProperty, Outcome, ToBuild, ToWrite } from './outcome.ts';
 import { blameOf, causeOf, NOT_REACHED } from './outcome.ts';
 import { findEmptyMethod } from './report/empty-method.ts';
 import { helpWith } from './report/help.ts';
-import { NOT_IMPLEMENTED } from './report/not-implemented.ts';
 import { findToWrite } from './report/to-write.ts';
 import { type CheckResult, overallVerdict, type VerifyResult } from './result.ts';
 
@@ -69,6 +68,8 @@ export interface Attempt {
   unwritten?: string[] | undefined;
   /** What a stage reports differently about a broken property. A worker doesn't know the track, so it's always set. */
   asStage?: Partial<BrokenProperty>;
+  /** The first method of a skeleton that was called, although it isn't written yet. Only a stage reports it. */
+  stub?: ToBuild['stub'] | undefined;
   /** Whether the nodes don't seem to implement the request at all. */
   looksMissing?: boolean;
   /** Set if the nodes ran, and dsc interfered with neither them nor their messages. */
@@ -161,17 +162,16 @@ function withNoteIn([language = 'typescript']: readonly Language[], stage: Stage
 
 /** Turns a failure into `to-build` or `to-write` if its cause is code that isn't written yet. */
 async function classify(
-  { outcome, asStage, unwritten, looksMissing }: Attempt,
+  { outcome, asStage, stub, unwritten, looksMissing }: Attempt,
   { id, stage }: CheckInfo,
   options: RunOptions,
 ): Promise<Outcome> {
   if (stage && outcome.kind === 'broken' && !looksMissing) {
-    const { message = '', place } = asStage?.error ?? {};
-    const name = NOT_IMPLEMENTED.exec(message)?.[1];
-    if (name) return { kind: 'to-build', cause: outcome, stub: { name, place } };
     const failure = { ...outcome, ...asStage };
-    const stub = failure.invariant ? undefined : await findEmptyMethod(id, options);
-    return stub ? { kind: 'to-build', cause: outcome, stub } : failure;
+    if (stub) return { kind: 'to-build', cause: failure, stub };
+    // An empty method is only a guess, so it mustn't hide what's known.
+    const empty = failure.invariant || failure.error ? undefined : await findEmptyMethod(id, options);
+    return empty ? { kind: 'to-build', cause: failure, stub: empty } : failure;
   }
   if (stage && looksMissing && (outcome.kind === 'broken' || outcome.kind === 'not-started')) {
     return { kind: 'to-build', cause: outcome };

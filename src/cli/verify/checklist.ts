@@ -117,8 +117,14 @@ export class Checklist {
         if (outcome.reason !== 'not-simulated' || this.#hasLeftSimulation) break;
         this.#hasLeftSimulation = true;
         this.#printLine(result);
+        // A loop gets a warning of its own.
+        if (outcome.isLoop) break;
         print(paint.dim(paragraph('    ', outcome.why, width)));
-        if (this.#plan.phases === 'both' && this.#plan.target.track.simulation === 'optional')
+        if (
+          outcome.package &&
+          this.#plan.phases === 'both' &&
+          this.#plan.target.track.simulation === 'optional'
+        )
           print(paint.dim(paragraph('    ', "That's fine: you can pass on live nodes alone.", width)));
         break;
       default:

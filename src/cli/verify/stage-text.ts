@@ -36,7 +36,7 @@ export function stageToBuild(
   page: StartFailuresPage & { hasKeys?: boolean },
 ): string[] {
   const found = stub
-    ? [row('Write', stub.name, page), ...whereRow(stub.place, page)]
+    ? [...errorRows(cause, page), row('Write', stub.name, page), ...whereRow(stub.place, page)]
     : expectedAndSeen(cause, page);
   const card = { title: page.paint.bold(titleOf(check, '▸ ', page)), found, hint: [], footer: [] };
   if (stub) return fittedCard(check, card, room, 0, page);
@@ -61,9 +61,7 @@ export function failedStage(
   const [nudge] = check.hints;
   const hint = nudge ? [row('Hint', inline(nudge, paint), page)] : [];
   const title = paint.red.bold(titleOf(check, '✖ ', page));
-  const error = failure.kind === 'broken' && failure.error;
-  const errorRows = error ? [row('Error', errorWords(error), page), ...whereRow(error.place, page)] : [];
-  const found = [...errorRows, ...expectedAndSeen(failure, page)];
+  const found = [...errorRows(failure, page), ...expectedAndSeen(failure, page)];
   if (failure.kind === 'broken' && failure.invariant) {
     // The stage's own task would lead to code that works.
     const read = failure.invariant.chapter ? [readRow(check.chapter, page)] : [];
@@ -77,6 +75,11 @@ export function failedStage(
     return stacked(startFailures(failure.nodes, page), isAboutStage ? card : []);
   }
   return withStory(card, failure, footer ? room : Infinity, page);
+}
+
+function errorRows(failure: NotStarted | BrokenProperty, page: StartFailuresPage): string[] {
+  const error = failure.kind === 'broken' && failure.error;
+  return error ? [row('Error', errorWords(error), page), ...whereRow(error.place, page)] : [];
 }
 
 function whereRow(place: string | undefined, page: StartFailuresPage): string[] {

@@ -127,7 +127,7 @@ function unconfirmedNote(
 ): string[] {
   if (!unconfirmed || !isFailure(outcome)) return [];
   const text =
-    'This ran only in virtual time. To rule out a gap in the simulation, a plain dsc verify repeats it on live nodes.';
+    'This failure is from virtual time alone. To rule out a gap in the simulation, a plain dsc verify also tries live nodes.';
   return [paint.dim(paragraph('', text, width))];
 }
 

@@ -15,8 +15,8 @@ export interface Unsimulated {
   node: string;
   /** "a thread" */
   what: string;
-  /** What to do, if it isn't something that code can simply do without. */
-  advice?: string;
+  /** Set if the program does too much, which is usually a bug. */
+  isLoop?: true;
   /** Set if the operating system is the reason, rather than anything in the program. */
   isPlatformLimit?: true;
   /** Set if it took seconds of real waiting to find this out. */

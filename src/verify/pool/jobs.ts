@@ -88,12 +88,15 @@ export interface Job {
 /** The error's code if a program can't be simulated. */
 export const LIVE_ONLY = 'live-only';
 
+const FIND_THE_LOOP =
+  "That's usually a bug. Look for a response that causes another request although it brings no news, or for a timer with a very short interval.";
+
 /**
  * The outcome for a program that did something the simulator doesn't support, with what the learner can do about it.
  * @param isFunction whether the check is about a function, which live nodes can't judge
  */
 export function leftSimulation(
-  { node, what, place, isPlatformLimit, package: name, advice }: Unsimulated,
+  { node, what, place, isPlatformLimit, package: name, isLoop }: Unsimulated,
   isFunction = false,
 ): NotJudged {
   const line = place && `${place.file}:${place.line}`;
@@ -109,8 +112,8 @@ export function leftSimulation(
     const next = `A guided session needs virtual time, so do without ${name} here. From scratch, you can use any package.`;
     return { kind: 'not-judged', reason, why, next, package: name };
   }
-  const next =
-    advice ?? `Change ${line ?? 'your code'} to do without ${what}, so that dsc can run every check.`;
+  if (isLoop) return { kind: 'not-judged', reason, why, next: FIND_THE_LOOP, isLoop };
+  const next = `Change ${line ?? 'your code'} to do without ${what}, so that dsc can run every check.`;
   return { kind: 'not-judged', reason, why, next };
 }
 

@@ -6,6 +6,7 @@ import { findErrors } from '../../stack/startup/printed-error.ts';
 import type { Invariant } from '../check.ts';
 import type { StackContext } from '../context/context.ts';
 import type { BrokenProperty, NodeError } from '../outcome.ts';
+import type { Attempt } from '../run.ts';
 import { NOT_IMPLEMENTED } from './not-implemented.ts';
 
 const KEEPS_RUNNING: Invariant = {
@@ -27,16 +28,30 @@ const HANDLES_REQUESTS: Invariant = {
 
 /**
  * @param notRestarted the node that didn't start again, if that's why the check ended
- * @returns the fields to replace in the failure; none if no node has exited or printed an error from its own code
+ * @returns the fields to replace in the failure, and the first method that was called although it isn't written yet
  */
 export async function findCrash(
   context: StackContext,
   lesson: Lesson,
   notRestarted: string | undefined,
+): Promise<Pick<Attempt, 'stub'> & { crash: Partial<BrokenProperty> }> {
+  const suspects = context.services.filter((node) => !context.record.failedDisks.has(node));
+  const all = (await Promise.all(suspects.map((node) => errorsOf(node, context, lesson)))).flat();
+  const bugs = all.filter(({ message }) => !NOT_IMPLEMENTED.test(message));
+  const [stub] = all.flatMap(({ message, place }) => {
+    const name = NOT_IMPLEMENTED.exec(message)?.[1];
+    return name ? { name, place } : [];
+  });
+  return { stub, crash: await describeCrash(suspects, bugs, notRestarted, context) };
+}
+
+/** @returns no fields if none of these nodes has exited or printed an error from its own code */
+async function describeCrash(
+  suspects: readonly string[],
+  errors: readonly NodeError[],
+  notRestarted: string | undefined,
+  { record, stack }: StackContext,
 ): Promise<Partial<BrokenProperty>> {
-  const { record, stack, services } = context;
-  const suspects = services.filter((node) => !record.failedDisks.has(node));
-  const errors = (await Promise.all(suspects.map((node) => errorsOf(node, context, lesson)))).flat();
   const lastOf = (node: string) => errors.findLast((error) => error.node === node);
   if (notRestarted) return { invariant: STARTS_AGAIN, error: lastOf(notRestarted) };
 
@@ -50,8 +65,6 @@ export async function findCrash(
     return { invariant: KEEPS_RUNNING, expected, seen, error: lastOf(node) };
   }
 
-  const stub = errors.find(({ message }) => NOT_IMPLEMENTED.test(message));
-  if (stub) return { error: stub };
   const request = record.messages.at(-1);
   const inHandler = request?.status === 500 && lastOf(request.to);
   if (inHandler) return { invariant: HANDLES_REQUESTS, error: inHandler };

@@ -80,10 +80,11 @@ export async function explain(
       lines.filter(({ text }) => !parseTrace(text)).map(({ node, text }) => `${node} | ${text}`),
     ),
   };
-  const crash = await findCrash(context, lesson, error instanceof NodeDidNotStart ? error.node : undefined);
+  const notRestarted = error instanceof NodeDidNotStart ? error.node : undefined;
+  const { crash, stub } = await findCrash(context, lesson, notRestarted);
   const asStage = { invariant: how.invariant, ...crash };
   const isBug = trouble.length > 0 || asStage.invariant || asStage.error;
-  return { outcome, asStage, unwritten, looksMissing: !isBug && looksMissing(record) };
+  return { outcome, asStage, stub, unwritten, looksMissing: !isBug && !stub && looksMissing(record) };
 }
 
 /**

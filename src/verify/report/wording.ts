@@ -146,6 +146,10 @@ export function errorWords({ node, message }: NodeError): string {
   return `${node} printed ${message}`;
 }
 
+function errorLines(outcome: Outcome): string[] {
+  return outcome.kind === 'broken' && outcome.error ? [`Error: ${errorWords(outcome.error)}`] : [];
+}
+
 /** An outcome in a line or two, for places without room for its evidence. */
 export function outcomeWords(outcome: Outcome): string[] {
   switch (outcome.kind) {
@@ -154,15 +158,14 @@ export function outcomeWords(outcome: Outcome): string[] {
     case 'to-write':
       return [`To write: ${outcome.property.replaceAll('`', '')}`];
     case 'to-build':
-      return outcome.stub ? [`To write: ${outcome.stub.name}`] : outcomeWords(outcome.cause);
+      if (!outcome.stub) return outcomeWords(outcome.cause);
+      return [...errorLines(outcome.cause), `To write: ${outcome.stub.name}`];
     case 'not-started':
       return [`Seen: ${outcome.seen}`];
     case 'wrong-function':
       return [outcome.title, `Expected: ${outcome.expected}`, `Yours: ${outcome.seen}`];
-    case 'broken': {
-      const error = outcome.error ? [`Error: ${errorWords(outcome.error)}`] : [];
-      return [...error, `Expected: ${outcome.expected}`, `Seen: ${outcome.seen}`];
-    }
+    case 'broken':
+      return [...errorLines(outcome), `Expected: ${outcome.expected}`, `Seen: ${outcome.seen}`];
     case 'inconclusive':
     case 'not-judged':
       return outcome.next ? [outcome.why, outcome.next] : [outcome.why];

@@ -11,6 +11,7 @@ import type {
   Inconclusive,
   Mismatch,
   NotJudged,
+  Outcome,
   WrongFunction,
 } from '../../verify/outcome.ts';
 import { blameOf } from '../../verify/outcome.ts';
@@ -44,7 +45,7 @@ export function outcomeView(check: CheckResult, run: string): Part[] {
     case 'to-build': {
       const { stub, cause } = outcome;
       const found: Row[] = stub
-        ? [['Write', element('code', {}, stub.name)], where(stub.place)]
+        ? [...errorRows(cause), ['Write', element('code', {}, stub.name)], where(stub.place)]
         : mismatch(cause);
       const task: Row = ['To build', check.stage && prose(check.stage.task)];
       const note: Row = ['Project', check.stage?.note && prose(check.stage.note)];
@@ -78,6 +79,11 @@ function mismatch({ expected, seen }: Mismatch): Row[] {
     ['Expected', expected],
     ['Seen', seen],
   ];
+}
+
+function errorRows(outcome: Outcome): Row[] {
+  const error = outcome.kind === 'broken' && outcome.error;
+  return error ? [['Error', errorWords(error)], where(error.place)] : [];
 }
 
 function where(place: string | undefined): Row {
@@ -126,11 +132,10 @@ function wrongFunction(failure: WrongFunction): Part[] {
 }
 
 function brokenProperty(check: CheckResult, failure: BrokenProperty, run: string): Part[] {
-  const { evidence, history, settings, output, timeline, error } = failure;
+  const { evidence, history, settings, output, timeline } = failure;
   const hasPrints = timeline.rows.some(({ kind }) => kind === 'print');
   const facts = rows([
-    ['Error', error && errorWords(error)],
-    where(error?.place),
+    ...errorRows(failure),
     ...mismatch(failure),
     [
       TITLES.history,

@@ -51,6 +51,11 @@ test("a gap in the simulation isn't the learner's, but a bug is", async () => {
   expect([bug.verdict, ...runtimesOf(bug)]).toEqual(['fail', 'simulated', 'process']);
 });
 
+test('a failure in virtual time stays if the machine keeps live nodes from confirming it', async () => {
+  const course = await wrongIf("(request.socket._handle && console.log('ENOSPC'), true)");
+  expect(await verify(course, 'listens')).toMatchObject({ verdict: 'fail', unconfirmed: 'listens' });
+});
+
 test("a package that can't be installed is no verdict on the code", async () => {
   const course = await courseWith('flask');
   await appendFile(join(course, 'messaging/requirements.txt'), 'flask==999');

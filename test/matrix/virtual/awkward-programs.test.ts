@@ -135,7 +135,7 @@ test('a storm of messages can only be judged live', async () => {
     'for (const peer of this.#config.peers.keys()) void this.send(peer, { ...message, deadlineMs: 500 }).catch(() => {});',
   );
   expect({ outcome, unsimulated }).toMatchObject({
-    outcome: { kind: 'not-judged', reason: 'not-simulated' },
+    outcome: { kind: 'not-judged', reason: 'not-simulated', next: expect.stringContaining('usually a bug') },
     unsimulated: { node: expect.any(String), what: 'more messages and timers than a simulation can handle' },
   });
 });

@@ -22,7 +22,7 @@ test('a project names its files, runs, and is replaced only on request', async (
   expect(existsSync(join(core, '..', 'election.ts'))).toBe(false);
   const { stdout } = await dsc(['verify'], course);
   expect(stdout).toMatch(/▸ Stage 4 of.*Write +step\n +Where .*core.ts:\d+/s);
-  expect(stdout).not.toMatch(/✖|Error/);
+  expect(stdout).not.toMatch(/✖|Error|live nodes/);
   expect((await dsc(['list'], course)).stdout).toMatch(/session-6 --from-scratch\n.*Raft +3 of \d+ stages/);
 
   await writeFile(core, 'mine');
@@ -65,6 +65,43 @@ test.each([
   const core = join(program, 'consensus', 'core.ts');
   await writeFile(core, (await readFile(core, 'utf8')).replace(/throw .*not implemented.*/, step));
   expect((await dsc(['verify', stage, '--simulated', '--seed', '1'], course)).stdout).toMatch(report);
+});
+
+test.each([
+  {
+    other: 'an empty method',
+    stage: 'wins-an-election',
+    report: /✖ .*\n.*Error +node\d printed Error: oops/s,
+  },
+  {
+    other: 'a stub',
+    stage: 'follows-a-heartbeat',
+    report: /Error +node1 printed Error: oops.*Write +onTerm/s,
+  },
+])("an exception isn't hidden behind $other", async ({ stage, report }) => {
+  const { course, program } = await projectFolder(4, 'typescript');
+  const protocol = join(program, 'store', 'replicated', 'protocol.ts');
+  const prints = "console.error(new Error('oops'));";
+  const source = await readFile(protocol, 'utf8');
+  await writeFile(
+    protocol,
+    source
+      .replace('this.trace = trace;', `$& setTimeout(() => { ${prints} }, 100);`)
+      .replace('onTerm(term: number): void {', `$& ${prints}`),
+  );
+  expect((await dsc(['verify', stage, '--simulated'], course)).stdout).toMatch(report);
+});
+
+test("a stage says what its task means in a project, and its hints don't repeat it", async () => {
+  const { course, program } = await projectFolder(8, 'python');
+  await writeTree(program, await finishedFiles('python', RAFT));
+  const core = join(program, 'consensus', 'core.py');
+  await writeFile(core, (await readFile(core, 'utf8')).replaceAll('persist = True', 'persist = False'));
+  const { stdout } = await dsc(['verify', 'one-vote-a-term', '--simulated'], course);
+  expect(stdout).toMatch(/Project +Set .?effects.persist/);
+  const hints = (await dsc(['hint'], course)).stdout;
+  expect(hints).toContain('no more hints');
+  expect(hints).not.toContain('DATA_DIR');
 });
 
 test("a project's last session repeats the earlier stages, and isn't finished while one of them fails", async () => {
