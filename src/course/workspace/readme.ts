@@ -37,7 +37,7 @@ const COMMANDS = `| command | what it does |
 | \`npx dsc verify\` | checks your live nodes while faults hit them |
 | \`npx dsc verify --debug\` | steps through a function's failing call; in VS Code, press F5 |
 | \`npx dsc hint\` | helps with the first check that failed |
-| \`npx dsc chaos kill node2\` | breaks something; \`npx dsc chaos heal\` undoes it |
+| \`npx dsc chaos kill node2\` | kills a node; \`npx dsc chaos restart node2\` starts it again |
 | \`npx dsc status\`, \`npx dsc logs node1\` | shows the state of the nodes, and what they print |
 | \`npx dsc book\`, \`npx dsc quiz\` | opens the book where you are; asks this session's questions |
 | \`npx dsc solution --diff\` | compares your code with a solution |
