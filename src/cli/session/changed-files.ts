@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import type { PlumbingFiles } from '../../course/workspace/plumbing.ts';
 import type { Scaffolded } from '../../course/workspace/scaffold.ts';
 import { unbroken } from '../output/paragraph.ts';
 
@@ -6,11 +7,11 @@ import { unbroken } from '../output/paragraph.ts';
 const MOST_NAMED = 4;
 
 /**
- * Sentences about what became of the files that the learner had changed. None if they're all as they were.
+ * Sentences about what became of the files that the learner had changed, and about a project's plumbing.
  * @param here the course folder's path, as a person would type it
  */
 export function describeChangedFiles(written: Scaffolded, here: string): string[] {
-  const { reformatted, backup } = written;
+  const { reformatted, backup, plumbing } = written;
   const merged = withEdits(written, 'merged');
   const replaced = withEdits(written, 'replaced');
   const sentences: string[] = [];
@@ -25,7 +26,17 @@ export function describeChangedFiles(written: Scaffolded, here: string): string[
     sentences.push(`dsc updated ${files} in which only the formatting had changed.`);
   }
   if (backup) sentences.push(`Your earlier files are in ${unbroken(join(here, backup))}`);
-  return sentences;
+  return plumbing ? [...sentences, ...describePlumbing(plumbing)] : sentences;
+}
+
+function describePlumbing({ restored, outdated }: PlumbingFiles): string[] {
+  const sentences = restored.length > 0 ? [`dsc restored ${someOf(restored)}.`] : [];
+  if (outdated.length === 0) return sentences;
+  return [
+    ...sentences,
+    `This dsc has a newer version of these files of the plumbing: ${outdated.join(', ')}`,
+    'To get them, delete yours, and run dsc start again. If you have changed one, keep a copy.',
+  ];
 }
 
 /** The files with this outcome that the learner had edited, rather than only formatted. */

@@ -46,7 +46,7 @@ const LoggedProgressSchema = v.object({
   sessions: v.record(v.string(), SessionProgressSchema),
   /** The best result in each chapter's quiz, by the chapter's name. */
   quizzes: v.record(v.string(), v.object({ right: CountSchema, of: CountSchema })),
-  /** The session that each system's provided code is from, by its folder: `python/store`. */
+  /** The session that each system's provided code is from, by its folder: `python/store`. 0 if a program has none. */
   setUpFor: v.record(v.string(), CountSchema),
   /** SHA-256 of each file as dsc wrote it, by its path in the workspace. Shows which files the learner changed. */
   shipped: v.record(v.string(), v.string()),

@@ -4,7 +4,13 @@ import { join } from 'node:path';
 import { readText } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import type { AnyLanguage } from '../lessons/languages.ts';
-import { courseLanguages, LANGUAGES, type Language, languageOf } from '../lessons/languages.ts';
+import {
+  courseLanguages,
+  isCourseLanguage,
+  LANGUAGES,
+  type Language,
+  languageOf,
+} from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { loadLessons } from '../lessons/sessions.ts';
 import { Backup } from './backup.ts';
@@ -21,7 +27,8 @@ import { otherVersion, recordOrigin } from './dsc-origin.ts';
 import { editorFiles, fillNodeModules } from './editor-files.ts';
 import { isOnlyReformatted } from './formatting.ts';
 import { incidentFiles } from './incident-files.ts';
-import { type ProgramKind, programLanguage, projectFiles, writeProgram } from './programs.ts';
+import type { PlumbingFiles } from './plumbing.ts';
+import { type ProgramKind, programKind, programLanguage, projectFiles, writeProgram } from './programs.ts';
 import { type Progress, readProgress, updateProgress } from './progress.ts';
 import { readme } from './readme.ts';
 import { exercisePaths, type Track, trackOf } from './track.ts';
@@ -42,6 +49,8 @@ export interface Scaffolded extends WrittenFiles {
   backup: string | undefined;
   /** The learner's changes that have no effect. */
   ignored: IgnoredLine[];
+  /** Undefined unless the program is a project. */
+  plumbing?: PlumbingFiles | undefined;
 }
 
 /** One system's code in one language, as of a session. */
@@ -83,9 +92,12 @@ export async function scaffold(
     for (const path of track.workPaths(lesson, languages)) await backup.move(path);
   }
   const written = await writeFiles(workspace, files, backup);
+  let plumbing: PlumbingFiles | undefined;
   if (!track.hasProvidedCode) {
     const language = languageOf(chosen, 0);
-    written.created.push(...(await writeProgram(workspace, lesson, language, options.program ?? 'project')));
+    const created = await writeProgram(workspace, lesson, language, options.program ?? 'project');
+    written.created.push(...created);
+    plumbing = await completeProject(workspace, lesson, language, created.length > 0);
   } else {
     await updateProgress(workspace, ({ setUpFor }) => {
       for (const [folder, part] of parts) setUpFor[folder] = part.lesson.number;
@@ -95,7 +107,28 @@ export async function scaffold(
   const ignored = await writeComposeEnvironment(workspace, lesson, languages);
   if (used.includes('typescript')) await fillNodeModules(workspace);
   await rememberInstallation(workspace);
-  return { ...written, ignored, backup: backup.folder };
+  return { ...written, ignored, plumbing, backup: backup.folder };
+}
+
+/**
+ * A project is recognized by its plumbing, or if that's missing, by the record of the last start.
+ * @returns undefined if the program isn't a project
+ */
+async function completeProject(
+  workspace: string,
+  lesson: Lesson,
+  language: AnyLanguage,
+  isNew: boolean,
+): Promise<PlumbingFiles | undefined> {
+  const { system, project } = lesson;
+  if (!project && !isNew) return undefined;
+  const { setUpFor } = await updateProgress(workspace, ({ setUpFor }) => {
+    if (programKind(workspace, lesson) === 'project') setUpFor[system] = project!.sessions.at(-1)!;
+    else if (isNew) setUpFor[system] = 0;
+  });
+  if (!setUpFor[system] || !isCourseLanguage(language)) return undefined;
+  const { completePlumbing } = await import('./plumbing.ts');
+  return completePlumbing(workspace, system, project!, language);
 }
 
 /**

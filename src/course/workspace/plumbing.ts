@@ -1,0 +1,41 @@
+/** Looks after a project's plumbing. Those files are the learner's, too, so none that exists is ever changed. */
+import { join } from 'node:path';
+import { readText, writeTree } from '../../machine/files/files.ts';
+import { projectTree } from '../derive/derive-tree.ts';
+import { exerciseFile, type Language } from '../lessons/languages.ts';
+import type { Project, SystemName } from '../lessons/lesson.ts';
+import { readProgress, updateProgress } from './progress.ts';
+import { sha256 } from './write-files.ts';
+
+/** Paths in the workspace. */
+export interface PlumbingFiles {
+  /** They were missing. */
+  restored: string[];
+  /** This dsc has another version than the one that they began as. */
+  outdated: string[];
+}
+
+/** Writes the files of the plumbing that are missing, and remembers which are current. The caller holds the lock. */
+export async function completePlumbing(
+  workspace: string,
+  system: SystemName,
+  project: Project,
+  language: Language,
+): Promise<PlumbingFiles> {
+  const own = project.files.map((file) => exerciseFile(file, language));
+  const { shipped } = await readProgress(workspace);
+  const found: PlumbingFiles = { restored: [], outdated: [] };
+  for (const [file, ours] of await projectTree(language, project)) {
+    if (own.includes(file)) continue;
+    const path = `${system}/${file}`;
+    const present = await readText(join(workspace, path));
+    if (present === undefined) {
+      await writeTree(workspace, new Map([[path, ours]]));
+      found.restored.push(path);
+    }
+    if (present === undefined || present === ours) shipped[path] = sha256(ours);
+    if (shipped[path] !== sha256(ours)) found.outdated.push(path);
+  }
+  await updateProgress(workspace, (progress) => Object.assign(progress.shipped, shipped));
+  return found;
+}
