@@ -101,6 +101,7 @@ function envFileOf(file: string): string {
 
 function readTop(compose: ComposeFile, values: ComposeValues, directory: string, profiles: string[]) {
   const top = values.map(compose.root);
+  refuseMisplacedNodes(top, values);
   for (const [key, value] of top) {
     if (!['services', 'volumes', 'version'].includes(key) && !key.startsWith('x-')) {
       compose.fail(value, `dsc doesn't support \`${key}\` at the top level`);
@@ -120,6 +121,16 @@ function readTop(compose: ComposeFile, values: ComposeValues, directory: string,
     checkNames(service, entries[index]![1], volumes, compose);
   }
   return { services, volumes, entries };
+}
+
+/** Finds a node that's at the top level, in another service, or among the volumes. No key of Compose's ends in a digit. */
+function refuseMisplacedNodes(top: Map<string, ComposeValue>, values: ComposeValues): void {
+  const below = (key: string) => (top.has(key) ? [...values.map(top.get(key)!)] : []);
+  const inServices = below('services').flatMap(([, service]) => [...values.map(service)]);
+  const inVolumes = below('volumes').filter(([, volume]) => values.map(volume).has('environment'));
+  for (const [key, value] of [...top, ...inServices, ...inVolumes]) {
+    if (/^(?!x-).*\d$/.test(key)) values.file.failMisplaced(key, value);
+  }
 }
 
 function readVolumeNames(declared: ComposeValue, values: ComposeValues): string[] {

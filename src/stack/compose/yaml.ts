@@ -3,6 +3,9 @@ import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { type EnvVariable, RUN_BY_HAND } from './env-file.ts';
 import { interpolate, type Variables, variablesIn } from './interpolation.ts';
 
+const CHECK_INDENTATION =
+  "Check the indentation. A service's name lines up with the other names below `services:`, and its keys are indented further.";
+
 /** A value in a Compose file, with its line for error messages. Aliases and merge keys are resolved. */
 export type ComposeValue = { line: number; path: string } & (
   | { kind: 'map'; entries: Map<string, ComposeValue> }
@@ -38,7 +41,14 @@ export class ComposeFile {
     this.#variables = variables;
     this.#document = parseDocument(text, { lineCounter: this.#lines });
     const [error] = this.#document.errors;
-    if (error) this.#fail(error.linePos?.[0].line ?? 1, error.message.split('\n')[0]!.replace(/:$/, ''));
+    if (error) {
+      const [problem = ''] = error.message.split('\n');
+      this.#fail(
+        error.linePos?.[0].line ?? 1,
+        problem.replace(/:$/, ''),
+        `That isn't valid YAML. ${CHECK_INDENTATION}`,
+      );
+    }
     this.root = this.#read(this.#document.contents, '', 1);
   }
 
@@ -47,7 +57,12 @@ export class ComposeFile {
     this.#fail(value.line, problem);
   }
 
-  #fail(line: number, problem: string): never {
+  /** @throws UserError for a service that isn't directly below `services` */
+  failMisplaced(name: string, value: ComposeValue): never {
+    this.#fail(value.line, `\`${name}\` looks like a service, but isn't listed as one`, CHECK_INDENTATION);
+  }
+
+  #fail(line: number, problem: string, fix = RUN_BY_HAND): never {
     const source = this.#text.split('\n')[line - 1] ?? '';
     const set = variablesIn(source).flatMap((name) => {
       const { value, place } = this.#fromFile.get(name) ?? {};
@@ -56,7 +71,7 @@ export class ComposeFile {
     throw new UserError(`${this.#name}:${line}: ${problem}`, {
       code: 'compose-invalid',
       ...(set.length > 0 && { why: set.join(' ') }),
-      fix: RUN_BY_HAND,
+      fix,
       exitCode: ExitCode.usage,
     });
   }

@@ -198,6 +198,16 @@ volumes:
     expect((failure as Error).message).toContain(message);
   });
 
+  test.each([
+    'services:\n  a: { image: x }\nnode4:\n    image: x\n',
+    'services:\n  a:\n    image: x\n    node4:\n      image: x\n',
+    'services:\n  a:\n    profiles: [b]\n    node4:\n    image: x\n',
+    'services:\n  a:\n    image: x\n   node4:\n    image: x\n',
+    'services:\n  a: { image: x }\nvolumes:\n  node4:\n    environment: {}\n',
+  ])("a service that's indented wrongly isn't sent to Compose: %j", async (text) => {
+    await expect(read(text)).rejects.toMatchObject({ fix: expect.stringContaining('Check the indentation') });
+  });
+
   test('names the file and line of an error', async () => {
     const text = 'services:\n  a:\n    image: x\n    labels:\n      a: b\n    networks:\n      - front\n';
     await expect(read(text)).rejects.toThrow(
