@@ -60,6 +60,7 @@ export const lesson: Lesson = {
   deployIt: {
     edit: 'add a fourth worker',
     nodes: ['broker', 'worker1', 'worker2', 'worker3', 'worker4', 'producer'],
+    hub: 'broker',
     observe:
       "the producer's tasks arrive, a failed task retried, four workers busy at once, and a dead worker's task taken over",
   },

@@ -1,9 +1,14 @@
 /** The exercise "deploy it": the learner edits the Compose file, and runs `docker compose up`. */
 
+import { dirname } from 'node:path';
 import { readProgress, sessionProgress, updateProgress } from '../course/workspace/progress.ts';
+import { rethrowIfBug } from '../machine/bugs.ts';
+import { reopenRuntime } from '../stack/choose-runtime.ts';
+import { linesOfVariable, readCompose } from '../stack/compose/read-compose.ts';
 import { unlessDockerFails } from '../stack/docker/errors.ts';
 import { askHealth } from '../stack/health.ts';
-import { registerStack } from '../stack/registry.ts';
+import { isInPlace, type RegisteredStack, registeredStacks, registerStack } from '../stack/registry.ts';
+import type { NodeContainer } from '../stack/runtime.ts';
 import { readStackRecord } from '../stack/stack-record.ts';
 import { findContainers, type SessionTarget } from './session-target.ts';
 
@@ -12,49 +17,111 @@ const TIMEOUT_MS = 5_000;
 
 export type Deployment =
   | { state: 'unavailable'; why: string; fix: string }
-  /** Nodes that dsc started have the Compose file's ports. */
-  | { state: 'ports-in-use' }
+  /** The nodes of these course folders have the Compose file's ports. The learner's own can be among them. */
+  | { state: 'ports-in-use'; folders: string[] }
   | { state: 'not-started' }
   /** `missing` are the exercise's nodes that Compose hasn't started, or that don't respond. */
   | { state: 'incomplete'; missing: string[] }
+  | { state: 'peers-missing'; gaps: PeersGap[] }
+  /** The nodes know each other, but don't agree on a leader yet. */
+  | { state: 'electing' }
   | { state: 'done' };
 
+/** What a running node's `PEERS` lacks. */
+export interface PeersGap {
+  node: string;
+  /** `node4=http://node4:8080` */
+  lacks: string[];
+  /** Where the Compose file sets it. Undefined if dsc can't read that file. */
+  line: number | undefined;
+}
+
+/** A container that responds, with the leader that it names. */
+type DeployedNode = NodeContainer & { leader: unknown };
+
 /**
- * Looks for the stack that the learner started by hand. Once all its nodes have responded, the exercise stays done.
- * @param nodes those of the edited Compose file
+ * Looks for the stack that the learner started by hand. Once all its nodes have joined, the exercise stays done.
  * @throws UserError if the progress can't be read or saved
  */
-export async function checkDeployment(target: SessionTarget, nodes: readonly string[]): Promise<Deployment> {
+export async function checkDeployment(target: SessionTarget): Promise<Deployment> {
   const { workspace, lesson, home, project } = target;
+  const { nodes: names } = lesson.deployIt!;
   const responding = (await unlessDockerFails(respondingByHand(target))) ?? [];
   // With this entry, the next session's start removes them, as it does dsc's own nodes.
   if (responding.length > 0) await registerStack({ project, home, runtime: 'docker' });
   if ((await readProgress(workspace)).sessions[lesson.number]?.deployedAt) return { state: 'done' };
 
-  const missing = nodes.filter((node) => !responding.includes(node));
-  if (missing.length === 0) {
-    await updateProgress(workspace, (progress) => {
-      sessionProgress(progress, lesson.number).deployedAt = new Date().toISOString();
-    });
-    return { state: 'done' };
-  }
+  const nodes = responding.filter(({ name }) => names.includes(name));
+  if (nodes.length === names.length) return checkJoined(target, nodes);
   const problem = responding.length === 0 && (await whyUnavailable());
   if (problem) return { state: 'unavailable', ...problem };
-  if (await readStackRecord(home)) return { state: 'ports-in-use' };
+  const folders = await foldersWithPorts(target);
+  if (folders.length > 0) return { state: 'ports-in-use', folders };
+  const missing = names.filter((name) => !nodes.some((node) => node.name === name));
   return responding.length > 0 ? { state: 'incomplete', missing } : { state: 'not-started' };
 }
 
-async function respondingByHand(target: SessionTarget): Promise<string[]> {
+async function checkJoined(target: SessionTarget, nodes: readonly DeployedNode[]): Promise<Deployment> {
+  const { workspace, lesson } = target;
+  const gaps = await findGaps(target, nodes);
+  if (gaps.length > 0) return { state: 'peers-missing', gaps };
+  const hasLeader = nodes.some(({ name }) => nodes.every(({ leader }) => leader === name));
+  if (!lesson.withoutLeader && !hasLeader) return { state: 'electing' };
+  await updateProgress(workspace, (progress) => {
+    sessionProgress(progress, lesson.number).deployedAt = new Date().toISOString();
+  });
+  return { state: 'done' };
+}
+
+async function findGaps(
+  { lesson, composeFile }: SessionTarget,
+  nodes: readonly DeployedNode[],
+): Promise<PeersGap[]> {
+  const { hub } = lesson.deployIt!;
+  const toKnow = nodes.filter(({ name }) => hub === undefined || name === hub);
+  const lines = await linesOfVariable(composeFile, 'PEERS').catch(rethrowIfBug);
+  return nodes.flatMap(({ name: node, environment }) => {
+    const listed = (environment.PEERS ?? '').split(',').map((peer) => peer.trim().replace(/\/$/, ''));
+    const peers = toKnow.filter(({ name }) => name !== node);
+    const wanted = peers.map(({ name, environment }) => `${name}=http://${name}:${environment.PORT}`);
+    const lacks = wanted.filter((peer) => !listed.includes(peer));
+    return lacks.length > 0 ? { node, lacks, line: lines?.get(node) } : [];
+  });
+}
+
+async function respondingByHand(target: SessionTarget): Promise<DeployedNode[]> {
   const runtime = await findContainers(target);
   if (!runtime?.containers) return [];
   const states = await runtime.states();
   const byHand = (await runtime.containers()).filter(({ createdBy }) => createdBy === 'compose');
-  const names = byHand.map(async ({ name, url }) => {
+  const nodes = byHand.map(async (container) => {
     // If a container couldn't get its port, another program responds there.
-    if (states[name]?.status !== 'running') return [];
-    return (await askHealth(url, TIMEOUT_MS)).ok ? [name] : [];
+    if (states[container.name]?.status !== 'running') return [];
+    const answer = await askHealth(container.url, TIMEOUT_MS);
+    return answer.ok ? { ...container, leader: answer.body.leader } : [];
   });
-  return (await Promise.all(names)).flat();
+  return (await Promise.all(nodes)).flat();
+}
+
+/** This course folder if dsc has started its nodes, and others with a node on one of the Compose file's ports. */
+async function foldersWithPorts({ workspace, home, composeFile }: SessionTarget): Promise<string[]> {
+  const model = await readCompose(composeFile, { environment: process.env }).catch(rethrowIfBug);
+  const wanted = model?.services.flatMap(({ ports }) => ports.map(({ host }) => String(host))) ?? [];
+  const folders = (await readStackRecord(home)) ? [workspace] : [];
+  for (const stack of await registeredStacks()) {
+    if (stack.home === home || !isInPlace(stack)) continue;
+    const urls = (await unlessDockerFails(urlsOf(stack))) ?? [];
+    if (urls.some((url) => wanted.includes(new URL(url).port))) folders.push(dirname(stack.home));
+  }
+  return folders;
+}
+
+async function urlsOf({ runtime, project, home }: RegisteredStack): Promise<string[]> {
+  const record = await readStackRecord(home);
+  if (record) return Object.values(record.placement.nodes);
+  // Nodes that were started by hand have no record.
+  const containers = await (await reopenRuntime(runtime, project, home)).containers?.();
+  return containers?.map(({ url }) => url) ?? [];
 }
 
 /** Cached, because the loop asks every few seconds. */

@@ -1,14 +1,16 @@
 import { titleOf } from '../../course/workspace/track.ts';
 import { ExitCode } from '../../machine/user-error.ts';
-import { checkDeployment } from '../../session/deployment.ts';
-import { requireStack } from '../../session/session-target.ts';
+import { checkDeployment, type Deployment } from '../../session/deployment.ts';
+import { requireStack, type SessionTarget } from '../../session/session-target.ts';
 import type { NodeStatus } from '../../stack/bare-stack.ts';
 import type { InjectedFault } from '../../stack/faults/ledger.ts';
 import { NO_PORT, type NodeState } from '../../stack/runtime.ts';
 import { describeOutOfMemory } from '../../stack/startup/explain-failure.ts';
 import type { Context } from '../context.ts';
-import { paragraph } from '../output/paragraph.ts';
+import { asTyped } from '../output/as-typed.ts';
+import { paragraph, wrapProse } from '../output/paragraph.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { obstacleTexts } from '../session/deployment-text.ts';
 import { oldCodeNote } from '../session/old-code.ts';
 
 /** `dsc status`: shows the state of each node, and the faults in force. */
@@ -25,7 +27,7 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
     .filter(({ name, state }) => changed.includes(name) && ['running', 'paused'].includes(state.status))
     .map(({ name }) => name);
   const { deployIt } = target.lesson;
-  const deployment = deployIt && stack.isByHand ? await checkDeployment(target, deployIt.nodes) : undefined;
+  const deployment = deployIt && stack.isByHand ? await checkDeployment(target) : undefined;
   if (options.json) {
     const { number } = target.lesson;
     context.print(
@@ -58,8 +60,15 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
     context.say('', 'Undo: dsc chaos heal (and dsc chaos restart <node> for a killed node)');
   if (oldCode.length > 0)
     context.print('', paint.yellow(paragraph('', oldCodeNote(oldCode, stack, target), context.width)));
-  if (deployment?.state === 'done') context.say('', 'The step "deploy it" is marked as done.');
+  if (deployment) context.print(...wrapProse(deploymentTexts(deployment, target), context.width));
   return ExitCode.ok;
+}
+
+function deploymentTexts(deployment: Deployment, target: SessionTarget): string[] {
+  if (deployment.state === 'done') return ['', 'The step "deploy it" is marked as done.'];
+  const texts = obstacleTexts(deployment, target);
+  if (deployment.state === 'ports-in-use') texts.push(asTyped('To stop them, run dsc stop in that folder.'));
+  return texts.length > 0 ? ['', 'The step "deploy it" isn\'t done yet.', ...texts] : [];
 }
 
 function nodeLine({ name, url, state, health }: NodeStatus, { paint, width }: Context): string {

@@ -3,6 +3,7 @@
 import { FINALE, loadIncident } from '../../course/incidents/incidents.ts';
 import { chapterNumbers } from '../../course/lessons/sessions.ts';
 import { readProgress, sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
+import { stateFolder } from '../../course/workspace/workspace.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode } from '../../machine/user-error.ts';
@@ -16,11 +17,12 @@ import { removeRemains } from '../../stack/remove-stacks.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { type Context, changed } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';
-import { type Page, paragraph } from '../output/paragraph.ts';
+import { type Page, wrapProse } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { stacked } from '../output/rows.ts';
 import { commandLine } from '../program/program.ts';
 import { courseEntries, courseFinished, entryAfter, offerProject } from '../session/course-entries.ts';
+import { composePath, obstacleTexts } from '../session/deployment-text.ts';
 import { runDsc } from './foreground.ts';
 
 export interface Activity {
@@ -105,7 +107,7 @@ function breakIt(target: SessionTarget, done: Done): Content {
 async function deployIt(target: SessionTarget): Promise<Content> {
   const { lesson } = target;
   const { edit, nodes, observe } = lesson.deployIt!;
-  const found = await checkDeployment(target, nodes);
+  const found = await checkDeployment(target);
   const showing = (...texts: string[]): Content => ({
     title: found.state === 'done' ? 'Deploy it: done' : 'Deploy it',
     lines: linesOf(texts.join('\n')),
@@ -113,7 +115,7 @@ async function deployIt(target: SessionTarget): Promise<Content> {
     deployment: found.state,
   });
   const task = [
-    `In compose/${lesson.stack}/docker-compose.yml, ${edit}. Press r to see how. Then open another terminal in that folder, and run:`,
+    `In ${composePath(target)}, ${edit}. Press r to see how. Then open another terminal in that file's folder, and run:`,
     '  docker compose up --build --detach',
   ];
   switch (found.state) {
@@ -123,30 +125,37 @@ async function deployIt(target: SessionTarget): Promise<Content> {
         'You can also skip it, because nothing else depends on it.',
       );
     case 'ports-in-use': {
-      const text = `You'll ${edit}, and run your code with Docker Compose. Allow 10 minutes. First, stop the nodes that dsc started, because Compose needs their ports.`;
+      const text = `You'll ${edit}, and run your code with Docker Compose. Allow 10 minutes.`;
       return {
-        ...showing(text),
-        enter: { label: 'stop them', run: (context) => stopNodes(target, context) },
+        ...showing(text, ...obstacleTexts(found, target)),
+        enter: { label: 'stop them', run: (context) => stopNodes(found.folders, context) },
       };
     }
     case 'not-started':
-      return showing(...task, `This step is done once all ${nodes.length} nodes respond.`);
+      return showing(...task, `This step is done once all ${nodes.length} nodes have joined.`);
     case 'incomplete':
-      return showing(...task, `dsc found your stack, and is waiting for ${found.missing.join(', ')}.`);
+      return showing(...task, ...obstacleTexts(found, target));
+    case 'peers-missing':
+    case 'electing':
+      return showing(...obstacleTexts(found, target));
     case 'done':
       return showing(
-        `All ${nodes.length} nodes of your stack responded. Follow the chapter (press r) to see ${observe}. Afterward, run this, and undo your edit:`,
+        `All ${nodes.length} nodes of your stack have joined. Follow the chapter (press r) to see ${observe}. Afterward, run this, and undo your edit:`,
         '  docker compose down --volumes',
       );
   }
 }
 
 /** Unlike `dsc stop`, this keeps serving the book, which has the instructions. */
-async function stopNodes({ workspace, home }: SessionTarget, context: Context): Promise<void> {
+async function stopNodes(workspaces: readonly string[], context: Context): Promise<void> {
   const progress = await ProgressLine.create(context, false);
   progress.step('stopping the nodes');
-  await withLock(workspace, 'stop', () => removeRemains(home)).finally(() => progress.stop());
-  context.say('Stopped the nodes that dsc started.');
+  try {
+    for (const workspace of workspaces) await withLock(workspace, 'stop', () => removeRemains(stateFolder(workspace)));
+  } finally {
+    progress.stop();
+  }
+  context.say('Stopped the nodes. Your files are still there.');
 }
 
 function quiz({ lesson }: SessionTarget, done: Done): Content {
@@ -197,12 +206,8 @@ async function nextSession(target: SessionTarget, context: Context): Promise<Con
   };
 }
 
-/** Wraps prose to the screen's width, and leaves indented lines as they are. */
 function linesOf(text: string): Activity['lines'] {
-  return ({ width }) =>
-    text
-      .split('\n')
-      .flatMap((line) => (line.startsWith(' ') ? line : paragraph('', line, width).split('\n')));
+  return ({ width }) => wrapProse(text.split('\n'), width);
 }
 
 /**

@@ -57,3 +57,8 @@ export function wrap(text: string, width: number, { hard = false } = {}): string
 export function unbroken(text: string): string {
   return text.replaceAll(' ', NO_BREAK_SPACE);
 }
+
+/** Wraps each text as a paragraph, except for indented ones, which stay as they are. @returns lines */
+export function wrapProse(texts: readonly string[], width: number): string[] {
+  return texts.flatMap((text) => (text.startsWith(' ') ? text : paragraph('', text, width).split('\n')));
+}

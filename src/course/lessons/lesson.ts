@@ -61,6 +61,8 @@ export interface ToDeploy {
   edit: string;
   /** All nodes after that edit. */
   nodes: string[];
+  /** The only node that the others need in their `PEERS`. By default, each needs all the others. */
+  hub?: string;
   /** Completes the sentence "Follow the chapter to see ..." */
   observe: string;
 }

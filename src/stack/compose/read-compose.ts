@@ -64,6 +64,19 @@ export async function whyNotStartable(file: string): Promise<UserError | undefin
   }
 }
 
+/**
+ * The line on which each service's variable is set, by the service's name.
+ * @throws UserError like `readCompose`
+ */
+export async function linesOfVariable(file: string, variable: string): Promise<Map<string, number>> {
+  const { entries } = await read(file, { environment: process.env });
+  const child = (value: ComposeValue, key: string) =>
+    (value.kind === 'map' && value.entries.get(key)) || value;
+  return new Map(
+    entries.map(([name, service]) => [name, child(child(service, 'environment'), variable).line]),
+  );
+}
+
 async function read(file: string, options: ReadComposeOptions) {
   const path = resolve(file);
   const text = await readFile(path, 'utf8').catch((cause) => {

@@ -1,8 +1,8 @@
 /** Follows the code blocks of each chapter's "Deploy it", in order. */
-import { readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { readFile, realpath, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
 import { execa } from 'execa';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { piecesOf } from '../../../src/book/pages/page.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
@@ -31,10 +31,17 @@ test('the queue gets a fourth worker, and the next session removes a stack that 
   await reader.cleanUp();
 });
 
-test('the store gets a fourth node', async () => {
+test("the store gets a fourth node, which hasn't joined until the others know it", async () => {
   const reader = await follow(5, 'py');
-  await reader.edit(END_OF_PEERS, reader.nextBlock());
+  const peer = reader.nextBlock();
   await reader.edit(VOLUMES, reader.nextBlock());
+  const { composeFile } = reader.target;
+  await execa({ cwd: dirname(composeFile), env: COMPOSE_ENVIRONMENT })`docker compose up --build --detach`;
+  const line =
+    (await readFile(composeFile, 'utf8')).split('\n').findIndex((text) => text.includes('PEERS:')) + 1;
+  const status = async () => (await dsc(['status'], reader.target.workspace)).stdout;
+  await expect.poll(status, POLL).toContain(`line ${line}, node1: node4=http://node4:8080`);
+  await reader.edit(/(?<=NODE_ID: node[123]\n.*PEERS: .*)$/gm, peer);
   await reader.deploy();
   await reader.playUntilCleanup();
   await reader.cleanUp();
@@ -81,6 +88,22 @@ test('Raft gets two more nodes', async () => {
   await reader.cleanUp();
 });
 
+test("a project's learner hears that the guided course's nodes have the ports", async () => {
+  const course = await temporaryFolder();
+  const start = (...more: string[]) => dsc(['start', '5', '--runtime', 'process', '--yes', ...more], course);
+  onTestFinished(async () => void (await dsc(['stop'], course)));
+  const { nodes } = json(await start('--json'));
+  await start('--from-scratch');
+  vi.stubEnv('NODE1_PORT', new URL(nodes.node1).port);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const project = await findTarget(join(course, 'from-scratch'));
+  await dsc(['stop'], project.workspace);
+  expect(await checkDeployment(project)).toEqual({
+    state: 'ports-in-use',
+    folders: [await realpath(course)],
+  });
+});
+
 /** A learner who has solved a session, and has stopped dsc's nodes. */
 async function follow(session: number, language: string) {
   const workspace = await temporaryFolder();
@@ -90,7 +113,7 @@ async function follow(session: number, language: string) {
   await writeSolution(workspace, session);
   const target = await findTarget(workspace);
   const { lesson, composeFile } = target;
-  const state = async () => (await checkDeployment(target, lesson.deployIt!.nodes)).state;
+  const state = async () => (await checkDeployment(target)).state;
   expect(await state()).toBe('ports-in-use');
   await dsc(['stop'], workspace);
   expect(await state()).toBe('not-started');
@@ -145,9 +168,7 @@ async function follow(session: number, language: string) {
       const [cd = '', up = '', status = ''] = nextCommands();
       cwd = join(cwd, cd.slice('cd '.length));
       await run(up);
-      const withAnother = () => checkDeployment(target, [...lesson.deployIt!.nodes, 'another']);
-      await expect.poll(withAnother, POLL).toEqual({ state: 'incomplete', missing: ['another'] });
-      expect(await run(status)).toContain('marked as done');
+      await expect.poll(() => run(status), POLL).toContain('marked as done');
     },
     /** If the chapter shows output, the block's last command is repeated until it prints that. */
     async playUntilCleanup() {
