@@ -6,6 +6,7 @@ export const WORK_QUEUE: Project = {
   task: "the broker, with its leases, retries, and recovery, and the worker's loop",
   files: ['workqueue/queue', 'workqueue/work-loop'],
   emptyUntil: { stop: 'stops-politely' },
+  survived: ['worker-dies', 'power-failure', 'bad-day'],
 };
 
 export const REPLICATED_STORE: Project = {
@@ -14,6 +15,7 @@ export const REPLICATED_STORE: Project = {
   task: 'the election, replication, and the consistency levels',
   files: ['store/replicated/protocol'],
   emptyUntil: { start: 'wins-an-election', stop: 'stops-politely' },
+  survived: ['session-4-leader-dies', 'session-4-power-failure', 'random-runs'],
 };
 
 export const CHAT: Project = {
@@ -29,6 +31,7 @@ export const CHAT: Project = {
     start: 'silent-client',
     afterFrame: 'slow-reader',
   },
+  survived: ['session-6-slow-reader', 'server-dies', 'power-failure'],
 };
 
 export const RAFT: Project = {
@@ -37,4 +40,5 @@ export const RAFT: Project = {
   task: 'elections, log replication, reads, and the state machine',
   files: ['consensus/core', 'consensus/state-machine'],
   emptyUntil: { apply: 'applies-a-put' },
+  survived: ['session-9-leader-dies', 'session-9-power-failure', 'random-runs'],
 };

@@ -7,7 +7,7 @@ import type { IgnoredLine } from '../course/workspace/compose-folder.ts';
 import { composeFile, serviceNames } from '../course/workspace/compose-folder.ts';
 import { deliverChanges } from '../course/workspace/incident-files.ts';
 import { protectFromGitClean } from '../course/workspace/own-repository.ts';
-import { FIRST_FILES } from '../course/workspace/programs.ts';
+import { FIRST_FILES, programKind } from '../course/workspace/programs.ts';
 import { sessionProgress, updateProgress } from '../course/workspace/progress.ts';
 import { completeWorkspace } from '../course/workspace/scaffold.ts';
 import { rethrowIfBug } from '../machine/bugs.ts';
@@ -234,6 +234,8 @@ class SessionRun {
 
   async #deliver(delivered: SessionResult): Promise<void> {
     this.#isDelivered = true;
+    if (delivered.result.passed && !this.#plan.solution)
+      await noteFinishedProject(delivered.result, this.#plan.target);
     await this.#client.onResult(delivered);
     if (this.#plan.solution) return;
     try {
@@ -242,6 +244,17 @@ class SessionRun {
       this.#client.onEvent({ type: 'not-saved', error });
     }
   }
+}
+
+async function noteFinishedProject(
+  result: VerifyResult,
+  { workspace, lesson, languages }: SessionTarget,
+): Promise<void> {
+  const { project, number, system } = lesson;
+  if (project?.sessions.at(-1) !== number || programKind(workspace, lesson) !== 'project') return;
+  const { countOwnLines } = await import('../course/workspace/plumbing.ts');
+  const lines = await countOwnLines(join(workspace, system), project, courseLanguages(languages)[0]!);
+  result.finishedProject = { title: project.title, lines };
 }
 
 /** Saves the results for `dsc list` and `dsc hint`. */

@@ -45,6 +45,8 @@ export interface VerifyResult {
   unconfirmed?: string | undefined;
   /** Set if a program that's built from scratch has passed all checks in virtual time. */
   comparison?: Comparison;
+  /** Set if this pass finishes a project. `lines` counts the learner's lines of code. */
+  finishedProject?: { title: string; lines: number };
   /** Set only on the on-call track. */
   incident?: IncidentReport;
 }

@@ -1,7 +1,7 @@
 /** The steps that follow a passed session: use it, break it, deploy it, the quiz, an incident, a project, and what's next. */
 
 import { FINALE, loadIncident } from '../../course/incidents/incidents.ts';
-import { chapterNumbers } from '../../course/lessons/sessions.ts';
+import { chapterNumbers, loadLesson } from '../../course/lessons/sessions.ts';
 import { readProgress, sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { withLock } from '../../machine/files/lock.ts';
@@ -21,7 +21,13 @@ import { type Page, wrapProse } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { stacked } from '../output/rows.ts';
 import { commandLine } from '../program/program.ts';
-import { courseEntries, courseFinished, entryAfter, offerProject } from '../session/course-entries.ts';
+import {
+  courseEntries,
+  courseFinished,
+  entryAfter,
+  offerProject,
+  wayToGuided,
+} from '../session/course-entries.ts';
 import { composePath, obstacleTexts } from '../session/deployment-text.ts';
 import { runDsc } from './foreground.ts';
 
@@ -151,7 +157,8 @@ async function stopNodes(workspaces: readonly string[], context: Context): Promi
   const progress = await ProgressLine.create(context, false);
   progress.step('stopping the nodes');
   try {
-    for (const workspace of workspaces) await withLock(workspace, 'stop', () => removeRemains(stateFolder(workspace)));
+    for (const workspace of workspaces)
+      await withLock(workspace, 'stop', () => removeRemains(stateFolder(workspace)));
   } finally {
     progress.stop();
   }
@@ -197,13 +204,20 @@ async function nextSession(target: SessionTarget, context: Context): Promise<Con
     return { title: 'The end', lines: () => ending };
   }
   const start = commandLine('start', { session: `session-${next.number}` });
-  return {
-    title: `Session ${next.number}: ${next.title}`,
-    lines: linesOf(
-      "Its nodes replace the ones that are running now, and you keep all the code you've written.",
-    ),
-    enter: running(`start session ${next.number}`, [start], async () => {}),
-  };
+  const enter = running(`start session ${next.number}`, [start], async () => {});
+  const title = `Session ${next.number}: ${next.title}`;
+  const kept = "Its nodes replace the ones that are running now, and you keep all the code you've written.";
+  if (!next.program?.isNew) return { title, lines: linesOf(kept), enter };
+
+  const guided = await wayToGuided(target.workspace, context.cwd);
+  const back = guided ? [`To go back to the guided course instead, press q, ${guided}.`] : [];
+  const { project } = await loadLesson(next.number);
+  if (!project || next.program.kind === 'empty') {
+    const empty = 'It begins with an empty program, so you write the server and the files on disk, too.';
+    return { title, lines: linesOf([`${empty} ${kept}`, ...back].join('\n')), enter };
+  }
+  const offer = `You write ${project.task}. ${kept}`;
+  return { title: `Next project: ${project.title}`, lines: linesOf([offer, ...back].join('\n')), enter };
 }
 
 function linesOf(text: string): Activity['lines'] {

@@ -92,7 +92,7 @@ function placeOf({ result, snapshot }: Judged): string | undefined {
     return { reproduce: 'reproduce it', narrow: 'narrow it down', fix: 'fix it', solved: 'the postmortem' }[
       result.incident.phase
     ];
-  if (result.passed) return 'passed';
+  if (result.passed) return result.finishedProject ? 'project finished' : 'passed';
   const first = firstToExplain(result.results);
   if (!first || first.outcome.kind === 'not-started') return undefined;
   if (first.stage) return `stage ${stageNumber(first.stage)}`;

@@ -10,12 +10,19 @@ import type { SessionTarget } from '../../session/session-target.ts';
 import type { SessionResult } from '../../session/verify-session.ts';
 import type { Verdict } from '../../verify/outcome.ts';
 import { junit, toJson } from '../../verify/report/reporters.ts';
+import type { VerifyResult } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { row } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
 import type { OptionsOf } from '../program/program.ts';
-import { courseEntries, entryAfter, offerProject } from '../session/course-entries.ts';
+import {
+  beginningOf,
+  courseEntries,
+  entryAfter,
+  offerProject,
+  wayToGuided,
+} from '../session/course-entries.ts';
 import { storyCulprit, storyHeight } from './impact-story.ts';
 import { loadTaskDetails } from './task-details.ts';
 import { typedCommand } from './typed-command.ts';
@@ -65,7 +72,7 @@ async function summarize(
     whole,
     verbose: context.verbose,
     nodesRun,
-    next: solution ? [] : await afterPassing(target, context),
+    next: solution ? [] : await afterPassing(result, target, context),
     task: await loadTaskDetails(result, target),
     run,
     book: (await findServer(target.workspace))?.url,
@@ -79,14 +86,24 @@ export function healedNote(healed: readonly string[], { width }: Context): strin
   return healed.length === 0 ? [] : ['', paragraph('', note, width)];
 }
 
-async function afterPassing(target: SessionTarget, context: Context): Promise<string[]> {
+async function afterPassing(
+  { finishedProject }: VerifyResult,
+  target: SessionTarget,
+  context: Context,
+): Promise<string[]> {
   const session = target.lesson.number;
   const entries = await courseEntries(context.cwd);
   const next = entryAfter(entries, session);
-  const noted = (command: string, note: string) => `${command} ${context.paint.dim(`(${note})`)}`;
-  const after = next ? `dsc start session-${next.number}` : noted('dsc next', "you've finished the course");
+  const noted = (command: string, note: string | undefined) =>
+    note ? `${command} ${context.paint.dim(`(${note})`)}` : command;
+  const ending = finishedProject ? 'where to go from here' : "you've finished the course";
+  const after = next
+    ? noted(`dsc start session-${next.number}`, beginningOf(next))
+    : noted('dsc next', ending);
   const offer = offerProject(target);
   const or = offer ? [row('Or', noted(offer.command, 'the project'), context)] : [];
+  const guided = finishedProject && (await wayToGuided(target.workspace, context.cwd));
+  if (guided) or.push(row('Or', noted(guided, 'back to the guided course'), context));
   if (!entries.some(({ number, current }) => current && number === session))
     return [row('Next', after, context), ...or];
   const loop = noted('npx dsc', 'use what you built, break it, and take the quiz');

@@ -292,7 +292,8 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
   const isPart = result.needLive.length > 0 || notJudged.length > 0;
   const title = isPart ? `${words} (${seconds(result.ms)}).` : `${words} in ${seconds(result.ms)}.`;
   const color = result.passed || !(whole || isPart) ? paint.green : paint;
-  const lines = [color.bold(paragraph('', title, options.width))];
+  const titles = result.finishedProject ? [finishedWords(result.finishedProject), title] : [title];
+  const lines = titles.map((text) => color.bold(paragraph('', text, options.width)));
   const limits = `${result.notSimulated} Live nodes can't show power failures, or the rarest timing.`;
   if (result.notSimulated) lines.push(paint.dim(paragraph('', limits, options.width)));
   lines.push(...unseenWords(result).map((text) => paint.dim(paragraph('', text, options.width))));
@@ -315,19 +316,27 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
   return [...lines, '', ...(isWholeProgram ? [] : [row('Compare', compare, options)]), ...next];
 }
 
+function finishedWords({ title, lines }: NonNullable<VerifyResult['finishedProject']>): string {
+  return `You've finished the project "${title}," in ${lines.toLocaleString('en')} lines of your own code.`;
+}
+
 function comparisonLine({ yours, ours }: Comparison): string {
   const messages = `${yours.messages.toFixed(1)} messages per ${yours.per} (ours: ${ours.messages.toFixed(1)})`;
   return `${messages}, down ${Math.round(yours.outageMs)} ms after a crash (ours: ${Math.round(ours.outageMs)})`;
 }
 
 /** The facts from the checks in `lesson.survived`. With --verbose, or if checks were named, those from all checks. */
-function factsSection({ results }: VerifyResult, { survived }: Lesson, options: SummaryOptions): string[] {
+function factsSection(
+  { results, finishedProject }: VerifyResult,
+  lesson: Lesson,
+  options: SummaryOptions,
+): string[] {
   if (options.verbose || !options.whole) {
     const facts = results.flatMap(factsOf);
     return section('What this run showed', facts, options);
   }
   const { paint, width, own } = options;
-  const facts = survivedFacts(results, survived);
+  const facts = survivedFacts(results, finishedProject ? lesson.project!.survived : lesson.survived);
   const title = `${paint.bold(`What ${own ? 'your' : 'the'} nodes survived`)} ${options.hasKeys ? '' : paint.dim('(--verbose shows more)')}`;
   return facts.length === 0 ? [] : ['', `  ${title}`, ...facts.map((fact) => paragraph('  · ', fact, width))];
 }

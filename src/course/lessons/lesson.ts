@@ -47,6 +47,8 @@ export interface Project {
    * TypeScript name, the id of the first stage that needs the method.
    */
   emptyUntil: Record<string, string>;
+  /** Like `Lesson.survived`, for the finished project. The last session's stages include `session-8-leader-dies`. */
+  survived: [string, string, string];
 }
 
 export interface ToTry {

@@ -1,5 +1,5 @@
 import type { Language } from '../lessons/languages.ts';
-import { logicalLines } from './python-tokens.ts';
+import { logicalLines, type Token } from './python-tokens.ts';
 import { blankTypeScriptComments } from './typescript-tree.ts';
 
 /**
@@ -10,9 +10,22 @@ export function wordsOf(source: string, language: Language | undefined): string[
   return codeIn(source, language).match(/\w+/g) ?? [];
 }
 
+/** How many lines have something other than comments and docstrings. */
+export function countLinesOfCode(source: string, language: Language): number {
+  if (language === 'typescript') return blankTypeScriptComments(source).match(/^.*\S/gm)?.length ?? 0;
+  return new Set(pythonCode(source).map(({ offset }) => source.lastIndexOf('\n', offset))).size;
+}
+
 function codeIn(source: string, language: Language | undefined): string {
   if (language === undefined) return source;
   if (language === 'typescript') return blankTypeScriptComments(source);
-  const lines = logicalLines(source).filter(({ tokens }) => !tokens.every(({ isString }) => isString));
-  return lines.flatMap(({ tokens }) => tokens.map(({ text }) => text)).join(' ');
+  return pythonCode(source)
+    .map(({ text }) => text)
+    .join(' ');
+}
+
+function pythonCode(source: string): Token[] {
+  return logicalLines(source).flatMap(({ tokens }) =>
+    tokens.every(({ isString }) => isString) ? [] : tokens,
+  );
 }

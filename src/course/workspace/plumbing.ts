@@ -1,11 +1,16 @@
 /** Looks after a project's plumbing. Those files are the learner's, too, so none that exists is ever changed. */
-import { join } from 'node:path';
+import { globSync } from 'node:fs';
+import { join, sep } from 'node:path';
 import { readText, writeTree } from '../../machine/files/files.ts';
 import { projectTree } from '../derive/derive-tree.ts';
 import { exerciseFile, type Language } from '../lessons/languages.ts';
 import type { Project, SystemName } from '../lessons/lesson.ts';
+import { countLinesOfCode } from '../source/words.ts';
 import { readProgress, updateProgress } from './progress.ts';
 import { sha256 } from './write-files.ts';
+
+/** Packages and the output of builds. Hidden folders are left out anyway. */
+const NOT_WRITTEN = ['**/node_modules', '**/venv', 'dist'];
 
 /** Paths in the workspace. */
 export interface PlumbingFiles {
@@ -38,4 +43,16 @@ export async function completePlumbing(
   }
   await updateProgress(workspace, (progress) => Object.assign(progress.shipped, shipped));
   return found;
+}
+
+/** The lines of code in a project's files, and in those that the learner has added. @param folder the program's */
+export async function countOwnLines(folder: string, project: Project, language: Language): Promise<number> {
+  const ours = new Set((await projectTree(language, project)).keys());
+  for (const file of project.files) ours.delete(exerciseFile(file, language));
+  let lines = 0;
+  for (const path of globSync(exerciseFile('**/*', language), { cwd: folder, exclude: NOT_WRITTEN })) {
+    if (ours.has(path.replaceAll(sep, '/'))) continue;
+    lines += countLinesOfCode((await readText(join(folder, path))) ?? '', language);
+  }
+  return lines;
 }

@@ -4,31 +4,45 @@ import type { Context } from '../../../../../src/cli/context.ts';
 import { currentActivity } from '../../../../../src/cli/loop/after-pass.ts';
 import { loadLesson } from '../../../../../src/course/lessons/sessions.ts';
 import { sessionProgress, updateProgress } from '../../../../../src/course/workspace/progress.ts';
-import { trackOf } from '../../../../../src/course/workspace/track.ts';
+import { scaffold } from '../../../../../src/course/workspace/scaffold.ts';
+import { FROM_SCRATCH, trackOf } from '../../../../../src/course/workspace/track.ts';
 import { createWorkspace } from '../../../../../src/course/workspace/workspace.ts';
 import { sessionTarget } from '../../../../../src/session/session-target.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
 test.each([
-  { session: 5, fromScratch: false, title: 'Project: A replicated store' },
-  { session: 4, fromScratch: false, title: 'Session 5' },
-  { session: 5, fromScratch: true, title: 'Session 6' },
-])("$title follows session $session's incident", async ({ session, fromScratch, title }) => {
-  const workspace = await createWorkspace(await temporaryFolder(), ['typescript'], { fromScratch });
+  { session: 5, title: 'Project: A replicated store' },
+  { session: 4, title: 'Session 5' },
+])("$title follows session $session's incident", async ({ session, title }) => {
+  const workspace = await createWorkspace(await temporaryFolder(), ['typescript']);
   await updateProgress(workspace, (progress) => {
     sessionProgress(progress, session).stepsDone = session === 5 ? 5 : 4;
   });
-  const target = sessionTarget(
-    workspace,
-    await loadLesson(session),
-    ['typescript'],
-    trackOf({ fromScratch }),
-  );
+  const target = sessionTarget(workspace, await loadLesson(session), ['typescript']);
   const current = () => currentActivity(target, 0, {} as Context);
   const activity = await current();
   expect(activity.title).toContain(title);
   await activity.skip?.();
   expect((await current()).title).toContain(`Session ${session + 1}`);
+});
+
+test.each([
+  { after: 2, program: 'project', offer: /^Next project: A replicated store/ },
+  { after: 2, program: 'empty', offer: /^Session 3.*an empty program/s },
+] as const)("session $after's $program program leads to $offer", async ({ after, program, offer }) => {
+  const workspace = await createWorkspace(await temporaryFolder(), ['typescript'], { fromScratch: true });
+  const lesson = await loadLesson(after);
+  await scaffold(workspace, lesson, ['typescript'], { program });
+  await updateProgress(workspace, (progress) => {
+    sessionProgress(progress, after).stepsDone = 5;
+  });
+  const context = { cwd: workspace, width: 200 } as Context;
+  const { title, lines } = await currentActivity(
+    sessionTarget(workspace, lesson, ['typescript'], FROM_SCRATCH),
+    0,
+    context,
+  );
+  expect([title, ...lines(context)].join('\n')).toMatch(offer);
 });
 
 test.each([false, true])(
