@@ -38,7 +38,7 @@ export const check: Check = {
       data: { ms: busyMs },
     });
     const inVain = Array.from({ length: IN_VAIN }, () =>
-      messages.send('node2', 'node3', 'echo', { mark: context.unique('in-vain') }, busyMs),
+      messages.send('node2', 'node3', 'echo', 'hello', busyMs),
     );
     const firstToEnd = Promise.race([
       slow.then((response) => {
