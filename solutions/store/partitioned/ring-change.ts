@@ -10,7 +10,7 @@ import type { Network } from './messages.ts';
 import type { Reconciler } from './reconciler.ts';
 import type { Replica } from './replica.ts';
 import type { RingState } from './ring.ts';
-import { unavailable } from './unavailable.ts';
+import { ringIsChanging, unavailable } from './unavailable.ts';
 
 /**
  * Lets nodes join and leave the ring, without losing a write. Each step begins once all nodes have finished the one
@@ -52,7 +52,8 @@ export class RingChange {
    * 504 `timeout` if a node didn't confirm the new ring
    */
   async change(nodes: string[]): Promise<number> {
-    const before = this.#membership.ring;
+    const { ring: before, pending } = this.#membership;
+    if (pending !== null) throw ringIsChanging(pending.startedBy);
     const ring = { epoch: before.epoch + 1, nodes };
     const change = { id: randomUUID(), startedBy: this.#network.nodeId, ring };
     const needed = [...new Set([change.startedBy, ...before.nodes, ...nodes])];
@@ -139,7 +140,8 @@ export class RingChange {
       const done = await this.#tell(nodes, step, change);
       const silent = nodes.filter((node) => !done.has(node));
       if (silent.length === 0) return done;
-      throw unavailable(`The ring wasn't changed, because ${silent.join(', ')} can't take part.`);
+      const why = `${silent.join(', ')} may be unreachable, or waiting for another change to end`;
+      throw unavailable(`The ring wasn't changed: ${why}.`);
     } catch (error) {
       await this.#tell(nodes, 'cancel', change);
       throw error;

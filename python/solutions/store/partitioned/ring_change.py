@@ -13,7 +13,7 @@ from store.partitioned.messages import Message, Network
 from store.partitioned.reconciler import Reconciler
 from store.partitioned.replica import Replica
 from store.partitioned.ring import RingState
-from store.partitioned.unavailable import unavailable
+from store.partitioned.unavailable import ring_is_changing, unavailable
 
 
 class RingChange:
@@ -52,6 +52,8 @@ class RingChange:
             HttpError: 503 `no_quorum` if a node doesn't take part, in which case the ring stays as it was;
                 504 `timeout` if a node didn't confirm the new ring.
         """
+        if self._membership.pending is not None:
+            raise ring_is_changing(self._membership.pending.started_by)
         before = self._membership.ring
         ring = RingState(before.epoch + 1, nodes)
         change = PendingChange(str(uuid.uuid4()), self._network.node_id, ring)
@@ -131,7 +133,8 @@ class RingChange:
             silent = [node for node in nodes if node not in done]
             if not silent:
                 return done
-            raise unavailable(f"The ring wasn't changed, because {', '.join(silent)} can't take part.")
+            why = f"{', '.join(silent)} may be unreachable, or waiting for another change to end"
+            raise unavailable(f"The ring wasn't changed: {why}.")
         except Exception:
             await self._tell(nodes, "cancel", change)
             raise

@@ -139,6 +139,22 @@ const details: Case[] = [
     },
   },
   {
+    name: 'names the node that a change of the ring is waiting for',
+    settings: ring,
+    async run(context) {
+      await context.faults.kill('node3');
+      const change = { step: 'prepare', id: 'a', startedBy: 'node3', ring: { epoch: 9, nodes: ['node2'] } };
+      const node1 = context.node('node1');
+      await node1.call('POST', '/_replica/ring', change);
+      const refusals = [
+        await node1.call('GET', '/key'),
+        await node1.call('PUT', '/key', { value: 1 }),
+        await node1.call('PUT', '/_ring', { nodes: ['node1'] }),
+      ];
+      for (const { body } of refusals) assert.match(body.message, /until node3 has finished/);
+    },
+  },
+  {
     name: "remembers after a restart that it isn't on the ring, and forwards requests",
     settings: ring,
     async run(context) {
