@@ -26,7 +26,7 @@ export class Queue {
    *   `await storage.sync()` has returned. If nothing is left to write, `sync` returns at once
    * @param records the records that earlier runs wrote, oldest first
    * @param wallClock gives the time for a task's `createdAt`, in epoch ms. For leases and pauses, use
-   *   `Date.now()`
+   *   `Date.now()`, because a monotonic time would mean nothing on disk. If that clock jumps, they end early or late
    */
   constructor(settings: BrokerSettings, storage: Storage, records: any[], wallClock: () => number) {}
 

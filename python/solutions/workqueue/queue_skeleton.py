@@ -38,7 +38,8 @@ class Queue:
                 `await storage.sync()` has returned. If nothing is left to write, `sync` returns at once.
             records: The records that earlier runs wrote, oldest first. You can iterate over them only once.
             wall_clock: Gives the time for a task's `created_at`, in epoch ms. For leases and pauses, use
-                `time.time() * 1000`.
+                `time.time() * 1000`, because a monotonic time would mean nothing on disk. If that clock jumps,
+                they end early or late.
         """
 
     async def enqueue(self, id: str, payload: Any) -> tuple[Task, bool]:
