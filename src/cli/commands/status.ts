@@ -5,13 +5,19 @@ import { requireStack, type SessionTarget } from '../../session/session-target.t
 import type { NodeStatus } from '../../stack/bare-stack.ts';
 import type { InjectedFault } from '../../stack/faults/ledger.ts';
 import { NO_PORT, type NodeState } from '../../stack/runtime.ts';
+import type { Stack } from '../../stack/stack.ts';
 import { describeOutOfMemory } from '../../stack/startup/explain-failure.ts';
+import { describeCodeError } from '../../stack/startup/start-failure.ts';
+import { parseTrace } from '../../systems/trace-line.ts';
 import type { Context } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { paragraph, wrapProse } from '../output/paragraph.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { obstacleTexts } from '../session/deployment-text.ts';
 import { oldCodeNote } from '../session/old-code.ts';
+
+/** Enough for an exception with its stack trace. */
+const LAST_LINES = 50;
 
 /** `dsc status`: shows the state of each node, and the faults in force. */
 export async function run(options: OptionsOf<'status'>, context: Context): Promise<ExitCode> {
@@ -52,7 +58,11 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
     paint.dim(`runtime ${stack.runtimeName}${by}`),
     '',
   );
-  for (const node of nodes) context.print(nodeLine(node, context));
+  for (const node of nodes) {
+    context.print(nodeLine(node, context));
+    const why = await whyItExited(node, stack, faults);
+    if (why) context.print(paragraph('    ', why, context.width));
+  }
   for (const fault of new Set(faults.map(describe))) {
     context.print(paint.yellow(paragraph('  ⚡ ', fault, context.width)));
   }
@@ -85,6 +95,23 @@ function nodeLine({ name, url, state, health }: NodeStatus, { paint, width }: Co
   const trouble = describeOutOfMemory(state) ?? silent;
   const lead = `  ${name.padEnd(10)} ${color(word.padEnd(9))} `;
   return paragraph(lead, `${address.padEnd(24)} ${paint.dim(details)}${trouble}`.trimEnd(), width);
+}
+
+/** Undefined unless the node has exited, and nothing is known to have killed it. */
+async function whyItExited(
+  { name, state }: NodeStatus,
+  stack: Stack,
+  faults: readonly InjectedFault[],
+): Promise<string | undefined> {
+  const wasKilled = faults.some((fault) => fault.kind === 'kill' && fault.node === name);
+  if (state.status !== 'exited' || state.signal !== null || wasKilled) return undefined;
+  const lines: string[] = [];
+  for await (const { text } of stack.logs(name, { tail: LAST_LINES })) lines.push(text);
+  const error = await stack.codeError(name, lines);
+  const last = error
+    ? describeCodeError(error)
+    : lines.findLast((line) => line.trim() !== '' && !parseTrace(line));
+  return `dsc didn't kill it.${last ? ` It last printed: ${last}` : ''}`;
 }
 
 function stateWord(state: NodeState): string {

@@ -1,3 +1,4 @@
+import { appendFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
@@ -42,4 +43,22 @@ test("verify leaves running nodes running, another session's nodes untouched, an
     (await dsc(['verify', 'says-it-is-there', '--live', '--runtime', 'process'], workspace)).exitCode,
   ).toBe(0);
   expect((await dsc(['status'], workspace)).stderr).toContain('No nodes are running');
+});
+
+test('status says why a node has exited, unless dsc has killed it', async () => {
+  const workspace = await temporaryFolder();
+  await dsc(['start', '1', '--runtime', 'process', '--yes'], workspace);
+  onTestFinished(async () => void (await dsc(['stop'], workspace)));
+  const exits = `setInterval(() => {
+    if (process.getBuiltinModule('fs').existsSync(${JSON.stringify(join(workspace, 'exit'))}))
+      console.error('The disk is gone.'), process.exit(1);
+  }, 50);`;
+  await appendFile(join(workspace, 'typescript', 'main.ts'), exits);
+  await dsc(['chaos', 'restart', 'node1'], workspace);
+  await dsc(['chaos', 'kill', 'node2'], workspace);
+  await writeFile(join(workspace, 'exit'), '');
+  const status = async () => (await dsc(['status'], workspace)).stdout;
+  await expect
+    .poll(status, { timeout: 60_000 })
+    .toMatch(/node1 .*\n.*last printed: The disk is gone.\n.*node2 .*\n.*node3/);
 });
