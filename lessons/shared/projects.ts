@@ -29,7 +29,6 @@ export const CHAT: Project = {
     health: 'many-come-and-go',
     onConnect: 'many-come-and-go',
     start: 'silent-client',
-    afterFrame: 'slow-reader',
   },
   survived: ['session-6-slow-reader', 'server-dies', 'power-failure'],
 };
