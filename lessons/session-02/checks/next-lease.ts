@@ -21,7 +21,9 @@ export const check: Check = {
     const first = await queue.expectLease('w1', `${id} is waiting`);
     await context.elapse(0.7 * LEASE_MS);
     await queue.fail(first, 'no luck');
-    const second = await queue.expectLease('w2', `${id} has failed, and its pause is short`);
+    // A later stage is about waking a worker when the pause ends.
+    await context.elapse(Number(repeated.BACKOFF_MAX_MS) + CLOCK_GRAIN_MS);
+    const second = await queue.expectLease('w2', `${id} has failed, and its pause is over`);
     context.expect(second.task.worker === 'w2', {
       expected: `the "worker" of ${id} is w2, the last worker that got it`,
       seen: `it's ${JSON.stringify(second.task.worker)}`,
