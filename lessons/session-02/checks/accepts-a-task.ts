@@ -1,8 +1,14 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
+import { expectRefused } from '../../shared/bad-requests.ts';
 import { Queue } from '../queue.ts';
 import { longTimeouts } from '../settings.ts';
 
 const LARGE = 200_000;
+
+const NOT_FOUND: Hints = [
+  'No task has this id. How does the client find out?',
+  'If there is no such task, throw an HttpError with 404 and "not_found".',
+];
 
 export const check: Check = {
   id: 'accepts-a-task',
@@ -22,6 +28,9 @@ export const check: Check = {
       const { id } = await queue.add(payload);
       context.expectEqual((await queue.task(id)).payload, payload, `the payload of ${id}`);
     }
+    await withHints(NOT_FOUND, () =>
+      expectRefused(context, 'broker', ['GET', '/task/unknown', undefined, 404, 'not_found']),
+    );
     context.fact(`${payloads.length} payloads came back unchanged, one of them ${LARGE / 1000} kB`);
   },
 };

@@ -1,4 +1,5 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { expectExpiryKept, letLeaseRunOut } from '../expiry.ts';
 import { type Grant, Queue } from '../queue.ts';
 import { longTimeouts } from '../settings.ts';
 
@@ -65,6 +66,7 @@ export const check: Check = {
       seen: `w3 got ${early?.task.id}`,
       about: { values: [failed.id] },
     });
+    await crashAfterExpiry(context, queue);
     context.fact(
       `${running.id} was given out with the lease numbers ${[before, second, third].map(({ number }) => number).join(', ')}; retries 0`,
     );
@@ -74,6 +76,16 @@ export const check: Check = {
 async function crash(context: CheckContext, queue: Queue): Promise<void> {
   await context.faults.restart('broker');
   queue.voidLeases();
+}
+
+async function crashAfterExpiry(context: CheckContext, queue: Queue): Promise<void> {
+  const id = await letLeaseRunOut(context);
+  // This request makes the broker sync. A later stage is about reads that have to do that.
+  await queue.add('posted after the expiry');
+  await expectExpiryKept(context, id, [
+    'A lease that runs out changes its task, although no request asked for that. When does that change reach the disk?',
+    'Record an expiry like any other failed delivery.',
+  ]);
 }
 
 async function expectLeaseRevoked(context: CheckContext, queue: Queue, old: Grant): Promise<void> {

@@ -1,6 +1,16 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { type Grant, Queue } from '../queue.ts';
 import { longTimeouts } from '../settings.ts';
+
+const UNKNOWN_TASK: Hints = [
+  "This report is about a task that doesn't exist. What does your code check before it compares leases?",
+  'Each of the three reports has to look up its task first.',
+];
+
+const FAIL_ENDS_LEASE: Hints = [
+  'The worker has reported a failure. Who holds the task now?',
+  'Having the latest lease is not enough: the task also has to be processing.',
+];
 
 export const check: Check = {
   id: 'only-the-holder',
@@ -22,13 +32,13 @@ export const check: Check = {
     await refusesOthers(queue, grant, foreign);
     await refusesUnleased(queue, { ...grant, task: waiting, leaseId: `${waiting.id}:1`, number: 1 });
     await completesOnce(context, queue, grant);
-    const unknown = { ...grant, task: { ...grant.task, id: context.unique('unknown') } };
-    context.expectStatus(await queue.complete(unknown), 404, 'completing a task that does not exist');
+    await withHints(UNKNOWN_TASK, () => refusesUnknown(context, queue, grant));
     context.expectStatus(
       await queue.complete(foreign),
       200,
       `completing ${foreign.task.id} without a result`,
     );
+    await withHints(FAIL_ENDS_LEASE, () => refusesAfterFail(queue, waiting.id));
   },
 };
 
@@ -56,6 +66,20 @@ async function refusesUnleased(queue: Queue, never: Grant): Promise<void> {
   await queue.expectUnchanged(never.task.id, what, async () =>
     queue.expectLeaseLost(await queue.complete(never, 'x'), what),
   );
+}
+
+async function refusesUnknown(context: CheckContext, queue: Queue, grant: Grant): Promise<void> {
+  const unknown = { ...grant, task: { ...grant.task, id: context.unique('unknown') } };
+  context.expectStatus(await queue.complete(unknown), 404, 'completing a task that does not exist');
+  context.expectStatus(await queue.fail(unknown, 'no eggs'), 404, 'failing a task that does not exist');
+  context.expectStatus(await queue.extend(unknown), 404, 'extending the lease of a task that does not exist');
+}
+
+async function refusesAfterFail(queue: Queue, id: string): Promise<void> {
+  const grant = await queue.expectLease('w3', `${id} is waiting`);
+  await queue.fail(grant, 'no eggs');
+  const what = `completing ${id} under ${grant.leaseId}, under which it has failed,`;
+  queue.expectLeaseLost(await queue.complete(grant), what);
 }
 
 async function completesOnce(context: CheckContext, queue: Queue, grant: Grant): Promise<void> {

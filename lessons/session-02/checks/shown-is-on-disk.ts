@@ -1,8 +1,8 @@
 import type { CheckContext, NodeResponse } from '../../../src/verify/authoring.ts';
 import { brief } from '../../shared/brief.ts';
 import { stageCheck } from '../../shared/stages.ts';
-import { Queue } from '../queue.ts';
-import { expiring, longTimeouts } from '../settings.ts';
+import { expectExpiryKept, letLeaseRunOut } from '../expiry.ts';
+import { longTimeouts } from '../settings.ts';
 
 /** The longest time that a sync takes, ms. */
 const SLOW_SYNC_MS = 500;
@@ -78,6 +78,10 @@ const HINTS = {
     'Another request made this change while the response was waiting for the disk. Does the response show the tasks as they were before that wait, or after it?',
     'Copy what the response will show, and then wait for the disk.',
   ],
+  expiry: [
+    'No request made this change, but a read showed it. Was it on disk by then?',
+    "A read has to wait for an expiry's record, as for any other.",
+  ],
 } as const;
 
 export const check = stageCheck({
@@ -92,31 +96,9 @@ export const check = stageCheck({
     for (const changeArrives of ['before', 'after'] as const)
       for (const observer of changeArrives === 'before' ? [...READERS, ...OTHERS] : READERS)
         for (let round = 0; round < ROUNDS; round++) await observeAndCrash(context, observer, changeArrives);
-    await observeExpiryAndCrash(context);
+    await expectExpiryKept(context, await letLeaseRunOut(context), HINTS.expiry);
   },
 });
-
-/** No request makes this change, but a read shows it. */
-async function observeExpiryAndCrash(context: CheckContext): Promise<void> {
-  await context.faults.restart('broker', { wipe: true, settings: expiring });
-  const queue = new Queue(context, expiring);
-  const { id } = await queue.add('its worker is silent');
-  await queue.expectLease('w1', `${id} is waiting`);
-  await context.eventually(`the lease of ${id} runs out`, async () => (await queue.task(id)).retries === 1);
-  await context.faults.kill('broker');
-  await context.faults.restart('broker');
-  const { retries } = await queue.task(id);
-  context.expect(retries === 1, {
-    expected: `${id} has retries 1 after the crash, because a read showed that its lease had run out`,
-    seen: `it has retries ${retries}`,
-    impact: 'a task that kills its workers never becomes a dead letter',
-    about: { values: [id] },
-    hints: [
-      'A lease that runs out changes its task, although no request asked for that. When does that change reach the disk?',
-      'Record an expiry like any other failed delivery.',
-    ],
-  });
-}
 
 /** Kills the broker as soon as it responds to the observer. What it has shown must be true after the restart. */
 async function observeAndCrash(

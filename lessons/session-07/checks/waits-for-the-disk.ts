@@ -9,6 +9,8 @@ import { stageCheck } from '../../shared/stages.ts';
 const SYNC_MS = 60_000;
 /** How long the server gets for each step. It doesn't have to respond, because it may wait for the disk, ms. */
 const STEP_MS = 100;
+/** Long enough for two messages to arrive during one sync, ms. */
+const SHORT_SYNC_MS = 500;
 const CONTENT = 'Is this on disk?';
 
 export const check = stageCheck({
@@ -53,5 +55,23 @@ export const check = stageCheck({
         conclusive: true,
       });
     }
+    await expectOwnNumbers(context, room);
   },
 });
+
+/** One message arrives while another is on its way to the disk. */
+async function expectOwnNumbers(context: CheckContext, room: string): Promise<void> {
+  const carol = await ChatClient.enter(context, 'chat1', 'carol', room);
+  const dave = await ChatClient.enter(context, 'chat1', 'dave', room);
+  context.virtual?.slowDisk('chat1', SHORT_SYNC_MS);
+  const [one, other] = await Promise.all([carol.say(room, 'Me first!'), dave.say(room, 'No, me!')]);
+  context.expect(one.sequenceNumber !== other.sequenceNumber, {
+    expected: 'two messages that are sent at the same moment get different numbers',
+    seen: `both got number ${one.sequenceNumber}`,
+    about: { nodes: ['chat1'], values: [one.content, other.content] },
+    hints: [
+      "The second message arrived while the first was on its way to the disk. Where does the room's next number come from?",
+      "A number is taken before its sync begins. Count the messages that are still waiting, too, or let a room's messages take turns.",
+    ],
+  });
+}
