@@ -47,7 +47,8 @@ async function isCaught(project: FinishedProject): Promise<boolean> {
   const before = args.stage ? undefined : catches.get(project.name);
   let result = await verify(project, before);
   if (before && result.verdict !== 'fail') result = await verify(project);
-  const failed = result.results.find(({ outcome }) => isFailure(outcome));
+  // An unfinished program can also stop at a method that it hasn't written yet.
+  const failed = result.results.find(({ outcome }) => isFailure(outcome) || outcome.kind === 'to-build');
   if (failed) catches.set(project.name, failed.id);
   else catches.delete(project.name);
   console.log(`${project.name}: ${failed ? `caught by ${failed.id} (${failed.property})` : 'SURVIVED'}`);
