@@ -4,11 +4,81 @@
  */
 import type { ProjectNotes } from '../../src/verify/authoring.ts';
 
-const WORK_QUEUE = {};
+const WORK_QUEUE = {
+  'workqueue.md#task':
+    'The plumbing reads the body, generates a missing id, and sends what you return. For the 404, throw an `HttpError`.',
+  'workqueue.md#list': 'The plumbing reads the query, and passes `status` and `limit` to `listTasks`.',
+  'workqueue.md#same-id':
+    '`enqueue` returns whether it added the task (201) or found it (200). For the 409, throw an `HttpError`.',
+  'workqueue.md#lease': '`settings.leaseMs` is LEASE_MS. For the 204, return undefined.',
+  'workqueue.md#wait': '`lease` gets `waitMs`, already within those limits. For the 204, return undefined.',
+  'workqueue.md#hang-up': "In `lease`, `gone()` tells you whether the worker's connection is closed.",
+  'workqueue.md#report': 'Each report calls the method with its name. `settings.leaseMs` is LEASE_MS.',
+  'workqueue.md#holder': 'For a 409 or a 404, throw an `HttpError` with that status and code.',
+  'workqueue.md#failed-delivery':
+    '`backoffMs` in `{task.ts|task.py}` computes the pause. `settings` has both variables.',
+  'workqueue.md#expiry': '`settings.leaseMs` is LEASE_MS. The plumbing starts no timers for you.',
+  'workqueue.md#disk':
+    'Call `storage.append(record)`, and then `await storage.sync()`. After a restart, `{constructor|__init__}` gets the `records`.',
+  'workqueue.md#crash':
+    "A change survives once you've appended a record of it, and `await storage.sync()` has returned.",
+  'workqueue.md#dead-letters':
+    '`settings.maxRetries` is MAX_RETRIES. That request calls `retry`. For the 409, throw an `HttpError`.',
+  'workqueue.md#workers':
+    '`worker.send` finds the broker, and posts to it once. `worker.receive` does a task, and returns its result.',
+  'workqueue.md#work':
+    '`worker.receive` does that work, and throws if it fails. `worker.leaseMs` is LEASE_MS.',
+  'workqueue.md#repeat':
+    "`worker.send` tries once, and returns undefined if there's no response. `worker.pause` waits. The producer is already done.",
+  'workqueue.md#two-at-once':
+    'Other requests and your timers can run at each `await`, such as `await storage.sync()`.',
+  'workqueue.md#stopping':
+    'On SIGTERM, the plumbing calls `stop`, and then closes the server and the journal. For the 204, `lease` returns undefined.',
+};
 
 const STORE = {};
 
-const CHAT = {};
+const CHAT = {
+  'chat.md#frames':
+    'The plumbing reads each frame, and calls `onPing` for a ping. Respond with `socket.send(toText(frame))`.',
+  'chat.md#message': '`newMessage` adds the id, and `wallClock(context.config)` is the time.',
+  'chat.md#http-api': 'The plumbing calls `listRooms` and `presenceIn`, and sends what they return.',
+  'chat.md#offline': 'The plumbing calls `onClose` once for each connection, whether it was closed or broke.',
+  'chat.md#rooms': 'For that frame, throw a `FrameError`. The plumbing adds the two ids.',
+  'chat.md#broken-connections':
+    '`health` returns `connections`, and the plumbing adds the rest. `onConnect` and `onClose` tell you who comes and goes.',
+  'chat.md#heartbeat':
+    'In `start`, set a timer with `every`. `context.settings` has `heartbeatMs` and `presenceTimeoutMs`.',
+  'chat.md#half-open':
+    'After your own `socket.close`, it can take seconds until the plumbing calls `onClose`.',
+  'chat.md#slow-reader':
+    '`socket.bufferedBytes()` is how much is waiting, and `context.settings.maxBufferBytes` is the limit.',
+  'chat.md#messages': 'The plumbing reads the query, and passes `after` and `limit` to `messagesIn`.',
+  'chat.md#durability':
+    'Call `context.journal.append(record)`, and then `await context.journal.sync()`. After a restart, read `context.records`.',
+  'chat.md#sequencer':
+    'The plumbing has the ring, so ask `context.servers.sequencerOf(roomId)`. `listRooms` returns the two new fields.',
+  'chat.md#publish':
+    "The plumbing refuses other servers' rooms, and calls `onPublish`, which returns the message.",
+  'chat.md#forward': '`context.servers.publish(to, draft)` sends that request, and returns the message.',
+  'chat.md#subscribe':
+    "The plumbing refuses other servers' rooms, and calls `onSubscribe`, which returns an `Excerpt`.",
+  'chat.md#copy':
+    '`context.servers.subscribe(to, roomId, after)` asks once. Both `onJoin` and `messagesIn` need the copy.',
+  'chat.md#deliver':
+    "`context.servers.deliver(to, messages)` sends that request, and the other server's plumbing calls `onDeliver`.",
+  'chat.md#renew':
+    '`context.settings.subscribeMs` is SUBSCRIBE_MS, for a timer in `start`. A request that fails throws `NoAnswer`.',
+  'chat.md#gaps':
+    'For the 200, `onDeliver` returns `{true|True}`. `context.servers.subscribe` gets the missing messages.',
+  'chat.md#unavailable':
+    'In both cases, `context.servers` throws `NoAnswer`. Catch it, and throw a `FrameError`, which also gives the 503.',
+  'chat.md#long-history':
+    'Send `joined` with `await socket.sendAndWait(...)`, so that `socket.bufferedBytes()` leaves the history out.',
+  'chat.md#remote-presence': 'The plumbing passes each list to `onPresence`, and sends the 200.',
+  'chat.md#share-presence':
+    'Call `context.servers.tellPresence` for each of `context.servers.names`. `context.settings` has both times.',
+};
 
 const RAFT = {
   'consensus.md#remembering': 'Set `effects.persist`. The shell saves and loads all three.',
