@@ -1,4 +1,4 @@
-import type { CheckContext, EventuallyOptions } from '../../src/verify/authoring.ts';
+import type { CheckContext, EventuallyOptions, Hints } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { history } from './history.ts';
 import { listedRoom, presenceOf } from './presence.ts';
@@ -10,6 +10,11 @@ const WITHIN_MS = 15_000;
 const MAX_BUFFER_BYTES = 1024 * 1024;
 /** What a message's frame has besides its content, at most, in bytes. */
 const ENVELOPE_BYTES = 500;
+
+const WHO_IS_ONLINE: Hints = [
+  'Follow the user who is missing or left over. When did their connections join, leave, or close, and who was told?',
+  'A user is online in a room as long as one of their connections is in it, at any server. Clients are told whenever that changes.',
+];
 
 /** A chat's rooms and windows, and what the contract promises them, whatever they do. */
 export class ChatModel {
@@ -225,6 +230,7 @@ export class ChatModel {
       seen: () => `it was told: ${told()}`,
       impact: `${window.user} sees the wrong users online in ${room.id}`,
       about: { nodes: about.nodes, fields: { type: 'presence', roomId: room.id } },
+      hints: WHO_IS_ONLINE,
     });
     if (this.keepsMessages && this.windows.includes(window))
       room.sequencer ??= (await listedRoom(this.#context, window.socket.node, room.id)).sequencer;
@@ -255,7 +261,11 @@ export class ChatModel {
       );
     };
     const expected = `over HTTP, ${server} lists who is online in ${room.id}: ${brief(this.#usersIn(room))}`;
-    await this.#context.eventually(expected, isRight, { withinMs: WITHIN_MS, seen: () => brief(seen) });
+    await this.#context.eventually(expected, isRight, {
+      withinMs: WITHIN_MS,
+      seen: () => brief(seen),
+      hints: WHO_IS_ONLINE,
+    });
   }
 
   #usersIn(room: RoomRecord): string[] {

@@ -16,6 +16,7 @@ export const check: Check = {
   hints: [
     'What does the client learn from the response to POST /task, and where does GET /task/:id look?',
     'Look at enqueue in the broker: newTask creates the task, #tasks.add keeps it. Store the payload as it came, even if it is null.',
+    "`newTask` creates the task. Keep it where `get` can find it by its id, with the payload as it came, even if that's null.",
   ],
   chapter: 'fundamentals/03-queue-system.md#producer-and-consumer',
   services: ['broker'],

@@ -22,7 +22,7 @@ export const check: Check = {
   property: 'The broker refuses bad input, changes nothing, and keeps running',
   hints: [
     'Which status tells the client that the bug is on its side?',
-    'The provided HTTP server turns an HttpError into a response. Any other error becomes a 500. Look for one that your code throws.',
+    'The HTTP server turns an HttpError into a response. Any other error becomes a 500. Look for one that your code throws.',
   ],
   chapter: 'fundamentals/03-queue-system.md#bad-input',
   services: ['broker'],

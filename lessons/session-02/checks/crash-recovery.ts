@@ -1,10 +1,20 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { expectExpiryKept, letLeaseRunOut } from '../expiry.ts';
 import { type Grant, Queue } from '../queue.ts';
 import { longTimeouts } from '../settings.ts';
 
 /** A pause after a failure outlasts the check. */
 const settings = { ...longTimeouts, BACKOFF_BASE_MS: '600000', BACKOFF_MAX_MS: '600000' } as const;
+
+const CHANGE_IS_SAVED: Hints = [
+  'The broker confirmed this report before it died. Was the change on disk by then, and is it read back at startup?',
+  'Both complete and fail have to record the changed task, and wait for sync before they return.',
+];
+
+const NOT_AVAILABLE: Hints = [
+  'Only a task that was processing becomes available in a restart. What does the new process know about the others?',
+  "A task's availableAt has to be on disk, too, and a restart must leave it alone during a pause.",
+];
 
 export const check: Check = {
   id: 'crash-recovery',
@@ -13,6 +23,7 @@ export const check: Check = {
   hints: [
     'The broker was dead. Which of its leases can it still trust, and which numbers can it use again?',
     'What has to be on disk before complete responds, and before lease does? Look at where changed and sync are called.',
+    "Write a record for each lease, with its number. After you've read all `records`, make the tasks that were processing pending again.",
   ],
   chapter: 'fundamentals/03-queue-system.md#after-a-crash',
   services: ['broker'],
@@ -28,18 +39,7 @@ export const check: Check = {
     context.expectStatus(await queue.complete(doing, 'well done'), 200, `completing ${done.id}`);
     // The broker gets no request between that response and its death.
     await crash(context, queue);
-    const kept = await queue.task(done.id);
-    context.expectEqual(
-      [kept.status, kept.result],
-      ['completed', 'well done'],
-      `${done.id}, completed before the crash,`,
-      { values: [done.id] },
-    );
-    context.expectEqual(
-      (await queue.task(failed.id)).retries,
-      1,
-      `the retries of ${failed.id}, which had failed once before,`,
-    );
+    await withHints(CHANGE_IS_SAVED, () => expectReportsKept(context, queue, done.id, failed.id));
     const repeated = await queue.complete(doing, 'well done');
     context.expect(repeated.status === 200, {
       expected: `the same complete of ${done.id} gets a 200 again, even after a restart`,
@@ -65,6 +65,7 @@ export const check: Check = {
       expected: `${failed.id} has failed and waits for at least five minutes, even if the broker restarts`,
       seen: `w3 got ${early?.task.id}`,
       about: { values: [failed.id] },
+      hints: NOT_AVAILABLE,
     });
     await crashAfterExpiry(context, queue);
     context.fact(
@@ -76,6 +77,26 @@ export const check: Check = {
 async function crash(context: CheckContext, queue: Queue): Promise<void> {
   await context.faults.restart('broker');
   queue.voidLeases();
+}
+
+async function expectReportsKept(
+  context: CheckContext,
+  queue: Queue,
+  done: string,
+  failed: string,
+): Promise<void> {
+  const kept = await queue.task(done);
+  context.expectEqual(
+    [kept.status, kept.result],
+    ['completed', 'well done'],
+    `${done}, completed before the crash,`,
+    { values: [done] },
+  );
+  context.expectEqual(
+    (await queue.task(failed)).retries,
+    1,
+    `the retries of ${failed}, which had failed once before,`,
+  );
 }
 
 async function crashAfterExpiry(context: CheckContext, queue: Queue): Promise<void> {
@@ -117,6 +138,7 @@ async function leaseAgain(context: CheckContext, queue: Queue, { task }: Grant):
     expected: `w2 gets ${task.id}, because the other tasks are completed, or still in the pause after a failure`,
     seen: `it got ${grant.task.id}`,
     about: { values: [task.id, grant.task.id] },
+    hints: NOT_AVAILABLE,
   });
   return grant;
 }

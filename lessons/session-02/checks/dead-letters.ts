@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { CLOCK_GRAIN_MS, Queue } from '../queue.ts';
 import { longTimeouts, poisoned } from '../settings.ts';
 
@@ -8,6 +8,21 @@ const patient = { ...longTimeouts, BACKOFF_MAX_MS: '60000' } as const;
 /** A pause may always be this much too long, on any machine, ms. */
 const ALWAYS_ALLOWED_MS = 1_500;
 
+const SET_ASIDE_ON_DISK: Hints = [
+  'This task was a dead letter before the restart. Did its last failure reach the disk, and what does the new process make of it?',
+  'Record the task after you set it aside, whether its worker reported the failure or its lease ran out.',
+];
+
+const STARTS_OVER: Hints = [
+  'A task that was retried by hand starts over. Does anything from its earlier deliveries still count?',
+  "Its place in line depends on when it was retried. Its pauses and its limit depend on retries, which is 0 again, and not on its lease's number.",
+];
+
+const ONLY_DEAD_LETTERS: Hints = [
+  'Which tasks can be retried by hand, and what does that change in them?',
+  "A retry looks up the task, and refuses it unless it's failed. Only then does it reset the status and retries.",
+];
+
 export const check: Check = {
   id: 'dead-letters',
   property:
@@ -15,6 +30,7 @@ export const check: Check = {
   hints: [
     'One task kills every worker that touches it. What keeps it from going around forever?',
     'Look at fail and expireLeases: both increment retries, and both set the task aside once it has failed more than maxRetries times.',
+    'A delivery can fail in two ways: in `fail`, and when its lease runs out. Let both go through the same code.',
   ],
   chapter: 'fundamentals/03-queue-system.md#dead-letters',
   services: ['broker'],
@@ -30,29 +46,9 @@ export const check: Check = {
     await context.faults.restart('broker', { settings: patient });
     queue.voidLeases();
     const ids = [killer.id, fails.id];
-    for (const id of ids) {
-      const { status } = await queue.task(id);
-      context.expectEqual(
-        status,
-        'failed',
-        `the status of ${id} after ${MAX_RETRIES + 1} failed deliveries and a restart`,
-      );
-    }
-    const failed = (await queue.tasks('failed')).filter(({ id }) => ids.includes(id));
-    context.expectEqual(
-      failed.length,
-      ids.length,
-      'the number of our two failed tasks in GET /tasks?status=failed',
-    );
-    for (const { id, retries } of failed)
-      context.expectEqual(retries, MAX_RETRIES + 1, `the retries of ${id}`);
-    const none = await queue.lease('w9', 50);
-    context.expect(none === undefined, {
-      expected: "a failed task isn't given out",
-      seen: `w9 got ${none?.leaseId}`,
-    });
-    await startsOver(context, queue, fails.id);
-    await revive(context, queue, ids);
+    await withHints(SET_ASIDE_ON_DISK, () => expectStillFailed(context, queue, ids));
+    await withHints(STARTS_OVER, () => startsOver(context, queue, fails.id));
+    await withHints(ONLY_DEAD_LETTERS, () => revive(context, queue, ids));
     context.fact(
       `set aside after ${MAX_RETRIES + 1} deliveries each (MAX_RETRIES is ${MAX_RETRIES}), retried by hand, and completed`,
     );
@@ -103,12 +99,31 @@ async function expectAlive(context: CheckContext, queue: Queue, id: string): Pro
   );
 }
 
+async function expectStillFailed(context: CheckContext, queue: Queue, ids: string[]): Promise<void> {
+  for (const id of ids) {
+    const { status } = await queue.task(id);
+    context.expectEqual(
+      status,
+      'failed',
+      `the status of ${id} after ${MAX_RETRIES + 1} failed deliveries and a restart`,
+    );
+  }
+  const failed = (await queue.tasks('failed')).filter(({ id }) => ids.includes(id));
+  context.expectEqual(
+    failed.length,
+    ids.length,
+    'the number of our two failed tasks in GET /tasks?status=failed',
+  );
+  for (const { id, retries } of failed) context.expectEqual(retries, MAX_RETRIES + 1, `the retries of ${id}`);
+  const none = await queue.lease('w9', 50);
+  context.expect(none === undefined, {
+    expected: "a failed task isn't given out",
+    seen: `w9 got ${none?.leaseId}`,
+  });
+}
+
 /** A retried task begins like a new one. In the end, it's a dead letter again. */
 async function startsOver(context: CheckContext, queue: Queue, id: string): Promise<void> {
-  const hints = [
-    'A task that was retried by hand starts over. Does anything from its earlier deliveries still count?',
-    "Its place in line depends on when it was retried. Its pauses and its limit depend on retries, which is 0 again, and not on its lease's number.",
-  ] as const;
   const about = { values: [id] };
   const ahead = await queue.add('is available before the retry');
   await context.elapse(2 * CLOCK_GRAIN_MS);
@@ -118,7 +133,6 @@ async function startsOver(context: CheckContext, queue: Queue, id: string): Prom
     expected: `${ahead.id} is given out first, because it was available before ${id} was retried`,
     seen: `${first.task.id} was given out first`,
     about,
-    hints,
   });
   await queue.complete(first);
   await queue.fail(await queue.expectLease('w1', `${id} was retried`), 'once more');
@@ -129,7 +143,6 @@ async function startsOver(context: CheckContext, queue: Queue, id: string): Prom
     expected: `after its retry by hand, ${id} fails once, and is given out again within ${pauseMs} ms (BACKOFF_BASE_MS)`,
     seen: `w2 got a 204, and the task is ${status} with retries ${retries}`,
     about,
-    hints,
   });
   await expectLowerLimit(context, queue, id);
 }

@@ -14,6 +14,7 @@ export const check: Check = {
   hints: [
     'A task takes longer than its lease. How does the broker know that the worker is alive?',
     "extend moves the lease's expiresAt. Does your expireLeases look at the lease as it is now, or as it was when it was granted?",
+    'Whatever ends a lease has to go by its latest end. If a timer does that, `extend` has to replace it.',
   ],
   chapter: 'fundamentals/03-queue-system.md#leases',
   services: ['broker'],

@@ -10,6 +10,7 @@ export const check: Check = {
   hints: [
     'The oldest task has just failed and has to wait. What does the next worker get?',
     'Look at fail: it sets retries and the error, and tells makePending when the task is ready again. Does lease skip it until then?',
+    "`fail` moves the task's `availableAt` to the end of the pause. Until then, `lease` skips it, and looks at the tasks behind it.",
   ],
   chapter: 'fundamentals/03-queue-system.md#failure-and-backoff',
   services: ['broker'],

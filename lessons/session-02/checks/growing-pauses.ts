@@ -105,6 +105,10 @@ async function neverBack(context: CheckContext, queue: Queue, open: string[]): P
     expected: `a failed task comes back after at most ${MAX_MS} ms, ${MAX_RETRIES} times (MAX_RETRIES)`,
     seen: `${open.length} of the tasks didn't come back for ${context.scaleTimeout(4_000)} ms`,
     evidence: tasks.map(({ id, status, retries }) => `${id} is ${status}, retries ${retries}`),
+    hints: [
+      'A task has to come back when its pause is over. What is its status now, and when does it count as available?',
+      'Look at the time that fail stores in availableAt, and at how lease compares it with the clock.',
+    ],
   });
 }
 

@@ -46,7 +46,14 @@ async function expectAnotherExtension(context: CheckContext, { from, path, actio
     `${from} extends its lease again after ${FAILURES[action]}`,
     async () =>
       (await context.proxy.messages({ from, to: 'broker', path })).some(({ seq }) => seq > failed.seq),
-    { seen: () => 'it sent no more extensions', about: { message: failed } },
+    {
+      seen: () => 'it sent no more extensions',
+      about: { message: failed },
+      hints: [
+        'One extension has failed, but the lease is still running. What happens to the next one?',
+        'Only a 409 means that the lease is lost. After any other failure, keep extending.',
+      ],
+    },
   );
 }
 

@@ -11,6 +11,7 @@ export const check: Check = {
   hints: [
     'An idle worker asks for a task. When should it get a response if there is a new task, and when if there is none?',
     'Look at lease and its caller: leaseWithin tries again after every change, until the time is up. Does add report the change, and does nothing block in between?',
+    'While `lease` waits, it has to await something, such as a short sleep, so that other requests can run. Then it looks for a task again.',
   ],
   chapter: 'fundamentals/03-queue-system.md#workers',
   services: ['broker'],

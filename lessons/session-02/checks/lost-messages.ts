@@ -17,6 +17,7 @@ export const check: Check = {
   hints: [
     'The broker did what it was asked to do, but its response got lost. How long does the sender wait, and what does the broker see next?',
     'Look at enqueue for an id it already knows, and at complete for a lease that already completed the task. Both should return 200 again.',
+    'If a response is lost, `worker.send` waits for its whole `timeoutMs`. Keep that to a few seconds, plus "waitMs" for a lease.',
   ],
   chapter: 'fundamentals/03-queue-system.md#one-task-for-one-id',
   services: everyone,

@@ -8,6 +8,7 @@ export const check: Check = {
   hints: [
     'Three tasks are waiting. Which one should the next worker get, and what does the broker have to remember about it?',
     'Look at lease: oldestReady finds the task, and grantLease gives it to the worker. What do you return if none is ready?',
+    "A task's `availableAt` says since when it has been available. `lease` has to change the task that it picks, so that the next call skips it.",
   ],
   chapter: 'fundamentals/03-queue-system.md#leases',
   services: ['broker'],

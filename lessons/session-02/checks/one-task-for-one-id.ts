@@ -1,9 +1,14 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { brief } from '../../shared/brief.ts';
 import { Queue } from '../queue.ts';
 import { longTimeouts } from '../settings.ts';
 
 const COPIES = 8;
+
+const OTHER_DATA: Hints = [
+  'The id is known, but the data is different. How does your code compare the two, and what does it do then?',
+  'Compare payloads with sameJson, and leave the first one as it is.',
+];
 
 export const check: Check = {
   id: 'one-task-for-one-id',
@@ -19,7 +24,7 @@ export const check: Check = {
     const queue = new Queue(context, longTimeouts);
     await oneAfterTheOther(context, queue);
     await allAtOnce(context, queue);
-    await otherData(context, queue);
+    await withHints(OTHER_DATA, () => otherData(context, queue));
   },
 };
 

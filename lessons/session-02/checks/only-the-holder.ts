@@ -18,6 +18,7 @@ export const check: Check = {
   hints: [
     'Who gets to say that a task is done? And what if the response to its report gets lost?',
     'Look at complete: requireLease compares the lease, and completedBy remembers which lease completed the task.',
+    "Keep each task's latest `leaseId`, even after it's completed. All three reports compare theirs with it before they change anything.",
   ],
   chapter: 'fundamentals/03-queue-system.md#fencing-tokens',
   services: ['broker'],

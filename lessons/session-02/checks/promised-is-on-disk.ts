@@ -13,6 +13,7 @@ export const check: Check = {
   hints: [
     'The broker is killed right after it sends a response. Where is that task then?',
     'Look at the end of enqueue: sync resolves once the record is on disk. Do you await it before you respond, even for a copy of a task?',
+    "A task can get lost in two places: `enqueue` returns before its sync has ended, or the new process doesn't rebuild it from `records`.",
   ],
   chapter: 'fundamentals/03-queue-system.md#write-before-you-promise',
   live: 'a real process is killed, and its disk is real',

@@ -1,4 +1,4 @@
-import type { CheckContext } from '../../../src/verify/authoring.ts';
+import { type CheckContext, NO_HINTS, withHints } from '../../../src/verify/authoring.ts';
 import { brief } from '../../shared/brief.ts';
 import { stageCheck } from '../../shared/stages.ts';
 import { type Grant, Queue, type Task } from '../queue.ts';
@@ -69,9 +69,10 @@ async function expectSame(context: CheckContext, queue: Queue, id: string): Prom
   const task = await queue.task(id);
   for (const [path, body, status] of harmlessRequests(task)) {
     const what = `POST ${path} with ${brief(body)}`;
-    await queue.expectUnchanged(id, what, async () =>
-      context.expectStatus(await queue.broker.call('POST', path, body), status, what),
-    );
+    await queue.expectUnchanged(id, what, async () => {
+      const response = await queue.broker.call('POST', path, body);
+      await withHints(NO_HINTS, () => context.expectStatus(response, status, what));
+    });
   }
 }
 

@@ -16,6 +16,10 @@ export const check = stageCheck({
   id: 'sends-again',
   property:
     'After a 5xx or a broken connection, a worker and the producer pause, and send the same request again',
+  hints: [
+    'Any request can fail like this. Which one was it here, and what did its sender do next?',
+    'Write one function that repeats a request, and use it for the lease and for both reports.',
+  ],
   services: ['broker', 'worker1', 'producer'],
   settings,
   async run(context: CheckContext) {

@@ -1,9 +1,24 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { CLOCK_GRAIN_MS, type Grant, Queue } from '../queue.ts';
 import { expiring } from '../settings.ts';
 
 const LEASE_MS = Number(expiring.LEASE_MS);
 const SILENT = 3;
+
+const COUNTS_AS_FAILURE: Hints = [
+  'A lease that runs out is a failed delivery. What does that change in its task, and how often?',
+  'It adds 1 to retries and sets the error, once for each lease.',
+];
+
+const NO_PAUSE: Hints = [
+  'These tasks are pending again. From when on can a worker get them?',
+  'Unlike a reported failure, an expiry is followed by no pause.',
+];
+
+const LEASE_IS_OVER: Hints = [
+  'This lease has run out. Does the broker still take it for the current one?',
+  'A report counts only while its task is processing under that very lease.',
+];
 
 export const check: Check = {
   id: 'silent-worker',
@@ -11,6 +26,7 @@ export const check: Check = {
   hints: [
     'A worker took a task and was never heard from again. How does the broker find out, and when?',
     'Look at expireLeases: every entry of expiredEntries counts as a failed delivery and becomes pending right away, without a pause.',
+    'Start a timer with each lease, or look for expired leases every few milliseconds. Even a read has to show the change.',
   ],
   chapter: 'fundamentals/03-queue-system.md#when-the-timer-rings',
   services: ['broker'],
@@ -33,10 +49,14 @@ export const check: Check = {
       expected: `${younger.id}, ready before any lease ran out, is given out before the tasks that came back later`,
       seen: `${first.task.id} was given out first`,
       about: { values: [younger.id, first.task.id] },
+      hints: [
+        'One task arrived last, but it has been available the longest. Which order does the broker go by?',
+        'A task whose lease runs out gets a new availableAt, and lease picks the earliest one.',
+      ],
     });
     await queue.complete(first);
     for (const grant of silent) await expectReportsRefused(context, queue, grant);
-    await queue.finish(first.task.id === younger.id ? ids : [...ids, younger.id]);
+    await withHints(NO_PAUSE, () => queue.finish(first.task.id === younger.id ? ids : [...ids, younger.id]));
     for (const grant of silent) await expectReportsRefused(context, queue, grant);
     await expectCountedLater(context, queue);
     context.fact(
@@ -67,10 +87,13 @@ async function takenBack(context: CheckContext, queue: Queue, id: string): Promi
     },
     { withinMs: 3_000, seen: () => seen },
   );
-  context.expectEqual(task.retries, 1, `the retries of ${id} after one lease ran out`);
+  await withHints(COUNTS_AS_FAILURE, () =>
+    context.expectEqual(task.retries, 1, `the retries of ${id} after one lease ran out`),
+  );
   context.expect(typeof task.error === 'string' && task.error !== '', {
     expected: `the "error" of ${id} says that its lease ran out`,
     seen: JSON.stringify(task),
+    hints: COUNTS_AS_FAILURE,
   });
 }
 
@@ -82,11 +105,13 @@ async function expectReportsRefused(
   for (const action of ['complete', 'fail', 'extend']) {
     const body = { leaseId, result: 'late', error: 'late' };
     const what = `POST /task/${task.id}/${action} under the lease ${leaseId}, which ran out`;
-    queue.expectLeaseLost(await queue.broker.call('POST', `/task/${task.id}/${action}`, body), what);
+    const response = await queue.broker.call('POST', `/task/${task.id}/${action}`, body);
+    await withHints(LEASE_IS_OVER, () => queue.expectLeaseLost(response, what));
   }
   const { result, error } = await queue.task(task.id);
   context.expect(result !== 'late' && error !== 'late', {
     expected: `a late report from its former worker leaves ${task.id} as it was`,
     seen: `its result is ${JSON.stringify(result)} and its error is ${JSON.stringify(error)}`,
+    hints: LEASE_IS_OVER,
   });
 }

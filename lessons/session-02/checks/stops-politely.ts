@@ -13,6 +13,7 @@ export const check: Check = {
   hints: [
     "What does a broker have to finish before it can exit, and what doesn't it have to wait for?",
     'The provided program does this: stop releases the workers that are waiting, and closes the journal. What in your code could hold it up?',
+    "The server can't close while a `lease` is still waiting. `stop` has to end each of those waits, and cancel your timers.",
   ],
   chapter: 'promises/every-node.md#stopping',
   live: 'a real process gets a real signal',

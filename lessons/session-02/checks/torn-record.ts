@@ -9,6 +9,7 @@ export const check: Check = {
   hints: [
     'What does the end of the log look like if the machine stopped in the middle of writing to it?',
     'Storage.open cuts off a torn record at the end. Everything before it stays, and whatever is written later has to be readable, too.',
+    'The plumbing cuts off a torn record, so the last change is missing from `records`. The others have to make sense without it.',
   ],
   chapter: 'fundamentals/03-queue-system.md#after-a-crash',
   services: ['broker'],

@@ -10,6 +10,7 @@ export const check: Check = {
   hints: [
     'The worker is gone and sends nothing more. What does the broker still believe, and for how long?',
     'Look at expireLeases: nothing else takes a task away from a dead worker. Then run dsc logs broker, and look at GET /task/:id.',
+    'Only the end of its lease takes a task away from a dead worker. `GET /task/:id` shows whether that has happened, and `dsc logs` shows what the others did.',
   ],
   chapter: 'fundamentals/03-queue-system.md#when-the-timer-rings',
   live: 'a real worker dies in the middle of its work',

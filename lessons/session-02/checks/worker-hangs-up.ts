@@ -1,4 +1,4 @@
-import type { CheckContext } from '../../../src/verify/authoring.ts';
+import { type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { postAndHangUp } from '../../shared/hang-up.ts';
 import { stageCheck } from '../../shared/stages.ts';
 import { Queue } from '../queue.ts';
@@ -9,6 +9,11 @@ import { ARRIVES_MS, expectWoken, WAIT_MS } from '../waiting.ts';
 const NOTICED_MS = [100, 1_000];
 /** Long enough for a waiting request to find a new task, even if it only looks now and then, ms. */
 const FOUND_MS = 2_000;
+
+const NEXT_IN_LINE: Hints = [
+  'The worker that had waited longest has hung up. Who hears about the new task instead?',
+  "If you skip a worker that has hung up, go on to the next one that's waiting.",
+];
 
 export const check = stageCheck({
   id: 'worker-hangs-up',
@@ -27,7 +32,8 @@ export const check = stageCheck({
       await context.elapse(context.scaleTimeout(ms));
       const { id } = await queue.add('for a worker that is still there');
       await context.elapse(FOUND_MS);
-      if (await queue.lease('w1', context.scaleTimeout(ms))) return expectNextInLine(context, queue);
+      if (await queue.lease('w1', context.scaleTimeout(ms)))
+        return withHints(NEXT_IN_LINE, () => expectNextInLine(context, queue));
       const { status } = await queue.task(id);
       lost = `w1 got a 204, and ${id} is ${status}`;
     }

@@ -16,6 +16,7 @@ export const check: Check = {
   hints: [
     'The worker that wakes up believes it still holds the task. What should the broker tell it, and what should it do then?',
     'Look at requireLease: it compares every report with the current lease. A worker that gets a 409 drops the task and asks for another one.',
+    "`worker.send` returns a 409 like any other response. Repeating that report can't help, so let the loop go on to the next lease.",
   ],
   chapter: 'fundamentals/03-queue-system.md#fencing-tokens',
   services: everyone,

@@ -6,6 +6,10 @@ import { longTimeouts } from '../settings.ts';
 export const check = stageCheck({
   id: 'worker-works',
   property: 'A worker completes one task after another',
+  hints: [
+    "What was the worker's last request, and what did the broker respond?",
+    'The broker might not be up yet, and a 204 has no task. An id can have any characters, so percent-encode it in a path.',
+  ],
   services: ['broker', 'worker1'],
   settings: longTimeouts,
   async run(context: CheckContext) {

@@ -12,6 +12,10 @@ export const check = stageCheck({
   property: 'Whatever happens to nodes and links, the workers get every task done',
   world: 'rough',
   deepSeeds: 6,
+  hints: [
+    "Follow the worker that's stuck: what was its last request, and what became of it?",
+    'A response can also stall halfway. Every request needs a timeout, and no failure may end the loop.',
+  ],
   services: ['broker', ...WORKERS],
   // On a slow disk, one lease after another runs out.
   settings: { ...working, MAX_RETRIES: '1000' },

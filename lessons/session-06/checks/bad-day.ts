@@ -13,6 +13,7 @@ export const check: Check = {
   hints: [
     'Which connection joined, left, or closed last?',
     'A user is in a room as long as one of their connections is. What do join, leave, and onClose look at?',
+    'A user is in a room as long as one of their sockets is. What do `onJoin`, `onLeave`, and `onClose` look at?',
   ],
   chapter: 'real-time/09-pub-sub.md#presence-is-an-opinion',
   world: 'rough',

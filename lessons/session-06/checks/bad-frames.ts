@@ -39,7 +39,7 @@ export const check: Check = {
   property: 'A frame that makes no sense gets an error, and all connections stay open',
   hints: [
     'Anyone can send anything. Who made the mistake, and who must not suffer from it?',
-    'The provided parseFrame throws a FrameError, which becomes the error frame. Any other error in your functions does more damage.',
+    'For a bad frame, parseFrame throws a FrameError, which becomes the error frame. Any other error in your functions does more damage.',
   ],
   chapter: 'real-time/08-websockets.md#frames-and-close-codes',
   services: ['chat1'],

@@ -11,6 +11,7 @@ export const check: Check = {
   hints: [
     'Somebody sends a message to the room. Who gets it, the sender included, and what makes it different from all others?',
     'join adds the connection to the room, and publish sends to all connections in it. Every message has an id and a number of its own.',
+    "Keep each room's sockets in a set, so that a second join adds nothing. `onMessage` sends the message to all of them, besides the `ack`.",
   ],
   chapter: 'real-time/09-pub-sub.md#who-is-in-the-room',
   live: 'messages go over real WebSockets',

@@ -45,6 +45,10 @@ export const check: Check = {
       expected: 'bob is online with his new connection, whatever happens to the old one',
       seen: `alice was told that he is ${status}`,
       about: { nodes: ['alice'], fields: { userId: 'bob' } },
+      hints: [
+        "bob's old connection ended only after he had come back. What does the server do at that moment?",
+        "onClose also runs for a connection that is already out of its rooms. It must leave the user's new one alone.",
+      ],
     });
     context.fact(`bob was offline ${ms} ms after he disappeared without a goodbye`);
   },

@@ -8,6 +8,7 @@ export const check: Check = {
   hints: [
     'A client wants to know whether the server is still there. What does it wait for?',
     'The provided server opens the connection and calls onPing for each ping. Do you send the pong, and can onPing throw?',
+    '',
   ],
   chapter: 'real-time/08-websockets.md#one-line-both-may-speak',
   services: ['chat1'],

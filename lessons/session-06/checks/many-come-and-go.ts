@@ -13,6 +13,7 @@ export const check: Check = {
   hints: [
     'Connections end while messages are being sent. Does anybody get skipped, and is anything left behind?',
     'Loop over copies of the members and of connection.roomIds. After onClose, nothing may refer to the connection anymore.',
+    'A socket can be in several rooms, and `onClose` has to take it out of each. After that, nothing may count it or refer to it.',
   ],
   chapter: 'real-time/08-websockets.md#when-a-line-dies',
   services: ['chat1'],

@@ -14,7 +14,7 @@ export const check = stageCheck({
   property: 'A server can drop a whole crowd of slow readers at once',
   hints: [
     'Dropping one reader tells the others, which shows that the next one is slow, too. How deep do those calls go?',
-    '',
+    'Collect the slow readers while you send, and then drop them one after another, in a loop.',
   ],
   canRun: 'virtual-only',
   liveCannotShow: 'many readers that become too slow at the same moment',

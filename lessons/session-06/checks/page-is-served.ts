@@ -7,7 +7,7 @@ export const check: Check = {
   property: 'GET / returns a page for chatting in the browser',
   hints: [
     'What does a browser request before there can be a WebSocket?',
-    'We provide the page and its route. Open http://localhost:4001/ in a browser.',
+    'The page and its route are already there. Open http://localhost:4001/ in a browser.',
   ],
   chapter: 'real-time/08-websockets.md#running-the-example',
   live: 'a real browser can load the page',

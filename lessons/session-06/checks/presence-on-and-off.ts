@@ -1,9 +1,25 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import {
+  type Check,
+  type CheckContext,
+  type Hints,
+  NO_HINTS,
+  withHints,
+} from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectOnline, presenceOf } from '../../chat/presence.ts';
 import { longTimeouts } from '../settings.ts';
 
 const PAUSE_MS = 50;
+
+const LAST_ONE_IS_GONE: Hints = [
+  "bob's last connection broke without a leave. What takes it out of the room, and who is told?",
+  'onClose takes the connection out of each of its rooms, and tells the others if the user has no connection left there.',
+];
+
+const COMES_BACK: Hints = [
+  'bob was offline, and has joined again. What does the server still remember about him?',
+  'A user who comes back is announced like a new one.',
+];
 
 export const check: Check = {
   id: 'presence-on-and-off',
@@ -71,11 +87,13 @@ export const check: Check = {
     });
     expectOnline(context, await presenceOf(context, 'chat1', room), ['alice', 'bob'], path);
     second.socket.cut();
-    const { lastSeen } = await alice.sees('bob', room, 'offline', 'his last connection is gone');
+    const { lastSeen } = await withHints(LAST_ONE_IS_GONE, () =>
+      alice.sees('bob', room, 'offline', 'his last connection is gone'),
+    );
     expectRecent(context, lastSeen);
     expectOnline(context, await presenceOf(context, 'chat1', room), ['alice'], path);
     await ChatClient.enter(context, 'chat1', 'bob', room, { name: 'bob again' });
-    await alice.sees('bob', room, 'online', 'he is back');
+    await withHints(COMES_BACK, () => alice.sees('bob', room, 'online', 'he is back'));
     context.fact('bob was online with two connections, with one, then offline, and online again');
   },
 };
@@ -85,5 +103,6 @@ function expectRecent(context: CheckContext, lastSeen: unknown): void {
   context.expect(isRecent, {
     expected: 'the lastSeen of bob, who was here a moment ago, is the current time in epoch ms',
     seen: `${lastSeen}`,
+    hints: NO_HINTS,
   });
 }

@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { BEAT_MS, ChatClient } from '../../chat/client.ts';
 import { shortPresenceTimeout } from '../settings.ts';
 
@@ -8,6 +8,11 @@ const TRIES = 3;
 /** The clocks at both ends count whole milliseconds. */
 const GRAIN_MS = 4;
 
+const IN_NO_ROOM: Hints = [
+  'This client has never joined a room or sent a ping. How does the server know about it, and since when has it been silent?',
+  'Go through all connections, not only the members of rooms. The silence begins when a client connects.',
+];
+
 export const check: Check = {
   id: 'silent-client',
   property:
@@ -15,6 +20,7 @@ export const check: Check = {
   hints: [
     "There's no error and no goodbye. How can you tell a dead connection from one that has nothing to say?",
     'onPing must note when the server last heard from the connection. sweep gives up on those that were silent for longer than the timeout.',
+    'Note the time in `onConnect` and in `onPing`. The timer goes through all sockets, and calls `socket.close` for those that have been silent for too long.',
   ],
   chapter: 'real-time/08-websockets.md#the-heartbeat',
   services: ['chat1'],
@@ -43,13 +49,16 @@ export const check: Check = {
         "Look at where lastSeen is set when a user goes offline. It's the time of the last ping, not the current time.",
       ],
     });
-    for (const silent of [bob, loner]) {
-      const where = silent === loner ? 'which was in no room' : `which was in ${room}`;
-      await silent.expectClosed(
+    await bob.expectClosed(
+      4001,
+      `the silent connection of ${bob.who}, which was in ${room}, is closed with 4001`,
+    );
+    await withHints(IN_NO_ROOM, () =>
+      loner.expectClosed(
         4001,
-        `the silent connection of ${silent.who}, ${where}, is closed with 4001`,
-      );
-    }
+        `the silent connection of ${loner.who}, which was in no room, is closed with 4001`,
+      ),
+    );
     await goesOfflineInBusyRoom(context);
     context.fact(`bob was offline ${silentMs} ms after his last ping; the timeout is ${TIMEOUT_MS} ms`);
   },

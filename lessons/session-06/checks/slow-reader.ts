@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { longTimeouts } from '../settings.ts';
 
@@ -9,6 +9,11 @@ const LIMIT_BYTES = 1024 * 1024;
 /** More than the limit plus everything that can be on its way between two programs on one machine. */
 const MAX_BYTES = 24_000_000;
 
+const OTHERS_GO_ON: Hints = [
+  "The others have to get this message, too. Does the server wait for the slow reader, or drop it while it's going through the room?",
+  "Never wait for a member. Dropping one changes the room's members, so loop over a copy.",
+];
+
 export const check: Check = {
   id: 'slow-reader',
   property:
@@ -16,6 +21,7 @@ export const check: Check = {
   hints: [
     "Five hundred clients are in the room, and one of them doesn't read. Who waits for it, and where are the messages it hasn't read?",
     'publish must not wait for any member. Give up on a client with more than maxBufferBytes unsent (4002). It can reconnect later.',
+    "A slow reader might send nothing, so `afterFrame` isn't enough. Look at its buffer whenever you send to it, and take it out of its rooms without waiting for `onClose`.",
   ],
   chapter: 'real-time/09-pub-sub.md#fan-out',
   services: ['chat1'],
@@ -40,9 +46,11 @@ export const check: Check = {
         impact: "one client stops reading, and the server's memory fills up with its messages",
       });
       const began = performance.now();
-      await alice.say(room, content);
+      await withHints(OTHERS_GO_ON, () => alice.say(room, content));
       sent += 1;
-      await Promise.all(listeners.map((listener) => listener.upTo(room, sent)));
+      await withHints(OTHERS_GO_ON, () =>
+        Promise.all(listeners.map((listener) => listener.upTo(room, sent))),
+      );
       slowest = Math.max(slowest, performance.now() - began);
     }
     await context.eventually(

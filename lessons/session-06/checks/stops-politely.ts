@@ -9,6 +9,7 @@ export const check: Check = {
   hints: [
     "One of the clients doesn't respond to the goodbye. How long do you wait for it?",
     'The provided server says goodbye to all clients and waits only a moment. What in your code could hold it up?',
+    'The plumbing closes the sockets, and stops the timers of `every`. Have you started anything else that could keep the process alive?',
   ],
   chapter: 'real-time/08-websockets.md#frames-and-close-codes',
   live: 'a real process gets a real signal',

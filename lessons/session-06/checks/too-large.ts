@@ -10,6 +10,7 @@ export const check: Check = {
   hints: [
     'How much of a frame does a server have to read to know that it is too large? Where does the frame say so?',
     "The provided server tells the WebSocket library its limit, so your functions don't have to deal with it.",
+    'The plumbing closes that connection, and then calls `onClose`, as for any other.',
   ],
   chapter: 'real-time/08-websockets.md#frames-and-close-codes',
   services: ['chat1'],

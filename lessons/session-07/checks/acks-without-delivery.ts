@@ -16,7 +16,10 @@ const ARRIVED_MS = 20;
 export const check = stageCheck({
   id: 'acks-without-delivery',
   property: 'Every subscriber gets its deliveries, and nobody waits for a slow one',
-  hints: ["The other server takes its time with /_deliver. What does the sender's ack have to wait for?", ''],
+  hints: [
+    "The other server takes its time with /_deliver. What does the sender's ack have to wait for?",
+    "Start a delivery without awaiting it, and catch `NoAnswer` there. New messages for that server wait until it's over.",
+  ],
   services: SERVERS,
   sizes: [3],
   // Renewals would fetch whatever isn't delivered.

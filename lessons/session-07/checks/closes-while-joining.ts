@@ -8,7 +8,10 @@ import { stageCheck } from '../../shared/stages.ts';
 export const check = stageCheck({
   id: 'closes-while-joining',
   property: "A connection that ends while it's joining doesn't stay in the room",
-  hints: ['A join waits for the other server. What can happen to its connection in the meantime?', ''],
+  hints: [
+    'A join waits for the other server. What can happen to its connection in the meantime?',
+    'After each await in `onJoin`, look at `socket.isOpen`, because `onClose` may already have run.',
+  ],
   services: SERVERS,
   settings: highLimits,
   async run(context: CheckContext) {

@@ -24,8 +24,9 @@ export const check: Check = {
   property:
     'During a cut, a room works only at the server that numbers its messages, and once the network heals, nothing is lost or duplicated',
   hints: [
-    "A server can't reach the one that numbers the room's messages. What would happen if it gave out numbers itself?",
+    "A server can't reach the one that numbers the room's messages. What can it tell its clients, and what has to happen once the network heals?",
     'The room is unavailable until the network heals. Then the server asks for what it missed (OrderingBuffer says that there is a gap).',
+    'A message, a join, and `messagesIn` can each fail to reach the sequencer. The skeleton\'s comment for session 7 shows the error to throw, with its "retryAfterMs".',
   ],
   chapter: 'real-time/10-chat-system.md#when-a-server-dies',
   services: SERVERS,

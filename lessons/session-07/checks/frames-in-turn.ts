@@ -13,6 +13,7 @@ export const check: Check = {
   hints: [
     'The other server takes its time with a message. What does the client hear in the meantime?',
     'onPing sends the pong at once. The provided code makes all other frames of a client wait for the ones before them.',
+    "The plumbing passes you a client's next frame as soon as your method returns, so `onMessage` must not return before it has sent the `ack`.",
   ],
   chapter: 'real-time/08-websockets.md#the-heartbeat',
   services: SERVERS,

@@ -1,16 +1,21 @@
-import type { CheckContext } from '../../../src/verify/authoring.ts';
+import { type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectOnline, presenceOf, tellPresence } from '../../chat/presence.ts';
 import { ROOM_BY_SEQUENCER } from '../../chat/servers.ts';
 import { longTimeouts } from '../../chat/settings.ts';
 import { stageCheck } from '../../shared/stages.ts';
 
+const OLD_LIST: Hints = [
+  'Lists can overtake each other, or arrive twice. How does the server recognize one that is not new?',
+  "Remember each server's highest version, and ignore a list unless its version is higher.",
+];
+
 export const check = stageCheck({
   id: 'hears-of-users',
   property: 'A server shows the users that another server tells it about',
   hints: [
     'A newer list replaces the last one, even if it is empty. Who is online now, and who was before?',
-    '',
+    "Keep each server's last list. Compare who is online before and after you replace it, counting your own clients, too.",
   ],
   services: ['chat1'],
   settings: longTimeouts,
@@ -25,7 +30,8 @@ export const check = stageCheck({
     await tell(8, 'bob');
     await tell(9, 'bob');
     const what = `after versions 9, 8, and 9 again, GET /rooms/${room}/presence`;
-    expectOnline(context, await presenceOf(context, 'chat1', room), ['alice', 'carol'], what);
+    const presence = await presenceOf(context, 'chat1', room);
+    await withHints(OLD_LIST, () => expectOnline(context, presence, ['alice', 'carol'], what));
     await tell(10);
     await alice.sees('carol', room, 'offline', 'the list of chat2 is empty');
   },

@@ -19,6 +19,7 @@ export const check: Check = {
   hints: [
     'You have read the history, and it is on its way to the client. Now a new message arrives. Where should it go?',
     'catchUp: hold, register, read, send, release. If you read before you register, you lose the messages in between.',
+    'Once the copy is up to date, add the member, read the history, and send `joined`, without an await in between.',
   ],
   chapter: 'real-time/10-chat-system.md#what-did-i-miss',
   services: SERVERS,

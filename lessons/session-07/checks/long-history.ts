@@ -20,6 +20,7 @@ export const check: Check = {
   hints: [
     'A client that asks for a lot gets a lot. Does that make it a slow reader?',
     'While a history is on its way, publish must not count its bytes toward the limit for slow readers.',
+    '',
   ],
   chapter: 'real-time/10-chat-system.md#what-did-i-miss',
   services: SERVERS,

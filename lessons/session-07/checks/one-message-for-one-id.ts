@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectHistory } from '../../chat/history.ts';
 import type { ChatMessage } from '../../chat/message.ts';
@@ -23,13 +23,19 @@ const PAIRS: (readonly [user: string, id: string])[] = [
   ['constructor', 'name'],
 ];
 
+const PAIR_IS_THE_KEY: Hints = [
+  'Each of these messages has its own pair of a user and an id, and both can have any characters. Can two pairs look the same to your code?',
+  'Joining the two with a separator is ambiguous. Keep them apart, for example with a table for each user.',
+];
+
 export const check: Check = {
   id: 'one-message-for-one-id',
   property:
     'Each clientMessageId of a user is one message, at both servers, at the same time, and after a restart',
   hints: [
-    'No ack has arrived. Did the message get lost, or just the ack? What should the client be able to do?',
+    'A client that has no ack sends its message again, to either server, even while the first copy is on its way to the disk. Who recognizes it, and how?',
     'sequence first checks whether the room already knows the draft (room.find), by user and clientMessageId.',
+    "Only the sequencer can recognize a repeat. One that arrives during the first copy's sync has to wait for that copy, and then return it.",
   ],
   chapter: 'real-time/10-chat-system.md#did-my-message-count',
   services: SERVERS,
@@ -69,7 +75,7 @@ export const check: Check = {
       await expectNoOther(context, back, room, id, later);
       await expectHistory(context, room, last + 3);
       if (sequencer === 'chat2') continue;
-      await expectOneEach(context, sequencer, room, last + 4);
+      await withHints(PAIR_IS_THE_KEY, () => expectOneEach(context, sequencer, room, last + 4));
       // They all say the same, and each has its own id.
       const others = await Promise.all(Array.from({ length: SINCE }, () => back.say(room, 'ha')));
       const numbers = new Set(others.map(({ sequenceNumber }) => sequenceNumber));

@@ -18,6 +18,7 @@ export const check: Check = {
   hints: [
     'You have 1 to 17, and now 19 arrives. What do you do with it, and what do you do about 18?',
     "OrderingBuffer.accept drops what it already has, holds what's too early, and releases whatever is next in line.",
+    "Compare each message with the end of your copy, whether it came from `onDeliver` or from a subscription. The next renewal can bring what's missing.",
   ],
   chapter: 'real-time/10-chat-system.md#ordering-buffer',
   services: SERVERS,

@@ -15,6 +15,7 @@ export const check: Check = {
   hints: [
     'When a message appears on a screen, what is on disk at that moment?',
     'sequence must not return before room.sync has succeeded, even for a message that it has already numbered.',
+    'Nobody may see a message before a `context.journal.sync()` that began after its `append` has succeeded. That goes for repeats and for other servers, too.',
   ],
   chapter: 'real-time/10-chat-system.md#on-disk',
   canRun: 'virtual-only',

@@ -164,6 +164,10 @@ async function carolComesBack(context: CheckContext, room: string, alice: ChatCl
       'alice at chat1 is told that carol is online: her server was killed and restarted, and she is back',
     seen: `chat2 has told chat1 about her ${ENOUGH_UPDATES} times since, and alice was told: ${alice.view(room).statusesOf('carol').join(', ')}`,
     about: { nodes: ['chat1', 'chat2'], fields: { userId: 'carol' } },
+    hints: [
+      "chat1 gets these lists, but doesn't believe them. How do their versions compare with those from before the restart?",
+      'Count versions from the time at which the server started, in epoch ms.',
+    ],
   });
   await expectBothShow(context, room, ['alice', 'carol']);
 }

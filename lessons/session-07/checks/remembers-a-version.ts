@@ -10,7 +10,7 @@ export const check = stageCheck({
   property: "A silent server's users go offline, and an old list doesn't bring them back",
   hints: [
     "A silent server's list counts as empty. What do you still need in order to recognize an older one?",
-    '',
+    "When a server's time is up, empty its list, but keep its version.",
   ],
   services: ['chat1'],
   settings: shortPresenceTimeout,

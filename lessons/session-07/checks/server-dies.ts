@@ -12,6 +12,7 @@ export const check: Check = {
   hints: [
     "What's the next number after the restart, and could a client already have seen it before the crash?",
     'Show or acknowledge a message only once it is on disk (sequence), find repeated ones by their id, and let readers continue where they were.',
+    "Nobody may see a message before its sync has returned. After a restart, `context.records` has to bring back each room's numbers and ids.",
   ],
   chapter: 'real-time/10-chat-system.md#when-a-server-dies',
   live: 'a real server is killed, and its disk is real',

@@ -13,7 +13,7 @@ export const check = stageCheck({
   property: 'A client that stops reading during its history is dropped like any other slow reader',
   hints: [
     "The history doesn't count toward MAX_BUFFER_BYTES. What about the messages that wait behind it?",
-    '',
+    "Keep looking at `socket.bufferedBytes()` for each message, even while `sendAndWait` hasn't returned.",
   ],
   services: ['chat1'],
   settings: longTimeouts,

@@ -13,6 +13,7 @@ export const check: Check = {
   hints: [
     'What does a server have to finish before it can exit?',
     'The provided server says goodbye, finishes the open requests, and closes the journal. What in your code could hold it up?',
+    'The plumbing closes the sockets and the journal, and stops the timers of `every`. Does a loop or a timer of your own keep running?',
   ],
   chapter: 'promises/every-node.md#stopping',
   live: 'a real process gets a real signal',

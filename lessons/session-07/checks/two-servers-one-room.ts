@@ -13,6 +13,7 @@ export const check: Check = {
   hints: [
     'alice sends a message at chat1. How does it get to chat2, and which server numbers it?',
     'One server numbers all the messages in a room (sequence) and delivers them to both. Clients get each message only when it is delivered.',
+    "`onSubscribe` has to remember who asked. A message goes to those servers once it's on disk, whether it came from `onMessage` or from `onPublish`.",
   ],
   chapter: 'real-time/10-chat-system.md#two-servers-and-a-wire',
   services: SERVERS,

@@ -16,7 +16,10 @@ const CONTENT = 'Is this on disk?';
 export const check = stageCheck({
   id: 'waits-for-the-disk',
   property: "Nobody sees a message that's still on its way to the disk",
-  hints: ['The disk is slow. Between numbering a message and the end of its sync, who can see it?', ''],
+  hints: [
+    'The disk is slow. Between numbering a message and the end of its sync, who can see it?',
+    'Until its sync has returned, keep a message out of the history. A repeat of it has to wait for that sync, too.',
+  ],
   services: ['chat1'],
   settings: longTimeouts,
   liveCannotShow: 'whether a node calls fsync',

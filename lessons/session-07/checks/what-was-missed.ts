@@ -1,4 +1,4 @@
-import { type Check, type CheckContext, runs } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, runs, withHints } from '../../../src/verify/authoring.ts';
 import { ChatClient, type Joined } from '../../chat/client.ts';
 import { expectHistory, readPage } from '../../chat/history.ts';
 import { roomOf } from '../../chat/sequencer.ts';
@@ -24,6 +24,11 @@ const CASES: [after: number | undefined, first: number][] = [
   [undefined, ALL - LATEST + 1],
 ];
 
+const COPY: Hints = [
+  "chat2 doesn't number this room. Where does it get the messages, and how does it know that it has all of them?",
+  "The copy takes a message only if it's the next one. It's up to date once it has the last one that the sequencer named.",
+];
+
 export const check: Check = {
   id: 'what-was-missed',
   property: 'Joining with "after" brings exactly the messages you missed, and without it, the last 50',
@@ -40,17 +45,20 @@ export const check: Check = {
     const { room, last } = await roomOf(context, 'chat1');
     const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     await Promise.all(Array.from({ length: ALL - last }, (_, n) => alice.say(room, `${n}`)));
-    for (const server of SERVERS) {
-      await Promise.all(CASES.map(([after, first]) => expectFrom(context, server, room, after, first)));
-      await expectOverHttp(context, server, room);
-      await expectFutureIsEmpty(context, server, room);
-    }
+    await expectAllCases(context, 'chat1', room);
+    await withHints(COPY, () => expectAllCases(context, 'chat2', room));
     for (let n = 1; n <= LATER; n++) await alice.say(room, `while the other server has no clients, ${n}`);
-    await expectHistory(context, room, ALL + LATER);
+    await withHints(COPY, () => expectHistory(context, room, ALL + LATER));
     await expectNoOldFetch(context, alice, room, ALL + LATER);
     context.fact(`${CASES.length} ways to ask for missed messages, at both servers`);
   },
 };
+
+async function expectAllCases(context: CheckContext, server: string, room: string): Promise<void> {
+  await Promise.all(CASES.map(([after, first]) => expectFrom(context, server, room, after, first)));
+  await expectOverHttp(context, server, room);
+  await expectFutureIsEmpty(context, server, room);
+}
 
 async function expectFrom(
   context: CheckContext,
