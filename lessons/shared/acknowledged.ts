@@ -83,6 +83,10 @@ export async function expectConfirmedOnDisks(
         expected: `${node} had entry ${index} on disk when it confirmed it to ${leader}`,
         seen: "after the power failure, it doesn't have that entry",
         about: { nodes: [node, leader], fields: { index } },
+        hints: [
+          "A leader counts a follower's yes as a copy on disk. Where was the entry when that response left?",
+          'Every change to the log has to be saved before the response leaves, including one that replaces entries.',
+        ],
         conclusive: true,
       });
     }

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { CheckContext } from '../../src/verify/authoring.ts';
+import type { CheckContext, Hints } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import { LOGS_MATCH, ONE_LEADER } from './invariants.ts';
 import type { Position } from './position.ts';
@@ -10,6 +10,21 @@ const LEADER_WITHIN_MS = 10_000;
 /** How soon another node must replace a leader that's gone, ms. */
 const SUCCESSOR_WITHIN_MS = 4_800;
 const EQUAL_WITHIN_MS = 10_000;
+
+const NO_COMMON_LEADER: Hints = [
+  'A candidate needs the votes of a majority, and then its heartbeats have to keep the others following. Which step is missing in the timeline?',
+  "If a node never asks for votes, its election timer isn't running. If it's refused, compare the terms and the logs. If it wins and is soon replaced, follow its heartbeats.",
+];
+
+const STILL_NAMES_A_LEADER: Hints = [
+  "This node's election timeout has passed without a word from any other node. Which leader should it name now?",
+  'A node forgets its leader when it runs for election, and when it steps down.',
+];
+
+const LOGS_STAY_DIFFERENT: Hints = [
+  'Find the last entries that the leader sent to the node whose log differs. What was the response, and what did the leader do next?',
+  'Without a response, the leader has to send them again. After a refusal, it has to begin earlier in its log. A follower that accepts them replaces its own entries where the terms differ.',
+];
 
 /** What a node says about itself. */
 export interface Health {
@@ -71,8 +86,14 @@ export class Cluster {
    * @param among nodes that can reach each other
    * @param after the leader's term must be later than this one
    * @param withinMs the time limit on an idle machine
+   * @param hints for a check that knows more about why they might not agree
    */
-  leader({ among = this.nodes, after = 0, withinMs = LEADER_WITHIN_MS } = {}): Promise<Leader> {
+  leader({
+    among = this.nodes,
+    after = 0,
+    withinMs = LEADER_WITHIN_MS,
+    hints = NO_COMMON_LEADER,
+  } = {}): Promise<Leader> {
     let seen: (Health | undefined)[] = [];
     return this.context.eventually(
       `${among.join(', ')} agree on one leader${after > 0 ? ` after term ${after}` : ''}`,
@@ -92,6 +113,7 @@ export class Cluster {
         isTrying: () =>
           among.length < this.nodes.length && seen.some((health) => health?.role === 'candidate'),
         about: { nodes: among },
+        hints,
       },
     );
   }
@@ -106,7 +128,7 @@ export class Cluster {
     await this.context.eventually(
       `the isolated ${node} no longer names a leader`,
       async () => (await this.health(node))?.leader === null,
-      { withinMs: SUCCESSOR_WITHIN_MS, about: { nodes: [node] } },
+      { withinMs: SUCCESSOR_WITHIN_MS, about: { nodes: [node] }, hints: STILL_NAMES_A_LEADER },
     );
   }
 
@@ -177,8 +199,11 @@ export class LogCluster<Entry extends Position> extends Cluster {
     return entries;
   }
 
-  /** Waits until all logs are the same, and returns that log. Entries with the same index and term must never differ. */
-  logsAgree(nodes: readonly string[] = this.nodes): Promise<Entry[]> {
+  /**
+   * Waits until all logs are the same, and returns that log. Entries with the same index and term must never differ.
+   * @param hints for a check that knows more about why they might stay different
+   */
+  logsAgree(nodes: readonly string[] = this.nodes, hints = LOGS_STAY_DIFFERENT): Promise<Entry[]> {
     let logs: Entry[][] = [];
     return this.context.eventually(
       `the logs of ${nodes.join(', ')} are the same`,
@@ -193,6 +218,7 @@ export class LogCluster<Entry extends Position> extends Cluster {
         seen: () => describeDifference(nodes, logs),
         impact: 'the nodes can reach each other, but their logs stay different',
         about: () => ({ nodes, fields: { index: firstDifference(logs) } }),
+        hints,
       },
     );
   }

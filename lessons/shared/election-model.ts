@@ -1,5 +1,10 @@
 /** A model of one node's term, vote, and election timer (Raft paper, figure 2), with random peers to try it against. */
-import { type CheckContext, type FakePeerResponse, isPreVote } from '../../src/verify/authoring.ts';
+import {
+  type CheckContext,
+  type FakePeerResponse,
+  type Hints,
+  isPreVote,
+} from '../../src/verify/authoring.ts';
 import { Cluster, type Message } from './cluster.ts';
 import { playPeer } from './fake-peer.ts';
 import { NODE_UNDER_TEST, type Peer } from './peer.ts';
@@ -22,6 +27,11 @@ const MOMENT_MS = 20;
 /** On a real machine, a stall can make a correct timer look wrong, but hardly this many times in a row. */
 const LIVE_TRIES = 3;
 
+const TIMER: Hints = [
+  'Which messages restart the election timer, and which must leave it running?',
+  "Restart it for every message from the current leader, even one that doesn't fit the log, and for a vote that you grant. Don't restart it for an earlier leader, or for a vote that you refuse.",
+];
+
 /** What differs between the store's protocol and Raft's. */
 interface Dialect {
   /** Where nodes post their messages. */
@@ -41,7 +51,7 @@ export function anyPeers(dialect: Dialect) {
       'Whatever its peers say, and however late, a node keeps its term, its vote, and its timer right',
     hints: [
       'A response can be several terms old when it arrives. What has changed since its request left?',
-      "Compare a response's term with the node's term now, not with the request's. Restart the timer only for the current leader, and for a vote that you grant.",
+      "Compare a response's term with the node's term now, not with the request's. Count a vote only while the node is still a candidate in the term in which it asked.",
     ],
     services: [NODE_UNDER_TEST],
     seeds: 2,
@@ -130,7 +140,7 @@ class ElectionModel {
     for (let tries = this.#context.virtual ? 1 : LIVE_TRIES; ; tries--) {
       const wrong = await this.#watchTimer(first, repeated);
       if (!wrong) return;
-      if (tries === 1) this.#context.broken({ ...wrong, about: { nodes: [NODE_UNDER_TEST] } });
+      if (tries === 1) this.#context.broken({ ...wrong, about: { nodes: [NODE_UNDER_TEST] }, hints: TIMER });
     }
   }
 

@@ -1,4 +1,9 @@
-import type { CheckContext } from '../../src/verify/authoring.ts';
+import { type CheckContext, type Hints, withHints } from '../../src/verify/authoring.ts';
+
+const RESPONSE_IS_LOST: Hints = [
+  'The follower forwarded this write, and got no response. Can it know whether the leader has carried it out?',
+  '',
+];
 
 /**
  * The leader carries out a write, but its response gets lost on the way to the follower that forwarded it.
@@ -22,9 +27,11 @@ export async function expectMaybeWhenLost(
   await interceptor.remove();
   // If the follower didn't forward it, another node might be the leader by now.
   if (caught.length === 0) return;
-  context.expectStatus(
-    response,
-    504,
-    `PUT ${path}, which ${follower} forwarded to ${leader}, whose response got lost,`,
+  await withHints(RESPONSE_IS_LOST, () =>
+    context.expectStatus(
+      response,
+      504,
+      `PUT ${path}, which ${follower} forwarded to ${leader}, whose response got lost,`,
+    ),
   );
 }

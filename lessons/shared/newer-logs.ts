@@ -1,6 +1,11 @@
-import type { CheckContext } from '../../src/verify/authoring.ts';
+import { type CheckContext, type Hints, withHints } from '../../src/verify/authoring.ts';
 import { NODE_UNDER_TEST, type Peer } from './peer.ts';
 import { EMPTY_LOG, type Position } from './position.ts';
+
+const ENTERS_THE_TERM: Hints = [
+  'The candidate is in a later term. Which term is node1 in afterward, even if it refuses the vote?',
+  'Enter the later term first, and decide about the vote after that.',
+];
 
 /**
  * Expects node1 to vote only for a candidate whose log is at least as up to date as its own. (Raft paper,
@@ -36,10 +41,12 @@ export async function expectVotesForNewerLogs<Entry extends Position>(
         ? undefined
         : `${NODE_UNDER_TEST} votes for a candidate that may lack committed entries`,
     });
-    context.expectEqual(
-      vote.term,
-      candidateTerm,
-      `the term of the response to a candidate in term ${candidateTerm}`,
+    await withHints(ENTERS_THE_TERM, () =>
+      context.expectEqual(
+        vote.term,
+        candidateTerm,
+        `the term of the response to a candidate in term ${candidateTerm}`,
+      ),
     );
   }
   context.fact(`${candidates.length} candidates: three had to be refused, and three had to get the vote`);

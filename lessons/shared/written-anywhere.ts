@@ -1,6 +1,11 @@
-import type { CheckContext } from '../../src/verify/authoring.ts';
+import { type CheckContext, type Hints, withHints } from '../../src/verify/authoring.ts';
 import type { Cluster } from './cluster.ts';
 import type { StoreClient } from './store-client.ts';
+
+const LEADER_IS_GONE: Hints = [
+  'The leader that acknowledged this write is gone. Does the read reach the next one, and where does that node get its values?',
+  "The write is in the new leader's log. It's committed along with that leader's first entry, and has to be applied before the read.",
+];
 
 /**
  * Expects that clients can write to any node and read from any other, even after the leader is gone. `stop`
@@ -25,7 +30,10 @@ export async function expectWrittenAnywhere<Options>(
   await stop(before.node);
   await cluster.successorOf(before);
   const others = nodes.filter((node) => node !== before.node);
-  for (const node of others) await store.expectValue(node, key, 'data', `${before.node} led and is gone`);
+  for (const node of others)
+    await withHints(LEADER_IS_GONE, () =>
+      store.expectValue(node, key, 'data', `${before.node} led and is gone`),
+    );
   await context.faults.restart(before.node);
   await cluster.leader();
   await store.expectValue(before.node, key, 'data', 'it was down and is back');
