@@ -12,8 +12,9 @@ export const check: Check = {
   id: 'versions-are-indexes',
   property: 'Each write is an entry in one log, and its version is the index of that entry',
   hints: [
-    'Many clients write at once. What puts their writes in one order?',
+    'Clients ask any node, and many write at once. Which node puts their writes in one order, and what do the others do with a request?',
     'Only the leader appends. Which entry does write report: the one it appended, or the last one in the log by then?',
+    "Both `write` and `read` are called on followers, too. And after an `await`, the last entry of the log can belong to another client's write.",
   ],
   chapter: 'data-store/06-replication.md#one-list',
   services: NODES,
@@ -29,8 +30,10 @@ export const check: Check = {
       expected: `the second write of ${key} has a larger version than ${first.version}`,
       seen: `${second.version}`,
     });
-    const read = await store.read('node3', key);
-    context.expectEqual(read.version, second.version, `the version that GET /${key} returns`);
+    for (const node of NODES) {
+      const read = await store.read(node, key);
+      context.expectEqual(read.version, second.version, `the version that GET /${key} at ${node} returns`);
+    }
     const writers = startWriters(context, NODES, 8);
     await writers.more(WRITES);
     await writers.stop();
