@@ -13,8 +13,9 @@ export const check: Check = {
   id: 'power-failure',
   property: 'At whatever moment the power fails, a majority has every acknowledged write on disk',
   hints: [
-    'When the leader counts the nodes that have an entry, is it on the disk of each, including its own?',
+    "Which copies did the leader count? Its own counts only after the sync, and a follower's only up to the end of a Replicate that it accepted, whatever its lastLogIndex says.",
     'takeOver returns true only after log.sync, and write waits for leadership.store. Until then, the entry is only in memory.',
+    'A response\'s "lastLogIndex" can include entries whose sync is still running, so count from the request (see "Sending entries" in the contract). Likewise, `log.lastIndex` can grow during `await log.sync()`.',
   ],
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
   canRun: 'virtual-only',

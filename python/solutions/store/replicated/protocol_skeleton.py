@@ -49,6 +49,9 @@ class ReplicationProtocol:
         # Both are dicts, and messages.py has their fields. Without a response within RPC_TIMEOUT_MS, it raises
         # `NoAnswer`, which crashes the node if nothing catches it. `gather` asks several nodes at once, and
         # leaves out the silent ones. `names` lists the other nodes, and `majority` is how many of all nodes make one.
+        #
+        # A follower's `ok` confirms only the `Replicate` that it responds to. Its `lastLogIndex` confirms nothing,
+        # because it can include entries that aren't on disk yet, or that came from another leader.
         self.peers = peers
         # The timeouts and the heartbeat interval, in ms. asyncio expects seconds.
         self.settings = settings
