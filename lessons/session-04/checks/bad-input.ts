@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { type BadRequest, expectRefused } from '../../shared/bad-requests.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { KeyValues } from '../../store/key-values.ts';
@@ -20,12 +20,18 @@ const BAD_REQUESTS: BadRequest[] = [
 
 const KEYS = ['with spaces', 'slash/question?and#more&%25', 'ü日本👩', 'k'.repeat(200)];
 
+const UNUSUAL_KEY: Hints = [
+  'This key is percent-encoded in the path. Is it decoded exactly once, even if the request is forwarded?',
+  '',
+];
+
 export const check: Check = {
   id: 'bad-input',
   property: 'A node stores any key, refuses bad input without changing anything, and keeps running',
   hints: [
     'Which status tells the client that the bug is on its side?',
     'The provided code checks each request, and throws an HttpError with a status that fits. Any other error in your code becomes a 500.',
+    "The plumbing checks each request before it calls your code. An error that your code doesn't catch becomes a 500.",
   ],
   chapter: 'promises/store.md#keys',
   services: NODES,
@@ -44,8 +50,10 @@ export const check: Check = {
     const mark = context.unique('any');
     for (const [n, name] of KEYS.entries()) {
       const key = `${mark} ${name}`;
-      await store.write(NODES[n % 3]!, key, { n: [n, null] });
-      await store.expectValue(NODES[(n + 1) % 3]!, key, { n: [n, null] }, 'an unusual name');
+      await withHints(UNUSUAL_KEY, async () => {
+        await store.write(NODES[n % 3]!, key, { n: [n, null] });
+        await store.expectValue(NODES[(n + 1) % 3]!, key, { n: [n, null] }, 'an unusual name');
+      });
     }
     context.fact(`${BAD_REQUESTS.length * NODES.length} bad requests and ${KEYS.length} unusual keys`);
   },

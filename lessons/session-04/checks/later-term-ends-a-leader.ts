@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext, Hints } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES, without } from '../../store/nodes.ts';
 import { withElections } from '../../store/settings.ts';
@@ -6,12 +6,18 @@ import { withElections } from '../../store/settings.ts';
 /** How many terms to skip, so that the nodes can't get there through elections of their own. */
 const AHEAD = 10_000;
 
+const NEXT_ELECTION: Hints = [
+  "The leader has stepped down, so there has to be a new election. Has it stopped its heartbeats, and does every node's election timer run?",
+  'A node that has stepped down is a follower like any other: it votes, and it can run for election again.',
+];
+
 export const check: Check = {
   id: 'later-term-ends-a-leader',
   property: 'A leader that hears of a later term steps down, at the latest when it hears from its leader',
   hints: [
     "Terms are the cluster's clock. What does a message from the future tell a leader?",
     'observeTerm is called with the term of every request and response. If that term is later, the node enters it and becomes a follower.',
+    '`onTerm` is called on a leader, too. A later term changes `state.role` and `state.leader`, and ends the heartbeats.',
   ],
   chapter: 'data-store/06-replication.md#who-next',
   services: NODES,
@@ -52,7 +58,7 @@ export const check: Check = {
         about: { nodes: [node], fields: { term: later } },
       },
     );
-    const next = await cluster.leader({ after: term });
+    const next = await cluster.leader({ after: term, hints: NEXT_ELECTION });
     context.fact(
       `when it heard of term ${later}, ${node} stepped down; ${next.node} now leads in term ${next.term}`,
     );

@@ -16,6 +16,7 @@ export const check: Check = {
   hints: [
     'The dead leader had acknowledged writes. Which nodes have them, and can a node without them be elected?',
     "Acknowledge only what a majority has (write), say yes only to what's on disk (takeOver), and don't vote for a log that's behind (shouldGrantVote).",
+    "Find the write's entry in the timeline. Which nodes had confirmed it when the client got its 200? One of them voted for the next leader, so check what that candidate said about its log.",
   ],
   chapter: 'data-store/06-replication.md#who-next',
   live: 'a real leader is killed, and the others go on',

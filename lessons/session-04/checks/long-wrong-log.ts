@@ -10,8 +10,9 @@ export const check: Check = {
   id: 'long-wrong-log',
   property: "A long log of unacknowledged writes doesn't win against a short one with an acknowledged write",
   hints: [
-    'One of two logs is longer, and the other one has a later last entry. Which of them could be missing an acknowledged write?',
+    'One log is longer, and the other one has a later last entry. What did each candidate say about its log, and which responses did the winner count?',
     'shouldGrantVote compares the terms of the last entries first. The length counts only if the terms are equal.',
+    'A candidate sends `log.lastTerm`, which can be earlier than `state.term`. And `gather` returns refusals, too, so look at "granted" in each response.',
   ],
   chapter: 'data-store/06-replication.md#who-may-not',
   services: NODES,

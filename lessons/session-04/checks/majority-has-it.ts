@@ -16,6 +16,7 @@ export const check: Check = {
   hints: [
     'Two of three nodes have the entry on disk. Is that enough to respond? Would one be?',
     'majorityIndex counts the leader, too. If you sort the three values from high to low, which one have two nodes reached? And does write wait for isSafe?',
+    '`write` may return only once its own entry is committed. Count a follower only up to the last entry of a `Replicate` that it has accepted.',
   ],
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
   services: NODES,
@@ -44,6 +45,10 @@ export const check: Check = {
       expected: `with ${far} isolated, two of three nodes acknowledge a write within ${PROMPT_MS} ms`,
       seen: `it took ${Math.round(slowest)} ms`,
       about: { nodes: [far] },
+      hints: [
+        'Two of three nodes are a majority. What is the write still waiting for?',
+        'Send a new entry to all followers at once, and count the copies after each response.',
+      ],
     });
     await context.faults.heal();
     expectInLog(context, written, await cluster.logsAgree(), 'all logs after the network healed');

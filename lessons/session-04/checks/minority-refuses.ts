@@ -15,6 +15,7 @@ export const check: Check = {
   hints: [
     "The leader can't reach any other node, and the others elect a new one. What can the old one still promise its clients?",
     "A write that isn't on a majority gets a 504. A leader that hasn't heard from a majority for a while stops leading, and then it refuses reads and writes.",
+    'Remember when each follower last responded, and count the recent ones with every heartbeat. A node that steps down stays in its term, and needs its election timer again.',
   ],
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
   services: NODES,

@@ -12,6 +12,7 @@ export const check: Check = {
   hints: [
     'node2 thinks that node3 leads, and node3 thinks that node2 does. Where does the request end up?',
     'A node that forwards a request sets X-Forwarded-By, and a node that sees this header refuses to forward. The provided client API does that.',
+    'The plumbing refuses such a request, but only if `write` and `read` return undefined on a follower.',
   ],
   chapter: 'data-store/04-data-partitioning.md#any-node-will-do',
   services: NODES,

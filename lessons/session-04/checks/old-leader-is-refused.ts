@@ -8,6 +8,7 @@ export const check: Check = {
   hints: [
     'A leader wakes up after a long pause and goes on as if nothing had happened. How can the others stop it?',
     "takeOver gets the sender's term and this node's term. Which of them is over?",
+    "In both `onHeartbeat` and `onReplicate`, compare the sender's term with `state.term` before you change anything.",
   ],
   chapter: 'data-store/06-replication.md#who-next',
   services: [NODE_UNDER_TEST],

@@ -9,6 +9,7 @@ export const check: Check = {
   hints: [
     'Two candidates run in the same term. What happens if a node votes for both, or forgets its vote in a crash?',
     "shouldGrantVote: a candidate from an earlier term gets no vote, and votedFor says who got this term's. The same candidate may ask twice, because the first response can get lost.",
+    'The plumbing waits for the disk only when the term is new. A node can enter a term first, and vote in it later.',
   ],
   chapter: 'data-store/06-replication.md#who-next',
   services: [NODE_UNDER_TEST],

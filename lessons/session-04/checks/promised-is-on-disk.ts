@@ -14,6 +14,7 @@ export const check: Check = {
   hints: [
     'A majority said that it has the entry. Where is the entry if all of them die a moment later?',
     'takeOver returns true only after log.sync, and write waits for leadership.store. Until then, the entry is only in memory.',
+    "`log.append` and `log.merge` change only what's in memory. The leader counts its own copy, and a follower says yes, only after `await log.sync()`.",
   ],
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
   live: 'real processes are killed, and their disks are real',

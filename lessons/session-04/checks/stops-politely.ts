@@ -10,6 +10,7 @@ export const check: Check = {
   hints: [
     'What does a node have to finish before it can exit?',
     'The provided program lets requests finish and closes the log. What in your code could hold it up?',
+    'The plumbing lets requests finish, calls `stop`, and closes the journal. After that, no timer of yours may change the term or the log.',
   ],
   chapter: 'promises/every-node.md#stopping',
   live: 'a real process gets a real signal',

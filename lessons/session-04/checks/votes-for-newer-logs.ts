@@ -9,6 +9,7 @@ export const check: Check = {
   hints: [
     'Which of two logs could be missing a write that a majority has: the one with the later last entry, or the longer one?',
     'In shouldGrantVote, compare lastLogTerm first. If the terms differ, the later one wins. If not, the larger lastLogIndex does, and a tie is good enough.',
+    "In `onRequestVote`, compare the candidate's last entry with `log.lastTerm` first, and then with `log.lastIndex`. A tie is good enough.",
   ],
   chapter: 'data-store/06-replication.md#who-may-not',
   services: [NODE_UNDER_TEST],

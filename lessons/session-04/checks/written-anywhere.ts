@@ -11,6 +11,7 @@ export const check: Check = {
   hints: [
     'A client asks whichever node it knows. Which node can accept a write, and how does the write get there?',
     "The provided code forwards requests to the leader. write appends to the log, sends the entry to the followers, and waits until it's safe.",
+    'On the leader, `read` has to see every write that `write` has acknowledged, including a deletion.',
   ],
   chapter: 'data-store/06-replication.md#one-list',
   services: NODES,

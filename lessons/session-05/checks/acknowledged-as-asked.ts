@@ -15,6 +15,7 @@ export const check: Check = {
   hints: [
     'Which nodes must have a write on disk before the client hears "done"? The client told you.',
     "With ack=one, the leader's own copy is enough. Any other write has to wait for other nodes, even one without ack, which means ack=majority.",
+    '`keyValues.applied` only tells you what a majority has. For the other two, `write` has to wait for something else: its own sync, or the follower that has confirmed the least.',
   ],
   chapter: 'data-store/07-consistency.md#acknowledged-by-whom',
   live: 'the copies are on real nodes',

@@ -18,6 +18,7 @@ export const check: Check = {
   hints: [
     'A client asks for "strongest". Can the store give it less without saying so?',
     'We provide levels.ts: it reads the level, the ack, and the token, and throws an HttpError with status 400.',
+    'The plumbing checks the level, the ack, and the token in levels.{ts|py}, before it calls your code.',
   ],
   chapter: 'promises/store.md#levels',
   services: NODES,

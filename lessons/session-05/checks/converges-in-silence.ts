@@ -11,6 +11,7 @@ export const check: Check = {
   hints: [
     'The follower has the entry on disk, so the leader sends it only heartbeats. What did it forget in the restart?',
     "A log that ends in an entry from the leader's term matches the leader's, so the follower can apply it up to commitIndex.",
+    'Whatever you remember about the last `Replicate` is gone after a restart, but `log.lastTerm` is still there. What does `onHeartbeat` need before it commits?',
   ],
   chapter: 'data-store/07-consistency.md#the-ladder',
   services: NODES,

@@ -8,7 +8,10 @@ import { withElections } from '../../store/settings.ts';
 export const check = stageCheck({
   id: 'followers-apply',
   property: 'Every node applies committed entries, and serves eventual reads on its own',
-  hints: ['Reads now have a level. Does a follower serve this one itself, and has it applied the entry?', ''],
+  hints: [
+    'Reads now have a level. Does a follower serve this one itself, and has it applied the entry?',
+    'A `Replicate` leaves before its entries are committed, so the news can come with the next `Heartbeat`. Both have a "commitIndex".',
+  ],
   services: NODES,
   ...withElections,
   async run(context) {

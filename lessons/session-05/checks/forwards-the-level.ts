@@ -1,13 +1,22 @@
-import type { CheckContext } from '../../../src/verify/authoring.ts';
+import { type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { stageCheck } from '../../shared/stages.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES, without } from '../../store/nodes.ts';
 import { SessionClient } from '../../store/session-client.ts';
 import { withElections } from '../../store/settings.ts';
 
+const KEEPS_THE_ACK: Hints = [
+  'The client sent this write to a follower. Does the leader learn which ack it asked for?',
+  '',
+];
+
 export const check = stageCheck({
   id: 'forwards-the-level',
   property: "A follower that's behind forwards a session read, and a write keeps its ack when it's forwarded",
+  hints: [
+    'This follower never gets the entry that the token names. How long should it wait, and which node can serve the read?',
+    "If `keyValues.applied.reaches` says that the time is up, don't refuse the read yet.",
+  ],
   services: NODES,
   ...withElections,
   async run(context: CheckContext) {
@@ -36,10 +45,12 @@ export const check = stageCheck({
         times: 0,
       });
     const response = await client.put(other, key, value, { ack: 'all' });
-    context.expectStatus(
-      response,
-      [503, 504],
-      `PUT with ack=all at ${other}, a follower, when ${behind} doesn't get the entry,`,
+    await withHints(KEEPS_THE_ACK, () =>
+      context.expectStatus(
+        response,
+        [503, 504],
+        `PUT with ack=all at ${other}, a follower, when ${behind} doesn't get the entry,`,
+      ),
     );
     await client.write(leader, key, value);
     await client.expectValue(behind, key, value, 'it can reach the leader', { level: 'session' });

@@ -13,6 +13,7 @@ export const check: Check = {
   hints: [
     'The old leader acknowledged a write, and died before it could tell the others that it was committed. What does the new leader know?',
     "It has the entry in its log, but not among its values. leadership.isReady says when the leader's own first entry is committed, and with it all the earlier ones.",
+    'It has the entry in its log, but not among its values, even if a majority accepts its heartbeats. Wait for its first entry of this term, no matter what it found out in an earlier one.',
   ],
   chapter: 'data-store/07-consistency.md#as-if-there-were-one',
   services: NODES,

@@ -14,6 +14,7 @@ export const check: Check = {
   hints: [
     'A leader is isolated. For a while it says "I lead", and so does another node. What does it have to find out before it responds to a read?',
     'leadership.confirm asks all nodes and returns true if a majority still follows. Call it after the read arrived, and act on the result.',
+    'Start a new round for each read, even if the key is missing. Responses to heartbeats that left before the read arrived prove nothing.',
   ],
   chapter: 'data-store/07-consistency.md#as-if-there-were-one',
   services: NODES,

@@ -15,6 +15,7 @@ export const check: Check = {
   hints: [
     'Draw each operation as a bar from its request to its response. Can you choose a moment in every bar so that the responses fit?',
     'The usual cause is a strong read from a leader that was replaced. Check isReady, and confirm the leadership after the read arrived.',
+    "Find the read that doesn't fit, and the node that served it. Was that node's first entry committed, and did a majority accept a heartbeat that left after the read arrived?",
   ],
   chapter: 'data-store/07-consistency.md#as-if-there-were-one',
   services: NODES,

@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { position } from '../../shared/position.ts';
 import type { LogEntry } from '../../store/cluster.ts';
@@ -9,12 +9,18 @@ import { SessionClient } from '../../store/session-client.ts';
 /** Long enough for a node to notice that its election timer has fired, ms. */
 const TIMED_OUT_MS = 200;
 
+const IS_COMMITTED: Hints = [
+  "node1 got this entry from the leader whose heartbeat now says that it's committed. What keeps it from applying the entry?",
+  "A heartbeat's commit index counts as far as the logs are known to match, and here they match to the end.",
+];
+
 export const check: Check = {
   id: 'only-committed-is-read',
   property: 'Even eventual returns only committed values, never one that could still disappear',
   hints: [
     "An entry is in this node's log. Is it certain to stay there?",
     "Read from this.#keyValues, not from the log. The leader's commitIndex counts only as far as this node's log is known to match the leader's.",
+    "`keyValues.commit` trusts the index that you pass. In both `onHeartbeat` and `onReplicate`, limit it to what's known to match the log of this term's leader.",
   ],
   chapter: 'data-store/07-consistency.md#the-ladder',
   services: [NODE_UNDER_TEST],
@@ -36,7 +42,7 @@ export const check: Check = {
     await peer.append(end, [one, two]);
     await misses(one.key!, 'when it is in the log, but not yet known to be committed');
     await peer.heartbeat(term, { commitIndex: one.index });
-    await expectEventually(context, NODE_UNDER_TEST, one.key!, one.value);
+    await withHints(IS_COMMITTED, () => expectEventually(context, NODE_UNDER_TEST, one.key!, one.value));
     await misses(two.key!, 'which comes after the committed entries');
     // Another leader has a different entry at that index, and has committed it. node1 doesn't have it yet.
     await peer.heartbeat(term + 1, { from: 'node3', commitIndex: two.index });

@@ -1,8 +1,13 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { StoreCluster } from '../../store/cluster.ts';
 import { NODES, without } from '../../store/nodes.ts';
 import { SessionClient } from '../../store/session-client.ts';
 import { withElections } from '../../store/settings.ts';
+
+const OWN_LOG: Hints = [
+  "This node has the entry, and the only one that it can reach doesn't. Whose logs make up the majority?",
+  'The node that serves the read counts toward the majority, so the end of its own log counts, too.',
+];
 
 export const check: Check = {
   id: 'quorum-sees-it',
@@ -10,6 +15,7 @@ export const check: Check = {
   hints: [
     "Two followers have the entry in their logs, but haven't applied it. What do their values say, and what do their logs say?",
     'We provide quorum.ts: a majority of the nodes say how long their logs are, and the read waits until this node has applied that much.',
+    '`gather` leaves out silent nodes, so check that enough have responded. Then wait with `keyValues.applied.reaches`, and get the value only after that.',
   ],
   chapter: 'data-store/07-consistency.md#ask-a-majority',
   services: NODES,
@@ -51,7 +57,9 @@ export const check: Check = {
     await context.faults.cut(next, far);
     await client.write(next, key, 'newer');
     await context.faults.partition([[next], [near, far]]);
-    await client.expectValueOrNothing(near, key, 'newer', `${near} has it, but ${far} doesn't`, quorum);
+    await withHints(OWN_LOG, () =>
+      client.expectValueOrNothing(near, key, 'newer', `${near} has it, but ${far} doesn't`, quorum),
+    );
     context.fact(
       `without a heartbeat, ${followers.join(' and ')} returned ${responses.map(({ status }) => status).join(' and ')}`,
     );

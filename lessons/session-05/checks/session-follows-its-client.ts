@@ -16,6 +16,7 @@ export const check: Check = {
   hints: [
     "The token says what the client has seen. What should a node do if it isn't that far yet, and which token does the client get back?",
     'Read only when this node has applied as much as the token says. The new token covers everything that this node has applied, not just the key, and never goes down.',
+    '`keyValues.applied.reaches` waits until this node has applied that much, so get the value only after that. The plumbing makes the new token.',
   ],
   chapter: 'data-store/07-consistency.md#a-slip-of-paper',
   live: 'a real client moves between real nodes',
