@@ -36,7 +36,44 @@ const WORK_QUEUE = {
     'On SIGTERM, the plumbing calls `stop`, and then closes the server and the journal. For the 204, `lease` returns undefined.',
 };
 
-const STORE = {};
+const STORE = {
+  'store.md#heartbeat':
+    '`onTerm` runs first, and then `onHeartbeat`. `/health` shows `state.term`, `state.role`, and `state.leader`.',
+  'store.md#votes':
+    '`onTerm` runs first, and then `onRequestVote`, which returns only the `data` of the response.',
+  'store.md#elections':
+    'The times are `settings.electionMinMs` and `settings.electionMaxMs`. Send to `peers.names` with `peers.call`.',
+  'store.md#leading': '`settings.heartbeatMs` is HEARTBEAT_MS. Catch `NoAnswer` from each `peers.call`.',
+  'store.md#log':
+    '`write` returns the version. `keyValues.get` sees an entry only after `keyValues.commit`: for now, call that at once.',
+  'store.md#replicate': '`log.merge` adds the entries.',
+  'store.md#sending': '`log.batchFrom` returns as many entries as fit into one message.',
+  'store.md#to-the-leader':
+    'Return undefined from `write` or `read`. The plumbing forwards the request to `state.leader`, or sends the 503.',
+  'store.md#terms':
+    '`onTerm` gets the term of every message and response. The plumbing puts `state.term` into your responses.',
+  'store.md#vote-on-disk':
+    '`await state.sync()` puts the term and the vote on disk. The plumbing loads them.',
+  'store.md#fitting':
+    '`log.merge` keeps and truncates entries by this rule, and `await log.sync()` puts them on disk.',
+  'store.md#commit':
+    'Commit with `keyValues.commit`. `write` can wait with `keyValues.applied.reaches`, up to `settings.requestTimeoutMs`.',
+  'store.md#new-leader':
+    '`settings.requestTimeoutMs` is REQUEST_TIMEOUT_MS. For the 503, `throw noQuorum(message)`.',
+  'store.md#stepping-down':
+    '`settings.electionMaxMs` is ELECTION_MAX_MS. Once `state.leader` is null, the plumbing sends the 503.',
+  'store.md#leading-again': 'For such a write, throw an `HttpError` with a 504.',
+  'store.md#eventual':
+    "`read` gets the `level`. `keyValues.commit` applies the log, and `keyValues.get` returns what's applied.",
+  'store.md#ack':
+    '`write` gets that as `ack`. If the wait takes longer than `settings.requestTimeoutMs`, throw an `HttpError` with a 504.',
+  'store.md#session':
+    '`read` gets the `token`, and returns undefined to forward the read. `settings.sessionWaitMs` is SESSION_WAIT_MS.',
+  'store.md#quorum':
+    '`onLastLogIndex` responds to that message, and `gather` asks the others. For the 503, `throw noQuorum(message)`.',
+  'store.md#strong': '`gather` sends a round to `peers.names`. For the 503, `throw noQuorum(message)`.',
+  'store.md#lag': 'Call `state.heardFromLeader`. The plumbing works out the rest.',
+};
 
 const CHAT = {
   'chat.md#frames':
