@@ -11,6 +11,7 @@ export const leaderStopsPolitely: Check = {
   hints: [
     'What does a node have to finish before it can exit?',
     'The provided program lets requests finish and closes its files. What in your code could hold it up?',
+    'The plumbing lets requests finish and closes its files. Does your code start a timer or a thread of its own?',
   ],
   chapter: 'promises/every-node.md#stopping',
   services: NODES,

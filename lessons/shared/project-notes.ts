@@ -118,7 +118,50 @@ const CHAT = {
 };
 
 const RAFT = {
-  'consensus.md#remembering': 'Set `effects.persist`. The shell saves and loads all three.',
+  'consensus.md#raft-messages':
+    '`step` gets each message as a `{request|Request}` input. Put your response in `effects.reply`.',
+  'consensus.md#remembering':
+    'Set `effects.persist` whenever one of the three changes. The shell saves and loads them.',
+  'consensus.md#timeout':
+    'On `{electionTimeout|ElectionTimeout}`, set `effects.persist` to save, and `effects.resetElectionTimer` to start over.',
+  'consensus.md#candidates':
+    '`createState` gets the names as `peers`. Put the requests in `effects.send`, and the shell does the rest.',
+  'consensus.md#timer': 'Set `effects.resetElectionTimer` to restart it.',
+  'consensus.md#winning':
+    'Each vote arrives as a `{response|Response}` input. To lead, set `node.state` and `node.leader`.',
+  'consensus.md#leading':
+    'Every HEARTBEAT_MS, a leader gets a `{heartbeatTimeout|HeartbeatTimeout}` input. Put the heartbeats in `effects.send`.',
+  'consensus.md#stepping-down':
+    'The shell stops the heartbeats. Once the election timer has fired, only `effects.resetElectionTimer` starts it again.',
+  'consensus.md#no-majority':
+    'A leader gets the `{electionTimeout|ElectionTimeout}` input, too, as long as you keep setting `effects.resetElectionTimer`.',
+  'consensus.md#conflicts':
+    'Set `effects.persist` whenever the log changes. The shell saves it before your reply leaves.',
+  'consensus.md#follower-commit':
+    'To apply entries, put them in `effects.apply`, each only once, and raise `node.lastApplied`.',
+  'consensus.md#first-entry':
+    '`createState` gets the limit as `maxEntriesPerAppend`. Set `effects.persist` for the new entry.',
+  'consensus.md#leader-commit':
+    "The leader's own copy is on disk if you set `effects.persist` when you added the entry.",
+  'consensus.md#command':
+    "It's a `{propose|Propose}` input. Set `effects.proposed`. The shell responds once the entry is in `effects.apply`.",
+  'consensus.md#not-leader':
+    'Leave `effects.proposed` null. The plumbing then responds with the 421, and names `node.leader`.',
+  'consensus.md#local':
+    'The shell passes each entry in `effects.apply` to `StateMachine.apply`. A local read calls `get`.',
+  'consensus.md#writes':
+    'A write responds with the `Outcome` of `apply`. A GET is a `{read|Read}` input, which you confirm in `effects.reads`.',
+  'consensus.md#reads':
+    'Confirm a read in `effects.reads`, in a later step. If that takes too long, the plumbing sends the 503.',
+  'consensus.md#new-leader': "A read waits as long as its id isn't in `effects.reads`.",
+  'consensus.md#any-node':
+    'The plumbing forwards a write if `effects.proposed` is null, and a read if a follower returns it as not confirmed.',
+  'consensus.md#compare-and-set':
+    'For the 409, `apply` returns the result "mismatch", with what the key holds in `held`.',
+  'consensus.md#append':
+    '`apply` returns the whole new value in `held`, or the result "mismatch" for the 409.',
+  'consensus.md#once':
+    'The plumbing puts the headers into the command. `apply` returns the same `Outcome` again, or the result "stale_request".',
 };
 
 export const notes: ProjectNotes = { workqueue: WORK_QUEUE, store: STORE, chat: CHAT, consensus: RAFT };

@@ -12,6 +12,7 @@ export const check: Check = {
   hints: [
     'The node has waited long enough. In which term does it run for leader, and what does it tell the others?',
     "onElectionTimeout: become a candidate in the next term, vote for yourself, set effects.persist, and send each peer a RequestVote with your log's lastIndex and lastTerm.",
+    'Keep `peers` in your node, and send each of them a RequestVote. `lastIndex` and `lastTerm` say where `node.log` ends.',
   ],
   chapter: 'consensus/13-raft-leader-election.md#an-election',
   services: [NODE_UNDER_TEST],
@@ -64,6 +65,7 @@ export const check: Check = {
       hints: [
         'The node voted for itself and was killed. How does it know that after the restart?',
         'The new term and the vote must be on disk before the node asks for other votes.',
+        'Set `effects.persist` in the step that starts the election. The shell saves before it sends.',
       ],
     });
     context.fact(

@@ -32,6 +32,7 @@ export const check: Check = {
   hints: [
     'Does the node check every field before it acts? A missing field is different from 0.',
     'The provided code checks all messages, and refuses bad ones with a status that fits. Any other error in your code becomes a 500.',
+    'The plumbing refuses bad input before `step` sees it. An exception in your code becomes a 500.',
   ],
   chapter: 'fundamentals/02-message-passing.md#bad-input',
   services: NODES,

@@ -10,6 +10,7 @@ export const check: Check = {
   hints: [
     'Two nodes ran in the same term, and one of them won. How does the other one find out?',
     "An AppendEntries from the node's own term arrives, and the provided followLeader calls becomeFollower with a term that isn't later. Does yours still turn a candidate into a follower?",
+    "An AppendEntries sets `node.state` and `node.leader` even if its term isn't later than the node's own.",
   ],
   chapter: 'consensus/13-raft-leader-election.md#when-a-leader-gives-way',
   services: [NODE_UNDER_TEST],

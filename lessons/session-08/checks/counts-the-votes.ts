@@ -13,6 +13,7 @@ export const check: Check = {
   hints: [
     'There are three nodes. How many votes does a candidate need to lead? And what is a vote worth if it arrives when its term is over?',
     'onRequestVoteResponse: ignore it unless the node is a candidate and the response is from currentTerm. Count only voteGranted, and compare with hasMajority of all nodes.',
+    "Count a response only if it grants the vote, the node is still a candidate, and its term is `node.currentTerm`. Each election begins with only the node's own vote.",
   ],
   chapter: 'consensus/13-raft-leader-election.md#counting-votes',
   services: [NODE_UNDER_TEST],
@@ -125,6 +126,7 @@ async function leadsOn(
     hints: [
       'Just enough nodes respond to the leader. Which node belongs to the majority without responding?',
       'When the election timer of a leader fires, the provided code counts the peers that have responded, and the leader itself.',
+      'A leader gets the `{electionTimeout|ElectionTimeout}` input, too, and starts no election then. If it counts the nodes that have responded, it includes itself.',
     ],
   });
 }

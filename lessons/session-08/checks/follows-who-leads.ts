@@ -9,6 +9,7 @@ export const check: Check = {
   hints: [
     "A node leads in a term that this one hasn't heard of. Which term is this node in now, has it voted, and which node does it follow?",
     'becomeFollower with a later term: set currentTerm, set votedFor to null, and put both on disk. If the term stays the same, so does the vote.',
+    'Any message from a later term sets `node.currentTerm` and clears `node.votedFor`. A heartbeat also sets `node.leader`.',
   ],
   chapter: 'consensus/12-raft-algorithm.md#terms',
   services: [NODE_UNDER_TEST],

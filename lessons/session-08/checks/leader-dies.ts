@@ -10,6 +10,7 @@ export const check: Check = {
   hints: [
     'The followers no longer hear from a leader. Which of them acts, and in which term?',
     'onElectionTimeout enters the next term, and becomeFollower clears the vote from the previous term. Otherwise, no node could ever vote again.',
+    'Each election is in the next term, and entering a term clears `node.votedFor`. Otherwise, no node could ever vote again.',
   ],
   chapter: 'consensus/13-raft-leader-election.md#an-election',
   live: 'a real leader is killed, and the others go on',

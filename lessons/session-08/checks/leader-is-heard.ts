@@ -19,6 +19,7 @@ export const check: Check = {
   hints: [
     'A leader sees a higher term, in a response or in a request. Is it still the leader?',
     'The provided code calls becomeFollower for every later term, whatever message it came with. Enter the term, clear the vote, and become a follower, whatever the node was before.',
+    "Compare the term of every request and every response with `node.currentTerm`, before you look at its type or at the node's role.",
   ],
   chapter: 'consensus/12-raft-algorithm.md#terms',
   services: [NODE_UNDER_TEST],
@@ -72,6 +73,7 @@ async function isInTime(context: CheckContext, voters: Voters, name: string): Pr
     hints: [
       'How long do the followers wait for a leader before they start an election?',
       'The provided code sends a heartbeat to all peers every HEARTBEAT_MS. Does it still do that?',
+      'Send a heartbeat to all peers for every `{heartbeatTimeout|HeartbeatTimeout}` input.',
     ],
   });
 }

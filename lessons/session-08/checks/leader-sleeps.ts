@@ -9,6 +9,7 @@ export const check: Check = {
   hints: [
     "A paused node doesn't notice that time has passed. What does it believe when it wakes up, and how does it find out the truth?",
     'Nodes that get its messages respond with a later term. becomeFollower enters that term, even if it came in a response.',
+    'Nodes that get its heartbeats respond with a later term, which counts just like a later term in a request.',
   ],
   chapter: 'consensus/13-raft-leader-election.md#when-a-leader-gives-way',
   services: NODES,

@@ -9,6 +9,7 @@ export const check: Check = {
   hints: [
     'One of three nodes is left, or two of five. How many votes can they get, and how many do they need?',
     "A majority is more than half of all nodes, including dead ones: hasMajority(votes, clusterSize). Count the node's own vote once.",
+    "A majority is more than half of all nodes, including dead ones. `peers` doesn't include the node itself.",
   ],
   chapter: 'consensus/11-what-is-consensus.md#majorities',
   services: NODES,

@@ -12,7 +12,7 @@ export const check: Check = {
   property: 'At whatever moment of an election the power fails, every node still knows its term and its vote',
   hints: [
     'When a candidate gets a vote, what is on the disk of the node that gave it?',
-    'Set effects.persist whenever currentTerm or votedFor changes. The provided shell then writes them to disk before anything is sent.',
+    'Set effects.persist whenever currentTerm or votedFor changes. The shell then writes them to disk before anything is sent.',
   ],
   chapter: 'consensus/13-raft-leader-election.md#one-vote-a-term',
   canRun: 'virtual-only',

@@ -9,6 +9,7 @@ export const check: Check = {
   hints: [
     'Which of two logs could be missing an entry that a majority has: the one with the later last entry, or the longer one?',
     'In onRequestVote, compare lastLogTerm with lastTerm(log) first. If they differ, the later term wins. If not, the larger index does, and a tie is good enough.',
+    '`lastTerm` and `lastIndex` say where `node.log` ends. The indexes matter only if the terms are equal, and a tie is good enough.',
   ],
   chapter: 'consensus/13-raft-leader-election.md#who-may-not-lead',
   services: [NODE_UNDER_TEST],

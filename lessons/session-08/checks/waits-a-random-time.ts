@@ -16,6 +16,7 @@ export const check: Check = {
   hints: [
     'Two nodes start an election at the same moment, and each votes for itself. What keeps them from doing that forever?',
     'onElectionTimeout sets effects.resetElectionTimer, and the provided code then waits for a new random time. Without it, there is no second try.',
+    'The election timer fires only once. Set `effects.resetElectionTimer` whenever an election starts.',
   ],
   chapter: 'consensus/13-raft-leader-election.md#split-votes',
   services: [NODE_UNDER_TEST],
@@ -60,6 +61,7 @@ export const check: Check = {
       hints: [
         'Two candidates tied, because they started at the same moment. When does each of them try again?',
         'The provided code draws a new random time whenever the election timer restarts. Does it still do that?',
+        'The shell chooses each random time. Have you changed that part of it?',
       ],
     });
     const sum = all.reduce((a, b) => a + b, 0);

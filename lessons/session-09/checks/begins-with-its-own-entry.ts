@@ -13,6 +13,7 @@ export const check: Check = {
   hints: [
     'A leader has found entries that earlier leaders left behind. When can it be sure that they stay?',
     'The provided becomeLeader writes the entry. onAppendEntriesResponse notes in matchIndex that a peer has it; then advanceCommitIndex commits it and everything before it.',
+    "Remember how far each follower's log matches, and update that after each success. Then see whether a majority has the leader's own entry.",
   ],
   chapter: 'consensus/14-log-replication.md#entries-of-earlier-terms',
   services: [NODE_UNDER_TEST],

@@ -11,6 +11,7 @@ export const check: Check = {
   hints: [
     'The leader has added the command to its log. What has to happen before it can say "done"?',
     'onAppendEntries accepts the entry, onAppendEntriesResponse notes who has it, and advanceCommitIndex sees that a majority does. Which of them never gets there?',
+    'A follower accepts the entry, the leader notes that and commits it, and its next messages tell the followers. Which step is missing in the timeline?',
   ],
   chapter: 'consensus/14-log-replication.md#one-log',
   live: 'a real majority has the entry',

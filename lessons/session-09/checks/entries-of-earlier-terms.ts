@@ -15,6 +15,7 @@ export const check: Check = {
   hints: [
     'A majority has the entry, yet a node without it can still be elected if its last entry is from a later term. So what makes the old entry safe?',
     "advanceCommitIndex counts only entries whose term is the leader's currentTerm. Everything before such an entry is committed with it.",
+    "Before you raise `node.commitIndex` to an index, compare that entry's term with `node.currentTerm`.",
   ],
   chapter: 'consensus/14-log-replication.md#entries-of-earlier-terms',
   services: [NODE_UNDER_TEST],

@@ -16,6 +16,7 @@ export const check: Check = {
   hints: [
     "The follower was dead for 200 commands. What does the leader send it first, and what if that doesn't fit?",
     'After a refusal, onAppendEntriesResponse lowers nextIndex by at least one and sends again at once. After a success, it sends whatever is still missing.',
+    'After a refusal, go back by at least one entry, and send again in the same step. After a success, send whatever is still missing.',
   ],
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
   services: NODES,

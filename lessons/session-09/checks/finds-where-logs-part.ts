@@ -12,6 +12,7 @@ export const check: Check = {
   hints: [
     'The follower refuses. What does that tell the leader, and what should it try next?',
     'After a refusal, lower nextIndex by at least one, with or without conflictIndex, but never below 1. Then call sendAppendEntries again.',
+    'For each follower, keep the index of the next entry to send. A refusal lowers it by at least one, with or without `conflictIndex`, but never below 1.',
   ],
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
   services: [NODE_UNDER_TEST],

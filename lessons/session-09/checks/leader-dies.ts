@@ -15,6 +15,7 @@ export const check: Check = {
   hints: [
     'The dead leader had acknowledged commands. Which nodes have them, and can a node without them be elected?',
     "Report success only for what's on disk (onAppendEntries), commit only what a majority has (advanceCommitIndex), and don't vote for a log that's behind (onRequestVote).",
+    "Set `effects.persist` whenever the log changes, commit only what a majority has, and don't vote for a log that's behind.",
   ],
   chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
   live: 'a real leader is killed, and the others go on',

@@ -15,7 +15,7 @@ export const check = stageCheck({
   property: 'A node that leads again has forgotten what its followers confirmed in an earlier term',
   hints: [
     'A follower confirmed entries that another leader has since replaced. What does node1 know about that follower now?',
-    'Whenever a node becomes the leader, set matchIndex to 0 and nextIndex to the end of its log, for every follower.',
+    'Whenever a node becomes the leader, it starts over for every follower: nothing is confirmed, and it sends from the end of its own log.',
   ],
   services: [NODE_UNDER_TEST],
   settings: { ...campaigning, MAX_ENTRIES_PER_APPEND: '1' },

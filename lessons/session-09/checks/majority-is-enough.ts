@@ -16,6 +16,7 @@ export const check: Check = {
   hints: [
     'Two of three nodes have the entry. Is that enough to respond? Would one be?',
     'advanceCommitIndex counts the leader, too: call hasMajority with the number of peers whose matchIndex has reached the entry, plus one.',
+    'Count the leader along with the followers that have confirmed the entry. Send a new entry right away, and check for a majority after every response.',
   ],
   chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
   services: NODES,

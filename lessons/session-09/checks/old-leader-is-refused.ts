@@ -10,6 +10,7 @@ export const check: Check = {
   hints: [
     'A leader wakes up after a long pause and goes on as if nothing had happened. How can the others stop it?',
     'onAppendEntries looks at the term first. If it is earlier than currentTerm, nothing else in the message counts.',
+    "Look at the term of an AppendEntries first. If it's earlier than `node.currentTerm`, nothing else in the message counts.",
   ],
   chapter: 'consensus/14-log-replication.md#old-messages',
   services: [NODE_UNDER_TEST],

@@ -17,6 +17,7 @@ export const check: Check = {
   hints: [
     'A follower accepted entries, another leader replaced them, and now the first leader leads again. The old response arrives. Is it still true?',
     "onAppendEntriesResponse: before anything else, drop a response that isn't from currentTerm.",
+    'A response comes with its request, `input.sent`. Count it only if that request is from `node.currentTerm`.',
   ],
   chapter: 'consensus/14-log-replication.md#old-responses',
   services: [NODE_UNDER_TEST],

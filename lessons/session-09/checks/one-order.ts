@@ -14,6 +14,7 @@ export const check: Check = {
   hints: [
     'Commands arrive while others are on their way to the followers. When a follower responds, does it have everything that the leader has by then?',
     "onAppendEntriesResponse also gets the request: matchIndex is its prevLogIndex plus its number of entries, not the end of the leader's log.",
+    "A success confirms only the entries in `input.sent`. The leader's log may have grown since that request left.",
   ],
   chapter: 'consensus/14-log-replication.md#one-log',
   services: NODES,

@@ -10,6 +10,7 @@ export const check: Check = {
   hints: [
     'Two logs agree up to an entry if they have the same term there. What if this node has no entry there, or one from another term?',
     'onAppendEntries: termAt(log, prevLogIndex) must equal prevLogTerm, even without entries. Index 0, before the log, always fits.',
+    '`termAt` returns the term of the entry at an index: 0 for index 0, and undefined if there is no such entry.',
   ],
   chapter: 'consensus/14-log-replication.md#the-consistency-check',
   services: [NODE_UNDER_TEST],

@@ -11,7 +11,7 @@ export const check: Check = {
   property: 'At whatever moment the power fails, no node loses an entry that it has confirmed',
   hints: [
     'When the leader counts the nodes that have an entry, is it on the disk of each, including its own?',
-    'Set effects.persist whenever the log changes. The provided shell then writes it to disk before the response leaves.',
+    'Set effects.persist whenever the log changes. The shell then writes it to disk before the response leaves.',
   ],
   chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
   canRun: 'virtual-only',

@@ -11,7 +11,7 @@ export const check: Check = {
   property: 'An entry that a follower accepted is still there if the follower is killed a moment later',
   hints: [
     'The leader counts this node when it commits. What if the node said yes and then forgets the entry?',
-    'Set effects.persist whenever the log changes. The provided shell then writes it to disk before the response leaves.',
+    'Set effects.persist whenever the log changes. The shell then writes it to disk before the response leaves.',
   ],
   chapter: 'consensus/14-log-replication.md#when-is-an-entry-committed',
   services: [NODE_UNDER_TEST],

@@ -14,6 +14,7 @@ export const check: Check = {
   hints: [
     'A leader is isolated and keeps writing. What are these entries worth, and how do they disappear?',
     "onAppendEntries removes entries from the first one whose term differs from the leader's, and accepts the leader's entries instead.",
+    "The old leader becomes a follower. It calls `cutFrom` at the first entry whose term differs from the new leader's, and takes that leader's entries instead.",
   ],
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
   services: NODES,

@@ -31,6 +31,7 @@ export const check: Check = {
   hints: [
     'Does the node check the key, the body, and the headers before it acts? And can a key be any string?',
     'The provided code checks all requests, and refuses bad ones with a status that fits. Any other error in your code becomes a 500.',
+    'The plumbing refuses bad input before your code sees it. But any string can be a key{, even `__proto__`, so keep them in a `Map`|}, and any JSON can be a value.',
   ],
   chapter: 'promises/store.md#keys',
   services: NODES,

@@ -11,6 +11,7 @@ export const check: Check = {
   hints: [
     "The old leader is isolated and doesn't know it. What can it tell a client?",
     "A 503 promises that nothing happened. Once the command is in the log, you can't promise that, so return a 504. And a read that no majority confirms returns no value.",
+    'If `effects.proposed` is null, the plumbing assumes that nothing happened, so set it whenever you add the command to the log. Never confirm a read without a majority.',
   ],
   chapter: 'consensus/15-consensus-system.md#maybe',
   services: NODES,

@@ -17,6 +17,7 @@ export const check: Check = {
   hints: [
     'The old leader acknowledged a write and died before it could tell the others that the write was committed. What does the new leader know?',
     "The entry is in the new leader's log, but not in its copy. A read must wait until the first entry of the leader's own term is committed and applied: firstIndexOfTerm.",
+    "The write is in the new leader's log, but not in its copy. Confirm no read until the entry at `node.commitIndex` is from `node.currentTerm`.",
   ],
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
   services: [NODE_UNDER_TEST],

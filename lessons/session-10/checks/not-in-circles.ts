@@ -14,6 +14,7 @@ export const check: Check = {
   hints: [
     'A node forwards a request to another one. What if that node thinks that the first one leads, or if its response gets lost?',
     'The provided code refuses to forward a request that has the header X-Forwarded-By. If no response comes, the write may have happened, which is a 504.',
+    'The plumbing does the forwarding. A follower only has to leave `effects.proposed` null, and return each read as not confirmed.',
   ],
   chapter: 'data-store/04-data-partitioning.md#any-node-will-do',
   services: NODES,

@@ -14,6 +14,7 @@ export const check: Check = {
   hints: [
     'A node led, lost, and leads again. Now a response to a heartbeat from its first time as leader arrives. What does it say about this time?',
     'The provided code notes in answeredRound which node responded to which round. Rounds start over in each term, so the term of the request counts, not that of the response.',
+    "A follower responds in its own term, even to an old request. So it's the term of `input.sent` that has to be `node.currentTerm`.",
   ],
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
   services: [NODE_UNDER_TEST],

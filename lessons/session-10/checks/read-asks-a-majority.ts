@@ -14,6 +14,7 @@ export const check: Check = {
   hints: [
     'A follower responded to a heartbeat, and then voted for another node. What is its response worth for a read that arrives now?',
     'linearizableRead starts a new round and remembers it with the read. confirmReads counts only the peers that responded to this round or a later one.',
+    'Give each read a higher `round`, and send that in every AppendEntries. A response counts for the read only if `input.sent` has that round or a later one.',
   ],
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
   services: [NODE_UNDER_TEST],
