@@ -1,4 +1,5 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, withHints } from '../../../src/verify/authoring.ts';
+import { TRIES_AGAIN } from '../../consensus/hints.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
@@ -52,7 +53,7 @@ export const check: Check = {
       if (message.term > lastTerm) killing ??= context.faults.kill(NODE_UNDER_TEST);
       return undefined;
     };
-    await voters.candidacy(lastTerm);
+    await withHints(TRIES_AGAIN, () => voters.candidacy(lastTerm));
     await killing;
     await context.faults.restart(NODE_UNDER_TEST, { settings: noElections });
     const candidateTerm = Math.max(...voters.votes.map(({ message }) => message.term));

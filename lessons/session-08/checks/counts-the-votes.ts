@@ -1,4 +1,5 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { TRIES_AGAIN } from '../../consensus/hints.ts';
 import { divided } from '../../consensus/nodes.ts';
 import { CAMPAIGNING_MAX_MS, campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
@@ -40,8 +41,15 @@ export const check: Check = {
     voters.fallSilent();
     voters.onVote = () => ({ data: { voteGranted: false } });
     const refused = await voters.candidacy(before);
-    await voters.candidacy(refused.message.term);
-    await expectNoLeader('all others refused, and a refusal is a response but not a vote');
+    await context.eventually(
+      `${NODE_UNDER_TEST} starts another election when all others refuse`,
+      async () => {
+        const hasAskedAgain = voters.votes.some(({ message }) => message.term > refused.message.term);
+        await expectNoLeader('all others refused, and a refusal is a response but not a vote');
+        return hasAskedAgain;
+      },
+      { about: { nodes: [NODE_UNDER_TEST] }, hints: TRIES_AGAIN },
+    );
 
     const late = await grantTooLate(context, voters);
     await context.holds(
@@ -124,7 +132,7 @@ async function leadsOn(
     seen: `it led in terms ${ended.join(', ')}, and stepped down each time`,
     about: { nodes: [NODE_UNDER_TEST] },
     hints: [
-      'Just enough nodes respond to the leader. Which node belongs to the majority without responding?',
+      'Together with the leader itself, a majority is still there. What should a leader do when its election timer fires?',
       'When the election timer of a leader fires, the provided code counts the peers that have responded, and the leader itself.',
       'A leader gets the `{electionTimeout|ElectionTimeout}` input, too, and starts no election then. If it counts the nodes that have responded, it includes itself.',
     ],

@@ -1,8 +1,13 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 
 const LATER = 40;
+
+const SAVES_TERM: Hints = [
+  'The node entered a term without voting in it, and was killed. Which term is on its disk?',
+  'Set effects.persist whenever currentTerm changes, whatever message brought the new term.',
+];
 
 export const check: Check = {
   id: 'earlier-terms-are-refused',
@@ -29,7 +34,8 @@ export const check: Check = {
     context.expectEqual(leader, 'node3', what);
     await context.faults.kill(NODE_UNDER_TEST);
     await context.faults.restart(NODE_UNDER_TEST);
-    await expectRefusals(context, peer, present, `when it was in term ${present} and was then killed`);
+    const killed = `when it was in term ${present} and was then killed`;
+    await withHints(SAVES_TERM, () => expectRefusals(context, peer, present, killed));
     context.fact(
       `node1 heard of term ${present} from node3, and then refused everything from term ${present - 1}`,
     );

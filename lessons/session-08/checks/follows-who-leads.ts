@@ -1,6 +1,11 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
+
+const KEEPS_VOTE: Hints = [
+  "This heartbeat was from the node's own term. What may happen to its vote within a term?",
+  'Only a later term clears votedFor.',
+];
 
 export const check: Check = {
   id: 'follows-who-leads',
@@ -19,7 +24,8 @@ export const check: Check = {
     const { term, end } = peer;
     await peer.expectVote(true, term, 'node3', 'the first to ask');
     await peer.append(end, [], { term, from: 'node3' });
-    await peer.expectVote(false, term, 'node2', "when node3 already leads with node1's vote");
+    const taken = "when node3 already leads with node1's vote";
+    await withHints(KEEPS_VOTE, () => peer.expectVote(false, term, 'node2', taken));
     const later = term + 3;
     await peer.expectAccepted(`a heartbeat from term ${later}`, end, [], { term: later, from: 'node2' });
     const { state, currentTerm, votedFor, leader } = await peer.status();

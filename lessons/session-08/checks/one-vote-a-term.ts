@@ -1,10 +1,16 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
+import { ASKS_AGAIN } from '../../consensus/hints.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { EMPTY_LOG, position } from '../../shared/position.ts';
 
 /** Long enough for a vote to expire by mistake, but not for an election, ms. */
 const MUCH_LATER_MS = Number(noElections.ELECTION_MIN_MS) / 2;
+
+const SAVES_VOTE: Hints = [
+  'The node voted and was killed. How does it know that after the restart?',
+  'Set effects.persist whenever votedFor changes, even if the term stays the same.',
+];
 
 export const check: Check = {
   id: 'one-vote-a-term',
@@ -26,14 +32,15 @@ export const check: Check = {
     await peer.expectVote(true, first, 'node2', 'the first to ask, with a log equal to its own', equal);
     await peer.expectVote(false, first, 'node3', 'when it has already voted for node2', equal);
     const again = 'which asks again because the first response may have gotten lost';
-    await peer.expectVote(true, first, 'node2', again, equal);
+    await withHints(ASKS_AGAIN, () => peer.expectVote(true, first, 'node2', again, equal));
     await peer.expectVote(false, second, 'node2', 'which has an empty log', EMPTY_LOG);
     const next = 'the first to ask in a new term with a good enough log';
     await peer.expectVote(true, second, 'node3', next, equal);
     // Kills node1 a moment after its response: whatever isn't on disk by now is gone.
     await context.faults.kill(NODE_UNDER_TEST);
     await context.faults.restart(NODE_UNDER_TEST);
-    await peer.expectVote(false, second, 'node2', 'when it voted for node3 and was then killed', equal);
+    const killed = 'when it voted for node3 and was then killed';
+    await withHints(SAVES_VOTE, () => peer.expectVote(false, second, 'node2', killed, equal));
     const { votedFor } = await peer.status();
     context.expectEqual(
       votedFor,

@@ -14,7 +14,7 @@ export const check: Check = {
   id: 'waits-a-random-time',
   property: 'A candidate that gets no votes tries again in the next term, after a different pause each time',
   hints: [
-    'Two nodes start an election at the same moment, and each votes for itself. What keeps them from doing that forever?',
+    'An election can end without a winner. What makes the candidate start another one, and when?',
     'onElectionTimeout sets effects.resetElectionTimer, and the provided code then waits for a new random time. Without it, there is no second try.',
     'The election timer fires only once. Set `effects.resetElectionTimer` whenever an election starts.',
   ],

@@ -64,12 +64,22 @@ export const check: Check = {
         expected: `what ${NODE_UNDER_TEST} sends is one piece of its log, whose terms are ${brief(log.map((entry) => entry.term))}`,
         seen: brief(message.data),
         about: { nodes: [NODE_UNDER_TEST], fields: { prevLogIndex: message.data.prevLogIndex } },
+        hints: [
+          'Which entry do prevLogIndex and prevLogTerm describe, and which one comes right after it?',
+          "They describe the entry just before the first one that's sent. termAt returns its term.",
+        ],
       }));
     }
     await context.eventually(
       `${NODE_UNDER_TEST} sends a leaderCommit of ${status.commitIndex} or more`,
       () => voters.appends.some(({ message }) => message.data.leaderCommit >= status.commitIndex),
-      { about: { nodes: [NODE_UNDER_TEST], fields: { type: 'AppendEntries' } } },
+      {
+        about: { nodes: [NODE_UNDER_TEST], fields: { type: 'AppendEntries' } },
+        hints: [
+          'The leader has committed its entry. How do the followers find out?',
+          "Every AppendEntries has the leader's commitIndex as its leaderCommit, even a heartbeat.",
+        ],
+      },
     );
     context.fact(
       `in term ${term} it wrote entry ${own[0]!.index}, and committed ${status.commitIndex} entries with it`,

@@ -1,9 +1,14 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { command } from '../../consensus/commands.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
 import { ELECTION_MAX_MS, withElections } from '../../consensus/settings.ts';
 import { expectInLog } from '../../shared/acknowledged.ts';
+
+const ONLY_LEADERS: Hints = [
+  'Only the leader may add a command to the log. What does a follower tell the client instead?',
+  "A node that doesn't lead changes nothing, and leaves effects.proposed null.",
+];
 
 export const check: Check = {
   id: 'command-is-an-entry',
@@ -43,19 +48,22 @@ export const check: Check = {
       { fields: { index: second.index } },
     );
     expectInLog(context, [first], log, 'all logs');
-    for (const node of without(leader)) {
-      const what = `POST /command at ${node}, while ${leader} leads,`;
-      const response = await context.node(node).call('POST', '/command', { key: 'elsewhere', value: 1 });
-      // This node may have just been elected.
-      if (response.status === 200) continue;
-      context.expectStatus(response, 421, what);
-      context.expectEqual(response.body?.error, 'not_leader', `the error of ${what}`);
-      const named = response.body?.leader;
-      context.expect(named === null || (NODES as readonly string[]).includes(named), {
-        expected: `${what} names the leader, or null`,
-        seen: JSON.stringify(named),
-      });
-    }
+    for (const node of without(leader))
+      await withHints(ONLY_LEADERS, () => expectNotLeader(context, node, leader));
     context.fact(`two commands became entries ${first.index} and ${second.index} on all nodes`);
   },
 };
+
+async function expectNotLeader(context: CheckContext, node: string, leader: string): Promise<void> {
+  const what = `POST /command at ${node}, while ${leader} leads,`;
+  const response = await context.node(node).call('POST', '/command', { key: 'elsewhere', value: 1 });
+  // This node may have just been elected.
+  if (response.status === 200) return;
+  context.expectStatus(response, 421, what);
+  context.expectEqual(response.body?.error, 'not_leader', `the error of ${what}`);
+  const named = response.body?.leader;
+  context.expect(named === null || (NODES as readonly string[]).includes(named), {
+    expected: `${what} names the leader, or null`,
+    seen: JSON.stringify(named),
+  });
+}

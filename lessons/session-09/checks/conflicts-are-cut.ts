@@ -1,4 +1,5 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, withHints } from '../../../src/verify/authoring.ts';
+import { MATCH_INDEX } from '../../consensus/hints.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { position } from '../../shared/position.ts';
@@ -8,7 +9,7 @@ export const check: Check = {
   property:
     "A follower replaces entries from the first one that differs from the leader's, and says yes only when that's on disk",
   hints: [
-    "This node wrote entries that the new leader doesn't have. Where exactly do the two logs part?",
+    "This node wrote entries that the new leader doesn't have. Where exactly do the two logs part, and what's on its disk when it says yes?",
     'Go through the entries and keep those with the same index and term. At the first one that differs, call cutFrom and append the rest. Then set effects.persist.',
   ],
   chapter: 'consensus/14-log-replication.md#repairing-a-log',
@@ -27,7 +28,8 @@ export const check: Check = {
     const other = { ...three, term: next.term };
     const entries = `entries ${two.index}, which it already has, and ${other.index}, which differs from its own`;
     const { matchIndex } = await peer.expectAccepted(entries, position(one), [two, other], next);
-    context.expectEqual(matchIndex, other.index, `"matchIndex" in node1's response to ${entries},`);
+    const field = `"matchIndex" in node1's response to ${entries},`;
+    await withHints(MATCH_INDEX, () => context.expectEqual(matchIndex, other.index, field));
     // Kills node1 a moment after its response: whatever isn't on disk by now is gone.
     await context.faults.kill(NODE_UNDER_TEST);
     await context.faults.restart(NODE_UNDER_TEST);

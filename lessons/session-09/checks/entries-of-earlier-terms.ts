@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, NO_HINTS } from '../../../src/verify/authoring.ts';
 import { MAJORITY } from '../../consensus/nodes.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning } from '../../consensus/settings.ts';
@@ -7,6 +7,11 @@ import { NODE_UNDER_TEST } from '../../shared/peer.ts';
 import { EMPTY_LOG } from '../../shared/position.ts';
 
 const HOLDS_MS = 500;
+
+const NOT_CONFIRMED: Hints = [
+  "No follower has confirmed the leader's own entry. Why does the leader count it as committed?",
+  'A success confirms only the entries of its request, and an entry needs a majority of all nodes.',
+];
 
 /** Figure 8 of the Raft paper, with three nodes: a majority has the entry, and it can still be replaced. */
 export const check: Check = {
@@ -71,6 +76,7 @@ export const check: Check = {
           seen: `its commitIndex is ${commitIndex}, and it has sent leaderCommit ${highestCommit}`,
           impact: `${NODE_UNDER_TEST} commits an entry from an earlier term too soon, so another leader could still replace it`,
           about: { nodes: [NODE_UNDER_TEST], fields: { index: old.index } },
+          ...(Math.max(commitIndex, highestCommit) > old.index && { hints: NOT_CONFIRMED }),
         };
       },
       { forMs: HOLDS_MS },
@@ -82,7 +88,7 @@ export const check: Check = {
         const status = await voters.status();
         return status.commitIndex > old.index && status;
       },
-      { about: { nodes: [NODE_UNDER_TEST], fields: { index: old.index } } },
+      { about: { nodes: [NODE_UNDER_TEST], fields: { index: old.index } }, hints: NO_HINTS },
     );
     context.fact(
       `entry ${old.index} from term ${old.term} was on a majority, but was committed only with entry ${commitIndex}`,

@@ -9,7 +9,7 @@ import { NODE_UNDER_TEST } from '../../shared/peer.ts';
 
 export const check: Check = {
   id: 'nothing-without-a-majority',
-  property: "A leader doesn't commit or acknowledge an entry before a majority has it",
+  property: "A leader doesn't commit or acknowledge an entry before a majority has it on disk",
   hints: [
     'There are three nodes, and the leader has the entry. How many others must have confirmed it?',
     "Count the leader and the peers whose matchIndex has reached the entry. A refusal isn't a success, and a message that was sent isn't a response.",
@@ -79,5 +79,9 @@ async function expectKept(context: CheckContext, voters: Voters, { index, term }
     expected: `entry ${index} from term ${term}, which ${NODE_UNDER_TEST} acknowledged and counted itself for, is still in its log after it was killed`,
     seen: kept === undefined ? 'its log ends before it' : brief(kept),
     about: { nodes: [NODE_UNDER_TEST], fields: { index } },
+    hints: [
+      'The leader counted its own copy toward the majority. When did that copy reach its disk?',
+      "Set effects.persist whenever the log changes, even if it's the leader that adds an entry.",
+    ],
   });
 }

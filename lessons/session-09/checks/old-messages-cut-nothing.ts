@@ -1,4 +1,5 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { MATCH_INDEX } from '../../consensus/hints.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { type Position, position } from '../../shared/position.ts';
@@ -27,6 +28,7 @@ export const check: Check = {
       context.expect(matchIndex >= reach && matchIndex <= end.index + ENTRIES, {
         expected: `"matchIndex" in node1's response to ${what} is ${reach}, because its log matches the leader's up to there`,
         seen: `${matchIndex}`,
+        hints: MATCH_INDEX,
       });
       await peer.expectLog(entries, `after it got ${what}`);
     };

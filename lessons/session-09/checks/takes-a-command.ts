@@ -7,6 +7,10 @@ import { stageCheck } from '../../shared/stages.ts';
 export const check = stageCheck({
   id: 'takes-a-command',
   property: "A leader turns a client's command into an entry",
+  hints: [
+    "A leader responds once it has applied the command's entry. Does the entry get into its log, and then that far?",
+    'If `effects.proposed` is null, the client gets a 421. If the leader never puts the entry in `effects.apply`, it gets a 504.',
+  ],
   services: [NODE_UNDER_TEST],
   settings: campaigning,
   timeLimits: TIME_LIMITS,

@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { withElections } from '../../consensus/settings.ts';
@@ -8,6 +8,11 @@ import { decided } from '../../shared/repeat-until.ts';
 
 const CLIENTS = 8;
 const APPENDS = 60;
+
+const ONLY_STRINGS: Hints = [
+  "This key doesn't hold a string. How does the client find out that nothing was appended?",
+  'An append to any other value changes nothing, and its result is "mismatch".',
+];
 
 export const check: Check = {
   id: 'appends-are-in-order',
@@ -42,7 +47,8 @@ export const check: Check = {
     for (let client = 1; client <= CLIENTS; client++) expectInOrder(context, list, acknowledged, client);
     await store.write('node1', key, 7);
     const what = `an append to ${key}, which holds a number,`;
-    await decided(context, what, 409, () => store.append('node1', key, 'text'));
+    const append = () => store.append('node1', key, 'text');
+    await withHints(ONLY_STRINGS, () => decided(context, what, 409, append));
     context.fact(`${acknowledged.size} appends from ${CLIENTS} clients, each once and in order`);
   },
 };

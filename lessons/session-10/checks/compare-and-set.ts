@@ -1,4 +1,10 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import {
+  type Check,
+  type CheckContext,
+  type Hints,
+  NO_HINTS,
+  withHints,
+} from '../../../src/verify/authoring.ts';
 import { KeyValues } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { withElections } from '../../consensus/settings.ts';
@@ -6,6 +12,11 @@ import { Cluster } from '../../shared/cluster.ts';
 
 const CLIENTS = 9;
 const ROUNDS = 3;
+
+const SAYS_WHAT_IT_FOUND: Hints = [
+  'What did the key hold when this command was applied, and what does the client have to be told?',
+  'If the comparison fails, the result is "mismatch", with what the key still holds. An expected null matches only a missing key.',
+];
 
 export const check: Check = {
   id: 'compare-and-set',
@@ -21,8 +32,8 @@ export const check: Check = {
   async run(context: CheckContext) {
     const store = new KeyValues(context);
     await new Cluster(context, NODES).leader();
-    await oneAfterTheOther(context, store);
-    await withMinusZero(context, store);
+    await withHints(SAYS_WHAT_IT_FOUND, () => oneAfterTheOther(context, store));
+    await withHints(NO_HINTS, () => withMinusZero(context, store));
     for (let round = 1; round <= ROUNDS; round++) await race(context, store, round);
     context.fact(`${ROUNDS} races of ${CLIENTS} clients, and never two winners`);
   },

@@ -1,4 +1,5 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, withHints } from '../../../src/verify/authoring.ts';
+import { SERVES_READS } from '../../consensus/hints.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning } from '../../consensus/settings.ts';
@@ -63,7 +64,8 @@ export const check: Check = {
     await context.elapse(ASKED_MS);
     voters.onAppend = ({ message }) => ({ data: voters.handle(message) });
     await waiting;
-    await store.expectValue(NODE_UNDER_TEST, key, 'acknowledged', 'its first entry can now be committed');
+    const why = 'its first entry can now be committed';
+    await withHints(SERVES_READS, () => store.expectValue(NODE_UNDER_TEST, key, 'acknowledged', why));
     context.fact(
       `${NODE_UNDER_TEST} returned ${blind ?? 'nothing'} until its own first entry was committed, and then the value`,
     );

@@ -1,4 +1,10 @@
-import type { Check, CheckContext, NodeResponse } from '../../../src/verify/authoring.ts';
+import {
+  type Check,
+  type CheckContext,
+  type Hints,
+  type NodeResponse,
+  withHints,
+} from '../../../src/verify/authoring.ts';
 import { KeyValues, type RequestOptions } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { withElections } from '../../consensus/settings.ts';
@@ -8,12 +14,17 @@ import { tooBusy } from '../../shared/too-busy.ts';
 
 const COPIES = 10;
 
+const KEEPS_RESULT: Hints = [
+  'Another client has changed the key since. What did that do to the result that the node remembers?',
+  'The remembered outcome must not share an object that a later command changes.',
+];
+
 export const check: Check = {
   id: 'nothing-twice',
   property:
     'A request that is repeated with the same number takes effect once and gets the same response, and an older one is refused',
   hints: [
-    'The client got no response, so it sends the request to another node. How can that node know that the request already took effect?',
+    'The client got no response, so it sends the request to another node. How can that node know what became of it, or that the client has moved on?',
     'The command in the log says which client sent it, and with which number. Every node that applies it remembers both, together with the outcome.',
   ],
   chapter: 'consensus/15-consensus-system.md#did-it-count',
@@ -28,7 +39,7 @@ export const check: Check = {
     await lockRepeatedly(context, store, client, key);
     await writeRepeatedly(context, store, client);
     await appendAsOthers(context, store, client, key);
-    await repeatLate(context, store, client);
+    await withHints(KEEPS_RESULT, () => repeatLate(context, store, client));
     context.fact(`nine requests were sent ${NODES.length + COPIES + 17} times, and took effect once each`);
   },
 };

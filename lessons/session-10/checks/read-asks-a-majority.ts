@@ -1,4 +1,5 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, withHints } from '../../../src/verify/authoring.ts';
+import { SERVES_READS } from '../../consensus/hints.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { withElections } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
@@ -33,7 +34,9 @@ export const check: Check = {
     const key = context.unique('old');
     await voters.leads();
     await store.write(NODE_UNDER_TEST, key, 'old');
-    await store.expectValue(NODE_UNDER_TEST, key, 'old', 'all others follow it');
+    const expectServed = (why: string) =>
+      withHints(SERVES_READS, () => store.expectValue(NODE_UNDER_TEST, key, 'old', why));
+    await expectServed('all others follow it');
 
     const situations: Situation[] = [
       { key, what: 'a read' },
@@ -44,7 +47,7 @@ export const check: Check = {
     for (const situation of situations) {
       statuses.push(await expectUnconfirmed(context, voters, situation));
       voters.onAppend = ({ message }) => ({ data: voters.handle(message) });
-      await store.expectValue(NODE_UNDER_TEST, key, 'old', 'all others follow it again');
+      await expectServed('all others follow it again');
     }
     context.fact(
       `responses to heartbeats from before the read proved nothing, and the read got a ${statuses[0]}`,
