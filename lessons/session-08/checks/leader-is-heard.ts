@@ -1,7 +1,7 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
 import type { AppendEntries } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
-import { CAMPAIGNING_MIN_MS, campaigning } from '../../consensus/settings.ts';
+import { CAMPAIGNING_MAX_MS, CAMPAIGNING_MIN_MS, campaigning } from '../../consensus/settings.ts';
 import { type Received, Voters } from '../../consensus/voters.ts';
 import { NODE_UNDER_TEST } from '../../shared/peer.ts';
 import { EMPTY_LOG } from '../../shared/position.ts';
@@ -12,6 +12,11 @@ const HEARD_WITHIN_MS = 3_000;
 /** This many long pauses without a single short one can't be chance. */
 const LONG_PAUSES = 6;
 const PAUSES_WITHIN_MS = 15_000;
+
+const TIMER_RUNS_AGAIN: Hints = [
+  'The node has stepped down, and hears from no leader. Is its election timer running?',
+  'The election timer fires only once, even at a leader. Set effects.resetElectionTimer whenever it fires.',
+];
 
 export const check: Check = {
   id: 'leader-is-heard',
@@ -29,6 +34,8 @@ export const check: Check = {
     const peer = await RaftPeer.meet(context);
     await voters.expectHeartbeats();
     for (const name of voters.names) await isInTime(context, voters, name);
+    // Long enough for the election timer to fire while node1 leads.
+    await context.elapse(CAMPAIGNING_MAX_MS);
 
     // node1 hears of a later term in the response to a heartbeat.
     const { currentTerm: one } = await voters.leads();
@@ -42,7 +49,7 @@ export const check: Check = {
     voters.onAppend = respondAsUsual;
 
     // This time, it hears of a later term from a candidate.
-    const { currentTerm: two } = await voters.leads(one);
+    const { currentTerm: two } = await withHints(TIMER_RUNS_AGAIN, () => voters.leads(one));
     const vote = await peer.askForVote(two + AHEAD, EMPTY_LOG, 'node3');
     // A leader may ignore a candidate, but not another leader.
     const isIgnored = !vote.granted && vote.term < two + AHEAD;

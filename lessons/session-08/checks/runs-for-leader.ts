@@ -1,3 +1,4 @@
+import { TRIES_AGAIN } from '../../consensus/hints.ts';
 import { campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
 import { NODE_UNDER_TEST } from '../../shared/peer.ts';
@@ -12,13 +13,25 @@ export const check = stageCheck({
     const voters = await Voters.play(context);
     voters.fallSilent();
     let seen = '';
-    const runs = async () => {
+    const runsAfter = async (term: number) => {
       const { state, currentTerm, votedFor } = await voters.status();
       seen = `it's a ${state} in term ${currentTerm}, and votedFor is ${votedFor}`;
-      return state === 'candidate' && currentTerm > 0 && votedFor === NODE_UNDER_TEST;
+      return state === 'candidate' && currentTerm > term && votedFor === NODE_UNDER_TEST && currentTerm;
     };
-    await context.eventually(`${NODE_UNDER_TEST} becomes a candidate in a new term`, runs, {
-      seen: () => seen,
-    });
+    const first = await context.eventually(
+      `${NODE_UNDER_TEST} becomes a candidate in a new term`,
+      () => runsAfter(0),
+      {
+        seen: () => seen,
+      },
+    );
+    await context.eventually(
+      `${NODE_UNDER_TEST}, which gets no votes, starts over in a term after ${first}`,
+      () => runsAfter(first),
+      {
+        seen: () => seen,
+        hints: TRIES_AGAIN,
+      },
+    );
   },
 });

@@ -9,5 +9,12 @@ export const check = stageCheck({
   services: [NODE_UNDER_TEST],
   settings: campaigning,
   timeLimits: TIME_LIMITS,
-  run: async (context) => void (await (await Voters.play(context)).leads()),
+  async run(context) {
+    const { leader } = await (await Voters.play(context)).leads();
+    context.expectEqual(
+      leader,
+      NODE_UNDER_TEST,
+      `"leader" in the status of ${NODE_UNDER_TEST}, which leads,`,
+    );
+  },
 });
