@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { CheckContext } from '../../src/verify/authoring.ts';
+import type { CheckContext, Invariant } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { LogCluster } from '../shared/cluster.ts';
 import { expectFigure3, type Statement } from '../shared/figure-3.ts';
@@ -10,11 +10,18 @@ import { NODES } from './nodes.ts';
 
 const COMMITTED_WITHIN_MS = 10_000;
 
+const STAYS_COMMITTED: Invariant = {
+  property: "A node's commitIndex never goes below what it has applied",
+  hint: 'The node had already committed these entries. What lowered its commitIndex, and did that code compare the new value with the old one?',
+};
+
 /** Nodes that speak Raft to each other. Whatever they say is checked against Raft's safety properties. */
 export class RaftCluster extends LogCluster<LogEntry> {
   /** By index: the committed entry, and the node that first reported it. */
   readonly #committed = new Map<number, { entry: LogEntry; node: string }>();
   readonly #statements: Statement[] = [];
+  /** By node: the commitIndex that it last reported. */
+  readonly #commitIndexes = new Map<string, number>();
 
   constructor(context: CheckContext, nodes: readonly string[] = NODES) {
     super(context, nodes, { log: '/log', message: '/raft' });
@@ -36,6 +43,7 @@ export class RaftCluster extends LogCluster<LogEntry> {
       expected: `GET /status at ${node} returns id, state, votedFor, leader, and the whole numbers ${numbers.join(', ')}`,
       seen: brief(response.body),
     });
+    this.#expectStillCommitted(status);
     this.context.expect(
       status.lastApplied <= status.commitIndex && status.commitIndex <= status.lastLogIndex,
       {
@@ -107,5 +115,17 @@ export class RaftCluster extends LogCluster<LogEntry> {
       },
       { withinMs: COMMITTED_WITHIN_MS, seen: () => seen, about: { nodes, fields: { index } } },
     );
+  }
+
+  /** If a node has applied more than it has committed, the cause can be that its commitIndex went down. */
+  #expectStillCommitted({ id, commitIndex, lastApplied }: Status): void {
+    const before = this.#commitIndexes.get(id) ?? 0;
+    this.context.expect(lastApplied <= commitIndex || lastApplied > before, {
+      expected: `the commitIndex of ${id}, which has applied entry ${lastApplied}, stays at ${before} or higher`,
+      seen: `it went down to ${commitIndex}`,
+      invariant: STAYS_COMMITTED,
+      conclusive: true,
+    });
+    this.#commitIndexes.set(id, commitIndex);
   }
 }

@@ -1,3 +1,4 @@
+import { expectCommitIndex } from '../../consensus/commit-index.ts';
 import { FollowerLog } from '../../consensus/follower-log.ts';
 import type { LogEntry } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
@@ -41,9 +42,10 @@ export const check = stageCheck({
       const what = `a message with prevLogIndex ${prev.index}, ${entries.length} entries, and leaderCommit ${leaderCommit}`;
       const options = { term, leaderCommit, from: `node${2 + (term % 2)}` };
       await peer[taken.success ? 'expectAccepted' : 'expectRefused'](what, prev, entries, options);
-      const after = `after ${what} (it was ${commitIndex})`;
-      commitIndex = Math.max(commitIndex, Math.min(leaderCommit, taken.matchIndex));
-      context.expectEqual((await peer.status()).commitIndex, commitIndex, `node1's commitIndex ${after}`);
+      const before = commitIndex;
+      commitIndex = Math.max(before, Math.min(leaderCommit, taken.matchIndex));
+      const after = `after ${what} (it was ${before})`;
+      await expectCommitIndex(context, peer, { before, expected: commitIndex }, after);
       await peer.expectLog(model.entries, `after ${what}`);
     }
     for (let n = 0; n < LARGE_VALUES; n++) write('x'.repeat(1_000_000));

@@ -22,6 +22,15 @@ export const check: Check = {
     await peer.expectRefused(`entry ${two.index} while the one before it is missing`, position(one), [two]);
     const gap = { index: end.index + 5, term };
     await peer.expectRefused(`a heartbeat that follows entry ${gap.index}, which it doesn't have`, gap, []);
+    const { leader } = await peer.status();
+    context.expect(leader === 'node2', {
+      expected: "node1 follows node2, even though node2's messages don't fit its log",
+      seen: `it says that ${leader ?? 'no node'} leads`,
+      hints: [
+        "A message doesn't fit the log. Is its sender any less the leader of this term?",
+        'Follow the sender and restart the election timer before you compare the logs.',
+      ],
+    });
     await peer.expectLog([], 'after entries that would leave a gap');
     await peer.expectAccepted('two entries that follow its log', end, [one, two]);
     await peer.expectLog([one, two], 'after two entries that fit');
