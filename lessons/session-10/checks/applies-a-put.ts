@@ -1,15 +1,19 @@
-import { expectApplied } from '../../consensus/applied.ts';
+import { expectApplied, type Steps } from '../../consensus/applied.ts';
 import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { stageCheck } from '../../shared/stages.ts';
+
+const STEPS: Steps = [
+  [{ op: 'put', key: 'color', value: 'blue' }, 'blue', undefined],
+  [null, 'blue', undefined],
+  [{ op: 'put', key: 'size', value: 1 }, 'blue', 1],
+  [{ op: 'delete', key: 'size' }, 'blue', undefined],
+  [{ key: 'color', value: 'red' }, 'red', undefined],
+];
 
 export const check = stageCheck({
   id: 'applies-a-put',
   property: 'A node applies committed writes to its own copy',
   services: [NODE_UNDER_TEST],
   settings: noElections,
-  async run(context) {
-    const put = { op: 'put', key: 'color', value: 'blue' };
-    const commands = [put, null, { ...put, key: 'size' }, { op: 'delete', key: 'size' }];
-    await expectApplied(context, commands, { color: 'blue', size: undefined });
-  },
+  run: (context) => expectApplied(context, ['color', 'size'], STEPS),
 });

@@ -1,12 +1,11 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
-import { KeyValues, pathOf } from '../../consensus/key-values.ts';
-import type { Command, LogEntry } from '../../consensus/messages.ts';
+import { commitOneByOne, expectHeld, type Steps } from '../../consensus/applied.ts';
+import { KeyValues } from '../../consensus/key-values.ts';
+import type { LogEntry } from '../../consensus/messages.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { NODE_UNDER_TEST, noElections } from '../../shared/peer.ts';
 import { EMPTY_LOG, position } from '../../shared/position.ts';
 
-/** How long a node can take to apply committed entries, ms. */
-const APPLIED_WITHIN_MS = 1_500;
 /** More than a table of 10,000 clients holds. */
 const CLIENTS = 10_050;
 const ENTRIES_PER_MESSAGE = 250;
@@ -31,25 +30,14 @@ export const check: Check = {
     const entries = steps.map(([command], n) => ({ index: n + 1, term, command }));
     const last = entries.at(-1)!;
     const expectCopy = (applied: number, when: string) =>
-      expectHeld(
-        context,
-        peer,
-        store,
-        keys,
-        steps.slice(0, applied),
-        `when ${applied} of ${last.index} ${when}`,
-      );
+      expectHeld(context, peer, keys, steps.slice(0, applied), `when ${applied} of ${last.index} ${when}`);
 
     // This entry is never committed.
     const command = { op: 'put', key: keys[0], value: 'never committed' };
     const draft = { index: last.index + 1, term, command };
     await peer.expectAccepted(`${draft.index} entries`, EMPTY_LOG, [...entries, draft]);
     await expectCopy(0, 'entries are committed');
-    for (let n = 1; n <= entries.length; n++) {
-      await peer.append(position(last), [], { leaderCommit: n });
-      await expectCopy(n, 'entries are committed, one by one');
-      await expectVersions(context, keys, steps.slice(0, n));
-    }
+    await commitOneByOne(context, peer, keys, steps);
     await context.faults.kill(NODE_UNDER_TEST);
     await context.faults.restart(NODE_UNDER_TEST);
     await peer.append(position(last), [], { leaderCommit: last.index });
@@ -58,9 +46,6 @@ export const check: Check = {
     context.fact(`${entries.length} commands gave the same copy, one by one and all at once after a restart`);
   },
 };
-
-/** Commands, each with the values that the two keys have once it's applied. */
-type Steps = readonly (readonly [Command, ...held: unknown[]])[];
 
 function commandsAndCopies(key: string, gone: string): Steps {
   const numbered = { clientId: 'c', requestId: 1 };
@@ -110,57 +95,6 @@ function commandsAndCopies(key: string, gone: string): Steps {
     [{ op: 'put', key, value: 'k' }, 'k', 'j'],
     [{ op: 'cas', key, expected: 'k', value: 'wrong', ...numbered, requestId: 12 }, 'k', 'j'],
   ];
-}
-
-/** Waits until node1's copy has the values that it should have after the applied steps. */
-async function expectHeld(
-  context: CheckContext,
-  peer: RaftPeer,
-  store: KeyValues,
-  keys: readonly [string, string],
-  applied: Steps,
-  when: string,
-): Promise<void> {
-  const [command, ...held] = applied.at(-1) ?? [undefined, undefined, undefined];
-  const words = (values: unknown[]) =>
-    values.map((value) => JSON.stringify(value) ?? 'nothing').join(' and ');
-  let seen = '';
-  await context.eventually(
-    `${when}, ${keys.join(' and ')} hold ${words(held)}`,
-    async () => {
-      seen = words([
-        await store.local(NODE_UNDER_TEST, keys[0]),
-        await store.local(NODE_UNDER_TEST, keys[1]),
-      ]);
-      return seen === words(held);
-    },
-    {
-      withinMs: APPLIED_WITHIN_MS,
-      seen: () =>
-        `${seen}${command === undefined ? '' : `; the last command was ${JSON.stringify(command)}`}`,
-      about: { values: keys },
-      isSettled: async () => (await peer.status()).lastApplied >= applied.length,
-    },
-  );
-}
-
-/** In these steps, every command that takes effect gives its key another value. */
-async function expectVersions(context: CheckContext, keys: readonly string[], applied: Steps): Promise<void> {
-  for (const [k, key] of keys.entries()) {
-    const values = applied.map(([, ...held]) => held[k]);
-    if (values.at(-1) === undefined) continue;
-    const version = values.findLastIndex((value, n) => value !== values[n - 1]) + 1;
-    const { body } = await context.node(NODE_UNDER_TEST).call('GET', `${pathOf(key)}?local=true`);
-    context.expect(body?.version === version, {
-      expected: `${key} has version ${version}, the index of the last entry that changed it`,
-      seen: `it has version ${body?.version} after entry ${applied.length}, ${JSON.stringify(applied.at(-1)![0])}`,
-      about: { values: [key] },
-      hints: [
-        'Did this command change the key, or was it refused, repeated, or stale? What should happen to the version then?',
-        "Set a key's version to the entry's index when the command takes effect, and only then.",
-      ],
-    });
-  }
 }
 
 /** One client appends, thousands of others write, and then the first one's command comes again. */
