@@ -2,17 +2,17 @@ import { type CheckContext, type Hints, withHints } from '../../src/verify/autho
 import type { RaftPeer } from './peer.ts';
 
 const TOO_HIGH: Hints = [
-  "The follower has committed too much. Up to which entry has a message proved that its log matches the leader's?",
+  "That's too high. How far is the follower's log known to match?",
   "Only a message that's accepted raises commitIndex, and no higher than leaderCommit or its own last entry. The end of the follower's log doesn't matter, because it may be wrong there.",
 ];
 
 const TOO_LOW: Hints = [
-  'The follower has committed too little. What has the leader committed, and up to where do their logs match?',
+  "That's too low. Which matching entries has the leader committed?",
   "Every message that's accepted, even a heartbeat, can raise commitIndex: to leaderCommit, or to prevLogIndex plus the number of entries if that's lower.",
 ];
 
 const WENT_DOWN: Hints = [
-  "The follower's commitIndex went down. Can a message take back what's already committed?",
+  "It went down. Can a message take back what's already committed?",
   "Even with a higher leaderCommit, a message can end before commitIndex. Work out the new value first, and use it only if it's higher.",
 ];
 

@@ -120,8 +120,7 @@ const CHAT = {
 const RAFT = {
   'consensus.md#raft-messages':
     '`step` gets each message as a `{request|Request}` input. Put your response in `effects.reply`.',
-  'consensus.md#remembering':
-    'Set `effects.persist` whenever one of the three changes. The shell saves and loads them.',
+  'consensus.md#remembering': 'Set `effects.persist`. The shell saves and loads all three.',
   'consensus.md#timeout':
     'On `{electionTimeout|ElectionTimeout}`, set `effects.persist` to save, and `effects.resetElectionTimer` to start over.',
   'consensus.md#candidates':
@@ -135,10 +134,8 @@ const RAFT = {
     'The shell stops the heartbeats. Once the election timer has fired, only `effects.resetElectionTimer` starts it again.',
   'consensus.md#no-majority':
     'A leader gets the `{electionTimeout|ElectionTimeout}` input, too, as long as you keep setting `effects.resetElectionTimer`.',
-  'consensus.md#conflicts':
-    'Set `effects.persist` whenever the log changes. The shell saves it before your reply leaves.',
-  'consensus.md#follower-commit':
-    'To apply entries, put them in `effects.apply`, each only once, and raise `node.lastApplied`.',
+  'consensus.md#conflicts': 'Set `effects.persist` whenever the log changes.',
+  'consensus.md#follower-commit': 'Put them in `effects.apply`, and raise `node.lastApplied`.',
   'consensus.md#first-entry':
     '`createState` gets the limit as `maxEntriesPerAppend`. Set `effects.persist` for the new entry.',
   'consensus.md#leader-commit':
@@ -147,8 +144,7 @@ const RAFT = {
     "It's a `{propose|Propose}` input. Set `effects.proposed`. The shell responds once the entry is in `effects.apply`.",
   'consensus.md#not-leader':
     'Leave `effects.proposed` null. The plumbing then responds with the 421, and names `node.leader`.',
-  'consensus.md#local':
-    'The shell passes each entry in `effects.apply` to `StateMachine.apply`. A local read calls `get`.',
+  'consensus.md#local': 'The copy is your `StateMachine`. A local read calls its `get`.',
   'consensus.md#writes':
     'A write responds with the `Outcome` of `apply`. A GET is a `{read|Read}` input, which you confirm in `effects.reads`.',
   'consensus.md#reads':
@@ -160,8 +156,7 @@ const RAFT = {
     'For the 409, `apply` returns the result "mismatch", with what the key holds in `held`.',
   'consensus.md#append':
     '`apply` returns the whole new value in `held`, or the result "mismatch" for the 409.',
-  'consensus.md#once':
-    'The plumbing puts the headers into the command. `apply` returns the same `Outcome` again, or the result "stale_request".',
+  'consensus.md#once': '`apply` returns the same `Outcome` again, or "stale_request".',
 };
 
 export const notes: ProjectNotes = { workqueue: WORK_QUEUE, store: STORE, chat: CHAT, consensus: RAFT };
