@@ -108,15 +108,21 @@ function fittedCard(
   const { paint, width } = page;
   const { task, note, example } = stage;
   const inProject = note ? [row('Project', inline(note, paint), page)] : [];
-  const toBuild = [
-    [paragraph('  ', inline(task, paint), width), ...inProject],
-    example.map((line) => `    ${paint.cyan(line)}`),
-  ];
+  const toBuild = [paragraph('  ', inline(task, paint), width), ...inProject];
+  const exchange = example.map((line) => `    ${paint.cyan(line)}`);
   const next = [readRow(chapter, page), ...card.footer];
-  if (page.hasKeys) return [card.title, ...card.found, ...card.hint, FOLD, ...stacked(...toBuild, next)];
-  const groups = (hint: string[]) => [[card.title], ...toBuild, [...card.found, ...hint, ...next]];
-  const spacious = stacked(...groups(card.hint));
+  if (page.hasKeys)
+    return [card.title, ...card.found, ...card.hint, FOLD, ...stacked(toBuild, exchange, next)];
+  const groups = (shown: string[], hint: string[]) => [
+    [card.title],
+    toBuild,
+    shown,
+    [...card.found, ...hint, ...next],
+  ];
+  const spacious = stacked(...groups(exchange, card.hint));
   if (heightOf(spacious, width) + spare <= room) return spacious;
-  const compact = groups(card.hint).flat();
-  return heightOf(compact, width) <= room ? compact : groups([]).flat();
+  const compact = groups(exchange, card.hint).flat();
+  if (heightOf(compact, width) <= room) return compact;
+  // In a project, the plumbing speaks HTTP, so the example matters least.
+  return (note ? groups([], card.hint) : groups(exchange, [])).flat();
 }
