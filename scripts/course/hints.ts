@@ -10,8 +10,8 @@ import { problemAt } from './problem-at.ts';
 /** A name from the code, such as `sendWithRetry`: it has a capital letter after a lowercase one. */
 const CODE_NAME = /[A-Za-z]*[a-z][A-Z][A-Za-z]*/g;
 
-/** In a check's code: a nudge, and the hint that follows it. */
-const HINTS = /\[\s*(['"`]).*\1,\s*(['"`]).*[.?]\2,?\s*\]/g;
+/** In a check's code: a nudge, and the hint that follows it. A test covers the third one, which is for projects. */
+const HINTS = /\[\s*(['"`]).*\1,\s*(['"`]).*[.?]\2/g;
 
 /** In a function's description: a heading in `hints.md`, such as `'#out-of-time'`. */
 const HINT_KEY = /(?<=')#[a-z][a-z\d-]*(?=')/g;
