@@ -38,7 +38,7 @@ export const check: Check = {
     await context.elapse(electionMaxOf(context));
     alone = await cluster.health(old.node);
     await context.faults.heal();
-    const led = await cluster.leader({ after: old.term, withinMs: 12 * ELECTION_MAX_MS });
+    const led = await cluster.leader({ after: old.term, withinMs: 12 * ELECTION_MAX_MS, hints: check.hints });
     await cluster.expectOneLeaderATerm();
     context.fact(
       `while it was isolated, ${old.node} got to term ${alone?.term} and the others to ${next.term}; then ${led.node} led all of them in term ${led.term}`,

@@ -26,7 +26,7 @@ export const check: Check = {
     const next = await cluster.successorOf(old);
     const ms = Math.round(performance.now() - began);
     await context.faults.restart(old.node);
-    const led = await cluster.leader({ after: old.term });
+    const led = await cluster.leader({ after: old.term, hints: check.hints });
     await cluster.expectOneLeaderATerm();
     context.fact(
       `${next.node} led ${ms} ms after ${old.node} was killed, in term ${next.term}; in the end, all followed ${led.node}`,

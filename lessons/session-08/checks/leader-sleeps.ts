@@ -23,7 +23,7 @@ export const check: Check = {
     const next = await cluster.successorOf(old);
     await context.faults.resume(old.node);
     const awake = await cluster.health(old.node);
-    const led = await cluster.leader({ after: old.term });
+    const led = await cluster.leader({ after: old.term, hints: check.hints });
     await cluster.expectOneLeaderATerm();
     const response = awake ? `${awake.role} in term ${awake.term}` : 'nothing';
     context.fact(

@@ -33,7 +33,7 @@ export const check: Check = {
     const began = performance.now();
     await clients.more(CLIENTS);
     await clients.stop();
-    const log = await cluster.logsAgree();
+    const log = await cluster.logsAgree(cluster.nodes, check.hints);
     const ms = Math.round(performance.now() - began);
     expectInLog(context, clients.acknowledged, log, 'all logs');
     await cluster.applied(clients.acknowledged.at(-1)!.index);

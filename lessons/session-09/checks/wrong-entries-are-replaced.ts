@@ -45,7 +45,8 @@ export const check: Check = {
     }
     const statuses = responses.map((response) => response?.status ?? 'nothing').join(', ');
     await context.faults.heal();
-    expectInLog(context, written, await cluster.logsAgree(), 'all logs after the network healed');
+    const log = await cluster.logsAgree(cluster.nodes, check.hints);
+    expectInLog(context, written, log, 'all logs after the network healed');
     await cluster.applied(written[1]!.index);
     await cluster.expectCommittedIsFinal();
     await cluster.expectOneLeaderATerm();

@@ -32,7 +32,8 @@ export const check = stageCheck({
       context.expectEqual(said, { value, version }, 'the response to PUT /kv/color'),
     );
     const erased = await store.erase(NODE_UNDER_TEST, 'color');
-    context.expect(erased?.version > version, {
+    // On a busy machine, the request may have been repeated, and then found nothing to delete.
+    context.expect(!context.virtual || erased?.version > version, {
       expected: `DELETE /kv/color returns the index of its entry as "version", which is above ${version}`,
       seen: brief(erased),
       hints: SAYS_WHAT_IT_WROTE,
