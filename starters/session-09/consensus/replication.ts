@@ -60,8 +60,8 @@ export function onAppendEntriesResponse(
   // - Otherwise, nextIndex goes back by at least one. If the peer names a conflictIndex, going straight
   //   there saves round trips.
   // - Even then, nextIndex stays above matchIndex.
-  // If the response tells the leader something new, a peer that's still missing entries gets them at once. No
-  // other message is sent.
+  // If the response tells the leader something new, a peer that's still missing entries gets them at once. If
+  // a heartbeat's response brings no news, the leader doesn't send that peer another one.
   // Helpers: advanceCommitIndex(node), sendAppendEntries(node, from, effects), and lastIndex(node.log).
   throw new Error('not implemented: append-entries-response');
 }

@@ -63,7 +63,7 @@ def on_append_entries_response(
     #   there saves round trips.
     # - Even then, next_index stays above match_index.
     # If the response tells the leader something new, a peer that's still missing entries gets them at once.
-    # No other message is sent.
+    # If a heartbeat's response brings no news, the leader doesn't send that peer another one.
     # Helpers: advance_commit_index(node), send_append_entries(node, message.from_, effects), and
     # last_index(node.log).
     raise NotImplementedError("not implemented: append-entries-response")

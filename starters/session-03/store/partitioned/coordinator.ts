@@ -8,7 +8,7 @@ import { resolve } from './merge.ts';
 import type { Network } from './messages.ts';
 import type { Replica } from './replica.ts';
 import type { Mode, StoreSettings } from './settings.ts';
-import { unavailable } from './unavailable.ts';
+import { ringIsChanging, unavailable } from './unavailable.ts';
 
 /** How the owners of a key responded when they were asked for it. */
 interface Replies {
@@ -132,7 +132,7 @@ export class Coordinator implements Core {
   /** Asks all owners of a key. Mode `ap` waits for all of them, and `cp` only for a majority. */
   async #askOwners(key: string): Promise<Replies> {
     // Its new owners may already have switched, and accepted newer writes.
-    if (this.#membership.isMoving(key)) throw unavailable(`"${key}" is moving to other owners.`);
+    if (this.#membership.isMoving(key)) this.#requireSettledRing();
     const owners = this.#membership.ownersOf(key);
     const ask = (owner: string) => this.#ask(owner, key);
     const answers = await gather(owners, ask, this.#enough(owners.length, owners.length));
@@ -202,8 +202,8 @@ export class Coordinator implements Core {
 
   /** Throws HttpError 503 `no_quorum` while keys are being moved. */
   #requireSettledRing(): void {
-    if (this.#membership.pending === null) return;
-    throw unavailable('The ring is changing, and writes have to wait until the keys have moved.');
+    const { pending } = this.#membership;
+    if (pending !== null) throw ringIsChanging(pending.startedBy);
   }
 }
 

@@ -12,7 +12,7 @@ from store.partitioned.merge import resolve
 from store.partitioned.messages import Message, Network
 from store.partitioned.replica import Replica
 from store.partitioned.settings import Mode, StoreSettings
-from store.partitioned.unavailable import unavailable
+from store.partitioned.unavailable import ring_is_changing, unavailable
 
 
 @dataclass(slots=True)
@@ -132,7 +132,7 @@ class Coordinator:
         """Asks all owners of a key. Mode `ap` waits for all of them, and `cp` only for a majority."""
         # Its new owners may already have switched, and accepted newer writes.
         if self._membership.is_moving(key):
-            raise unavailable(f'"{key}" is moving to other owners.')
+            self._require_settled_ring()
         owners = self._membership.owners_of(key)
         enough = self._enough(len(owners), len(owners))
         answers = await gather(owners, lambda owner: self._ask(owner, key), enough)
@@ -208,7 +208,7 @@ class Coordinator:
     def _require_settled_ring(self) -> None:
         """Raises HttpError 503 `no_quorum` while keys are being moved."""
         if self._membership.pending is not None:
-            raise unavailable("The ring is changing, and writes have to wait until the keys have moved.")
+            raise ring_is_changing(self._membership.pending.started_by)
 
 
 def _no_quorum(key: str, replies: _Replies) -> HttpError:
