@@ -94,6 +94,8 @@ export class Socket extends Duplex {
     this.#hangUp();
     this.#forget();
     this.setTimeout(0);
+    this.#unblock?.(error ?? systemError('ECANCELED', 'write'));
+    this.#unblock = undefined;
     done(error);
   }
 
@@ -160,6 +162,9 @@ export class Socket extends Duplex {
   #hangUp(): void {
     this.#isGone = true;
     this.#finish();
+    // No one will read what the other end is still waiting to write.
+    const isPeerWaiting = this.#peer && this.#peer.#unblock;
+    if (isPeerWaiting) this.#deliver((peer) => peer.destroy(systemError('ECONNRESET', 'write')));
   }
 
   /** Makes something happen at the other end, after everything that was sent earlier has arrived. */

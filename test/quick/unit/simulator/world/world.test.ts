@@ -6,6 +6,8 @@ import { filesOf, housekeepingOf } from '../../../../../src/simulator/world/file
 import { httpOf } from '../../../../../src/simulator/world/http.ts';
 import type { ServerResponse } from '../../../../../src/simulator/world/http-server.ts';
 import { SimulatedProcess } from '../../../../../src/simulator/world/process.ts';
+import { Server } from '../../../../../src/simulator/world/server.ts';
+import { Socket } from '../../../../../src/simulator/world/socket.ts';
 import { timersOf } from '../../../../../src/simulator/world/timers.ts';
 import { World } from '../../../../../src/simulator/world/world.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
@@ -144,6 +146,23 @@ test('a server learns that its client has hung up', async () => {
   client.after(50, () => request.destroy());
   await run(world);
   expect(seen).toEqual(['given up', 'closed']);
+});
+
+test.each([
+  ['reader', 'ECONNRESET'],
+  ['writer', 'ECANCELED'],
+] as const)('a write that waits for room fails when the %s hangs up', async (who, code) => {
+  const world = new World(1);
+  const [client, server] = [start(world, 'node1'), start(world, 'node2')];
+  const seen: unknown[] = [];
+  const reader = new Socket(world.network, client).connect(80);
+  new Server(world.network, server, (writer) => {
+    writer.on('error', () => {});
+    writer.write(Buffer.alloc(1e6), (error?: NodeJS.ErrnoException | null) => seen.push(error?.code));
+    server.after(50, () => ({ reader, writer })[who].destroy());
+  }).listen(80);
+  await run(world);
+  expect(seen).toEqual([code]);
 });
 
 test('on a rough day, a crash leaves any part of what was appended since the last sync', () => {
