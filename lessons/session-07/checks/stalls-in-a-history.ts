@@ -7,6 +7,8 @@ import { stageCheck } from '../../shared/stages.ts';
 const CONTENT = 'z'.repeat(60_000);
 /** In virtual time, a history of this many messages doesn't fit into the network's buffers. */
 const HISTORY = 27;
+/** Long enough for a server to notice that a connection has broken. */
+const NOTICE_MS = 200;
 
 export const check = stageCheck({
   id: 'stalls-in-a-history',
@@ -31,12 +33,24 @@ export const check = stageCheck({
       await alice.say(room, CONTENT);
     }
     // A server may let bob in only after his history, and then alice never hears of him.
-    if (status() === undefined) return;
-    await alice.sees(
-      'bob',
-      room,
-      'offline',
-      `he hasn't read his history, or the ${megabytes} MB that followed it`,
+    if (status() !== undefined) {
+      const why = `he hasn't read his history, or the ${megabytes} MB that followed it`;
+      await alice.sees('bob', room, 'offline', why);
+    }
+
+    bob.socket.cut();
+    await context.elapse(NOTICE_MS);
+    await context.eventually(
+      "bob isn't online after his connection has broken",
+      () => status() !== 'online',
+      {
+        seen: () => `alice was told: ${alice.view(room).statusesOf('bob').join(', ')}`,
+        about: { nodes: ['alice'], fields: { userId: 'bob' } },
+        hints: [
+          'Sending a history ends when the connection does. What does the join do after that?',
+          'Tell the room about a newcomer before you wait for the history to be sent, or look at the connection again.',
+        ],
+      },
     );
   },
 });
