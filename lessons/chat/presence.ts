@@ -27,7 +27,7 @@ export function expectOnline(
   const online: unknown[] = there.map(({ userId }) => userId);
   const certain = online.filter((user) => !maybe.includes(`${user}`)).toSorted();
   context.expect(JSON.stringify(certain) === JSON.stringify([...users].sort()), {
-    expected: `${what} shows ${users.join(' and ')} online, each of them once`,
+    expected: `${what} shows ${users.join(' and ')} online, once each, and no one else`,
     seen: brief(presence),
   });
   const undated = there.find(({ lastSeen }) => !isAboutNow(lastSeen));

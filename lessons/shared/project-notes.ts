@@ -79,8 +79,10 @@ const CHAT = {
   'chat.md#frames':
     'The plumbing reads each frame, and calls `onPing` for a ping. Respond with `socket.send(toText(frame))`.',
   'chat.md#message': '`newMessage` adds the id, and `wallClock(context.config)` is the time.',
+  'chat.md#presence': 'For `lastSeen`, note the time in `onConnect` and in `onPing`.',
   'chat.md#http-api': 'The plumbing calls `listRooms` and `presenceIn`, and sends what they return.',
-  'chat.md#offline': 'The plumbing calls `onClose` once for each connection, whether it was closed or broke.',
+  'chat.md#offline':
+    'The plumbing calls `onClose` once for each connection that closes or breaks, even while `onJoin` is waiting.',
   'chat.md#rooms': 'For that frame, throw a `FrameError`. The plumbing adds the two ids.',
   'chat.md#broken-connections':
     '`health` returns `connections`, and the plumbing adds the rest. `onConnect` and `onClose` tell you who comes and goes.',

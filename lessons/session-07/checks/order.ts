@@ -23,7 +23,7 @@ export const order = {
   'closes-while-joining': 'chat.md#offline',
   'hears-of-users': 'chat.md#remote-presence',
   'presence-across-servers': 'chat.md#share-presence',
-  'remembers-a-version': 'chat.md#remote-presence',
+  'remembers-a-version': 'chat.md#share-presence',
   'server-dies': 'chat.md#durability',
   'power-failure': 'chat.md#durability',
   'stops-politely': 'chat.md#stopping',
