@@ -4,6 +4,7 @@ begin: 600
 actions:
   - 2000 kill node1
 picture: 905
+buttons: [isolate node3, heal]
 question: >-
   Three nodes have just started, and none of them is the leader. Each blue arc is an election timer running down. Which
   node will be the first to ask for votes? And who takes over when we kill it two seconds later?

@@ -7,7 +7,7 @@ export const ELECTION = 'consensus/12-raft-algorithm.html';
 export const OLD_LEADER = 'consensus/14-log-replication.html';
 export const CHAT = 'real-time/10-chat-system.html';
 
-/** Opens a page from the disk, where nothing can be fetched, and waits for its cluster. */
+/** Opens a page from the disk, where nothing can be fetched, waits for its cluster, and unfolds its controls. */
 export async function openCluster(
   book: RenderedBook,
   path: string,
@@ -22,7 +22,7 @@ export async function openCluster(
   const page = await context.newPage();
   await page.goto(`file://${join(book.folder, path)}`);
   await figure(page).scrollIntoViewIfNeeded();
-  await figure(page).locator('.ui-node').first().waitFor();
+  await press(page, 'More controls');
   return page;
 }
 

@@ -54,6 +54,7 @@ async function storyWith(
     settings,
     begin: BEGIN_MS,
     autoplay: false,
+    buttons: [],
     actions: lesson.withoutLeader ? [] : [parseAction(FIRST_ELECTION)],
     requests: Object.fromEntries(requests),
     question: `It counts once ${goal}. Press Run to let time pass.`,

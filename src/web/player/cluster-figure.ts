@@ -7,8 +7,8 @@ import { latestLeader } from '../../systems/probe.ts';
 import { Protocol } from '../../systems/protocol.ts';
 import { systemNamed } from '../../systems/systems.ts';
 import { sceneSvg } from '../drawing/scene.ts';
-import { ClusterFaults } from '../widgets/cluster-faults.ts';
-import { element } from '../widgets/dom.ts';
+import { ClusterFaults, type OnFault } from '../widgets/cluster-faults.ts';
+import { button, element } from '../widgets/dom.ts';
 import { SpaceTime } from '../widgets/space-time.ts';
 import { ClientBox } from './client-box.ts';
 import { Controls, linkButton } from './controls.ts';
@@ -43,6 +43,11 @@ export class ClusterFigure {
     'aria-label': 'The latest messages between the nodes, as a diagram',
   });
   readonly #controls: Controls;
+  /** The style sheet folds most controls away until it's pressed. */
+  readonly #more = button('More controls', () => this.#toggleControls(), {
+    class: 'cluster-more',
+    'aria-expanded': 'false',
+  });
   readonly #parts: { show(model: ClusterModel): void }[];
   #diagram: SpaceTime | undefined;
 
@@ -64,8 +69,9 @@ export class ClusterFigure {
       return linkTo(this.run);
     };
     const protocol = new Protocol(plan.about.system, plan.about.session);
-    this.#controls = new Controls(this.player, this.run, protocol, linkButton(makeLink, news));
     const act = (what: string, args?: string[]) => this.#act(what, args);
+    const buttons = [...story.buttons.map((step) => stepButton(step, act)), this.#more];
+    this.#controls = new Controls(this.player, this.run, protocol, linkButton(makeLink, news), buttons);
     const nodes = new NodeList(act);
     const faults = new ClusterFaults(act, { verify: false });
     const hasClient = Object.keys(requests).length > 0;
@@ -84,6 +90,11 @@ export class ClusterFigure {
       'div',
       // mdBook uses single keys to turn pages and to search.
       { class: 'cluster-live ui-parts', onkeydown: (event) => event.stopPropagation() },
+      element(
+        'p',
+        { class: 'cluster-origin' },
+        "A simulation of our nodes, inside this page. It doesn't touch yours.",
+      ),
       questionOf(question),
       above,
       element(
@@ -97,8 +108,10 @@ export class ClusterFigure {
     );
   }
 
-  /** Adds a part. It's shown whenever the nodes have been asked what they know. */
+  /** Adds a part, and unfolds all controls for it. It's shown whenever the nodes have been asked what they know. */
   add(part: AddedPart): void {
+    this.#toggleControls();
+    this.#more.hidden = true;
     this.#parts.push(part);
     this.#results.append(part.verdict);
     this.body.append(part.body);
@@ -121,6 +134,10 @@ export class ClusterFigure {
   /** Lets time pass, if the story does that without a click. */
   playIfAutomatic(): void {
     if (this.#autoplay) this.player.play();
+  }
+
+  #toggleControls(): void {
+    this.#more.ariaExpanded = String(this.body.classList.toggle('unfolded'));
   }
 
   #act(what: string, args: string[] = []): void {
@@ -149,6 +166,16 @@ export class ClusterFigure {
     for (const part of this.#parts) part.show(model);
     this.#diagram?.draw(model, EPOCH + now);
   }
+}
+
+/** @param step `isolate node3` */
+function stepButton(step: string, act: OnFault): HTMLElement {
+  const [what = '', ...args] = step.split(' ');
+  return button(
+    step.replace(/^./, (letter) => letter.toUpperCase()),
+    () => act(what, args),
+    { class: 'cluster-asked' },
+  );
 }
 
 /** @param html from the figure's script */

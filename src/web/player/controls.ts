@@ -25,8 +25,17 @@ export class Controls {
   readonly #clock = element('span', { class: 'cluster-clock' });
   readonly #slider: TimeSlider;
 
-  /** @param link a button that copies a link to the moment */
-  constructor(player: Player, playback: ClusterRun, protocol: Protocol, link: HTMLElement) {
+  /**
+   * @param link a button that copies a link to the moment
+   * @param buttons they go next to Run and Step, and aren't folded away either
+   */
+  constructor(
+    player: Player,
+    playback: ClusterRun,
+    protocol: Protocol,
+    link: HTMLElement,
+    buttons: HTMLElement[],
+  ) {
     this.#player = player;
     this.#playback = playback;
     this.#play = button('Run', () => (player.isPlaying ? void player.pause() : player.play()), {
@@ -43,10 +52,11 @@ export class Controls {
       'div',
       { class: 'cluster-controls', role: 'group', 'aria-label': 'Time' },
       this.#play,
-      button('Back', () => void player.stepBack()),
       button('Step', () => player.step()),
-      element('label', {}, 'Speed ', speed),
-      link,
+      ...buttons,
+      button('Back', () => void player.stepBack(), { class: 'cluster-extra' }),
+      element('label', { class: 'cluster-extra' }, 'Speed ', speed),
+      element('span', { class: 'cluster-extra' }, link),
       this.#clock,
       this.#slider.body,
     );

@@ -24,7 +24,9 @@ export interface FigureScript {
   picture: number;
   /** The words after `call <node>` for what the reader's client can send, by the name of the button. `#` counts. */
   requests: Readonly<Record<string, readonly string[]>>;
-  /** The node that gets these requests. By default, readers choose one. */
+  /** Faults that the text asks readers to try, such as `isolate node3`. Each has a button that isn't folded away. */
+  buttons: readonly string[];
+  /** The node that gets the client's requests. By default, readers choose one. */
   server?: string;
   /** What readers should answer before they watch. Inline Markdown. */
   question: string;
@@ -41,6 +43,7 @@ const DEFAULTS = {
   people: {},
   requests: {},
   actions: [],
+  buttons: [],
 };
 
 const NUMBERS = ['session', 'seed', 'begin', 'picture'] as const;

@@ -1,6 +1,6 @@
 import { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
-import { element, partOf } from '../widgets/dom.ts';
+import { partOf } from '../widgets/dom.ts';
 import { type AddedPart, ClusterFigure } from './cluster-figure.ts';
 import type { Player } from './player.ts';
 import { fragmentOf, lastMessage, parseFragment, retold } from './shared-moment.ts';
@@ -31,7 +31,6 @@ export async function bringToLife(
 ): Promise<boolean> {
   const story: Story = JSON.parse(partOf(figure, 'script').textContent);
   const show = (retelling: Story) => showCluster(figure, program, story, retelling);
-  for (const caption of figure.querySelectorAll('figcaption')) fold(caption);
   const moment = shared === undefined ? undefined : parseFragment(shared);
   // The moment can name nodes that the cluster doesn't have anymore.
   const found = moment && (await show(retold(story, moment)).catch(() => undefined));
@@ -71,10 +70,4 @@ async function showCluster(
   const { player, run } = cluster;
   if (program.addition) cluster.add(program.addition({ player, run, story, Run: ClusterRun }));
   return cluster;
-}
-
-/** Hides the story in words until the reader wants to know. */
-function fold(caption: HTMLElement): void {
-  const details = element('details', {}, element('summary', {}, 'What happens'), ...caption.childNodes);
-  caption.append(details);
 }

@@ -11,7 +11,10 @@ import type { FigureScript } from './figure-script.ts';
 
 /** Everything that a page needs to tell a figure's story. Plain JSON. */
 export interface Story
-  extends Pick<FigureScript, 'actions' | 'autoplay' | 'begin' | 'requests' | 'server' | 'people'> {
+  extends Pick<
+    FigureScript,
+    'actions' | 'autoplay' | 'begin' | 'buttons' | 'requests' | 'server' | 'people'
+  > {
   plan: RunPlan;
   /** HTML. */
   question: string;
@@ -22,13 +25,14 @@ type Plot = Omit<FigureScript, 'picture' | 'caption'>;
 
 /** @param lead the words in front of its question */
 export async function storyOf(script: Plot, lead = 'Predict first.'): Promise<Story> {
-  const { actions, autoplay, begin, requests, server, people, question } = script;
+  const { actions, autoplay, begin, buttons, requests, server, people, question } = script;
   const plan = await planOf(script);
   return {
     plan,
     actions,
     autoplay,
     begin,
+    buttons,
     requests,
     people,
     ...(server && { server }),

@@ -12,6 +12,8 @@ const LANE_PX = 40;
 const TOP_PX = 18;
 const BOTTOM_PX = 18;
 const NAMES_PX = 88;
+/** The room that a time below the axis needs. */
+const TIME_LABEL_PX = 48;
 const COUNT_PX = 30;
 /**
  * The maximum number of arrows. With more, the diagram is unreadable, and drawing takes CPU time from the
@@ -175,7 +177,8 @@ export class SpaceTime {
     context.strokeStyle = this.#colors.line;
     context.lineWidth = 1;
     context.textAlign = 'center';
-    for (let ago = 0; ago <= this.#windowMs; ago += this.#windowMs / 6) {
+    const marks = x(zero) - x(zero - this.#windowMs) < 6 * TIME_LABEL_PX ? 3 : 6;
+    for (let ago = 0; ago <= this.#windowMs; ago += this.#windowMs / marks) {
       const at = x(zero - ago);
       if (at < NAMES_PX) break;
       context.globalAlpha = 0.5;

@@ -70,6 +70,12 @@ describe('a cluster in a page', () => {
     await page.goto(`file://${join(book.folder, ELECTION)}`);
     await figure(page).scrollIntoViewIfNeeded();
     await press(page, 'Run');
+    const shown = ['Step', 'Isolate node3', 'Heal', 'More controls'];
+    expect(
+      (await figure(page).locator('button:visible, select:visible, input:visible').allTextContents()).slice(
+        1,
+      ),
+    ).toEqual(shown);
     await expect.poll(() => states(page)).toContain('leader · term 1');
     expect(complaints).toEqual([]);
     await page.close();
@@ -163,6 +169,7 @@ describe('a link to a moment', () => {
     await figure(other).locator('.cluster-live:not([inert])').waitFor();
     await expect.poll(() => seen(other)).toEqual(await seen(page));
     await expect.poll(() => other.evaluate(() => window.scrollY)).toBeGreaterThan(1_000);
+    await press(other, 'More controls');
     await press(other, 'Copy link');
     await expect.poll(() => other.url()).toBe(link);
     await page.context().close();

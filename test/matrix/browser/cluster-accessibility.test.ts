@@ -19,7 +19,7 @@ test("can be used with only the keyboard, and its keys don't turn pages", async 
   const page = await open(OLD_LEADER);
   await figure(page).getByRole('button', { name: 'Run', exact: true }).focus();
   const reached: string[] = [];
-  while (reached.at(-1) !== 'Heal' && reached.length < 40) {
+  while (reached.length < 40) {
     await page.keyboard.press('Tab');
     const name = () =>
       document.activeElement?.getAttribute('aria-label') ?? document.activeElement?.textContent ?? '';
@@ -41,22 +41,6 @@ test("can be used with only the keyboard, and its keys don't turn pages", async 
   await figure(page).getByRole('button', { name: 'Write' }).press('Enter');
   await figure(page).locator('.cluster-calls li').first().waitFor();
   expect(page.url()).toContain(OLD_LEADER);
-  await page.context().close();
-});
-
-test.for([
-  { what: 'the lost reply', path: 'fundamentals/02-message-passing.html', part: 'canvas' },
-  { what: 'the ring', path: 'data-store/04-data-partitioning.html', part: '.cluster-nodes svg' },
-  { what: 'the responses', path: 'data-store/07-consistency.html', part: '.cluster-calls' },
-  { what: 'what people see', path: 'real-time/09-pub-sub.html', part: '.cluster-people' },
-  { what: 'the logs', path: OLD_LEADER, part: '.cluster-scene' },
-])("a laptop's screen shows Run together with $what", async ({ path, part }) => {
-  const viewport = { width: 1366, height: 768 };
-  const page = await open(path, { viewport });
-  const menu = (await page.locator('#mdbook-menu-bar').boundingBox())!;
-  const watched = (await figure(page).locator(part).boundingBox())!;
-  const run = (await figure(page).getByRole('button', { name: 'Run', exact: true }).boundingBox())!;
-  expect(watched.y + watched.height - run.y).toBeLessThan(viewport.height - menu.height);
   await page.context().close();
 });
 
