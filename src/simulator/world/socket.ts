@@ -163,7 +163,7 @@ export class Socket extends Duplex {
     this.#isGone = true;
     this.#finish();
     // No one will read what the other end is still waiting to write.
-    const isPeerWaiting = this.#peer && this.#peer.#unblock;
+    const isPeerWaiting = this.#peer !== undefined && this.#peer.#unblock !== undefined;
     if (isPeerWaiting) this.#deliver((peer) => peer.destroy(systemError('ECONNRESET', 'write')));
   }
 
