@@ -1,5 +1,5 @@
 /**
- * Takes the pictures for the README and the introduction, with clusters that are really running:
+ * Takes the pictures for the README and the book, with clusters that are really running:
  *   npm run pictures [-- panel|readme]
  * `panel` takes the screenshots of the live panel, and needs Chromium. `readme` records the README's terminal and
  * updates its report, and needs tmux and termtosvg (`pip install -e 'python[pictures]'`).

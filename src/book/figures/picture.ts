@@ -3,7 +3,7 @@ import { figureData, figureHtml } from '../../web/drawing/figure.ts';
 import type { Directive } from '../directives/directive.ts';
 
 /**
- * A picture in `book/src/pictures/` (`npm run pictures`), for light and dark themes. Only for pages right in `book/src/`.
+ * A picture in `book/src/pictures/` (`npm run pictures`), for light and dark themes. Only for pages in a folder, such as `reference/`.
  *
  * ```
  * {{#picture The caption.
@@ -18,14 +18,14 @@ export const picture: Directive = {
     if (!name || !description) report('a picture needs a row such as "panel | what the picture shows"');
     const images = ['light', 'dark'].map(
       (theme) =>
-        `<img class="for-${theme}" src="pictures/${name}-${theme}.png" alt="${escapeHtml(description ?? '')}" loading="lazy">`,
+        `<img class="for-${theme}" src="../pictures/${name}-${theme}.png" alt="${escapeHtml(description ?? '')}" loading="lazy">`,
     );
     return figureHtml(images.join('\n'), caption);
   },
   markdown({ argument }) {
     const { caption, rows } = figureData(argument);
     const [name, description] = rows[0] ?? [];
-    return `![${description}](pictures/${name}-light.png)\n\n*${caption}*`;
+    return `![${description}](../pictures/${name}-light.png)\n\n*${caption}*`;
   },
   terminal({ argument }) {
     const { rows } = figureData(argument);
