@@ -11,9 +11,11 @@ export const lesson: Lesson = {
     'consensus/12-raft-algorithm.md',
     'consensus/13-raft-leader-election.md',
   ],
+  readBeforehand: 'consensus/11-what-is-consensus.md',
   steps: {
-    review: "In pairs: Why can't timestamps order a chat? Then the hardest questions of the last quiz.",
-    concept: 'Three friends and one movie; majorities; terms; when a node may vote, and for which candidate',
+    review:
+      "In pairs: Why can't timestamps order a chat? And from chapter 11: Why is a majority enough to decide?",
+    concept: 'The sheet on the wall; terms; when a node may vote, and for which candidate',
     diagram:
       '[The three roles](../consensus/12-raft-algorithm.md#three-roles). Have three learners play the nodes, and name each arrow that they take.',
     demo: 'Write `onRequestVoteResponse` so that it counts every response.',

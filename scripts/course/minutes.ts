@@ -1,11 +1,10 @@
 import { readFile } from 'node:fs/promises';
-import { SESSION_MINUTES } from '../../src/book/directives/schedule.ts';
+import { isReadBeforehand, SESSION_MINUTES } from '../../src/book/directives/schedule.ts';
 import { measureMinutes } from '../../src/book/pages/minutes.ts';
-import { readSources } from '../../src/book/pages/sources.ts';
+import { readSources, type Sources } from '../../src/book/pages/sources.ts';
 import type { Chapter } from '../../src/course/lessons/chapter.ts';
 import { ACTIVITIES, type Activity } from '../../src/course/lessons/lesson.ts';
 import type { Problem } from '../../src/course/lessons/problem.ts';
-import { loadLessons } from '../../src/course/lessons/sessions.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { problemAt } from './problem-at.ts';
 
@@ -27,7 +26,7 @@ interface Measured {
 
 /** Returns each chapter's data file, by path, updated with the minutes that its page takes. */
 export async function withMeasuredMinutes(): Promise<Map<string, string>> {
-  const files = (await measureChapters()).map(async ({ chapter, minutes }) => {
+  const files = (await measureChapters(await readSources())).map(async ({ chapter, minutes }) => {
     const shown = ACTIVITIES.flatMap((activity) => {
       const known = chapter.minutes[activity];
       const whole = Math.abs(known - minutes[activity]) < CLOSE ? known : Math.round(minutes[activity]);
@@ -41,8 +40,11 @@ export async function withMeasuredMinutes(): Promise<Map<string, string>> {
 
 /** Sessions must fit into their ninety minutes, and core exercises into their share of that time. */
 export async function checkMinutes(): Promise<Problem[]> {
-  const sessions = Map.groupBy(await measureChapters(), ({ chapter }) => chapter.session);
-  const lessons = await loadLessons();
+  const sources = await readSources();
+  const counted = (await measureChapters(sources)).filter(
+    ({ chapter }) => !isReadBeforehand(chapter, sources),
+  );
+  const sessions = Map.groupBy(counted, ({ chapter }) => chapter.session);
   return [...sessions].flatMap(([session, chapters]) => {
     const all = chapters
       .flatMap(({ minutes }) => Object.values(minutes))
@@ -54,7 +56,7 @@ export async function checkMinutes(): Promise<Problem[]> {
         `takes ${Math.ceil(all)} minutes, but only ${SESSION_MINUTES} fit: tighten it, or move something to "Going further"`,
       );
     }
-    const deploys = lessons.find(({ number }) => number === session)?.deployIt;
+    const deploys = sources.lessons.find(({ number }) => number === session)?.deployIt;
     const limit = CORE_EXERCISES + (deploys ? DEPLOYING : 0);
     if (core > limit) {
       problems.push(
@@ -66,8 +68,7 @@ export async function checkMinutes(): Promise<Problem[]> {
   });
 }
 
-async function measureChapters(): Promise<Measured[]> {
-  const sources = await readSources();
+async function measureChapters(sources: Sources): Promise<Measured[]> {
   const measure = async (chapter: Chapter) => {
     const page = await readFile(packagePath('book', 'src', chapter.page), 'utf8');
     return { chapter, minutes: measureMinutes(page, chapter, sources) };

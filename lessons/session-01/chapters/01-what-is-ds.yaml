@@ -1,5 +1,5 @@
 page: fundamentals/01-what-is-ds.md
-minutes: { review: 5, concept: 9, diagram: 1, demo: 6, exercise: 3, run: 2, quiz: 4 }
+minutes: { concept: 13, diagram: 1, demo: 6, exercise: 3, run: 2, quiz: 4 }
 
 objectives:
   difference: say what makes a distributed system different from a program on one computer

@@ -1,5 +1,5 @@
 page: consensus/11-what-is-consensus.md
-minutes: { review: 5, concept: 7, diagram: 1, demo: 3, exercise: 3, run: 1, quiz: 2 }
+minutes: { concept: 11, diagram: 1, demo: 3, exercise: 3, run: 1, quiz: 2 }
 
 objectives:
   consensus: say what consensus is, and what it doesn't require

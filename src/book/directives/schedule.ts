@@ -1,10 +1,14 @@
 import { type Chapter, chapterNumber } from '../../course/lessons/chapter.ts';
-import type { ClassActivity } from '../../course/lessons/lesson.ts';
+import { ACTIVITIES, type ClassActivity } from '../../course/lessons/lesson.ts';
 import { withNpx } from '../../observe/model/with-npx.ts';
+import type { Sources } from '../pages/sources.ts';
 import type { Directive, Use } from './directive.ts';
 
 /** The most that a session can take, in minutes. */
 export const SESSION_MINUTES = 95;
+
+/** The parts of a chapter in which learners do something themselves. */
+const OWN_WORK = new Set(['exercise', 'run']);
 
 /** The minutes of a class, which add up to 90. */
 const CLASS: readonly { activity: ClassActivity; title: string; minutes: number }[] = [
@@ -21,16 +25,40 @@ const CLASS: readonly { activity: ClassActivity; title: string; minutes: number 
 export const schedule: Directive = { html: sessionsTable, terminal: sessionsTable };
 
 /** `{{#plan 3}}`: the plan for teaching a session to a class. */
-export const plan: Directive = { html: planTable, terminal: planTable };
+export const plan: Directive = {
+  html: (use) => `${planTable(use)}\n\n${readingBars(use)}`,
+  terminal: planTable,
+};
 
 function sessionsTable({ sources }: Use): string {
   const rows = sources.lessons.map(({ number, title }) => {
     const chapters = sources.chapters.filter(({ session }) => session === number);
-    const minutes = chapters.reduce((sum, chapter) => sum + minutesOf(chapter), 0);
-    const links = chapters.map((chapter) => `[${chapterNumber(chapter)}](${chapter.page})`).join(', ');
+    const minutes = chaptersDuring(number, sources).reduce((sum, chapter) => sum + minutesOf(chapter), 0);
+    const links = chapters.map((chapter) => linkTo(chapter, sources)).join(', ');
     return `| ${number} | ${title} | ${links} | ${minutes} |`;
   });
   return ['| no. | session | chapters | minutes |', '| ---: | --- | --- | ---: |', ...rows].join('\n');
+}
+
+function linkTo(chapter: Chapter, sources: Sources): string {
+  const link = `[${chapterNumber(chapter)}](${chapter.page})`;
+  return isReadBeforehand(chapter, sources) ? `${link} (${minutesOf(chapter)} minutes beforehand)` : link;
+}
+
+/** For each chapter of the session, a bar that shows where a reader's minutes go. */
+function readingBars({ sources, argument }: Use): string {
+  const bars = sources.chapters
+    .filter(({ session }) => String(session) === argument)
+    .map((chapter) => {
+      const { minutes } = chapter;
+      const parts = ACTIVITIES.filter((activity) => minutes[activity] > 0).map((activity) => {
+        const own = OWN_WORK.has(activity) ? ' class="do"' : '';
+        return `<li${own} style="--min:${minutes[activity]}">${activity} <b>${minutes[activity]}</b></li>`;
+      });
+      const title = `Alone, chapter ${chapterNumber(chapter)} takes about ${minutesOf(chapter)} minutes:`;
+      return `${title}\n\n<ol class="minutes">${parts.join('')}</ol>`;
+    });
+  return bars.join('\n\n');
 }
 
 function planTable(use: Use): string {
@@ -44,6 +72,18 @@ function planTable(use: Use): string {
   );
   const homework = `| On call | at home | \`dsc oncall ${lesson.number}\` |`;
   return ['| part | minutes | what |', '| --- | ---: | --- |', ...rows, homework].map(withNpx).join('\n');
+}
+
+/** See `Lesson.readBeforehand`. */
+export function isReadBeforehand({ page }: Chapter, { lessons }: Sources): boolean {
+  return lessons.some(({ readBeforehand }) => readBeforehand === page);
+}
+
+/** The chapters that count toward a session's 90 minutes. */
+export function chaptersDuring(session: number, sources: Sources): Chapter[] {
+  return sources.chapters.filter(
+    (chapter) => chapter.session === session && !isReadBeforehand(chapter, sources),
+  );
 }
 
 /** How many minutes a chapter takes in all. */

@@ -1,13 +1,17 @@
 import type { Chapter } from '../../course/lessons/chapter.ts';
 import type { Activity } from '../../course/lessons/lesson.ts';
 import { isBackground, regionLines } from '../directives/code.ts';
+import { chaptersDuring } from '../directives/schedule.ts';
 import { parseArgument, shownText } from '../directives/transcript.ts';
 import { sectionKind, withoutFolded } from './callouts.ts';
 import { fragmentLanguage, type Piece, piecesOf } from './page.ts';
 import type { Sources } from './sources.ts';
 
-/** How much people get through in a minute. `lines` means lines of code or terminal output. */
-const A_MINUTE = { words: 200, lines: 12, figures: 1, questions: 2 };
+/**
+ * How much people get through in a minute. `lines` means lines of code or terminal output. The words are what Rice
+ * University's Course Workload Estimator assumes for understanding a text with many new concepts. The rest are guesses.
+ */
+const A_MINUTE = { words: 130, lines: 12, figures: 1, liveFigures: 0.5, questions: 2 };
 
 /**
  * Minutes of a session that aren't spent on its pages: reviewing the previous session, and waiting for
@@ -16,8 +20,8 @@ const A_MINUTE = { words: 200, lines: 12, figures: 1, questions: 2 };
 const REVIEW = 5;
 const VERIFY = 5;
 
-/** Directives that draw a figure. */
-const FIGURES = new Set(['cluster', 'logs', 'operations', 'ring', 'terms']);
+/** Directives that draw a figure that doesn't move. */
+const FIGURES = new Set(['logs', 'operations', 'ring', 'terms']);
 
 /** What readers do in each section of a chapter. */
 const SECTIONS: Readonly<Record<string, Activity>> = {
@@ -41,9 +45,10 @@ export function measureMinutes(
   chapter: Chapter,
   sources: Sources,
 ): Record<Activity, number> {
-  const inSession = sources.chapters.filter(({ session }) => session === chapter.session);
+  const inSession = chaptersDuring(chapter.session, sources);
+  const beginsWithReview = chapter === inSession[0] && chapter.session > 1;
   const minutes: Record<Activity, number> = {
-    review: chapter === inSession[0] ? REVIEW : 0,
+    review: beginsWithReview ? REVIEW : 0,
     concept: 0,
     diagram: 0,
     demo: 0,
@@ -52,7 +57,8 @@ export function measureMinutes(
     quiz: chapter.quiz.length / A_MINUTE.questions,
     summary: 0,
   };
-  let activity: Activity | undefined;
+  // The question below the title belongs to the story.
+  let activity: Activity | undefined = 'concept';
   let isOptional = false;
   for (const piece of piecesOf(markdown)) {
     if (piece.kind === 'text') {
@@ -89,6 +95,7 @@ function minutesFor(piece: Exclude<Piece, { kind: 'text' }>, { regions, transcri
     return piece.info === 'mermaid' ? 1 / A_MINUTE.figures : linesIn(piece.code) / A_MINUTE.lines;
   }
   const { name, argument } = piece;
+  if (name === 'cluster') return 1 / A_MINUTE.liveFigures;
   if (FIGURES.has(name)) return 1 / A_MINUTE.figures;
   if (name === 'transcript') {
     const shown = parseArgument(argument);

@@ -1,19 +1,14 @@
 import { type Chapter, chapterNumber } from '../../course/lessons/chapter.ts';
-import { ACTIVITIES } from '../../course/lessons/lesson.ts';
 import { escapeHtml } from '../../web/drawing/escape-html.ts';
-import { minutesOf } from '../directives/schedule.ts';
+import { isReadBeforehand, minutesOf } from '../directives/schedule.ts';
 import type { PageEntry } from './list-pages.ts';
 import type { Sources } from './sources.ts';
 
 /** What surrounds the text of a page, as HTML. */
 export interface PageFrame {
   aboveTitle: string;
-  belowTitle: string;
   end: string;
 }
-
-/** The parts of a session in which learners do something themselves. */
-const OWN_WORK = new Set(['exercise', 'run']);
 
 /** Three nodes, one of them cut off. */
 const COVER = [
@@ -31,7 +26,8 @@ const COVER = [
  * @param path the page's path below `src/`
  * @returns undefined for a page that isn't in the table of contents
  */
-export function frameOf(path: string, { pages, chapters, lessons }: Sources): PageFrame | undefined {
+export function frameOf(path: string, sources: Sources): PageFrame | undefined {
+  const { pages, chapters, lessons } = sources;
   const index = pages.findIndex((page) => page.path === path);
   const page = pages[index];
   const chapter = chapters.find((each) => each.page === path);
@@ -39,12 +35,9 @@ export function frameOf(path: string, { pages, chapters, lessons }: Sources): Pa
   if (!page) return undefined;
   const leadsTo = chapters.find((each) => each.page === next?.path);
   const isIntroduction = !chapter && leadsTo !== undefined;
-  const frame = { aboveTitle: '<header class="opening">', belowTitle: '</header>', end: '' };
+  const frame = { aboveTitle: '<header class="opening">', end: '' };
   if (isIntroduction) frame.aboveTitle += `\n${COVER}`;
-  if (chapter) {
-    frame.aboveTitle += `\n${placeHtml(chapter, page)}`;
-    frame.belowTitle = `${minutesHtml(chapter)}\n</header>`;
-  }
+  if (chapter) frame.aboveTitle += `\n${placeHtml(chapter, page, sources)}`;
   if (next && (chapter || isIntroduction || index === 0)) {
     const session = lessons.find(({ number }) => number === leadsTo?.session);
     const about = chapter ? 'Reference' : "What you'll build, and how a session works";
@@ -54,17 +47,10 @@ export function frameOf(path: string, { pages, chapters, lessons }: Sources): Pa
   return frame;
 }
 
-function placeHtml(chapter: Chapter, { part }: PageEntry): string {
-  const about = `<b>${escapeHtml(part)}</b><br>Session ${chapter.session}, about ${minutesOf(chapter)} minutes`;
+function placeHtml(chapter: Chapter, { part }: PageEntry, sources: Sources): string {
+  const when = isReadBeforehand(chapter, sources) ? 'Before session' : 'Session';
+  const about = `<b>${escapeHtml(part)}</b><br>${when} ${chapter.session}, about ${minutesOf(chapter)} minutes`;
   return `<p class="where"><span class="number">${chapterNumber(chapter)}</span> <span>${about}</span></p>`;
-}
-
-function minutesHtml({ minutes }: Chapter): string {
-  const parts = ACTIVITIES.filter((activity) => minutes[activity] > 0).map((activity) => {
-    const own = OWN_WORK.has(activity) ? ' class="do"' : '';
-    return `<li${own} style="--min:${minutes[activity]}">${activity} <b>${minutes[activity]}</b></li>`;
-  });
-  return ['<ol class="minutes" aria-label="Minutes">', ...parts, '</ol>'].join('\n');
 }
 
 function onwardHtml(

@@ -24,8 +24,8 @@ export function renderPage(
   });
   const content = rendered.join('\n');
   if (!replacements.frame) return content;
-  const { aboveTitle, belowTitle, end } = replacements.frame;
-  return `${content}\n\n${end}\n`.replace(/^# .*$/m, (title) => `${aboveTitle}\n\n${title}\n\n${belowTitle}`);
+  const { aboveTitle, end } = replacements.frame;
+  return `${content}\n\n${end}\n`.replace(/^# .*$/m, (title) => `${aboveTitle}\n\n${title}\n\n</header>`);
 }
 
 export function isDiagram(piece: Piece): piece is Fence & { info: 'mermaid' } {

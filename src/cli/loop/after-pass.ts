@@ -49,6 +49,9 @@ export interface Activity {
   skip?(): Promise<void>;
 }
 
+const READ_BEFOREHAND =
+  "Read its first chapter beforehand, because the session's 90 minutes don't include it. Press r to open it.";
+
 const ADDRESS = /\{(\w+)\}/g;
 
 /**
@@ -207,11 +210,19 @@ async function nextSession(target: SessionTarget, context: Context): Promise<Con
   const enter = running(`start session ${next.number}`, [start], async () => {});
   const title = `Session ${next.number}: ${next.title}`;
   const kept = "Its nodes replace the ones that are running now, and you keep all the code you've written.";
-  if (!next.program?.isNew) return { title, lines: linesOf(kept), enter };
+  const { project, readBeforehand } = await loadLesson(next.number);
+  if (!next.program?.isNew) {
+    const reading = readBeforehand ? [READ_BEFOREHAND] : [];
+    return {
+      title,
+      lines: linesOf([...reading, kept].join('\n')),
+      enter,
+      ...(readBeforehand && { place: readBeforehand }),
+    };
+  }
 
   const guided = await wayToGuided(target.workspace, context.cwd);
   const back = guided ? [`To go back to the guided course instead, press q, ${guided}.`] : [];
-  const { project } = await loadLesson(next.number);
   if (!project || next.program.kind === 'empty') {
     const empty = 'It begins with an empty program, so you write the server and the files on disk, too.';
     return { title, lines: linesOf([`${empty} ${kept}`, ...back].join('\n')), enter };

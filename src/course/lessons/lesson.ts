@@ -10,6 +10,8 @@ export interface Lesson {
   stack: string;
   /** Pages of the book, in reading order, without the leading `book/src/`. */
   chapters: [string, ...string[]];
+  /** The one of `chapters` that learners read before the session. It doesn't count toward the 90 minutes. */
+  readBeforehand?: string;
   /** What happens in each part of a class: Markdown for `reference/teaching.md`. */
   steps: Record<ClassActivity, string>;
   /** In the order in which the chapters and dsc ask for them. */

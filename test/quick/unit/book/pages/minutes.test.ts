@@ -6,9 +6,10 @@ import type { Chapter } from '../../../../../src/course/lessons/chapter.ts';
 const words = (count: number) => Array(count).fill('word').join(' ');
 const code = (lines: number, isExercise: boolean) => ({ text: 'a();\n'.repeat(lines), isExercise });
 
-const chapter = { session: 1, quiz: Array(8) } as unknown as Chapter;
+const chapter = { session: 2, page: 'a.md', quiz: Array(8) } as unknown as Chapter;
 const sources = {
   chapters: [chapter],
+  lessons: [],
   regions: { typescript: new Map(Object.entries({ given: code(24, false), own: code(60, true) })) },
   transcripts: new Map(),
 } as unknown as Sources;
@@ -19,7 +20,7 @@ const PAGE = `
 ## Concept Explanation
 
 ### A story
-${words(400)}
+${words(260)}
 
 ### Going further: history { #history }
 ${words(1000)}
@@ -68,4 +69,14 @@ test("a chapter takes as long as what's open, required, and core", () => {
     'quiz 4',
     'summary 0',
   ]);
+});
+
+test('the review belongs to the first chapter during a session, unless no session came before it', () => {
+  const [first, reading] = [
+    { ...chapter, session: 1 },
+    { ...chapter, page: 'reading.md' },
+  ];
+  const chapters = [first, reading, chapter];
+  const course = { ...sources, chapters, lessons: [{ readBeforehand: 'reading.md' }] } as Sources;
+  expect(chapters.map((each) => measureMinutes(PAGE, each, course).review)).toEqual([0, 0, 5]);
 });
