@@ -329,9 +329,9 @@ export class Rules {
     if (kind === 'pre-vote') return;
     if (kind !== 'other') node.seenTerm = Math.max(node.seenTerm, response.term);
     if (kind === 'vote' && response.isAccepted) peer.votes.add(term);
-    if (response.term > term) return;
-    peer.agreed = Math.max(peer.agreed, number);
-    if (term === node.led.term) peer.stored = Math.max(peer.stored, stored);
+    // A peer that has accepted a message can enter a later term before its response leaves.
+    if (response.isAccepted || response.term <= term) peer.agreed = Math.max(peer.agreed, number);
+    if (response.term <= term && term === node.led.term) peer.stored = Math.max(peer.stored, stored);
   }
 
   #checkVote(node: Node, term: number, candidate: string): void {

@@ -335,11 +335,12 @@ class Rules:
             return
         if kind == "vote" and response.is_accepted:
             peer.votes.add(term)
+        # A peer that has accepted a message can enter a later term before its response leaves.
+        if response.is_accepted or response.term <= term:
+            peer.agreed = max(peer.agreed, call.number)
         if response.term > term:
             node.seen_term = max(node.seen_term, 0 if kind == "other" else response.term)
-            return
-        peer.agreed = max(peer.agreed, call.number)
-        if term == node.led_term:
+        elif term == node.led_term:
             peer.stored = max(peer.stored, call.stored)
 
     def _check_vote(self, node: Node, term: int, candidate: str) -> None:
