@@ -295,7 +295,6 @@
    * @param {SVGSVGElement} svg
    */
   function keepReadable(svg) {
-    const SMALLEST = 0.75;
-    svg.style.minWidth = `${Math.round(svg.viewBox.baseVal.width * SMALLEST)}px`;
+    svg.style.minWidth = `calc(${Math.round(svg.viewBox.baseVal.width)}px * var(--smallest-scale))`;
   }
 })();

@@ -73,8 +73,8 @@ test.for([
 });
 
 test('the table of contents gives way to the panel, and comes back when the panel closes', async () => {
-  const page = await read(CHAPTERS[0]!, LAPTOP);
-  const widthOfText = async () => (await page.locator('main').boundingBox())!.width;
+  const page = await read(CHAPTERS[0]!, SMALL_LAPTOP);
+  const widthOfText = async () => (await page.locator('.opening + p').boundingBox())!.width;
   const hasContents = () =>
     page.evaluate(() => document.documentElement.classList.contains('sidebar-visible'));
   expect(await hasContents()).toBe(false);
