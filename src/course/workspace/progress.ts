@@ -179,7 +179,7 @@ function parse<T>(text: string, schema: v.GenericSchema<unknown, T>, name: strin
 }
 
 function newer(file: string, format: number): UserError {
-  return new UserError('This workspace needs a newer dsc.', {
+  return new UserError('This course folder needs a newer dsc.', {
     code: 'progress-newer',
     why: `${file} has format ${format}, which this dsc doesn't know, so it leaves the file alone.`,
     fix: "In the course folder, npx dsc runs the folder's own version.",

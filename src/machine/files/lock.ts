@@ -180,7 +180,7 @@ function startOf(pid: number): string | undefined {
 function busy(file: string, holder: Holder): UserError {
   const since = new Date(holder.since).toTimeString().slice(0, 8);
   return new UserError(
-    `dsc ${holder.command} (process ${holder.pid}) has been working in this workspace since ${since}.`,
+    `dsc ${holder.command} (process ${holder.pid}) has been working in this course folder since ${since}.`,
     {
       code: 'workspace-busy',
       why: 'Only one dsc can change it at a time.',

@@ -21,7 +21,7 @@ test('a second dsc is told which command holds the lock, and since when', async 
   const folder = await temporaryFolder();
   await writeLock(folder, holder);
   await expect(withLock(folder, 'reset', async () => {})).rejects.toMatchObject({
-    message: `dsc verify (process ${process.pid}) has been working in this workspace since 14:02:11.`,
+    message: `dsc verify (process ${process.pid}) has been working in this course folder since 14:02:11.`,
     code: 'workspace-busy',
     exitCode: 3,
   });
