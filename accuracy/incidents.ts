@@ -16,19 +16,19 @@ import {
   filesOfDeployment,
   fixedDeployment,
 } from '../src/course/incidents/deployment.ts';
+import { LAST_NIGHT_FILE, SCENARIO_FILE } from '../src/course/incidents/files.ts';
 import type { Incident } from '../src/course/incidents/incident.ts';
 import { incidentIds, type LoadedIncident, loadIncident } from '../src/course/incidents/incidents.ts';
 import { nightScenario } from '../src/course/incidents/night.ts';
 import { type Language, parseLanguages } from '../src/course/lessons/languages.ts';
-import { LAST_NIGHT_FILE, SCENARIO_FILE } from '../src/course/workspace/incident-files.ts';
 import { createTemporaryFolder, removeFolder, writeTree } from '../src/machine/files/files.ts';
-import { setUpIncident } from '../src/session/on-call/incident-folder.ts';
-import { episodeOf } from '../src/session/on-call/last-night.ts';
-import { planIncident } from '../src/session/on-call/plan-incident.ts';
+import { planFor } from '../src/on-call/incident-checks.ts';
+import { setUpIncident } from '../src/on-call/incident-folder.ts';
+import { episodeOf } from '../src/on-call/last-night.ts';
+import { planIncident } from '../src/on-call/plan-incident.ts';
+import { diagnose, reproducerOf, verifyIncident } from '../src/on-call/verify-incident.ts';
 import { findTarget } from '../src/session/session-target.ts';
 import { Engine } from '../src/verify/engine.ts';
-import { planFor } from '../src/verify/on-call/incident-checks.ts';
-import { diagnose, reproducerOf, verifyIncident } from '../src/verify/on-call/verify-incident.ts';
 import { outcomeWords } from '../src/verify/report/wording.ts';
 import { firstToExplain } from '../src/verify/result.ts';
 import { SCENARIO_SEEDS } from '../src/verify/scenario/scenario-check.ts';

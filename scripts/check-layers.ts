@@ -22,10 +22,12 @@ const RESTRICTED = [...TERMINAL, ...DOCKER];
 /** From the top down. A layer imports only its own files, and those of the layers below it. */
 const LAYERS: readonly Layer[] = [
   { name: 'cli', packages: RESTRICTED },
-  { name: 'book', packages: DOCKER, notFrom: ['grade'] },
+  // These four are optional. They're above the core, so it can't import them.
+  { name: 'book', packages: DOCKER, notFrom: ['grade', 'on-call'] },
   { name: 'grade', packages: DOCKER, notFrom: ['web'] },
-  { name: 'session', packages: DOCKER, notFrom: ['web'] },
-  { name: 'web' },
+  { name: 'on-call', notFrom: ['web'] },
+  { name: 'web', notFrom: ['session'] },
+  { name: 'session', packages: DOCKER },
   { name: 'observe' },
   { name: 'verify' },
   { name: 'systems' },

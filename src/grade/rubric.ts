@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import * as v from 'valibot';
 import { parse } from 'yaml';
 import { ExitCode, UserError } from '../machine/user-error.ts';
-import { REPRODUCED } from '../verify/on-call/incident-checks.ts';
+import { REPRODUCED } from '../on-call/incident-checks.ts';
 import type { Assignment } from './assignment.ts';
 
 /** The id of the rubric item for passing all of `dsc verify`. */

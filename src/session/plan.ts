@@ -15,7 +15,7 @@ import { trackOf } from '../course/workspace/track.ts';
 import { findWorkspace } from '../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import type { RuntimeName } from '../stack/runtime.ts';
-import type { Plan } from '../verify/engine.ts';
+import type { Client, Engine, Plan, Verified } from '../verify/engine.ts';
 import { isCalled } from '../verify/functions/load-functions.ts';
 import { loadStages } from '../verify/load-checks.ts';
 import { FIRST_DEEP_SEED } from '../verify/seeds.ts';
@@ -30,6 +30,8 @@ export interface SessionPlan extends Plan {
   solution: boolean;
   /** Undefined for that of the running nodes, or the last one requested. */
   runtime: RuntimeName | undefined;
+  /** Takes the place of `Engine.verify`. */
+  verify?(engine: Engine, plan: SessionPlan, client: Client): Promise<Verified>;
 }
 
 /** What a learner has asked for, with the names of the options of `dsc verify`. */
@@ -55,8 +57,6 @@ export async function planVerify(options: PlanOptions, cwd: string): Promise<Ses
   const { session, names } = await sessionAndNames(options, cwd);
   const { solution = false, all = false, seed = randomInt(FIRST_DEEP_SEED), runtime } = options;
   const target = solution ? await solutionTarget(cwd, session) : await findTarget(cwd, session);
-  if (target.track.kind === 'on-call')
-    return (await import('./on-call/plan-incident.ts')).planIncident(target);
   useLanguages(target, options.lang);
   if (!solution) requireCode(target);
 

@@ -1,21 +1,18 @@
 /** Plays a scenario on the code in a course folder. Only an incident's folder has an impact to look for. */
 
-import { loadIncident } from '../course/incidents/incidents.ts';
 import { courseLanguages } from '../course/lessons/languages.ts';
 import { completeWorkspace } from '../course/workspace/scaffold.ts';
 import { parseScenario } from '../scenario/scenario.ts';
 import { proxyMissing } from '../stack/faults/faults.ts';
 import { attemptCheck } from '../verify/context/attempt.ts';
 import { MeasuredTimeoutScale } from '../verify/context/timeout-scale.ts';
-import { planFor, usualNodes } from '../verify/on-call/incident-checks.ts';
-import { readSettings } from '../verify/on-call/read-work.ts';
 import type { Outcome } from '../verify/outcome.ts';
 import type { JobResult } from '../verify/pool/jobs.ts';
 import { readLaunch } from '../verify/pool/launch.ts';
 import { prepare } from '../verify/pool/prepare.ts';
 import { Workers } from '../verify/pool/workers.ts';
 import { findToWrite } from '../verify/report/to-write.ts';
-import { scenarioCheck, scenarioTargetOf } from '../verify/scenario/scenario-check.ts';
+import { scenarioCheck, scenarioTargetOf, usualNodes } from '../verify/scenario/scenario-check.ts';
 import type { PlayedStep, ScenarioPlan } from '../verify/scenario/scenario-plan.ts';
 import { unlessAborted } from '../verify/virtual/virtual-phase.ts';
 import { installPackages } from './packages.ts';
@@ -25,7 +22,7 @@ export interface ScenarioOptions {
   target: SessionTarget;
   /** The scenario's file name, for errors. */
   file: string;
-  source: string;
+  scenario: ScenarioPlan;
   seed: number;
   signal: AbortSignal;
 }
@@ -39,12 +36,11 @@ interface Played {
 export async function playSimulated({
   target,
   file,
-  source,
+  scenario,
   seed,
   signal,
 }: ScenarioOptions): Promise<Played> {
-  const scenario = await planIn(target, source);
-  parseScenario(source, scenarioTargetOf(target.lesson, scenario.nodes), file);
+  parseScenario(scenario.source, scenarioTargetOf(target.lesson, scenario.nodes), file);
   await completeWorkspace(target.workspace, target.lesson);
   await installPackages(target, () => {}, signal);
   await readLaunch(target);
@@ -61,12 +57,11 @@ export async function playSimulated({
 }
 
 /** Uses the running nodes, with their data. @throws UserError if a line makes no sense there, or no nodes are running */
-export async function playLive({ target, file, source, seed, signal }: ScenarioOptions): Promise<Played> {
+export async function playLive({ target, file, scenario, seed, signal }: ScenarioOptions): Promise<Played> {
   const { stack } = await requireStack(target.workspace);
   if (stack.isByHand) proxyMissing();
-  const usual = await planIn(target, source);
-  const plan = usual.incident ? usual : { ...usual, nodes: stack.services };
-  parseScenario(source, scenarioTargetOf(target.lesson, plan.nodes, true), file);
+  const plan = scenario.incident ? scenario : { ...scenario, nodes: stack.services };
+  parseScenario(plan.source, scenarioTargetOf(target.lesson, plan.nodes, true), file);
   const played: PlayedStep[] = [];
   const check = await scenarioCheck(plan, played);
   const timeoutScale = new MeasuredTimeoutScale();
@@ -84,22 +79,14 @@ async function withStubs(
   return { outcome: toWrite ?? outcome, played };
 }
 
-/** The nodes and the settings that scenarios get in this folder. */
-export async function planIn(
-  { workspace, lesson, track }: SessionTarget,
-  source = '',
-): Promise<ScenarioPlan> {
-  if (track.kind === 'on-call') {
-    const incident = await loadIncident(track.incident);
-    return planFor(incident, source, await readSettings(workspace, incident));
-  }
-  const nodes = await usualNodes(lesson);
+/** The plan for a scenario on a session's usual nodes. */
+export async function usualPlan({ lesson }: SessionTarget, source: string): Promise<ScenarioPlan> {
   return {
     id: 'scenario',
     property: 'The scenario runs to its end',
     source,
     session: lesson.number,
-    nodes,
+    nodes: await usualNodes(lesson),
     settings: {},
   };
 }

@@ -5,7 +5,6 @@ import { writeSolution } from '../course/derive/write-solution.ts';
 import { courseLanguages, formatLanguages, isCourseLanguage } from '../course/lessons/languages.ts';
 import type { IgnoredLine } from '../course/workspace/compose-folder.ts';
 import { composeFile, serviceNames } from '../course/workspace/compose-folder.ts';
-import { deliverChanges } from '../course/workspace/incident-files.ts';
 import { protectFromGitClean } from '../course/workspace/own-repository.ts';
 import { FIRST_FILES, programKind } from '../course/workspace/programs.ts';
 import { sessionProgress, updateProgress } from '../course/workspace/progress.ts';
@@ -126,16 +125,6 @@ function withoutNeedlessNodes(plan: SessionPlan): SessionPlan {
   return isSimulated && track.isEmpty(workspace, lesson) ? { ...plan, phases: 'virtual' } : plan;
 }
 
-/** Delivers the recent changes as soon as the scenario is narrowed down. */
-async function verifyOnCall(engine: Engine, plan: SessionPlan, client: Client): Promise<Verified> {
-  const { verifyIncident } = await import('../verify/on-call/verify-incident.ts');
-  const verified = await verifyIncident(engine, plan, client);
-  const { incident } = verified.result;
-  if (incident?.phase === 'fix' || incident?.phase === 'solved')
-    await deliverChanges(incident.folder, incident.id, courseLanguages(plan.target.languages)[0]);
-  return verified;
-}
-
 class SessionRun {
   readonly #plan: SessionPlan;
   readonly #client: SessionClient;
@@ -162,10 +151,8 @@ class SessionRun {
         return nodes.stack.undisturbed('verify', () => this.#onLiveNodes(nodes, judge));
       },
     };
-    const verified =
-      this.#plan.target.track.kind === 'on-call'
-        ? await verifyOnCall(engine, this.#plan, client)
-        : await engine.verify(this.#plan, client);
+    const verified = await (this.#plan.verify?.(engine, this.#plan, client) ??
+      engine.verify(this.#plan, client));
     if (!this.#isDelivered) await this.#deliverWithoutNodes(verified);
     return verified.result;
   }

@@ -147,13 +147,12 @@ export class Engine {
       ...options,
       languages: options.languages.filter(isCourseLanguage),
       workers,
-      // An incident's code isn't our solution. Its seeds are fixed, and our own fix is tested with them.
-      ...(track.kind !== 'on-call' && { reference }),
+      ...(track.hasReference && { reference }),
       onFailure(job) {
         failed = job;
       },
     });
-    if (track.kind === 'from-scratch' && whole && result.verdict === 'pass') {
+    if (!track.hasProvidedCode && whole && result.verdict === 'pass') {
       onEvent({ type: 'step', text: 'comparing with our solution' });
       const comparison = await compare(
         (job) => workers.judge(job, signal),

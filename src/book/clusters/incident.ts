@@ -2,7 +2,7 @@ import { brokenDeployment, type Deployment, fixedDeployment } from '../../course
 import { incidentModule, type LoadedIncident, loadIncident } from '../../course/incidents/incidents.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { peopleOf } from '../../scenario/chat-person.ts';
-import { usualNodes } from '../../verify/on-call/incident-checks.ts';
+import { usualNodes } from '../../verify/scenario/scenario-check.ts';
 import { parseAction } from '../../web/player/action-words.ts';
 import { type Story, storyOf } from '../../web/player/story.ts';
 import type { Directive } from '../directives/directive.ts';

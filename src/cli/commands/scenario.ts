@@ -2,7 +2,8 @@ import { resolve } from 'node:path';
 import { readText } from '../../machine/files/files.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import { playLive, playSimulated } from '../../session/play-scenario.ts';
+import { planScenario } from '../../on-call/plan-incident.ts';
+import { playLive, playSimulated, usualPlan } from '../../session/play-scenario.ts';
 import { findTarget } from '../../session/session-target.ts';
 import { type Outcome, verdictOf } from '../../verify/outcome.ts';
 import { outcomeWords } from '../../verify/report/wording.ts';
@@ -26,10 +27,11 @@ export async function run(
       exitCode: ExitCode.usage,
     });
   }
+  const scenario = await (target.track.kind === 'on-call' ? planScenario : usualPlan)(target, source);
   const progress = await ProgressLine.create(context, json);
   progress.step(`playing ${file} ${live ? 'on your running nodes' : 'in virtual time'}`);
   const play = () =>
-    (live ? playLive : playSimulated)({ target, file, source, seed, signal: context.signal });
+    (live ? playLive : playSimulated)({ target, file, scenario, seed, signal: context.signal });
   const { played, outcome } = await withLock(target.workspace, 'scenario', play).finally(() =>
     progress.stop(),
   );

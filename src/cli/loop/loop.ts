@@ -7,9 +7,9 @@ import { existsSync } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { findServer, pageAddress } from '../../book/server/served-book.ts';
 import { SETTINGS_FILE } from '../../course/incidents/deployment.ts';
+import { SCENARIO_FILE } from '../../course/incidents/files.ts';
 import { LANGUAGES } from '../../course/lessons/languages.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
-import { SCENARIO_FILE } from '../../course/workspace/incident-files.ts';
 import { MANIFEST_FILE, readProgress } from '../../course/workspace/progress.ts';
 import { LOG_FILE } from '../../course/workspace/progress-log.ts';
 import { findIncident, requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
@@ -180,7 +180,7 @@ class Loop {
         return this.#send({ type: 'hint-taken', hint });
       }
       case 'take-incident-hints': {
-        const { takeIncidentHints } = await import('../../session/on-call/incident-hints.ts');
+        const { takeIncidentHints } = await import('../../on-call/incident-hints.ts');
         // It uses the engine's threads, as runs do.
         const take = () => takeIncidentHints(target, effect.wanted, this.#engine, signal);
         const hints = await this.#try(() => this.#runs.run(take), signal);

@@ -164,13 +164,13 @@ export function showRunEvent({ run, view }: LoopState, event: SessionEvent): voi
       if (
         working.length === plan.functions.length &&
         plan.checks.length > 0 &&
-        plan.target.track.kind !== 'on-call'
+        plan.target.track.announcesChecks
       )
         view.news.push({ text: CHECKS_BEGIN, isGood: false });
       break;
     }
     case 'phase-finished':
-      if (event.result.verdict !== 'pass' || run.isResumed || plan.target.track.kind === 'on-call') break;
+      if (event.result.verdict !== 'pass' || run.isResumed || !plan.target.track.announcesChecks) break;
       addNews(`${where}, your nodes passed their checks.`);
       if (event.result.runtime === 'simulated') view.busy = 'Live nodes are next, once you stop typing.';
       break;

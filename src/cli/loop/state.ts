@@ -1,7 +1,7 @@
 /** The state, events, and effects of the loop (dsc's watch mode). `step.ts` has the transitions. */
 
 import type { Named } from '../../course/derive/our-versions.ts';
-import type { IncidentHints } from '../../session/on-call/incident-hints.ts';
+import type { IncidentHints } from '../../on-call/incident-hints.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
 import type { SessionEvent, SessionResult } from '../../session/verify-session.ts';

@@ -2,14 +2,14 @@
 
 import { join } from 'node:path';
 import { describeChanges } from '../../course/incidents/deployment.ts';
+import { deliverChanges, hasChanges, LAST_NIGHT_FILE } from '../../course/incidents/files.ts';
 import { loadIncident } from '../../course/incidents/incidents.ts';
 import { answerText, ticketText } from '../../course/incidents/texts.ts';
 import { courseLanguages } from '../../course/lessons/languages.ts';
-import { deliverChanges, hasChanges, LAST_NIGHT_FILE } from '../../course/workspace/incident-files.ts';
 import { requireIncident } from '../../course/workspace/track.ts';
 import { readText } from '../../machine/files/files.ts';
+import type { IncidentHints } from '../../on-call/incident-hints.ts';
 import { STEP_NOTES, STEPS } from '../../scenario/usage.ts';
-import type { IncidentHints } from '../../session/on-call/incident-hints.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
 import { renderMarkdown } from '../output/markdown.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';

@@ -3,7 +3,7 @@ import { loadIncident } from '../../course/incidents/incidents.ts';
 import type { SystemName } from '../../course/lessons/lesson.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
-import { onCallFolder, solvedIncidents } from '../../session/on-call/incident-progress.ts';
+import { onCallFolder, solvedIncidents } from '../../on-call/incident-progress.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
 import { stacked } from '../output/rows.ts';
 

@@ -2,7 +2,7 @@
 
 import { sessionNumber } from '../../course/lessons/sessions.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import { takeIncidentHints } from '../../session/on-call/incident-hints.ts';
+import { takeIncidentHints } from '../../on-call/incident-hints.ts';
 import { findTarget, type SessionTarget } from '../../session/session-target.ts';
 import { Engine } from '../../verify/engine.ts';
 import type { Context } from '../context.ts';

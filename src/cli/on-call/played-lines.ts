@@ -1,5 +1,5 @@
 import { basename, dirname, join } from 'node:path';
-import { CHANGES_FILE, POSTMORTEM_FILE, SCENARIO_FILE } from '../../course/workspace/incident-files.ts';
+import { CHANGES_FILE, POSTMORTEM_FILE, SCENARIO_FILE } from '../../course/incidents/files.ts';
 import type { IncidentReport, PlayedStep } from '../../verify/scenario/scenario-plan.ts';
 import { cut } from '../output/cut.ts';
 import { inline } from '../output/inline.ts';

@@ -5,7 +5,7 @@ import { loadLessons } from '../../course/lessons/sessions.ts';
 import type { Progress } from '../../course/workspace/progress.ts';
 import type { SessionProgress } from '../../course/workspace/progress-log.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
-import { type IncidentProgress, startedIncidents } from '../../session/on-call/incident-progress.ts';
+import { type IncidentProgress, startedIncidents } from '../../on-call/incident-progress.ts';
 import { readProgressWithRuns } from '../../session/saved-results.ts';
 import { type CourseEntry, courseEntries } from './course-entries.ts';
 import { type ProjectProgress, projectProgress } from './project-progress.ts';

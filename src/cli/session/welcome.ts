@@ -50,7 +50,7 @@ export async function welcome(started: Started, page: Page): Promise<string[]> {
     paint.dim(paragraph('', [formatTrack(started), notes.join(' ')].filter(Boolean).join(' · '), width)),
     '',
   ];
-  for (const note of track.kind === 'guided' ? await languageNotes(started) : [])
+  for (const note of track.hasExercises ? await languageNotes(started) : [])
     lines.push(paragraph('', note, width), '');
   for (const line of written.ignored) lines.push(paint.yellow(paragraph('', describeIgnored(line), width)));
   if (written.ignored.length > 0) lines.push('');

@@ -40,7 +40,7 @@ export function storyCulprit(
   { target, solution }: SessionPlan,
   { json, reporter, repeat = 1 }: OptionsOf<'verify'>,
 ): string | undefined {
-  if (json || reporter || repeat > 1 || solution || target.track.kind !== 'guided') return undefined;
+  if (json || reporter || repeat > 1 || solution || !target.track.hasExercises) return undefined;
   const first = firstToExplain(results);
   return first && impactCulpritOf(first.outcome);
 }

@@ -49,7 +49,7 @@ async function verifyAndPrint(
 ): Promise<VerifyResult> {
   const progress = await ProgressLine.create(context, options.json);
   const checklist =
-    isForPeople(options) && plan.target.track.kind !== 'on-call'
+    isForPeople(options) && plan.target.track.announcesChecks
       ? new Checklist(plan, progress, context)
       : undefined;
   const onEvent = (event: SessionEvent) => {
@@ -64,7 +64,7 @@ async function verifyAndPrint(
       case 'not-saved':
         return showError(event.error, context, options.json);
       case 'check-started':
-        if (plan.target.track.kind === 'on-call' && context.isTTY) return progress.step(event.property);
+        if (!plan.target.track.announcesChecks && context.isTTY) return progress.step(event.property);
         return checklist ? checklist.show(event) : progress.stop();
       default:
         return checklist ? checklist.show(event) : progress.stop();

@@ -1,6 +1,8 @@
+import { findIncident } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import { planVerify } from '../../session/plan.ts';
+import { findTarget } from '../../session/session-target.ts';
 import { canBeLive } from '../../verify/decide.ts';
 import { allChecksOf } from '../../verify/suite.ts';
 import type { OptionsOf } from '../program/program.ts';
@@ -25,6 +27,10 @@ export function typedCommand(options: OptionsOf<'verify'>, session: number): Typ
  * @throws UserError like `planVerify`, or if `--live` leaves nothing to judge
  */
 export async function planCommand(options: OptionsOf<'verify'>, cwd: string): Promise<SessionPlan> {
+  if (await findIncident(cwd)) {
+    const { planIncident } = await import('../../on-call/plan-incident.ts');
+    return planIncident(await findTarget(cwd));
+  }
   const plan = await planVerify(options, cwd);
   if (plan.phases !== 'live' || plan.checks.some(canBeLive)) return plan;
   const { solution, lang, runtime } = options;

@@ -3,6 +3,7 @@ import { cp, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readText } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
+import { incidentFiles } from '../incidents/files.ts';
 import type { AnyLanguage } from '../lessons/languages.ts';
 import {
   courseLanguages,
@@ -26,7 +27,6 @@ import { rememberInstallation, withDscCommand } from './dsc-command.ts';
 import { otherVersion, recordOrigin } from './dsc-origin.ts';
 import { editorFiles, fillNodeModules } from './editor-files.ts';
 import { isOnlyReformatted } from './formatting.ts';
-import { incidentFiles } from './incident-files.ts';
 import type { PlumbingFiles } from './plumbing.ts';
 import { type ProgramKind, programKind, programLanguage, projectFiles, writeProgram } from './programs.ts';
 import { type Progress, readProgress, updateProgress } from './progress.ts';

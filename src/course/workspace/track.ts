@@ -31,6 +31,10 @@ interface TrackRules {
   hasProvidedCode: boolean;
   /** Whether there are functions to write, which are also judged on their own. */
   hasExercises: boolean;
+  /** Whether a failure in virtual time counts only if our solution passes in the same world. */
+  hasReference: boolean;
+  /** Whether dsc reports each check and phase as it passes. */
+  announcesChecks: boolean;
   /** Stages are the checks plus a few smaller steps, each with a number and its section of the contract. */
   suite: 'checks' | 'stages';
   /** A deep search tries more bad days, with more kinds of faults. */
@@ -54,6 +58,8 @@ export const GUIDED: Track = {
   label: '',
   hasProvidedCode: true,
   hasExercises: true,
+  hasReference: true,
+  announcesChecks: true,
   suite: 'checks',
   search: 'ordinary',
   simulation: 'required',
@@ -69,6 +75,8 @@ export const FROM_SCRATCH: Track = {
   label: 'from scratch',
   hasProvidedCode: false,
   hasExercises: false,
+  hasReference: true,
+  announcesChecks: true,
   suite: 'stages',
   search: 'deep',
   simulation: 'optional',
@@ -92,6 +100,9 @@ export function onCall(incident: string): Track {
     incident,
     label: 'on call',
     hasExercises: false,
+    // An incident's code isn't our solution. Its seeds are fixed, and our own fix is tested with them.
+    hasReference: false,
+    announcesChecks: false,
     firstPage: () => ON_CALL_PAGE,
     workPaths: (_lesson, languages) => [...languages, 'settings.env'],
   };

@@ -1,7 +1,7 @@
+import { SCENARIO_FILE } from '../../course/incidents/files.ts';
 import { loadIncident } from '../../course/incidents/incidents.ts';
-import { SCENARIO_FILE } from '../../course/workspace/incident-files.ts';
+import { checksOfFix, OUR_SCENARIO, planFor, REPRODUCED } from '../../on-call/incident-checks.ts';
 import { canBeLive } from '../../verify/decide.ts';
-import { checksOfFix, OUR_SCENARIO, planFor, REPRODUCED } from '../../verify/on-call/incident-checks.ts';
 import type { Grade } from '../points.ts';
 import { FIXED } from '../rubric.ts';
 import type { Program } from '../sandboxes/protocol.ts';

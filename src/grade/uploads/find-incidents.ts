@@ -2,10 +2,10 @@
 
 import { posix } from 'node:path';
 import { SETTINGS_FILE } from '../../course/incidents/deployment.ts';
+import { incidentFiles, SCENARIO_FILE } from '../../course/incidents/files.ts';
 import { incidentIds } from '../../course/incidents/incidents.ts';
 import type { Language } from '../../course/lessons/languages.ts';
 import { LANGUAGES } from '../../course/lessons/languages.ts';
-import { incidentFiles, SCENARIO_FILE } from '../../course/workspace/incident-files.ts';
 import { requireIncident } from '../../course/workspace/track.ts';
 import type { Assignment } from '../assignment.ts';
 import {

@@ -1,6 +1,6 @@
 /** Takes a session's code out of what a learner has handed in. Nothing in it is run. */
 
-import { SCENARIO_FILE } from '../../course/workspace/incident-files.ts';
+import { SCENARIO_FILE } from '../../course/incidents/files.ts';
 import type { Assignment } from '../assignment.ts';
 import { type Copy, describeSkipped, placesOf, truncatedList } from './copy.ts';
 import { findExercises } from './find-exercises.ts';

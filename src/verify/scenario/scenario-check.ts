@@ -3,9 +3,12 @@ import { loadIncident } from '../../course/incidents/incidents.ts';
 import { findUnserved, LAST_NIGHT } from '../../course/incidents/night.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLesson } from '../../course/lessons/sessions.ts';
+import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { ON_CALL_PAGE } from '../../course/workspace/track.ts';
+import { packagePath } from '../../machine/package-root.ts';
 import { peopleOf, preparePeople } from '../../scenario/chat-person.ts';
 import { parseScenario, type ScenarioTarget } from '../../scenario/scenario.ts';
+import { readCompose } from '../../stack/compose/read-compose.ts';
 import type { Check } from '../check.ts';
 import { ContextDriver } from './context-driver.ts';
 import { Play } from './play.ts';
@@ -13,6 +16,12 @@ import type { PlayedStep, ScenarioPlan } from './scenario-plan.ts';
 
 /** How many seeds each scenario runs with, because elections and random losses depend on the seed. */
 export const SCENARIO_SEEDS = 6;
+
+/** The services of a session's Compose file that start by default. */
+export async function usualNodes(lesson: Lesson): Promise<string[]> {
+  const { services } = await readCompose(composeFile(packagePath(), lesson), { environment: {} });
+  return services.map(({ name }) => name);
+}
 
 export function scenarioTargetOf(lesson: Lesson, nodes: readonly string[], isLive = false): ScenarioTarget {
   return { nodes, people: Object.keys(peopleOf(lesson, nodes)), hasElections: !lesson.withoutLeader, isLive };

@@ -33,6 +33,7 @@ test.each([
   ['src/grade/a.ts', 'src/web/b.ts'],
   ['src/web/a.ts', 'src/grade/b.ts'],
   ['src/session/a.ts', 'src/web/b.ts'],
+  ['src/session/a.ts', 'src/on-call/b.ts'],
   ['src/web/a.ts', 'src/session/b.ts'],
   ['src/book/a.ts', 'chalk'],
   ['src/verify/a.ts', 'dockerode/lib/docker.js'],

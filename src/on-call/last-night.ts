@@ -1,10 +1,10 @@
 /** Turns a run into what monitoring would have kept of it. That has the effects of the faults, but not the faults. */
 
-import type { Incident } from '../../course/incidents/incident.ts';
-import { roleChanges } from '../../observe/model/known-nodes.ts';
-import type { Recording } from '../../simulator/index.ts';
-import type { JobResult } from '../../verify/pool/jobs.ts';
-import type { PlayedStep } from '../../verify/scenario/scenario-plan.ts';
+import type { Incident } from '../course/incidents/incident.ts';
+import { roleChanges } from '../observe/model/known-nodes.ts';
+import type { Recording } from '../simulator/index.ts';
+import type { JobResult } from '../verify/pool/jobs.ts';
+import type { PlayedStep } from '../verify/scenario/scenario-plan.ts';
 
 /** A link is slow if a message takes longer than this, ms. */
 const SLOW_MS = 50;

@@ -1,16 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
-import { brokenDeployment } from '../../course/incidents/deployment.ts';
-import type { Variation } from '../../course/incidents/incident.ts';
-import type { LoadedIncident } from '../../course/incidents/incidents.ts';
-import { LAST_NIGHT, nightScenario } from '../../course/incidents/night.ts';
-import type { Lesson } from '../../course/lessons/lesson.ts';
-import { composeFile } from '../../course/workspace/compose-folder.ts';
-import { packagePath } from '../../machine/package-root.ts';
-import { readCompose } from '../../stack/compose/read-compose.ts';
-import type { Check } from '../check.ts';
-import { loadChecks } from '../load-checks.ts';
-import { scenarioCheck } from '../scenario/scenario-check.ts';
-import type { IncidentPlan, ScenarioPlan } from '../scenario/scenario-plan.ts';
+import { brokenDeployment } from '../course/incidents/deployment.ts';
+import type { Variation } from '../course/incidents/incident.ts';
+import type { LoadedIncident } from '../course/incidents/incidents.ts';
+import { LAST_NIGHT, nightScenario } from '../course/incidents/night.ts';
+import type { Check } from '../verify/check.ts';
+import { loadChecks } from '../verify/load-checks.ts';
+import { scenarioCheck, usualNodes } from '../verify/scenario/scenario-check.ts';
+import type { IncidentPlan, ScenarioPlan } from '../verify/scenario/scenario-plan.ts';
 
 /** An incident's first check, which is judged before any other one runs. */
 export const REPRODUCED = { id: 'reproduced', property: 'Your scenario reproduces the incident' };
@@ -23,12 +19,6 @@ export const YOUR_SCENARIO = 'your-scenario';
 export const OLD_SETTINGS = 'old-settings';
 
 const OURS_IS_HARMLESS = 'Our scenario should do no harm';
-
-/** The services of a session's Compose file that start by default. */
-export async function usualNodes(lesson: Lesson): Promise<string[]> {
-  const { services } = await readCompose(composeFile(packagePath(), lesson), { environment: {} });
-  return services.map(({ name }) => name);
-}
 
 /** The plan for a learner's scenario on an incident's cluster. */
 export async function planFor(

@@ -1,22 +1,22 @@
 /** Decides whether a scenario reproduces an incident. It never runs the learner's code, so no edit can fake a bug. */
 
-import { brokenDeployment, type Deployment, fixedDeployment } from '../../course/incidents/deployment.ts';
-import type { LoadedIncident } from '../../course/incidents/incidents.ts';
-import type { Language } from '../../course/lessons/languages.ts';
-import type { Lesson } from '../../course/lessons/lesson.ts';
-import { writeTree } from '../../machine/files/files.ts';
-import { type FaultLines, faultsIn, withoutFault } from '../../scenario/fault-lines.ts';
-import { parseScenario } from '../../scenario/scenario.ts';
-import { verdictOf } from '../outcome.ts';
-import { Copies } from '../pool/copies.ts';
-import type { JobResult, Setup } from '../pool/jobs.ts';
-import { prepare } from '../pool/prepare.ts';
-import type { Workers } from '../pool/workers.ts';
-import { SCENARIO_SEEDS, scenarioTargetOf } from '../scenario/scenario-check.ts';
-import type { ScenarioPlan } from '../scenario/scenario-plan.ts';
-import { trySeeds } from '../seeds.ts';
-import { showsImpact } from '../virtual/impact.ts';
-import { unlessAborted } from '../virtual/virtual-phase.ts';
+import { brokenDeployment, type Deployment, fixedDeployment } from '../course/incidents/deployment.ts';
+import type { LoadedIncident } from '../course/incidents/incidents.ts';
+import type { Language } from '../course/lessons/languages.ts';
+import type { Lesson } from '../course/lessons/lesson.ts';
+import { writeTree } from '../machine/files/files.ts';
+import { type FaultLines, faultsIn, withoutFault } from '../scenario/fault-lines.ts';
+import { parseScenario } from '../scenario/scenario.ts';
+import { verdictOf } from '../verify/outcome.ts';
+import { Copies } from '../verify/pool/copies.ts';
+import type { JobResult, Setup } from '../verify/pool/jobs.ts';
+import { prepare } from '../verify/pool/prepare.ts';
+import type { Workers } from '../verify/pool/workers.ts';
+import { SCENARIO_SEEDS, scenarioTargetOf } from '../verify/scenario/scenario-check.ts';
+import type { ScenarioPlan } from '../verify/scenario/scenario-plan.ts';
+import { trySeeds } from '../verify/seeds.ts';
+import { showsImpact } from '../verify/virtual/impact.ts';
+import { unlessAborted } from '../verify/virtual/virtual-phase.ts';
 
 /** The first seed of every on-call run. It's fixed, so that a scenario gets the same verdict after every save. */
 export const ON_CALL_SEED = 1;

@@ -4,24 +4,24 @@
  */
 
 import { dirname } from 'node:path';
-import { type LoadedIncident, loadIncident } from '../../course/incidents/incidents.ts';
-import { LAST_NIGHT } from '../../course/incidents/night.ts';
-import { PROVES_NOTHING } from '../../course/incidents/texts.ts';
-import { courseLanguages, type Language } from '../../course/lessons/languages.ts';
-import { hasChanges } from '../../course/workspace/incident-files.ts';
-import { requireIncident } from '../../course/workspace/track.ts';
-import type { FaultLines } from '../../scenario/fault-lines.ts';
-import type { Check } from '../check.ts';
-import { VIRTUAL_TIMEOUT_SCALE } from '../context/timeout-scale.ts';
-import type { Client, Engine, Plan, Verified } from '../engine.ts';
-import type { BrokenProperty, Outcome } from '../outcome.ts';
-import type { JobResult } from '../pool/jobs.ts';
-import { outcomeWords } from '../report/wording.ts';
-import type { VerifyResult } from '../result.ts';
-import { firstToExplain } from '../result.ts';
-import { judgeInOrder, resultOf } from '../run.ts';
-import type { IncidentPlan, IncidentReport, PlayedStep } from '../scenario/scenario-plan.ts';
-import { showsImpact } from '../virtual/impact.ts';
+import { hasChanges } from '../course/incidents/files.ts';
+import { type LoadedIncident, loadIncident } from '../course/incidents/incidents.ts';
+import { LAST_NIGHT } from '../course/incidents/night.ts';
+import { PROVES_NOTHING } from '../course/incidents/texts.ts';
+import { courseLanguages, type Language } from '../course/lessons/languages.ts';
+import { requireIncident } from '../course/workspace/track.ts';
+import type { FaultLines } from '../scenario/fault-lines.ts';
+import type { Check } from '../verify/check.ts';
+import { VIRTUAL_TIMEOUT_SCALE } from '../verify/context/timeout-scale.ts';
+import type { Client, Engine, Plan, Verified } from '../verify/engine.ts';
+import type { BrokenProperty, Outcome } from '../verify/outcome.ts';
+import type { JobResult } from '../verify/pool/jobs.ts';
+import { outcomeWords } from '../verify/report/wording.ts';
+import type { VerifyResult } from '../verify/result.ts';
+import { firstToExplain } from '../verify/result.ts';
+import { judgeInOrder, resultOf } from '../verify/run.ts';
+import type { IncidentPlan, IncidentReport, PlayedStep } from '../verify/scenario/scenario-plan.ts';
+import { showsImpact } from '../verify/virtual/impact.ts';
 import { NARROWED, OLD_SETTINGS, REPRODUCED, YOUR_SCENARIO } from './incident-checks.ts';
 import { faultsOfPlan, Reproducer, type Reproduction } from './reproducer.ts';
 

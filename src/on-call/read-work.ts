@@ -1,13 +1,13 @@
 import { join } from 'node:path';
-import { brokenDeployment, SETTINGS_FILE } from '../../course/incidents/deployment.ts';
-import type { LoadedIncident } from '../../course/incidents/incidents.ts';
-import { SCENARIO_FILE } from '../../course/workspace/incident-files.ts';
-import { readText } from '../../machine/files/files.ts';
-import { ExitCode, UserError } from '../../machine/user-error.ts';
-import { parseScenario } from '../../scenario/scenario.ts';
-import { parseEnvFile } from '../../stack/compose/env-file.ts';
-import { scenarioTargetOf } from '../scenario/scenario-check.ts';
-import type { IncidentPlan } from '../scenario/scenario-plan.ts';
+import { brokenDeployment, SETTINGS_FILE } from '../course/incidents/deployment.ts';
+import { SCENARIO_FILE } from '../course/incidents/files.ts';
+import type { LoadedIncident } from '../course/incidents/incidents.ts';
+import { readText } from '../machine/files/files.ts';
+import { ExitCode, UserError } from '../machine/user-error.ts';
+import { parseScenario } from '../scenario/scenario.ts';
+import { parseEnvFile } from '../stack/compose/env-file.ts';
+import { scenarioTargetOf } from '../verify/scenario/scenario-check.ts';
+import type { IncidentPlan } from '../verify/scenario/scenario-plan.ts';
 import { planFor } from './incident-checks.ts';
 
 /** The learner's scenario, with their settings. @throws UserError that names the line with a mistake */

@@ -6,7 +6,7 @@ import { brokenDeployment, describeChanges, filesOfDeployment } from '../inciden
 import { loadIncident } from '../incidents/incidents.ts';
 import { POSTMORTEM_PROMPTS, ticketText } from '../incidents/texts.ts';
 import type { Language } from '../lessons/languages.ts';
-import type { GivenFile } from './write-files.ts';
+import type { GivenFile } from '../workspace/write-files.ts';
 
 export const SCENARIO_FILE = 'scenario.txt';
 export const POSTMORTEM_FILE = 'postmortem.md';

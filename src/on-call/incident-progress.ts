@@ -2,12 +2,12 @@
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { incidentIds } from '../../course/incidents/incidents.ts';
-import { readProgress } from '../../course/workspace/progress.ts';
-import type { SessionProgress } from '../../course/workspace/progress-log.ts';
-import { findWorkspace, ON_CALL_FOLDER } from '../../course/workspace/workspace.ts';
-import { rethrowIfBug } from '../../machine/bugs.ts';
-import { readProgressWithRuns } from '../saved-results.ts';
+import { incidentIds } from '../course/incidents/incidents.ts';
+import { readProgress } from '../course/workspace/progress.ts';
+import type { SessionProgress } from '../course/workspace/progress-log.ts';
+import { findWorkspace, ON_CALL_FOLDER } from '../course/workspace/workspace.ts';
+import { rethrowIfBug } from '../machine/bugs.ts';
+import { readProgressWithRuns } from '../session/saved-results.ts';
 
 /** An incident that the learner has started. Its `hints` have an entry for each phase. */
 export interface IncidentProgress extends SessionProgress {

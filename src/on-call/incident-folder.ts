@@ -1,20 +1,20 @@
 /** Each incident has a course folder of its own, so it never touches the learner's code: `on-call/session-4`. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { brokenDeployment } from '../../course/incidents/deployment.ts';
-import type { LoadedIncident } from '../../course/incidents/incidents.ts';
-import { nightScenario } from '../../course/incidents/night.ts';
-import type { Language } from '../../course/lessons/languages.ts';
-import { LAST_NIGHT_FILE } from '../../course/workspace/incident-files.ts';
-import { sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
-import { scaffold } from '../../course/workspace/scaffold.ts';
-import { createWorkspace } from '../../course/workspace/workspace.ts';
-import { atomicWrite } from '../../machine/files/atomic-write.ts';
-import { withLock } from '../../machine/files/lock.ts';
-import type { Engine } from '../../verify/engine.ts';
-import { planFor } from '../../verify/on-call/incident-checks.ts';
-import { reproducerOf } from '../../verify/on-call/verify-incident.ts';
+import { brokenDeployment } from '../course/incidents/deployment.ts';
+import { LAST_NIGHT_FILE } from '../course/incidents/files.ts';
+import type { LoadedIncident } from '../course/incidents/incidents.ts';
+import { nightScenario } from '../course/incidents/night.ts';
+import type { Language } from '../course/lessons/languages.ts';
+import { sessionProgress, updateProgress } from '../course/workspace/progress.ts';
+import { scaffold } from '../course/workspace/scaffold.ts';
+import { createWorkspace } from '../course/workspace/workspace.ts';
+import { atomicWrite } from '../machine/files/atomic-write.ts';
+import { withLock } from '../machine/files/lock.ts';
+import type { Engine } from '../verify/engine.ts';
+import { planFor } from './incident-checks.ts';
 import { timelineOf } from './last-night.ts';
+import { reproducerOf } from './verify-incident.ts';
 
 /** The recording is written last. */
 export function isSetUp(folder: string): boolean {

@@ -1,15 +1,15 @@
 /** The hints for the phase that a learner is in. */
 
-import { loadIncident } from '../../course/incidents/incidents.ts';
-import { courseLanguages } from '../../course/lessons/languages.ts';
-import { sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
-import { requireIncident } from '../../course/workspace/track.ts';
-import { UserError } from '../../machine/user-error.ts';
-import type { FaultLines } from '../../scenario/fault-lines.ts';
-import type { Engine } from '../../verify/engine.ts';
-import { readScenario } from '../../verify/on-call/read-work.ts';
-import { type Diagnosis, diagnose } from '../../verify/on-call/verify-incident.ts';
-import type { SessionTarget } from '../session-target.ts';
+import { loadIncident } from '../course/incidents/incidents.ts';
+import { courseLanguages } from '../course/lessons/languages.ts';
+import { sessionProgress, updateProgress } from '../course/workspace/progress.ts';
+import { requireIncident } from '../course/workspace/track.ts';
+import { UserError } from '../machine/user-error.ts';
+import type { FaultLines } from '../scenario/fault-lines.ts';
+import type { SessionTarget } from '../session/session-target.ts';
+import type { Engine } from '../verify/engine.ts';
+import { readScenario } from './read-work.ts';
+import { type Diagnosis, diagnose } from './verify-incident.ts';
 
 export interface IncidentHints {
   /** Those that the learner has asked for so far, as Markdown. */
