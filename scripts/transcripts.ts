@@ -53,15 +53,15 @@ async function renew(transcript: Transcript): Promise<void> {
     console.error(`${fileOf(transcript.name)}: ${error.message}\n`);
   });
   if (!outputs) return;
-  const changed = transcript.steps.flatMap((step, index) => {
+  const changed = transcript.commands.flatMap((recorded, index) => {
     const output = outputs[index]!;
-    return step.shown && mask(output) !== mask(step.output) ? { step, output } : [];
+    return recorded.shown && mask(output) !== mask(recorded.output) ? { recorded, output } : [];
   });
   if (changed.length === 0) return;
   stale++;
-  for (const { step, output } of changed) {
-    if (args.check) report(transcript, step.line, step.command, step.output, output);
-    step.output = output;
+  for (const { recorded, output } of changed) {
+    if (args.check) report(transcript, recorded.line, recorded.command, recorded.output, output);
+    recorded.output = output;
   }
   if (!args.check) await writeFile(packagePath(fileOf(transcript.name)), writeTranscript(transcript));
 }
@@ -72,8 +72,8 @@ function report({ name }: Transcript, line: number, command: string, book: strin
   );
 }
 
-/** @returns what each step printed */
-async function runTranscript({ name, session, steps }: Transcript): Promise<string[]> {
+/** @returns what each command printed */
+async function runTranscript({ name, session, commands }: Transcript): Promise<string[]> {
   const folder = await realpath(await mkdtemp(join(tmpdir(), `dsc-transcript-${name}-`)));
   const workspace = join(folder, 'dsc-course');
   const ports = await defaultPorts(session);
@@ -109,7 +109,7 @@ async function runTranscript({ name, session, steps }: Transcript): Promise<stri
     const { nodes } = JSON.parse(stdout) as { nodes: { name: string; url: string }[] };
     const real = new Map(nodes.map(({ name, url }) => [ports.get(name)!, new URL(url).port]));
     const outputs: string[] = [];
-    for (const { command, shown } of steps) {
+    for (const { command, shown } of commands) {
       const typed = replacePorts(command, real);
       if (!shown) await must(typed, workspace);
       const output = shown ? shortened((await run(typed, workspace)).all.trimEnd()) : '';

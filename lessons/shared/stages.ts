@@ -3,7 +3,7 @@ import type { Check, CheckContext } from '../../src/verify/authoring.ts';
 
 /** A check that only serves as a step. Its help is its section of the contract, which `order.ts` names. */
 export function stageCheck(check: Omit<Check, 'hints' | 'chapter'> & Partial<Pick<Check, 'hints'>>): Check {
-  return { hints: ['', ''], chapter: '', ...check, isStep: true };
+  return { hints: ['', ''], chapter: '', ...check, isOnlyStage: true };
 }
 
 /** The stages that every session begins with, on the nodes of its own first check. */

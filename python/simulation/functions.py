@@ -100,7 +100,7 @@ class Performance:
         self._output = output
         self._folder = os.getcwd() + os.sep
         self._watched = test_case.get("watched")
-        self._steps: list[tuple[str, Any, float]] = []
+        self._events: list[tuple[str, Any, float]] = []
         read: list[str] = []
         self._values = Values(self._fake, read if self._watched else None)
         self._types = Types()
@@ -111,7 +111,7 @@ class Performance:
         self.outcome: dict[str, Any] = {
             "calls": [{"args": []} for _ in self._calls],
             "fakes": [],
-            "steps": self._steps,
+            "events": self._events,
             "read": read,
         }
 
@@ -142,9 +142,9 @@ class Performance:
         await asyncio.sleep(AFTERWARD_S)
 
     def note_prints(self) -> None:
-        """Adds the lines that were printed since the last step."""
+        """Adds the lines that were printed since the last event."""
         if self._output.tell() > 0:
-            self._steps += [("print", line, self._now) for line in self._output.getvalue().splitlines()]
+            self._events += [("print", line, self._now) for line in self._output.getvalue().splitlines()]
             self._output.seek(0)
             self._output.truncate()
 
@@ -157,7 +157,7 @@ class Performance:
 
     def _note(self, kind: str, what: object) -> None:
         self.note_prints()
-        self._steps.append((kind, what, self._now))
+        self._events.append((kind, what, self._now))
 
     def _watch_timers(self, loop: Any) -> None:
         """Notes the timers that the function's file sets. All of asyncio's come down to `call_at`."""

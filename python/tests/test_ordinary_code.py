@@ -74,7 +74,7 @@ def printed_by_a_call(texts: dict[str, str] | None = None) -> str:
     response = host.call("learner", "work", texts)
     [outcome] = response.pop("outcomes")
     assert not response and "threw" not in outcome["calls"][0], (response, outcome)
-    return "".join(f"{text}\n" for kind, text, _ in outcome["steps"] if kind == "print")
+    return "".join(f"{text}\n" for kind, text, _ in outcome["events"] if kind == "print")
 
 
 EVERYDAY = {
@@ -187,7 +187,7 @@ class EverydayCode(unittest.TestCase):
     def test_prints_at_the_right_time(self) -> None:
         write("", "await asyncio.sleep(0.003); print('a', 1); await asyncio.sleep(0.004)")
         [outcome] = host.call("learner", "work")["outcomes"]
-        printed = [(text, round(at)) for kind, text, at in outcome["steps"] if kind == "print"]
+        printed = [(text, round(at)) for kind, text, at in outcome["events"] if kind == "print"]
         self.assertEqual(printed, [("a 1", 3)])
 
     def test_warns(self) -> None:

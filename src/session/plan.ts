@@ -66,8 +66,8 @@ export async function planVerify(options: PlanOptions, cwd: string): Promise<Ses
   const suite = await loadSuite(target.track, number, language, programKind(target.workspace, target.lesson));
   if (solution && !whole) {
     // Learners who build from scratch can try any of their stages on our solution.
-    const steps = (await loadStages(number)).filter(({ isStep }) => isStep);
-    suite.checks = [...steps, ...suite.checks];
+    const stages = (await loadStages(number)).filter(({ isOnlyStage }) => isOnlyStage);
+    suite.checks = [...stages, ...suite.checks];
   }
   const unknown = names.find((name) => !findInSuite(suite, name));
   if (unknown !== undefined) {

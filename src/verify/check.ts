@@ -421,7 +421,7 @@ export interface Check extends CheckInfo {
   /** Why the check is worth keeping even though mutation testing doesn't need it to catch any mutant. */
   worthKeeping?: string;
   /** Set if it's only a small intermediate stage of the from-scratch track. Guided learners don't run it. */
-  isStep?: boolean;
+  isOnlyStage?: boolean;
   /** Set if it plays a scenario. A worker thread rebuilds the check from this plan. */
   scenario?: ScenarioPlan;
   /** Set if it runs a project's protocol directly. Other programs don't get it, and `run` is never called. */

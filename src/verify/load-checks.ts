@@ -20,12 +20,12 @@ const SHARED_STAGES = 2;
  * @throws UserError if there's no such session; Error if the files and the order don't match
  */
 export async function loadChecks(session: number, lessons = lessonsPath()): Promise<Check[]> {
-  return (await loadListed(session, lessons)).flatMap(({ check }) => (check.isStep ? [] : check));
+  return (await loadListed(session, lessons)).flatMap(({ check }) => (check.isOnlyStage ? [] : check));
 }
 
 /**
  * The stages of the from-scratch track: the two that every session begins with, and then the session's checks,
- * including those with `isStep`. The `chapter` of each is its section of the contract.
+ * including those with `isOnlyStage`. The `chapter` of each is its section of the contract.
  * @param kind only a project gets random runs of its protocol
  * @throws like `loadChecks`
  */

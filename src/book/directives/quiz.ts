@@ -49,9 +49,9 @@ function checkExperiment({ try: experiment, line }: Question, { sources, report 
   if (!experiment) return;
   const recorded = sources.transcripts.get(experiment.transcript);
   if (!recorded) report(`there is no ${fileOf(experiment.transcript)}`, line);
-  else if (!recorded.steps.some(({ output }) => output.includes(experiment.shows))) {
+  else if (!recorded.commands.some(({ output }) => output.includes(experiment.shows))) {
     report(`no output in ${fileOf(experiment.transcript)} shows ${experiment.shows}`, line);
-  } else if (!recorded.steps.some(({ command }) => command.includes(experiment.command))) {
+  } else if (!recorded.commands.some(({ command }) => command.includes(experiment.command))) {
     report(`${fileOf(experiment.transcript)} does not run "${experiment.command}"`, line);
   }
 }

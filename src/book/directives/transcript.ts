@@ -3,22 +3,22 @@
  * - `$` is shown, with its output. It has to work in every shell.
  * - `+` is preparation, which appears only in the instructions for repeating it. It has to work in every shell, too.
  * - `%` is for `sh`, so readers get the line above it instead. A caption, `(Alice types: hello)`, is shown with the
- *   command's output. A comment, `# Wait until node2 leads.`, is an instruction. Among the shown steps, it appears
+ *   command's output. A comment, `# Wait until node2 leads.`, is an instruction. Among the shown commands, it appears
  *   in parentheses. Only a wait that's too short for a person to notice needs neither.
  */
 export interface Transcript {
   name: string;
   /** The commands run in a fresh cluster with this session's complete solution. */
   session: number;
-  steps: Step[];
+  commands: RecordedCommand[];
 }
 
-export interface Step {
+export interface RecordedCommand {
   command: string;
   mark: '$' | '+' | '%';
   /** What readers do instead of a hidden command. Markdown. */
   instruction?: string;
-  /** Whether the book shows the step and its output, or it's only there as preparation. */
+  /** Whether the book shows the command and its output, or it's only there as preparation. */
   shown: boolean;
   /** What the book shows instead of the command, with its parentheses. */
   caption?: string;
@@ -28,7 +28,7 @@ export interface Step {
   line: number;
 }
 
-/** Matches a step's caption. */
+/** Matches a command's caption. */
 export const CAPTION = /^\(.+\)$/;
 
 /** @throws Error with `file:line` if the session's number is missing */
@@ -36,7 +36,7 @@ export function parseTranscript(name: string, text: string): Transcript {
   const [head = '', ...lines] = text.split('\n');
   const session = Number(/^# session (\d+)$/.exec(head)?.[1]);
   if (!session) throw new Error(`${fileOf(name)}:1: the first line must be "# session <number>"`);
-  const steps: Step[] = [];
+  const commands: RecordedCommand[] = [];
   const captionAt = (index: number) =>
     CAPTION.test(lines[index] ?? '') && lines[index + 1]?.startsWith('% ') ? lines[index] : undefined;
   const instructionAt = (index: number) =>
@@ -44,29 +44,29 @@ export function parseTranscript(name: string, text: string): Transcript {
   for (const [index, text] of lines.entries()) {
     if (captionAt(index) || instructionAt(index)) continue;
     const [, mark, command] = /^([$+%]) (.+)$/.exec(text) ?? [];
-    const step = steps.at(-1);
+    const recorded = commands.at(-1);
     const caption = captionAt(index - 1);
     const instruction = instructionAt(index - 1);
     if (command)
-      steps.push({
+      commands.push({
         command,
-        mark: mark as Step['mark'],
+        mark: mark as RecordedCommand['mark'],
         ...(instruction && { instruction }),
         shown: mark === '$' || Boolean(caption),
         ...(caption && { caption }),
         output: '',
         line: index + 2,
       });
-    else if (step) step.output += `${text}\n`;
+    else if (recorded) recorded.output += `${text}\n`;
     else if (text !== '') throw new Error(`${fileOf(name)}:${index + 2}: output before the first command`);
   }
-  for (const step of steps) step.output = step.output.trimEnd();
-  return { name, session, steps };
+  for (const recorded of commands) recorded.output = recorded.output.trimEnd();
+  return { name, session, commands };
 }
 
 /** The transcript as the text of its file. */
-export function writeTranscript({ session, steps }: Transcript): string {
-  const lines = steps.flatMap(({ command, mark, shown, caption, instruction, output }) => [
+export function writeTranscript({ session, commands }: Transcript): string {
+  const lines = commands.flatMap(({ command, mark, shown, caption, instruction, output }) => [
     ...(instruction ? [`# ${instruction}`] : []),
     ...(caption ? [caption] : []),
     `${mark} ${command}`,
@@ -75,11 +75,11 @@ export function writeTranscript({ session, steps }: Transcript): string {
   return `# session ${session}\n${lines.join('\n')}\n`;
 }
 
-/** The steps that the book shows, and from the first of those on, what a reader does in between. */
-export function shownText({ steps }: Transcript): string {
-  const lines = steps.slice(steps.findIndex(({ shown }) => shown)).flatMap((step) => {
-    if (step.shown) return [step.caption ?? `$ ${step.command}`, step.output];
-    return step.instruction ? `(${step.instruction.replaceAll('`', '')})` : [];
+/** The commands that the book shows, and from the first of those on, what a reader does in between. */
+export function shownText({ commands }: Transcript): string {
+  const lines = commands.slice(commands.findIndex(({ shown }) => shown)).flatMap((recorded) => {
+    if (recorded.shown) return [recorded.caption ?? `$ ${recorded.command}`, recorded.output];
+    return recorded.instruction ? `(${recorded.instruction.replaceAll('`', '')})` : [];
   });
   return lines.filter(Boolean).join('\n');
 }
@@ -88,20 +88,20 @@ const WHY_WIPE =
   'The first commands replace the whole cluster with a new, empty one, and set its timers so that we decide who leads.';
 
 /** Everything that a reader has to do to get the same output, as Markdown. */
-export function howToRepeat({ session, steps }: Transcript): string {
+export function howToRepeat({ session, commands }: Transcript): string {
   const start = `npx dsc start session-${session} --solution`;
-  if (steps.every(({ shown }) => shown)) return `Run \`${start}\`, and then the commands above.`;
+  if (commands.every(({ shown }) => shown)) return `Run \`${start}\`, and then the commands above.`;
   const parts = [
     'Paste each block as a whole, because timers are running. `npx dsc status` shows the nodes and their roles.',
   ];
-  if (steps.some(({ mark, command }) => mark === '+' && command.includes('--wipe'))) parts.push(WHY_WIPE);
-  let commands = [start];
+  if (commands.some(({ mark, command }) => mark === '+' && command.includes('--wipe'))) parts.push(WHY_WIPE);
+  let block = [start];
   const endBlock = () => {
-    if (commands.length > 0) parts.push(['```bash', ...commands, '```'].join('\n'));
-    commands = [];
+    if (block.length > 0) parts.push(['```bash', ...block, '```'].join('\n'));
+    block = [];
   };
-  for (const { mark, command, caption, instruction = withoutOutput(caption) } of steps) {
-    if (mark !== '%') commands.push(command);
+  for (const { mark, command, caption, instruction = withoutOutput(caption) } of commands) {
+    if (mark !== '%') block.push(command);
     else if (instruction) {
       endBlock();
       parts.push(instruction);

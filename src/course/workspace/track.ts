@@ -35,7 +35,7 @@ interface TrackRules {
   hasReference: boolean;
   /** Whether dsc reports each check and phase as it passes. */
   announcesChecks: boolean;
-  /** Stages are the checks plus a few smaller steps, each with a number and its section of the contract. */
+  /** Stages are the checks plus a few smaller ones, each with a number and its section of the contract. */
   suite: 'checks' | 'stages';
   /** A deep search tries more bad days, with more kinds of faults. */
   search: 'ordinary' | 'deep';

@@ -116,7 +116,7 @@ export interface CallResults {
   /** The calls of fakes, in order. */
   fakes: FakeCall[];
   /** Everything in the order in which it happened. */
-  steps?: Step[];
+  events?: CallEvent[];
   /** The names of the fields that the code read in the test case's data. */
   read?: string[];
   types?: PythonTypes;
@@ -142,7 +142,7 @@ export interface PythonTypes {
 /**
  * A call begins or ends, a fake is called, a timer is set, or a line is printed. Numbers are indexes, and `at` is in ms.
  */
-export type Step =
+export type CallEvent =
   | [kind: 'begin' | 'end' | 'fake', index: number, at: number]
   | [kind: 'timer', call: TimerCall, at: number]
   | [kind: 'print', line: string, at: number];

@@ -106,11 +106,11 @@ test("in PowerShell like 5.1, with npm's own npx.ps1, chapter 2's requests get t
   await writeFile(join(folder, 'npx.ps1'), await readFile(join(dirname(npx), 'npx.ps1')));
 
   const transcripts = await readTranscripts();
-  const steps = ['same-pizza', 'bad-messages'].flatMap((name) => transcripts.get(name)!.steps);
+  const recorded = ['same-pizza', 'bad-messages'].flatMap((name) => transcripts.get(name)!.commands);
   const script = [
     LIKE_5_1,
     `Set-Alias npx ${join(folder, 'npx.ps1')}`,
-    ...steps.map(({ command }) => command),
+    ...recorded.map(({ command }) => command),
   ];
   await writeFile(join(folder, 'chapter.ps1'), script.join('\n'));
   const { stdout } = await execa(PWSH[0]!, [...PWSH.slice(1), join(folder, 'chapter.ps1')], {
@@ -119,6 +119,6 @@ test("in PowerShell like 5.1, with npm's own npx.ps1, chapter 2's requests get t
     stdin: 'ignore',
   });
   // The first line of each output is the status, on stderr.
-  const bodies = steps.flatMap(({ output }) => output.split('\n').slice(1));
+  const bodies = recorded.flatMap(({ output }) => output.split('\n').slice(1));
   expect(mask(stdout)).toBe(mask(bodies.join('\n')));
 });

@@ -3,13 +3,13 @@ import {
   type Answer,
   CATCH_UP_MS,
   type Call,
+  type CallEvent,
   type CallResults,
   type Ended,
   type FakeCall,
   NotCallable,
   SET_BACK_AT_MS,
   type SpecialOf,
-  type Step,
   type TestCase,
 } from '../test-case.ts';
 import { answersOf } from './answers.ts';
@@ -27,10 +27,10 @@ const LEAPS = 10;
 
 /** Makes a test case's calls in a simulated process, and records what happens. */
 export class TestCaseRun {
-  readonly #results: CallResults & { steps: Step[]; read: string[] } = {
+  readonly #results: CallResults & { events: CallEvent[]; read: string[] } = {
     calls: [],
     fakes: [],
-    steps: [],
+    events: [],
     read: [],
   };
   readonly #testCase: TestCase;
@@ -153,14 +153,14 @@ export class TestCaseRun {
 
   #note(kind: 'begin' | 'end' | 'fake', index: number): void {
     this.#notePrints();
-    this.#results.steps.push([kind, index, this.#now]);
+    this.#results.events.push([kind, index, this.#now]);
   }
 
-  /** Adds the lines that were printed since the last step. */
+  /** Adds the lines that were printed since the last event. */
   #notePrints(): void {
     const { output, printedAt } = this.#process;
     for (const line of output.slice(this.#linesNoted)) {
-      this.#results.steps.push(['print', line, printedAt[this.#linesNoted]!]);
+      this.#results.events.push(['print', line, printedAt[this.#linesNoted]!]);
       this.#linesNoted += 1;
     }
   }
@@ -171,7 +171,7 @@ export class TestCaseRun {
     const delay = typeof asked === 'number' ? asked : null;
     const args = name === 'sleep' ? [delay] : [null, delay];
     this.#notePrints();
-    this.#results.steps.push(['timer', { name, args, ms }, this.#now]);
+    this.#results.events.push(['timer', { name, args, ms }, this.#now]);
   };
 
   #noteError(error: unknown, ended: Ended): void {
@@ -200,7 +200,7 @@ export class TestCaseRun {
     if (frames.length === 0) return;
     const [error, ...message] = output[start]!.split(': ');
     const threw = { error: `an uncaught ${error}`, message: message.join(': ') };
-    const [, , at] = this.#results.steps.at(-1)!;
+    const [, , at] = this.#results.events.at(-1)!;
     Object.assign(running, { threw, frames, crashed: true, at });
   }
 }

@@ -20,14 +20,14 @@ const FIRST_SMALLER = 4;
 const SHARE_BEFORE_LARGEST = 0.75;
 
 /**
- * The budget for shrinking a failing input, in steps of test cases. A time limit would be simpler, but then the same
+ * The budget for shrinking a failing input, in events of test cases. A time limit would be simpler, but then the same
  * seed would give a different example on a busy machine.
  */
-const SHRINK_STEPS = 40_000;
+const SHRINK_EVENTS = 40_000;
 
-/** Setting up a test case and starting a process also count toward that limit, as this many steps each. */
-const STEPS_PER_TEST_CASE = 8;
-const STEPS_PER_PROCESS = 300;
+/** Setting up a test case and starting a process also count toward that limit, as this many events each. */
+const EVENTS_PER_TEST_CASE = 8;
+const EVENTS_PER_PROCESS = 300;
 
 export interface Judging {
   library: Library;
@@ -51,9 +51,9 @@ export interface FailingInput {
   symptom: Symptom;
 }
 
-/** How much of `SHRINK_STEPS` is used up. */
+/** How much of `SHRINK_EVENTS` is used up. */
 interface Budget {
-  steps: number;
+  events: number;
 }
 
 /**
@@ -101,12 +101,12 @@ async function firstFailing(
   check: FunctionDescription,
   inputs: Input[],
   { library, reference, language, allowsBreakpoints }: Judging,
-  budget: Budget = { steps: 0 },
+  budget: Budget = { events: 0 },
 ): Promise<FailingInput | undefined> {
   const testCases = inputs.map(({ value }) => value);
   const theirs = await library.perform(testCases);
   const ours = await reference.perform(testCases.slice(0, theirs.length));
-  for (const { steps = [] } of theirs) budget.steps += STEPS_PER_TEST_CASE + steps.length;
+  for (const { events = [] } of theirs) budget.events += EVENTS_PER_TEST_CASE + events.length;
   for (const [index, seen] of theirs.entries()) {
     if (allowsBreakpoints) delete seen.leftover;
     const input = inputs[index]!;
@@ -139,12 +139,12 @@ async function shrink(
   judging: Judging,
   where: 'same-process' | 'new-processes',
 ): Promise<FailingInput> {
-  const budget = { steps: 0 };
+  const budget = { events: 0 };
   let smallest = first;
   while (!isUnfinished(smallest.symptom)) {
     if (where === 'new-processes') {
       restart(judging);
-      budget.steps += STEPS_PER_PROCESS;
+      budget.events += EVENTS_PER_PROCESS;
     }
     const smaller = await firstSmaller(check, smallest.input, judging, budget).catch(ignoreIfNotCallable);
     if (!smaller) break;
@@ -165,7 +165,7 @@ async function firstSmaller(
   budget: Budget,
 ): Promise<FailingInput | undefined> {
   const smaller = check.testCases.shrink(input.value_, input.context)[Symbol.iterator]();
-  for (let count = FIRST_SMALLER; budget.steps < SHRINK_STEPS; count = Math.min(AT_ONCE, 2 * count)) {
+  for (let count = FIRST_SMALLER; budget.events < SHRINK_EVENTS; count = Math.min(AT_ONCE, 2 * count)) {
     const inputs = take(count, smaller);
     if (inputs.length === 0) break;
     const failing = await firstFailing(check, inputs, judging, budget);

@@ -64,7 +64,7 @@ export function findSymptom(comparison: Comparison): Symptom | undefined {
   if (!misbehavior) return undefined;
   if (seen.lacking) throw new NotCallable(`it needs ${seen.lacking}, which only a running node has`);
   // Code that runs on a timer has no caller to throw to, so it prints a stub's error instead.
-  const printed = (seen.steps ?? []).flatMap(([kind, line]) => (kind === 'print' ? line : []));
+  const printed = (seen.events ?? []).flatMap(([kind, line]) => (kind === 'print' ? line : []));
   const exercise = stubsIn(printed)?.[0];
   // Another exercise's stub must not hide a mistake in this one.
   return exercise && exercise === check.exercise ? { kind: 'unwritten', exercise } : misbehavior;

@@ -3,7 +3,7 @@ import type { CallReport } from '../../outcome.ts';
 import { findFailingInput, ignoreIfNotCallable, type Judging } from '../comparing/search.ts';
 import { type Comparison, isUnfinished, type Symptom } from '../comparing/symptom.ts';
 import type { FunctionDescription } from '../function-check.ts';
-import type { CallResults, Library, Step, TestCase } from '../test-case.ts';
+import type { CallEvent, CallResults, Library, TestCase } from '../test-case.ts';
 import { accountOf, thrownAtRow } from './account.ts';
 import type { CallContext } from './call-text.ts';
 import { describeSymptom, type Finding } from './describe-symptom.ts';
@@ -88,19 +88,19 @@ function addWatchedDetails(seen: CallResults, watched: CallResults): void {
     const again = watched.calls[index];
     if (again?.frames?.length && again.threw?.error === ended.threw?.error) ended.frames = again.frames;
   }
-  if (seen.steps) seen.steps = withTimers(seen.steps, watched.steps ?? []);
+  if (seen.events) seen.events = withTimers(seen.events, watched.events ?? []);
 }
 
-function withTimers(steps: readonly Step[], watched: readonly Step[]): Step[] {
-  // Prints aside, both runs have the same steps. These are the timers before each, and after the last.
-  const timers: Step[][] = [[]];
-  for (const step of watched) {
-    if (step[0] === 'timer') timers.at(-1)!.push(step);
-    else if (step[0] !== 'print') timers.push([]);
+function withTimers(events: readonly CallEvent[], watched: readonly CallEvent[]): CallEvent[] {
+  // Prints aside, both runs have the same events. These are the timers before each, and after the last.
+  const timers: CallEvent[][] = [[]];
+  for (const event of watched) {
+    if (event[0] === 'timer') timers.at(-1)!.push(event);
+    else if (event[0] !== 'print') timers.push([]);
   }
   const remaining = timers.values();
   const nextTimers = () => remaining.next().value ?? [];
-  const merged = steps.flatMap((step) => (step[0] === 'print' ? [step] : [...nextTimers(), step]));
+  const merged = events.flatMap((event) => (event[0] === 'print' ? [event] : [...nextTimers(), event]));
   return [...merged, ...nextTimers()].sort(([, , one], [, , other]) => one - other);
 }
 

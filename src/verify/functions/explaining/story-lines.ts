@@ -6,10 +6,10 @@ import { formatName } from '../names.ts';
 import {
   type Answer,
   CATCH_UP_MS,
+  type CallEvent,
   type FakeCall,
   isSpecial,
   plain,
-  type Step,
   type TimerCall,
 } from '../test-case.ts';
 import { type ArgumentRow, type CallContext, countedCall, formatCall } from './call-text.ts';
@@ -27,7 +27,7 @@ export interface StoryContext extends CallContext {
 
 /** A line of a story, before it's put into words. */
 export interface Line {
-  step: Step;
+  event: CallEvent;
   rank: number;
   /** Whether it shows the violation. */
   isMarked: boolean;
@@ -37,8 +37,8 @@ export interface Line {
 
 type Words = Pick<StoryEvent, 'text' | 'result'>;
 
-export function formatLine({ step, tookMs }: Line, context: StoryContext): Words {
-  const [kind, what] = step;
+export function formatLine({ event, tookMs }: Line, context: StoryContext): Words {
+  const [kind, what] = event;
   if (kind === 'print') return { text: `it prints: ${what.slice(0, MAX_PRINTED)}`, result: '' };
   if (kind === 'timer') return formatTimer(what, context);
   if (kind === 'fake') return formatFake(context.seen.fakes[what]!, context);
@@ -88,9 +88,9 @@ function formatFake(call: FakeCall, context: StoryContext): Words {
 function formatAnswer(call: FakeCall, context: StoryContext): string | undefined {
   const { throws, returns, after } = answerTo(call, context);
   const ms = after === 'timeout' ? Math.max(0, call.args.at(-1)) : after;
-  const [, , lastStepAt = 0] = context.seen.steps?.at(-1) ?? [];
+  const [, , lastEventAt = 0] = context.seen.events?.at(-1) ?? [];
   // The learner's code can be done, or have canceled the call, before its answer is due.
-  const hasAnswered = call.at + (ms ?? 0) <= lastStepAt + CATCH_UP_MS;
+  const hasAnswered = call.at + (ms ?? 0) <= lastEventAt + CATCH_UP_MS;
   const inTense = (verb: string) => (hasAnswered ? `${verb}s` : `would ${verb}`);
   const duration = ms === undefined ? undefined : `${Math.round(ms)} ms`;
   const later = duration ? ` after ${duration}` : '';

@@ -4,7 +4,7 @@
  */
 import type { StoryEvent } from '../../outcome.ts';
 import type { Violation } from '../function-check.ts';
-import { ownCalls, SET_BACK_AT_MS, type Step, type TestCase } from '../test-case.ts';
+import { type CallEvent, ownCalls, SET_BACK_AT_MS, type TestCase } from '../test-case.ts';
 import { type ArgumentRow, type CallContext, holdsData, lastCallOf } from './call-text.ts';
 import { answersIn, answerTo, formatLine, type Line, type StoryContext } from './story-lines.ts';
 
@@ -57,14 +57,14 @@ export function storyOf(
 ): StoryEvent[] {
   const { testCase } = callContext;
   const context = { ...callContext, about: focus.about, argumentRows, answers: answersIn(testCase) };
-  const lines = rankSteps(stepsToTell(focus, context), focus, context);
+  const lines = rankEvents(eventsToTell(focus, context), focus, context);
   const ranks = lines.map(({ rank }) => rank).sort((one, other) => one - other);
   const events = formatBelow(ranks[MAX_EVENTS] ?? Infinity, joinCallsWithEnds(lines), context);
   return withClockChange(events, testCase);
 }
 
 /** Leaves out probes, and the ends of calls that return nothing and take no time. */
-function stepsToTell({ shownBy, about }: Focus, { check, testCase, seen }: CallContext): Step[] {
+function eventsToTell({ shownBy, about }: Focus, { check, testCase, seen }: CallContext): CallEvent[] {
   const own = new Set(ownCalls(testCase));
   const untoldFakes = new Set(check.untold);
   for (const call of testCase.calls) if (!own.has(call)) untoldFakes.add(call.name);
@@ -80,7 +80,7 @@ function stepsToTell({ shownBy, about }: Focus, { check, testCase, seen }: CallC
     return returned != null || at - beganAt[index]! >= 1;
   };
   let isInUntoldCall = false;
-  return (seen.steps ?? []).filter(([kind, what, at]) => {
+  return (seen.events ?? []).filter(([kind, what, at]) => {
     if (kind === 'print') return !isInUntoldCall && what.trim() !== '' && !STACK_FRAME.test(what);
     if (kind === 'timer') return true;
     if (kind === 'fake') return !untoldFakes.has(seen.fakes[what]!.name);
@@ -90,29 +90,33 @@ function stepsToTell({ shownBy, about }: Focus, { check, testCase, seen }: CallC
   });
 }
 
-/** Ranks the steps up to the violation. Later ones can't have caused it. See `StoryEvent.rank`. */
-function rankSteps(steps: readonly Step[], { about, call, shownBy }: Focus, context: StoryContext): Line[] {
+/** Ranks the events up to the violation. Later ones can't have caused it. See `StoryEvent.rank`. */
+function rankEvents(
+  events: readonly CallEvent[],
+  { about, call, shownBy }: Focus,
+  context: StoryContext,
+): Line[] {
   const { testCase, seen } = context;
-  const positionOf = (kind: Step[0], index: number | undefined) =>
-    steps.findIndex((step) => step[0] === kind && step[1] === index);
+  const positionOf = (kind: CallEvent[0], index: number | undefined) =>
+    events.findIndex((event) => event[0] === kind && event[1] === index);
   const isAboutFake = typeof about === 'object';
   const marked = isAboutFake ? positionOf('fake', seen.fakes.indexOf(about)) : positionOf('end', about);
-  const violation = marked < 0 ? steps.length - 1 : marked;
+  const violation = marked < 0 ? events.length - 1 : marked;
   const began = positionOf('begin', call);
   const related = relatedCalls(shownBy, testCase);
-  const rankOf = (step: Step, position: number) => {
-    const [kind, what] = step;
+  const rankOf = (event: CallEvent, position: number) => {
+    const [kind, what] = event;
     if (position === began) return 0;
     if (kind === 'begin') return related.has(what) ? 1 : Math.abs(what - call);
-    return weightOf(step, context) * Math.abs(position - violation);
+    return weightOf(event, context) * Math.abs(position - violation);
   };
   const last = violation + (isAboutFake ? AFTER_A_FAKE : 0);
-  return steps
+  return events
     .slice(0, last + 1)
-    .map((step, position) => ({ step, rank: rankOf(step, position), isMarked: position === marked }));
+    .map((event, position) => ({ event, rank: rankOf(event, position), isMarked: position === marked }));
 }
 
-function weightOf([kind, what]: Step, context: StoryContext): number {
+function weightOf([kind, what]: CallEvent, context: StoryContext): number {
   if (kind === 'print' || kind === 'timer') return WEIGHTS.printOrTimer;
   if (kind !== 'fake') return WEIGHTS.other;
   const { returns, throws } = answerTo(context.seen.fakes[what]!, context);
@@ -132,10 +136,10 @@ function relatedCalls(index: number, { calls }: TestCase): Set<number> {
 function joinCallsWithEnds(lines: readonly Line[]): Line[] {
   const joined: Line[] = [];
   for (const line of lines) {
-    const [kind, index, at] = line.step;
+    const [kind, index, at] = line.event;
     const last = joined.at(-1);
-    if (kind === 'end' && last?.step[0] === 'begin' && last.step[1] === index) {
-      last.tookMs = at - last.step[2];
+    if (kind === 'end' && last?.event[0] === 'begin' && last.event[1] === index) {
+      last.tookMs = at - last.event[2];
       last.rank = Math.min(last.rank, line.rank);
       last.isMarked = line.isMarked;
     } else joined.push({ ...line });
@@ -148,14 +152,14 @@ function formatBelow(limit: number, lines: readonly Line[], context: StoryContex
   const events: StoryEvent[] = [];
   let skipped = 0;
   for (const line of lines) {
-    const { step, rank, isMarked } = line;
+    const { event, rank, isMarked } = line;
     if (rank >= limit) {
       skipped += 1;
       continue;
     }
     const words = formatLine(line, context);
     events.push({
-      at: step[2],
+      at: event[2],
       ...words,
       rank,
       ...(isMarked && { isMarked }),

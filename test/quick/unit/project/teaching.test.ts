@@ -35,8 +35,10 @@ test.for(lessons)('session $number ends with "At work", and then any project', a
 });
 
 test('all that a transcript hides from its readers is waiting', () => {
-  const steps = [...transcripts.values()].flatMap((transcript) => transcript.steps);
-  const hidden = steps.filter(({ mark, caption, instruction }) => mark === '%' && !caption && !instruction);
+  const commands = [...transcripts.values()].flatMap((transcript) => transcript.commands);
+  const hidden = commands.filter(
+    ({ mark, caption, instruction }) => mark === '%' && !caption && !instruction,
+  );
   expect(hidden.filter(({ command }) => !command.startsWith('until '))).toEqual([]);
 });
 

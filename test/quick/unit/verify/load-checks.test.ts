@@ -20,7 +20,7 @@ test("checks are in the session's order, without the steps", async () => {
     'checks/order.ts': "export const order = { late: '', step: '', early: '' };",
     'checks/early.ts': checks('early'),
     'checks/late.ts': checks('late'),
-    'checks/step.ts': "export const check = { id: 'step', isStep: true };",
+    'checks/step.ts': "export const check = { id: 'step', isOnlyStage: true };",
   });
   expect((await loadChecks(1, lessons)).map((check) => check.id)).toEqual(['late', 'early']);
 });

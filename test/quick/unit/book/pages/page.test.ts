@@ -137,7 +137,7 @@ describe('a transcript', () => {
     const transcript = parseTranscript('x', text);
     expect(transcript.session).toBe(1);
     expect(
-      transcript.steps.map(({ command, shown, output, line }) => [command, shown, output, line]),
+      transcript.commands.map(({ command, shown, output, line }) => [command, shown, output, line]),
     ).toEqual([
       ['sleep 1', false, '', 2],
       ['dsc a', true, 'one\n\ntwo', 3],
@@ -147,15 +147,15 @@ describe('a transcript', () => {
     expect(shownText(transcript)).toBe('$ dsc a\none\n\ntwo\n$ dsc b');
   });
 
-  test('can describe a step in words, and show only its output', () => {
+  test('can describe a command in words, and show only its output', () => {
     const told = "# session 6\n$ dsc a\n(output)\n(Bob's terminal shows:)\n% cat bob.txt\nhello\n% sleep 1\n";
     const transcript = parseTranscript('x', told);
     expect(shownText(transcript)).toBe("$ dsc a\n(output)\n(Bob's terminal shows:)\nhello");
-    expect(transcript.steps.map(({ output }) => output)).toEqual(['(output)', 'hello', '']);
+    expect(transcript.commands.map(({ output }) => output)).toEqual(['(output)', 'hello', '']);
     expect(writeTranscript(transcript)).toBe(told);
   });
 
-  test('shows a wait between its steps, but not one that only prepares them', () => {
+  test('shows a wait between its commands, but not one that only prepares them', () => {
     const waits =
       '# session 4\n# Wait for node1.\n% until a\n$ dsc a\n# Wait for node2.\n% until b\n$ dsc b\n';
     expect(shownText(parseTranscript('x', waits))).toBe('$ dsc a\n(Wait for node2.)\n$ dsc b');

@@ -6,12 +6,12 @@ import { type CallContext, titleOf } from '../../../../../../src/verify/function
 import type { Violation } from '../../../../../../src/verify/functions/function-check.ts';
 import {
   type Call,
+  type CallEvent,
   type CallResults,
   create,
   type FakeCall,
   fake,
   type Special,
-  type Step,
   systemError,
   type TestCase,
 } from '../../../../../../src/verify/functions/test-case.ts';
@@ -36,10 +36,10 @@ function context(testCase: TestCase, seen: Partial<CallResults>): CallContext {
 
 /** A single call, which calls these fakes. */
 function calling(testCase: TestCase, fakes: FakeCall[], about?: Violation['about']) {
-  const steps: Step[] = [['begin', 0, 0], ...fakes.map(({ at }, n): Step => ['fake', n, at])];
+  const events: CallEvent[] = [['begin', 0, 0], ...fakes.map(({ at }, n): CallEvent => ['fake', n, at])];
   return accountOf(
     { expected: 'it should work', seen: "doesn't", about },
-    context(testCase, { fakes, steps }),
+    context(testCase, { fakes, events }),
   );
 }
 
@@ -59,11 +59,11 @@ test('fakes with the same name each show their own answer, and faults are told i
 test('a story leaves out probes, except for the one that shows the violation', () => {
   const probe = (name: string): Call => ({ of: 'rooms', name, args: [], probe: true });
   const calls = [send('a'), probe('size'), send('a'), probe('roomIds'), probe('size')];
-  const steps = calls.flatMap((_, n): Step[] => [
+  const events = calls.flatMap((_, n): CallEvent[] => [
     ['begin', n, 0],
     ['end', n, 0],
   ]);
-  const told = context({ calls }, { steps });
+  const told = context({ calls }, { events });
   expect(linesOf(accountOf({ expected: '', seen: '', about: 3 }, told))).toEqual([
     'send_it("a") returns 1',
     'send_it("a") returns 1',
@@ -74,8 +74,8 @@ test('a story leaves out probes, except for the one that shows the violation', (
 
 test('among many calls, those about the same key are told', () => {
   const calls = [send('x'), ...Array.from({ length: 500 }, (_, n) => send(`k${n}`)), send('x')];
-  const steps = calls.map((_, n): Step => ['begin', n, 0]);
-  const lines = linesOf(accountOf({ expected: '', seen: '' }, context({ calls }, { steps })));
+  const events = calls.map((_, n): CallEvent => ['begin', n, 0]);
+  const lines = linesOf(accountOf({ expected: '', seen: '' }, context({ calls }, { events })));
   expect(lines.slice(0, 2)).toEqual(['send_it("x")', expect.stringMatching(/k4\d\d/)]);
 });
 
