@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { engineForPages, solutionForPages } from '../src/book/clusters/engine.ts';
 import { clusterBytes } from '../test/support/cluster-bytes.ts';
-import { readStory } from '../test/support/page-cluster.ts';
+import { readSetup } from '../test/support/page-cluster.ts';
 import { type RenderedBook, renderBook } from '../test/support/rendered-book.ts';
 import { median } from './median.ts';
 import { type Figure, figures, seconds } from './table.ts';
@@ -59,7 +59,7 @@ async function measureLongRun({ browser }: RenderedBook): Promise<Figure[]> {
   const page = await browser.newPage();
   const [engine, program] = [await engineForPages(), await solutionForPages(9)];
   await page.addScriptTag({ content: `window.engine = ${engine}; window.program = ${program};` });
-  const { plan } = await readStory('old-leader');
+  const { plan } = await readSetup('old-leader');
   await page.evaluate((plan) => {
     const { engine, program } = window as any;
     (window as any).run = new engine.ClusterRun(program, plan, []);

@@ -1,4 +1,4 @@
-/** The room that the people in scenarios and stories are in. */
+/** The room that the people in scenarios and figures are in. */
 export const ROOM = 'garden';
 
 /** A message in the chat's room. */

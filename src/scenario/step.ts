@@ -1,4 +1,4 @@
-/** The language of scenarios, and of the book's stories. `dsc chaos` runs one of its steps. */
+/** The language of scenarios, and of the book's figures. `dsc chaos` runs one of its steps. */
 import { nearest } from '../machine/nearest.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import { parseDuration } from '../stack/faults/duration.ts';

@@ -89,7 +89,7 @@ export interface TimerView {
   maxMs: number;
 }
 
-/** A sentence of a figure's story. */
+/** A sentence that a figure narrates. */
 export interface Note {
   /** Epoch ms. */
   at: number;

@@ -51,7 +51,7 @@ export interface LogEvent {
   fields?: Record<string, unknown>;
 }
 
-/** What a check does: it injects a fault, or leaves a note. In a figure, a sentence of its story. */
+/** What a check does: it injects a fault, or leaves a note. In a figure, a sentence that it narrates. */
 export interface NoteEvent {
   type: 'note';
   /** Epoch ms. */

@@ -86,12 +86,12 @@ export interface Inspector<View> {
   timers?(nodes: readonly NodeState[]): TimerView[];
   /** Called with each message, and again once it has a response. */
   handle?(message: ProxyMessage): void;
-  /** Whether a routine message belongs to the story after all. */
+  /** Whether a routine message is worth narrating after all. */
   isNews?(message: ProxyMessage): boolean;
-  /** What a message means for the story, once its fate is known. */
+  /** What a message means, once its fate is known. */
   messageNotes?(message: ProxyMessage): Note[];
-  /** What a node's response means for the story, in a sentence, as soon as it's on its way. */
+  /** What a node's response means, in a sentence, as soon as it's on its way. */
   responseNote?(message: ProxyMessage): string | undefined;
-  /** What a node's change means for the story, in a sentence. */
+  /** What a node's change means, in a sentence. */
   changeNote?(before: NodeState, now: Partial<NodeState>): string | undefined;
 }

@@ -3,18 +3,21 @@ import { runOf } from '../../src/book/clusters/engine.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import type { ClusterRun } from '../../src/observe/playback/cluster-run.ts';
 import { parseFigureScript } from '../../src/web/player/figure-script.ts';
-import { type Story, storyOf } from '../../src/web/player/story.ts';
+import { type FigureSetup, setupOf } from '../../src/web/player/figure-setup.ts';
 
-/** The story of `book/clusters/<name>.yaml`, and the moment of its still picture, virtual ms. */
-export async function readStory(name: string): Promise<Story & { picture: number }> {
+/** The setup of `book/clusters/<name>.yaml`, and the moment of its still picture, virtual ms. */
+export async function readSetup(name: string): Promise<FigureSetup & { picture: number }> {
   const file = `book/clusters/${name}.yaml`;
   const { script } = parseFigureScript(file, await readFile(packagePath(file), 'utf8'));
-  return { ...(await storyOf(script)), picture: script.picture };
+  return { ...(await setupOf(script)), picture: script.picture };
 }
 
-/** A story's cluster at a moment, virtual ms. */
-export async function runTo(story: Pick<Story, 'plan' | 'actions'>, moment: number): Promise<ClusterRun> {
-  const run = await runOf(story);
+/** A figure's cluster at a moment, virtual ms. */
+export async function runTo(
+  setup: Pick<FigureSetup, 'plan' | 'actions'>,
+  moment: number,
+): Promise<ClusterRun> {
+  const run = await runOf(setup);
   await run.goTo(moment);
   return run;
 }

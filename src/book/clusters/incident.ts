@@ -4,7 +4,7 @@ import { packagePath } from '../../machine/package-root.ts';
 import { peopleOf } from '../../scenario/chat-person.ts';
 import { usualNodes } from '../../verify/scenario/scenario-check.ts';
 import { parseAction } from '../../web/player/action-words.ts';
-import { type Story, storyOf } from '../../web/player/story.ts';
+import { type FigureSetup, setupOf } from '../../web/player/figure-setup.ts';
 import type { Directive } from '../directives/directive.ts';
 import { bundle, programForPages, systemScript } from './engine.ts';
 
@@ -18,13 +18,13 @@ const BEGIN_MS = 1000;
 export const incident: Directive<Promise<string>> = {
   async html({ argument }) {
     const loaded = await loadIncident(argument);
-    const story = await storyWith(await brokenDeployment(loaded, 'typescript'), loaded);
+    const setup = await setupWith(await brokenDeployment(loaded, 'typescript'), loaded);
     return [
       `${complaintOf(loaded)}\n`,
       `<figure class="figure cluster" data-incident="${loaded.id}" id="cluster-${loaded.id}">`,
-      `<div class="cluster-still"><p>${story.question} <code>npx dsc oncall ${loaded.id}</code></p></div>`,
+      `<div class="cluster-still"><p>${setup.question} <code>npx dsc oncall ${loaded.id}</code></p></div>`,
       // A "<" could end the element.
-      `<script type="application/json">${JSON.stringify(story).replaceAll('<', '\\u003c')}</script>`,
+      `<script type="application/json">${JSON.stringify(setup).replaceAll('<', '\\u003c')}</script>`,
       '</figure>',
     ].join('\n');
   },
@@ -38,10 +38,10 @@ function complaintOf({ title, ticket }: LoadedIncident): string {
   return `**"${title}."** ${ticket}`;
 }
 
-async function storyWith(
+async function setupWith(
   { settings }: Deployment,
   { lesson, goal, examples, nodes: own }: LoadedIncident,
-): Promise<Story> {
+): Promise<FigureSetup> {
   const nodes = own ?? (await usualNodes(lesson));
   const calls = Object.entries(examples).filter(([, step]) => step.split(' ')[0] === 'call');
   // The reader chooses the node, and no call waits for its response.
@@ -59,7 +59,7 @@ async function storyWith(
     requests: Object.fromEntries(requests),
     question: `It counts once ${goal}. Press Run to let time pass.`,
   };
-  return storyOf(script, 'Reproduce it.');
+  return setupOf(script, 'Reproduce it.');
 }
 
 /** What each incident's figure loads, by file name: last night's code, ours, and what compares them. */
@@ -75,7 +75,7 @@ export async function incidentScripts(ids: readonly string[]): Promise<[file: st
       import { incidentForm } from './incident-form.ts';
       const fixed = {
         program: ${await programForPages(fixed.code, system)},
-        plan: ${JSON.stringify((await storyWith(fixed, loaded)).plan)},
+        plan: ${JSON.stringify((await setupWith(fixed, loaded)).plan)},
       };
       const program = ${await programForPages(broken.code, system)};
       program.addition = incidentForm({ id: '${id}', impact: incident.impact, fixed });

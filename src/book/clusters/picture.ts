@@ -11,20 +11,20 @@ import { peopleIn, personSign } from '../../web/drawing/people.ts';
 import { nodeWords } from '../../web/drawing/ring.ts';
 import { sceneSvg } from '../../web/drawing/scene.ts';
 import type { FigureScript } from '../../web/player/figure-script.ts';
-import type { Story } from '../../web/player/story.ts';
+import type { FigureSetup } from '../../web/player/figure-setup.ts';
 import { fence } from '../directives/code.ts';
 import { runOf } from './engine.ts';
 
-/** The story's most important moment, for readers who can't watch it: as HTML, and as text for the terminal. */
+/** The script's most important moment, for readers who can't watch it: as HTML, and as text for the terminal. */
 export async function pictureOf(
-  story: Pick<Story, 'plan' | 'actions' | 'requests' | 'people'>,
+  setup: Pick<FigureSetup, 'plan' | 'actions' | 'requests' | 'people'>,
   { picture }: FigureScript,
 ): Promise<{ html: string; text: string }> {
-  const playback = await runOf(story);
+  const playback = await runOf(setup);
   await playback.goTo(picture);
   const { model, now } = playback;
-  const client = Object.keys(story.requests).length > 0 ? CLIENT : undefined;
-  const scene = sceneSvg(model, { now: EPOCH + now, client, people: story.people });
+  const client = Object.keys(setup.requests).length > 0 ? CLIENT : undefined;
+  const scene = sceneSvg(model, { now: EPOCH + now, client, people: setup.people });
   const html = [scene, ...details(model)].join('\n');
   return { html, text: fence('text', rows(model).join('\n')) };
 }

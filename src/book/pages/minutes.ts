@@ -57,7 +57,7 @@ export function measureMinutes(
     quiz: chapter.quiz.length / A_MINUTE.questions,
     summary: 0,
   };
-  // The question below the title belongs to the story.
+  // The question below the title belongs to the explanation.
   let activity: Activity | undefined = 'concept';
   let isOptional = false;
   for (const piece of piecesOf(markdown)) {

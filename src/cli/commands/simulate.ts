@@ -156,9 +156,9 @@ async function simulateFunction(options: OptionsOf<'simulate'>, context: Context
   // The headline is printed last, in place of a report's summary line, so that it can't scroll off the screen.
   const height = page.height - heightOf([headline], context.width) + 1;
   const book = (await findServer(target.workspace))?.url;
-  const story = explainResult(result, target.lesson, { ...page, own: true, height, book });
+  const report = explainResult(result, target.lesson, { ...page, own: true, height, book });
   if (json) context.print(JSON.stringify({ ...toJson(result), impact: sentence, run }));
-  else context.print('', ...story, '', context.paint.bold(headline));
+  else context.print('', ...report, '', context.paint.bold(headline));
   await context.written();
   return ExitCode.checksFailed;
 }

@@ -8,7 +8,7 @@ import type { Context } from '../context.ts';
 import { renderError } from '../output/error.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
 import { FOLD, heightOf, stacked } from '../output/rows.ts';
-import { impactEvents } from '../verify/impact-story.ts';
+import { impactEvents } from '../verify/impact-summary.ts';
 import type { Activity } from './after-pass.ts';
 import { bestRunOf, impactNotice, impactPage } from './impact-text.ts';
 import { keysOf } from './keys.ts';

@@ -4,7 +4,7 @@ import { NO_IMPACT_FOUND, NO_IMPACT_SEARCH, searchWords } from '../../verify/rep
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { brokenProperty } from '../verify/broken-property.ts';
-import { type BrokenRun, impactSentence } from '../verify/impact-story.ts';
+import { type BrokenRun, impactSentence } from '../verify/impact-summary.ts';
 import { plainPage } from '../verify/verdict-text.ts';
 import type { ImpactSearch } from './state.ts';
 

@@ -33,7 +33,7 @@ import { renderError, showError } from '../output/error.ts';
 import { runInForeground } from '../program/interruption.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { commandWords } from '../program/program.ts';
-import type { BrokenRun } from '../verify/impact-story.ts';
+import type { BrokenRun } from '../verify/impact-summary.ts';
 import { loadTaskDetails } from '../verify/task-details.ts';
 import { planCommand } from '../verify/typed-command.ts';
 import { type Activity, currentActivity } from './after-pass.ts';

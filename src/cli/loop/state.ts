@@ -9,7 +9,7 @@ import type { CheckResult, VerifyResult } from '../../verify/result.ts';
 import type { Hint } from '../commands/hint.ts';
 import type { IncidentDocument } from '../on-call/documents.ts';
 import type { OptionsOf } from '../program/program.ts';
-import type { BrokenRun } from '../verify/impact-story.ts';
+import type { BrokenRun } from '../verify/impact-summary.ts';
 import type { TaskDetails } from '../verify/task-details.ts';
 import type { Activity } from './after-pass.ts';
 import type { SavedFiles } from './edits.ts';

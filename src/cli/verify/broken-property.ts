@@ -30,7 +30,7 @@ export function brokenProperty(
   page: ReportPage,
 ): string[] {
   const title = page.paint.red.bold(paragraph('✖ ', inline(property, page.paint), page.width));
-  return withStory([title, ...expectedAndSeen(failure, page), ...help], failure, room, page);
+  return withTimeline([title, ...expectedAndSeen(failure, page), ...help], failure, room, page);
 }
 
 /** The rows that say what was expected and what was seen. */
@@ -42,7 +42,12 @@ export function expectedAndSeen({ expected, seen }: Mismatch, page: Page): strin
  * Puts the settings, the timeline, and the evidence of a failure above these lines, or on the loop's screen, below them.
  * For `room`, see `brokenProperty`.
  */
-export function withStory(last: string[], failure: BrokenProperty, room: number, page: ReportPage): string[] {
+export function withTimeline(
+  last: string[],
+  failure: BrokenProperty,
+  room: number,
+  page: ReportPage,
+): string[] {
   const { paint, width } = page;
   const { settings, timeline, output, evidence } = failure;
   const proof = [...historyBlock(failure, page), ...section('Evidence', evidence.map(spaced), page)];

@@ -17,7 +17,7 @@ import { paragraph } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { Checklist } from './checklist.ts';
-import { printStory } from './impact-story.ts';
+import { printImpact } from './impact-summary.ts';
 import { EXIT_CODES, isForPeople, prepareReport, present, writeReport } from './present.ts';
 import type { TypedCommand } from './typed-command.ts';
 import { planCommand, typedCommand } from './typed-command.ts';
@@ -36,7 +36,7 @@ export async function verifyInMode(
   const once = (seed: number) => verifyAndPrint(engine, { ...plan, seed }, options, context);
   const tried = await withLock(workspace, `verify session-${lesson.number}`, () => trySeeds(seeds, once));
   if (tried.runs > 1) printPassRate(tried, plan, typedCommand(options, lesson.number), context);
-  await printStory(tried.worst, plan, options, context);
+  await printImpact(tried.worst, plan, options, context);
   await context.written(); // A verdict that no one could read isn't a success.
   return EXIT_CODES[tried.worst.verdict];
 }

@@ -23,7 +23,7 @@ import {
   offerProject,
   wayToGuided,
 } from '../session/course-entries.ts';
-import { storyCulprit, storyHeight } from './impact-story.ts';
+import { impactCulprit, impactHeight } from './impact-summary.ts';
 import { loadTaskDetails } from './task-details.ts';
 import { typedCommand } from './typed-command.ts';
 import { verifySummary } from './verdict-text.ts';
@@ -66,7 +66,7 @@ async function summarize(
     width: context.width,
     height: (context.stdout as NodeJS.WriteStream).rows || Infinity,
     shownPath: (path) => shownPath(context.cwd, path),
-    linesBelow: storyCulprit(result, plan, options) ? storyHeight(context) : 0,
+    linesBelow: impactCulprit(result, plan, options) ? impactHeight(context) : 0,
     ...typedCommand(options, result.session),
     own: !solution,
     whole,

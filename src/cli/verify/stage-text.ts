@@ -9,10 +9,10 @@ import type { Page } from '../output/paragraph.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
 import { block, FOLD, heightOf, row, stacked } from '../output/rows.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
-import { expectedAndSeen, withStory } from './broken-property.ts';
+import { expectedAndSeen, withTimeline } from './broken-property.ts';
 
 /** The lines to reserve for the end of a bug's timeline. The stage's empty lines are dropped to make room. */
-const STORY_LINES = 8;
+const TIMELINE_LINES = 8;
 
 type StageResult = CheckResult & { stage: Stage };
 
@@ -66,15 +66,15 @@ export function failedStage(
     // The stage's own task would lead to code that works.
     const read = failure.invariant.chapter ? [readRow(check.chapter, page)] : [];
     const rows = [...found, ...whereRow(failure.blame?.place, page), ...hint, ...read, ...(footer ?? [])];
-    return withStory([title, ...rows], failure, footer ? room : Infinity, page);
+    return withTimeline([title, ...rows], failure, footer ? room : Infinity, page);
   }
-  const card = fittedCard(check, { title, found, hint, footer: footer ?? [] }, room, STORY_LINES, page);
+  const card = fittedCard(check, { title, found, hint, footer: footer ?? [] }, room, TIMELINE_LINES, page);
   if (failure.kind === 'not-started') {
     // A program that doesn't compile or load fails stage 1, even if it passed before, so don't show the stage then.
     const isAboutStage = check.stage.number > 1 && !failure.nodes.some(({ isBuild }) => isBuild);
     return stacked(startFailures(failure.nodes, page), isAboutStage ? card : []);
   }
-  return withStory(card, failure, footer ? room : Infinity, page);
+  return withTimeline(card, failure, footer ? room : Infinity, page);
 }
 
 function errorRows(failure: NotStarted | BrokenProperty, page: StartFailuresPage): string[] {

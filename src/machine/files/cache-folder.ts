@@ -78,7 +78,7 @@ function isWritable(folder: string): boolean {
   return writable;
 }
 
-/** Tries to write a file. Permissions and free space don't tell the whole story. */
+/** Tries to write a file. Permissions and free space aren't all that matters. */
 function takesFile(folder: string): boolean {
   const probe = join(folder, `.probe-${process.pid}`);
   try {

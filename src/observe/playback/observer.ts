@@ -168,7 +168,7 @@ function personNote({ at, node, now: { status } }: NodeChange): string | undefin
   return at === EPOCH ? undefined : `${node} is ${status}`;
 }
 
-/** What a node prints besides its trace belongs to the story, too: `worker1 starts task soup (lease soup:1, retries 0)`. */
+/** What a node prints besides its trace is narrated, too: `worker1 starts task soup (lease soup:1, retries 0)`. */
 function ownWords({ at, node, text, trace }: LogEvent): NoteEvent[] {
   return trace === undefined ? [noteEvent({ at, node, text })] : [];
 }

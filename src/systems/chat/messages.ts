@@ -38,7 +38,7 @@ export function isCatchUp({ path, status, response }: Message): boolean {
 }
 
 /**
- * What a message means for the story, in a sentence.
+ * What a message means, in a sentence.
  * @param sent its fate has to be known
  */
 export function messageNotes(sent: ProxyMessage): Note[] {

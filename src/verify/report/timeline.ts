@@ -123,7 +123,7 @@ function rowsAbout(
     .sort(inOrder);
   const change = rows.findLast(({ event }) => changes.includes(event));
   const mention = change ?? findDecisive(rows, subject);
-  // No event mentions a value that a crash has lost, so that story goes on to the check's last look.
+  // No event mentions a value that a crash has lost, so that timeline goes on to the check's last look.
   const killedAt =
     rows.findLast(({ event }) => event.type === 'note' && event.fault?.kind === 'kill')?.at ?? 0;
   const isLoss = mention && mention.at <= killedAt && subject.values?.length && !subject.message && !isRandom;

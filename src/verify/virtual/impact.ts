@@ -184,7 +184,7 @@ async function impactOf(
   let tried = 0;
   const onRun = () => search.onProgress?.(++tried, all.length);
   const bestOf = (jobs: Job[]) => unlessAborted(bestRun(jobs, search, onRun, onFirst), signal);
-  // A scripted check has a shorter story than a bad day.
+  // A scripted check has a shorter timeline than a bad day.
   const inScripted = await bestOf(scripted);
   const found = typeof inScripted === 'string' ? await bestOf(days) : inScripted;
   return typeof found === 'string' ? found : describe(found);

@@ -3,8 +3,8 @@ import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import { CLIENT } from '../../scenario/step.ts';
 import type { MessageEvent } from '../../systems/events.ts';
 import { button, element, keyed, partOf, write } from '../widgets/dom.ts';
+import type { FigureSetup } from './figure-setup.ts';
 import type { Player } from './player.ts';
-import type { Story } from './story.ts';
 
 /** How many of the latest requests are listed. */
 const MAX_SHOWN = 4;
@@ -17,7 +17,7 @@ export class ClientBox {
   readonly #node: HTMLSelectElement;
   readonly #list = element('ol', { class: 'cluster-calls' });
 
-  constructor({ requests, server, plan }: Story, player: Player, playback: ClusterRun) {
+  constructor({ requests, server, plan }: FigureSetup, player: Player, playback: ClusterRun) {
     this.#player = player;
     this.#playback = playback;
     const nodes = server ? [server] : plan.about.services;

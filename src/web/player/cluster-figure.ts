@@ -12,11 +12,11 @@ import { button, element } from '../widgets/dom.ts';
 import { SpaceTime } from '../widgets/space-time.ts';
 import { ClientBox } from './client-box.ts';
 import { Controls, linkButton } from './controls.ts';
+import type { FigureSetup } from './figure-setup.ts';
 import { News } from './news.ts';
 import { NodeList } from './node-list.ts';
 import { PeopleList } from './people-list.ts';
 import { Player } from './player.ts';
-import type { Story } from './story.ts';
 
 export interface AddedPart {
   /** Goes below the client's requests. */
@@ -33,8 +33,8 @@ export class ClusterFigure {
   readonly run: ClusterRun;
   readonly #client: string | undefined;
   readonly #windowMs: number;
-  readonly #autoplay: Story['autoplay'];
-  readonly #people: Story['people'];
+  readonly #autoplay: FigureSetup['autoplay'];
+  readonly #people: FigureSetup['people'];
   readonly #ring = element('div', { class: 'cluster-drawing' });
   /** The client's requests and what became of them. On a phone, they're right below the drawing. */
   readonly #results = element('div', { class: 'cluster-results' });
@@ -52,8 +52,8 @@ export class ClusterFigure {
   #diagram: SpaceTime | undefined;
 
   /** @param linkTo the end of the address that leads to the run's current moment */
-  constructor(story: Story, program: CompiledProgram, linkTo: (run: ClusterRun) => string) {
-    const { plan, actions, autoplay, requests, people, question } = story;
+  constructor(setup: FigureSetup, program: CompiledProgram, linkTo: (run: ClusterRun) => string) {
+    const { plan, actions, autoplay, requests, people, question } = setup;
     const news = new News();
     this.#windowMs = systemNamed(plan.about.system).diagramMs;
     this.run = new ClusterRun(program, plan, actions, (text) => news.announce(text));
@@ -70,13 +70,13 @@ export class ClusterFigure {
     };
     const protocol = new Protocol(plan.about.system, plan.about.session);
     const act = (what: string, args?: string[]) => this.#act(what, args);
-    const buttons = [...story.buttons.map((step) => stepButton(step, act)), this.#more];
+    const buttons = [...setup.buttons.map((step) => stepButton(step, act)), this.#more];
     this.#controls = new Controls(this.player, this.run, protocol, linkButton(makeLink, news), buttons);
     const nodes = new NodeList(act);
     const faults = new ClusterFaults(act, { verify: false });
     const hasClient = Object.keys(requests).length > 0;
     this.#client = hasClient ? CLIENT : undefined;
-    const client = hasClient ? [new ClientBox(story, this.player, this.run)] : [];
+    const client = hasClient ? [new ClientBox(setup, this.player, this.run)] : [];
     this.#people = people;
     this.#autoplay = autoplay;
     const list = Object.keys(people).length > 0 ? [new PeopleList(act, people)] : [];
@@ -131,7 +131,7 @@ export class ClusterFigure {
     theme.observe(document.documentElement, { attributeFilter: ['class'] });
   }
 
-  /** Lets time pass, if the story does that without a click. */
+  /** Lets time pass, if the figure does that without a click. */
   playIfAutomatic(): void {
     if (this.#autoplay) this.player.play();
   }

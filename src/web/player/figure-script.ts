@@ -3,7 +3,7 @@ import type { Problem } from '../../course/lessons/problem.ts';
 import type { Action } from '../../observe/playback/playthrough.ts';
 import { parseAction } from './action-words.ts';
 
-/** A story that a cluster tells, from `book/clusters/<name>.yaml`. */
+/** What happens in a live figure, from `book/clusters/<name>.yaml`. */
 export interface FigureScript {
   /** The nodes run our solution for this session. */
   session: number;
@@ -30,7 +30,7 @@ export interface FigureScript {
   server?: string;
   /** What readers should answer before they watch. Inline Markdown. */
   question: string;
-  /** The story in words. Inline Markdown. */
+  /** What happens, in words. Inline Markdown. */
   caption: string;
 }
 
@@ -50,7 +50,7 @@ const NUMBERS = ['session', 'seed', 'begin', 'picture'] as const;
 const TEXTS = ['question', 'caption'] as const;
 
 /**
- * Reads a story from `book/clusters/`, and lists what's wrong with it.
+ * Reads a script from `book/clusters/`, and lists what's wrong with it.
  * @param file its path in this package, for error messages
  */
 export function parseFigureScript(file: string, text: string): { script: FigureScript; problems: Problem[] } {

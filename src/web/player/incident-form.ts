@@ -19,7 +19,7 @@ export interface PageIncident {
 
 /** As in the terminal, the reader's steps count if a client sees the impact, and wouldn't with our fix. */
 export function incidentForm({ id, impact, fixed }: PageIncident): FigureAddition {
-  return ({ player, run, story, Run }) => {
+  return ({ player, run, setup, Run }) => {
     const verdict = element('p', { class: 'cluster-verdict', role: 'status' });
     const steps = element('pre');
     const input = element('input', { type: 'text', autocapitalize: 'off', spellcheck: 'false' });
@@ -48,9 +48,9 @@ export function incidentForm({ id, impact, fixed }: PageIncident): FigureAdditio
     /** The impact that the verdict is about. */
     let judged: string | undefined = '';
     const update = async () => {
-      const own = run.actions.filter((action) => !story.actions.includes(action) && action.at <= run.now);
-      const lines = own.map((action) => actionWords({ ...action, at: Math.max(0, action.at - story.begin) }));
-      write(steps, [...lines, `${Math.max(0, Math.ceil(run.now - story.begin))} wait 1s`].join('\n'));
+      const own = run.actions.filter((action) => !setup.actions.includes(action) && action.at <= run.now);
+      const lines = own.map((action) => actionWords({ ...action, at: Math.max(0, action.at - setup.begin) }));
+      write(steps, [...lines, `${Math.max(0, Math.ceil(run.now - setup.begin))} wait 1s`].join('\n'));
       const seen = impact(await run.seen());
       if (seen !== judged) write(verdict, await judge(seen));
       judged = seen;

@@ -2,15 +2,15 @@ import { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 import { partOf } from '../widgets/dom.ts';
 import { type AddedPart, ClusterFigure } from './cluster-figure.ts';
+import type { FigureSetup } from './figure-setup.ts';
 import type { Player } from './player.ts';
-import { fragmentOf, lastMessage, parseFragment, retold } from './shared-moment.ts';
-import type { Story } from './story.ts';
+import { atMoment, fragmentOf, lastMessage, parseFragment } from './shared-moment.ts';
 
 /** Makes another part for a figure. It gets the class of runs, because a page must have only one copy of the simulator. */
 export type FigureAddition = (figure: {
   player: Player;
   run: ClusterRun;
-  story: Story;
+  setup: FigureSetup;
   Run: typeof ClusterRun;
 }) => AddedPart;
 
@@ -29,13 +29,13 @@ export async function bringToLife(
   program: CompiledProgram,
   shared?: string,
 ): Promise<boolean> {
-  const story: Story = JSON.parse(partOf(figure, 'script').textContent);
-  const show = (retelling: Story) => showCluster(figure, program, story, retelling);
+  const setup: FigureSetup = JSON.parse(partOf(figure, 'script').textContent);
+  const show = (changed: FigureSetup) => showCluster(figure, program, setup, changed);
   const moment = shared === undefined ? undefined : parseFragment(shared);
   // The moment can name nodes that the cluster doesn't have anymore.
-  const found = moment && (await show(retold(story, moment)).catch(() => undefined));
+  const found = moment && (await show(atMoment(setup, moment)).catch(() => undefined));
   const isSame = found !== undefined && lastMessage(found.run.model) === moment?.after;
-  if (!isSame) await show(story);
+  if (!isSame) await show(setup);
   new IntersectionObserver((entries) => {
     // A busy page gets several changes at once.
     shown.get(figure)!.player.isVisible = entries.at(-1)!.isIntersecting;
@@ -46,28 +46,28 @@ export async function bringToLife(
 
 /**
  * Puts a cluster into the figure, in place of the one that might be there.
- * @param retelling the story as the reader changed it. Links leave out the original's own actions.
+ * @param changed the setup as the reader changed it. Links leave out the original's own actions.
  */
 async function showCluster(
   figure: HTMLElement,
   program: CompiledProgram & { addition?: FigureAddition },
-  story: Story,
-  retelling: Story,
+  setup: FigureSetup,
+  changed: FigureSetup,
 ): Promise<ClusterFigure> {
   const linkTo = ({ now, actions, model }: ClusterRun) =>
     fragmentOf(figure.id, {
-      seed: story.plan.seed,
+      seed: setup.plan.seed,
       at: now,
-      actions: actions.filter((action) => !story.actions.includes(action)),
+      actions: actions.filter((action) => !setup.actions.includes(action)),
       after: lastMessage(model),
     });
-  const cluster = new ClusterFigure(retelling, program, linkTo);
+  const cluster = new ClusterFigure(changed, program, linkTo);
   shown.get(figure)?.body.remove();
   shown.set(figure, cluster);
   partOf(figure, 'script').before(cluster.body);
   figure.classList.add('alive');
-  await cluster.begin(retelling.begin);
+  await cluster.begin(changed.begin);
   const { player, run } = cluster;
-  if (program.addition) cluster.add(program.addition({ player, run, story, Run: ClusterRun }));
+  if (program.addition) cluster.add(program.addition({ player, run, setup, Run: ClusterRun }));
   return cluster;
 }

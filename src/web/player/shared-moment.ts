@@ -2,14 +2,14 @@ import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import type { Action } from '../../observe/playback/playthrough.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
 import { actionWords, parseAction } from './action-words.ts';
-import type { Story } from './story.ts';
+import type { FigureSetup } from './figure-setup.ts';
 
 /** A moment of a cluster's run that a reader has shared. */
 export interface SharedMoment {
   seed: number;
   /** Virtual ms. */
   at: number;
-  /** What the reader did. The story's own actions aren't in it. */
+  /** What the reader did. The script's own actions aren't in it. */
   actions: Action[];
   /** See `lastMessage`. */
   after: string;
@@ -43,11 +43,11 @@ export function parseFragment(fragment: string): SharedMoment | undefined {
   return { seed, at, actions, after: fields.get('after') ?? '' };
 }
 
-/** The story as the reader changed it. Their first action replaced everything that was still ahead. */
-export function retold(story: Story, { seed, at, actions }: SharedMoment): Story {
+/** The setup as the reader changed it. Their first action replaced everything that was still ahead. */
+export function atMoment(setup: FigureSetup, { seed, at, actions }: SharedMoment): FigureSetup {
   const changedAt = actions[0]?.at ?? Number.POSITIVE_INFINITY;
-  const kept = story.actions.filter((action) => action.at <= changedAt);
-  return { ...story, plan: { ...story.plan, seed }, begin: at, actions: [...kept, ...actions] };
+  const kept = setup.actions.filter((action) => action.at <= changedAt);
+  return { ...setup, plan: { ...setup.plan, seed }, begin: at, actions: [...kept, ...actions] };
 }
 
 /**

@@ -16,7 +16,7 @@ import {
   seconds,
   states,
 } from '../../support/cluster-page.ts';
-import { everythingIn, readStory, runTo } from '../../support/page-cluster.ts';
+import { everythingIn, readSetup, runTo } from '../../support/page-cluster.ts';
 import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 import { repeats } from '../../support/repeats.ts';
 
@@ -42,7 +42,7 @@ const someFrames = (page: Page) =>
   });
 
 test.each(['old-leader', 'gap'])('%s has the same events in Chromium as in Node', async (name) => {
-  const { plan, actions } = await readStory(name);
+  const { plan, actions } = await readSetup(name);
   const context = await book.browser.newContext();
   const page = await context.newPage();
   const [engine, program] = [await engineForPages(), await solutionForPages(plan.about.session)];

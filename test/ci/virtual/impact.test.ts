@@ -58,7 +58,7 @@ test.each([['--json'], ['--reporter', 'junit']])("with %s, dsc verify doesn't se
   ]);
 });
 
-test("the first story and the best one have the learner's paths and lines, although our functions moved them", async () => {
+test("the first impact and the best one have the learner's paths and lines, although our functions moved them", async () => {
   const { workspace, place } = await learner("const isFree = true; if (from) throw new Error('oops');");
   const onBroken = vi.fn();
   const options = { seed: 1, signal: new AbortController().signal, onBroken };

@@ -24,7 +24,7 @@ const MAIN_MISTAKES: [chapter: number, session: number, mutant: string][] = [
 ];
 
 test.each(repeats(MAIN_MISTAKES))(
-  'the short search finds a scripted story for chapter %i (session %i, %s)',
+  'the short search finds a scripted check for chapter %i (session %i, %s)',
   async (_chapter, session, mutant) => {
     const mutants = await mutantsOf(session);
     const alteration = mutants.find(({ id, language }) => id === mutant && language === 'typescript')!;

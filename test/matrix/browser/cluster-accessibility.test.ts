@@ -86,7 +86,7 @@ test.each([
   await page.close();
 });
 
-test('without JavaScript and on paper, there is a picture with the story in words', async () => {
+test('without JavaScript and on paper, there is a picture with its events in words', async () => {
   for (const javaScriptEnabled of [false, true]) {
     const context = await book.browser.newContext({ javaScriptEnabled });
     const page = await context.newPage();

@@ -9,8 +9,8 @@ import type { Command } from '../../../src/simulator/browser/cluster.ts';
 import { EPOCH } from '../../../src/simulator/world/clock.ts';
 import type { CompiledProgram } from '../../../src/simulator/world/program-process.ts';
 import { seededRandom } from '../../../src/stack/proxy/random.ts';
-import type { Story } from '../../../src/web/player/story.ts';
-import { everythingIn, readStory, runTo } from '../../support/page-cluster.ts';
+import type { FigureSetup } from '../../../src/web/player/figure-setup.ts';
+import { everythingIn, readSetup, runTo } from '../../support/page-cluster.ts';
 
 /** What readers can do, each as likely as the others. */
 const COMMANDS: readonly ((node: string) => Command)[] = [
@@ -33,7 +33,11 @@ const TO_PEOPLE: readonly ((person: string) => Command)[] = [
 ];
 
 /** Goes back and forth, and acts at random moments. */
-async function play(run: ClusterRun, { plan, requests, server }: Story, random: () => number): Promise<void> {
+async function play(
+  run: ClusterRun,
+  { plan, requests, server }: FigureSetup,
+  random: () => number,
+): Promise<void> {
   const nodes = plan.about.services;
   const call = (node: string): Command => ({
     do: 'call',
@@ -69,11 +73,11 @@ test.each([
 ])(
   '%s: after going back and forth %i times, the seed and the actions still give the same events',
   async (name, times) => {
-    const story = await readStory(name);
+    const setup = await readSetup(name);
     for (let seed = 1; seed <= times; seed++) {
-      const plan = { ...story.plan, seed };
+      const plan = { ...setup.plan, seed };
       const run = await runOf({ plan, actions: [] });
-      await play(run, story, seededRandom(seed));
+      await play(run, setup, seededRandom(seed));
       await run.goTo(run.now + 100);
       const again = await runOf({ plan, actions: run.actions });
       await again.goTo(run.now);
@@ -104,7 +108,7 @@ test("the small modules for pages give the same events as Node's own", async () 
   const module = { exports: {} as typeof import('../../../src/observe/playback/cluster-run.ts') };
   new Function('require', 'module', outputFiles[0]!.text)(createRequire(import.meta.url), module);
   const program = evaluate<CompiledProgram>(await solutionForPages(9));
-  const { plan, actions } = await readStory('old-leader');
+  const { plan, actions } = await readSetup('old-leader');
   for (let seed = 1; seed <= 10; seed++) {
     const other = new module.exports.ClusterRun(program, { ...plan, seed }, actions);
     await other.goTo(4_500);
@@ -114,8 +118,8 @@ test("the small modules for pages give the same events as Node's own", async () 
 });
 
 test("a page's faults are on the virtual clock, too", async () => {
-  const story = await readStory('old-leader');
-  const { at } = story.actions.find((action) => action.do === 'isolate')!;
-  const run = await runTo(story, at + 100);
+  const setup = await readSetup('old-leader');
+  const { at } = setup.actions.find((action) => action.do === 'isolate')!;
+  const run = await runTo(setup, at + 100);
   expect(run.model.faults.map((fault) => fault.at)).toEqual([EPOCH + at]);
 });

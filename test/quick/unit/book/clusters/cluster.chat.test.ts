@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import type { ClusterRun } from '../../../../../src/observe/playback/cluster-run.ts';
 import type { ChatView } from '../../../../../src/systems/chat/rooms.ts';
-import { readStory, runTo } from '../../../../support/page-cluster.ts';
+import { readSetup, runTo } from '../../../../support/page-cluster.ts';
 
-/** Each story of the chat shows what its question, its caption, and the text around it say. */
+/** Each figure of the chat shows what its question, its caption, and the text around it say. */
 
 const viewOf = ({ model }: ClusterRun) => model.view as ChatView;
 
@@ -28,8 +28,8 @@ const said = ({ model }: ClusterRun, from: string, to: string) =>
     });
 
 test('silent-client: nobody gets an error, and both sides find out by themselves', async () => {
-  const story = await readStory('silent-client');
-  const run = await runTo(story, 2_300);
+  const setup = await readSetup('silent-client');
+  const run = await runTo(setup, 2_300);
   // Her cable has been cut for 800 ms.
   expect(present(run)).toEqual({ alice: ['bob'], bob: ['alice'] });
   expect(said(run, 'chat1', 'alice').at(-1)).toBe('2 still there? (lost)');
@@ -43,8 +43,8 @@ test('silent-client: nobody gets an error, and both sides find out by themselves
 });
 
 test('two-megaphones: everyone gets a message, wherever they are, unless the wire is cut', async () => {
-  const story = await readStory('two-megaphones');
-  const run = await runTo(story, 1_100);
+  const setup = await readSetup('two-megaphones');
+  const run = await runTo(setup, 1_100);
   expect(viewOf(run).rooms[0]!.sequencer).toBe('chat2');
   expect(screens(run)).toEqual(['alice: 1 hello', 'bob: 1 hello', 'cem: 1 hello']);
   await run.goTo(2_100);
@@ -54,10 +54,10 @@ test('two-megaphones: everyone gets a message, wherever they are, unless the wir
 });
 
 test('gap: a server holds number 3, and asks for number 2', async () => {
-  const story = await readStory('gap');
-  const run = await runTo(story, 1_550);
+  const setup = await readSetup('gap');
+  const run = await runTo(setup, 1_550);
   expect(said(run, 'chat1', 'chat2').at(-1)).toBe('after 1?: 2 two (lost)');
-  await run.goTo(story.picture);
+  await run.goTo(setup.picture);
   const copy = viewOf(run).details!.copies.find(({ server }) => server === 'chat1');
   expect(copy).toEqual({ server: 'chat1', last: 1, early: [3] });
   expect(said(run, 'chat1', 'chat2').at(-1)).toBe('after 1?');

@@ -8,9 +8,9 @@ import type { RaftView } from '../../../../../src/systems/consensus/status.ts';
 import type { RingView } from '../../../../../src/systems/store/ring.ts';
 import { nodeWords } from '../../../../../src/web/drawing/ring.ts';
 import { sceneSvg } from '../../../../../src/web/drawing/scene.ts';
-import { readStory, runTo } from '../../../../support/page-cluster.ts';
+import { readSetup, runTo } from '../../../../support/page-cluster.ts';
 
-/** Each story shows what its question, its caption, and the text around it say. */
+/** Each figure shows what its question, its caption, and the text around it say. */
 
 /** `node1 leader 1`: every node with its role and term. */
 const roles = ({ model }: ClusterRun) =>
@@ -33,11 +33,11 @@ const logs = ({ model }: ClusterRun) =>
 const told = ({ model }: ClusterRun) => model.marks.map(({ text }) => text);
 
 test('kill-the-leader: when the reader strikes decides which node takes over, and the last one never does', async () => {
-  const story = await readStory('kill-the-leader');
-  expect(roles(await runTo(story, story.begin)).join()).not.toContain('leader');
+  const setup = await readSetup('kill-the-leader');
+  expect(roles(await runTo(setup, setup.begin)).join()).not.toContain('leader');
   const successors = new Set<string>();
   for (const at of [1_700, 2_300]) {
-    const run = await runTo(story, at);
+    const run = await runTo(setup, at);
     expect(roles(run)[0]).toBe('node1 leader 1');
     await run.act({ do: 'kill', args: ['node1'] });
     await run.goTo(at + 1_000);
@@ -51,9 +51,9 @@ test('kill-the-leader: when the reader strikes decides which node takes over, an
 });
 
 test('majority: three of five elect a leader, and two never do', async () => {
-  const story = await readStory('majority');
-  expect(roles(await runTo(story, story.begin))[0]).toBe('node1 leader 1');
-  const run = await runTo(story, 4_000);
+  const setup = await readSetup('majority');
+  expect(roles(await runTo(setup, setup.begin))[0]).toBe('node1 leader 1');
+  const run = await runTo(setup, 4_000);
   expect(roles(run).slice(2)).toEqual(['node3 follower 2', 'node4 leader 2', 'node5 follower 2']);
   await run.goTo(8_000);
   expect(told(run)).toContain("node1 hasn't heard from a majority, so it steps down");
@@ -64,8 +64,8 @@ test('majority: three of five elect a leader, and two never do', async () => {
 });
 
 test('raft-election: the node whose timer fires first leads, and after its death another one', async () => {
-  const story = await readStory('raft-election');
-  const run = await runTo(story, story.begin);
+  const setup = await readSetup('raft-election');
+  const run = await runTo(setup, setup.begin);
   expect(roles(run).join()).not.toContain('leader');
   const [first] = run.model.timers.toSorted((one, other) => one.at - other.at);
   expect(first!.node).toBe('node1');
@@ -76,7 +76,7 @@ test('raft-election: the node whose timer fires first leads, and after its death
 });
 
 test('first-election: each event has a sentence, and a read waits for the next leader', async () => {
-  const run = await runTo(await readStory('first-election'), 3_500);
+  const run = await runTo(await readSetup('first-election'), 3_500);
   expect(told(run).slice(-5)).toEqual([
     'node1 is dead',
     "node2's timer has run out, so it starts term 2 and needs 2 votes",
@@ -88,8 +88,8 @@ test('first-election: each event has a sentence, and a read waits for the next l
 });
 
 test('split-vote: two candidates refuse each other, and the next term has a leader', async () => {
-  const story = await readStory('split-vote');
-  const run = await runTo(story, story.picture);
+  const setup = await readSetup('split-vote');
+  const run = await runTo(setup, setup.picture);
   expect(roles(run)).toEqual(['node1 dead', 'node2 candidate 2', 'node3 candidate 2']);
   const asked = run.model.marks.filter(({ text }) => text.endsWith('starts term 2 and needs 2 votes'));
   expect(asked.map(({ node }) => node)).toEqual(['node3', 'node2']);
@@ -103,8 +103,8 @@ test('split-vote: two candidates refuse each other, and the next term has a lead
 });
 
 test("old-leader: two nodes say that they lead, and the old one's entries don't survive", async () => {
-  const story = await readStory('old-leader');
-  const run = await runTo(story, story.picture);
+  const setup = await readSetup('old-leader');
+  const run = await runTo(setup, setup.picture);
   expect(roles(run).slice(0, 2)).toEqual(['node1 leader 1', 'node2 leader 2']);
   expect(logs(run)[0]).toBe('1 -, 1 n=1, 1 n=2, 1 n=3');
   await run.goTo(4_500);
@@ -118,8 +118,8 @@ test("old-leader: two nodes say that they lead, and the old one's entries don't 
 });
 
 test("stale-read: the old leader's own copy is out of date, and it admits that it can't know", async () => {
-  const story = await readStory('stale-read');
-  const run = await runTo(story, story.picture);
+  const setup = await readSetup('stale-read');
+  const run = await runTo(setup, setup.picture);
   expect(roles(run).slice(0, 2)).toEqual(['node1 leader 1', 'node2 leader 2']);
   await run.goTo(4_000);
   expect(heard(run)).toEqual([
@@ -132,8 +132,8 @@ test("stale-read: the old leader's own copy is out of date, and it admits that i
 });
 
 test('straw-or-slate: what got a 504 is gone, and what got a 200 is there', async () => {
-  const story = await readStory('straw-or-slate');
-  const run = await runTo(story, story.picture);
+  const setup = await readSetup('straw-or-slate');
+  const run = await runTo(setup, setup.picture);
   expect(roles(run).slice(0, 2)).toEqual(['node1 leader 1', 'node2 leader 2']);
   await run.goTo(4_500);
   expect(heard(run)).toEqual([
@@ -150,12 +150,12 @@ const words = ({ model }: ClusterRun) =>
   Object.fromEntries(model.nodes.map((node) => [node.name, nodeWords(model, node).join(', ')]));
 
 test('silence: the client hears the same thing twice, but only the paused node adds 1', async () => {
-  const story = await readStory('silence');
-  const run = await runTo(story, 2_400);
+  const setup = await readSetup('silence');
+  const run = await runTo(setup, 2_400);
   expect(words(run).node2).toBe('counter 0');
   await run.goTo(3_700);
   expect(words(run).node2).toBe('paused, counter 0');
-  await run.goTo(story.picture);
+  await run.goTo(setup.picture);
   expect(words(run).node2).toBe('counter 1');
   expect(heard(run)).toEqual(Array(2).fill('node1: add 1 to node2: 504 timeout'));
   const attempts = run.model.messages.filter(({ to }) => to === 'node2');
@@ -163,8 +163,8 @@ test('silence: the client hears the same thing twice, but only the paused node a
 });
 
 test('lost-reply: the second copy of a message has the same id, and changes nothing', async () => {
-  const story = await readStory('lost-reply');
-  const run = await runTo(story, story.picture);
+  const setup = await readSetup('lost-reply');
+  const run = await runTo(setup, setup.picture);
   expect(words(run).node2).toBe('counter 1');
   await run.goTo(2_500);
   const attempts = run.model.messages.filter(({ to }) => to === 'node2');
@@ -174,12 +174,12 @@ test('lost-reply: the second copy of a message has the same id, and changes noth
 });
 
 test('paused-worker: two workers have the same task, and the late one is refused', async () => {
-  const story = await readStory('paused-worker');
-  const run = await runTo(story, 1_900);
+  const setup = await readSetup('paused-worker');
+  const run = await runTo(setup, 1_900);
   expect(words(run)).toEqual({ broker: '', worker1: 'dish:1', worker2: 'idle' });
   await run.goTo(3_000);
   expect(run.model.timers.map(({ node }) => node)).toEqual(['worker1']);
-  await run.goTo(story.picture);
+  await run.goTo(setup.picture);
   expect(words(run)).toEqual({ broker: '', worker1: 'paused, dish:1', worker2: 'dish:2' });
   expect(run.model.timers.map(({ node }) => node)).toEqual(['worker2']);
   await run.goTo(7_000);
@@ -195,8 +195,8 @@ test('paused-worker: two workers have the same task, and the late one is refused
 });
 
 test('a task is pending again when its lease has run out, even if no worker is left', async () => {
-  const story = await readStory('paused-worker');
-  const run = await runTo(story, 2_000);
+  const setup = await readSetup('paused-worker');
+  const run = await runTo(setup, 2_000);
   await run.act({ do: 'kill', args: ['worker2'] });
   await run.act({ do: 'kill', args: ['worker1'] });
   await run.goTo(3_000);
@@ -207,10 +207,10 @@ test('a task is pending again when its lease has run out, even if no worker is l
 });
 
 test('ring-change: only the keys between two points move', async () => {
-  const story = await readStory('ring-change');
-  const run = await runTo(story, story.begin);
+  const setup = await readSetup('ring-change');
+  const run = await runTo(setup, setup.begin);
   expect(words(run)).toEqual({ node1: 'price, banana', node2: 'apple, lemon', node3: '0 keys' });
-  await run.goTo(story.picture);
+  await run.goTo(setup.picture);
   expect(words(run)).toEqual({
     node1: 'banana=ripe, version 1',
     node2: 'apple, lemon',
@@ -225,8 +225,8 @@ test('ring-change: only the keys between two points move', async () => {
 });
 
 test('cut-cp: the minority refuses, and after the heal, it returns a value that it does not have', async () => {
-  const story = await readStory('cut-cp');
-  const run = await runTo(story, 3_370);
+  const setup = await readSetup('cut-cp');
+  const run = await runTo(setup, 3_370);
   expect(words(run)).toMatchObject({ node1: 'balance=100, version 1', node2: 'balance=70, version 2' });
   await run.goTo(3_600);
   expect(words(run).node1).toBe('balance=100, version 1');
@@ -240,8 +240,8 @@ test('cut-cp: the minority refuses, and after the heal, it returns a value that 
 });
 
 test('cut-ap: both sides accept a write, and one of the two is gone after the heal', async () => {
-  const story = await readStory('cut-ap');
-  const run = await runTo(story, story.picture);
+  const setup = await readSetup('cut-ap');
+  const run = await runTo(setup, setup.picture);
   expect(heard(run).slice(1)).toEqual(['node1: PUT balance=80: 200 · 80', 'node3: PUT balance=70: 200 · 70']);
   expect(words(run)).toEqual({
     node1: 'balance=80, version 2',
@@ -253,8 +253,8 @@ test('cut-ap: both sides accept a write, and one of the two is gone after the he
 });
 
 test('quorum-read: a follower that is behind returns an old value, unless it asks a majority', async () => {
-  const story = await readStory('quorum-read');
-  const run = await runTo(story, story.picture);
+  const setup = await readSetup('quorum-read');
+  const run = await runTo(setup, setup.picture);
   expect(words(run)).toEqual({
     node1: 'track=7, leader, term 1',
     node2: 'track=7, follower, term 1',
@@ -273,9 +273,9 @@ test('quorum-read: a follower that is behind returns an old value, unless it ask
 test('no two messages of a still picture overlap', async () => {
   for (const file of await readdir(packagePath('book/clusters'))) {
     const name = basename(file, '.yaml');
-    const story = await readStory(name);
-    const { model, now } = await runTo(story, story.picture);
-    const picture = sceneSvg(model, { now: EPOCH + now, client: 'client', people: story.people });
+    const setup = await readSetup(name);
+    const { model, now } = await runTo(setup, setup.picture);
+    const picture = sceneSvg(model, { now: EPOCH + now, client: 'client', people: setup.people });
     const shapes = picture.matchAll(
       /translate\(([\d.]+) ([\d.]+)\)"><rect x="[-\d.]+" y="-10" width="([\d.]+)"/g,
     );
@@ -292,7 +292,7 @@ test('no two messages of a still picture overlap', async () => {
 test.each(['raft-election', 'straw-or-slate'])(
   '%s: an election timer is told from other timers of the same length',
   async (name) => {
-    const { plan } = await readStory(name);
+    const { plan } = await readSetup(name);
     const same = { ELECTION_MIN_MS: '700', ELECTION_MAX_MS: '700', RPC_TIMEOUT_MS: '700' };
     const services = plan.services.map((service) => ({
       ...service,

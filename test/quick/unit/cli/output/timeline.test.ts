@@ -64,7 +64,7 @@ test('the request that a failure is about is in the timeline, however long ago i
   expect(rows.length + earlier).toBe(202);
 });
 
-test('the story of two leaders ends when the second one takes over, and shows both in any room', () => {
+test('the timeline of two leaders ends when the second one takes over, and shows both in any room', () => {
   const state = { role: 'leader', term: 2 };
   const leads = (ts: number, node: string) => traceEvent(node, { ts, event: 'state', more: state });
   const votes = times(80, (n) => between(10 + 2 * n, 'node3', 'node2', { type: 'RequestVote', term: 2 }));
@@ -79,7 +79,7 @@ test('the story of two leaders ends when the second one takes over, and shows bo
   }
 });
 
-test('the story of a lost task goes on past the crash', () => {
+test('the timeline of a lost task goes on past the crash', () => {
   const kill = fault(5, 'node1 killed', { node: 'node1', fault: { id: '1', kind: 'kill' } });
   const events = [call(1, 'POST', '/task/task-7f31'), kill, call(9, 'GET', '/tasks')];
   expect(decisive(timelineOf(events, { values: ['task-7f31'] }))).toMatchObject({ at: 10, kind: 'response' });

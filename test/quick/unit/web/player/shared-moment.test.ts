@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import {
+  atMoment,
   fragmentOf,
   lastMessage,
   parseFragment,
-  retold,
   type SharedMoment,
 } from '../../../../../src/web/player/shared-moment.ts';
-import { everythingIn, readStory, runTo } from '../../../../support/page-cluster.ts';
+import { everythingIn, readSetup, runTo } from '../../../../support/page-cluster.ts';
 
 const MOMENT: SharedMoment = {
   seed: 52,
@@ -38,14 +38,14 @@ test.each([
   'x&at=%2',
 ])('a damaged link leads nowhere: "%s"', (fragment) => expect(parseFragment(fragment)).toBeUndefined());
 
-test('the story is as the reader changed it, and another run ends with another message', async () => {
-  const story = await readStory('old-leader');
-  const run = await runTo(story, 2_050);
+test('the setup is as the reader changed it, and another run ends with another message', async () => {
+  const setup = await readSetup('old-leader');
+  const run = await runTo(setup, 2_050);
   await run.act({ do: 'kill', args: ['node2'] });
   await run.goTo(2_600);
-  const own = run.actions.filter((action) => !story.actions.includes(action));
+  const own = run.actions.filter((action) => !setup.actions.includes(action));
   expect(own).toHaveLength(1);
-  const told = retold(story, { ...MOMENT, at: run.now, actions: own });
+  const told = atMoment(setup, { ...MOMENT, at: run.now, actions: own });
   const again = await runTo(told, told.begin);
   expect(everythingIn(again)).toBe(everythingIn(run));
   const changed = { ...told, plan: { ...told.plan, seed: 53 } };

@@ -19,7 +19,7 @@ export type BrokenRun = Pick<Impact, 'sentence' | 'check'>;
 const FAILURE_LINES = 15;
 
 /** A low terminal gets only the sentence. */
-const STORY_LINES = { least: 2, most: 14 };
+const IMPACT_LINES = { least: 2, most: 14 };
 
 export function impactSentence({ sentence }: BrokenRun, { paint }: Page): string {
   return `${paint.bold(TITLES.impact)} ${inline(sentence, paint)}.`;
@@ -34,8 +34,8 @@ export function impactEvents(
   return outcome.kind === 'broken' ? renderEnding(outcome.timeline, paint, width, room) : [];
 }
 
-/** The function whose story follows this result of `dsc verify`, if any. Reports for programs have none. */
-export function storyCulprit(
+/** The function whose impact follows this result of `dsc verify`, if any. Reports for programs have none. */
+export function impactCulprit(
   { results }: VerifyResult,
   { target, solution }: SessionPlan,
   { json, reporter, repeat = 1 }: OptionsOf<'verify'>,
@@ -45,23 +45,23 @@ export function storyCulprit(
   return first && impactCulpritOf(first.outcome);
 }
 
-/** The most lines that `printStory` prints. */
-export function storyHeight({ stdout }: Context): number {
+/** The most lines that `printImpact` prints. */
+export function impactHeight({ stdout }: Context): number {
   const height = (stdout as NodeJS.WriteStream).rows || Infinity;
-  return height < TALL ? STORY_LINES.least : Math.min(STORY_LINES.most, height - FAILURE_LINES);
+  return height < TALL ? IMPACT_LINES.least : Math.min(IMPACT_LINES.most, height - FAILURE_LINES);
 }
 
 /**
  * If a function has failed, runs the short search, and prints what it finds.
  * @throws the signal's reason if it aborts
  */
-export async function printStory(
+export async function printImpact(
   result: VerifyResult,
   plan: SessionPlan,
   options: OptionsOf<'verify'>,
   context: Context,
 ): Promise<void> {
-  const name = storyCulprit(result, plan, options);
+  const name = impactCulprit(result, plan, options);
   if (!name) return;
   const { signal, width } = context;
   const { seed, session } = result;
@@ -85,8 +85,8 @@ export async function printStory(
     );
   }
   const sentence = paragraph('', impactSentence(impact, context), width);
-  const room = storyHeight(context);
-  if (room === STORY_LINES.least) return context.print(sentence);
+  const room = impactHeight(context);
+  if (room === IMPACT_LINES.least) return context.print(sentence);
   const replay = paragraph('', 'To watch it step by step: dsc replay', width);
   const ending = impact.run ? [sentence, replay] : [sentence];
   context.print('', ...impactEvents(impact, room - heightOf(['', ...ending], width), context), ...ending);

@@ -9,8 +9,8 @@ import { systemNamed } from '../../systems/systems.ts';
 import { inlineHtml } from '../drawing/figure.ts';
 import type { FigureScript } from './figure-script.ts';
 
-/** Everything that a page needs to tell a figure's story. Plain JSON. */
-export interface Story
+/** Everything that a page needs to play a figure's script. Plain JSON. */
+export interface FigureSetup
   extends Pick<
     FigureScript,
     'actions' | 'autoplay' | 'begin' | 'buttons' | 'requests' | 'server' | 'people'
@@ -24,7 +24,7 @@ export interface Story
 type Plot = Omit<FigureScript, 'picture' | 'caption'>;
 
 /** @param lead the words in front of its question */
-export async function storyOf(script: Plot, lead = 'Predict first.'): Promise<Story> {
+export async function setupOf(script: Plot, lead = 'Predict first.'): Promise<FigureSetup> {
   const { actions, autoplay, begin, buttons, requests, server, people, question } = script;
   const plan = await planOf(script);
   return {
