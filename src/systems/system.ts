@@ -6,7 +6,7 @@ import type { Fields, ParsedMessage, Summary } from './message.ts';
 import type { NodeState, PolledCluster, Probe } from './probe.ts';
 
 /**
- * Everything that dsc knows about one of the course's systems. docs/ARCHITECTURE.md says how to add one.
+ * Everything that dsc knows about one of the course's systems. docs/CONTRIBUTING.md says how to add one.
  * `View` is what its probe finds out, as plain JSON.
  */
 export interface System<View extends { kind: string }> {

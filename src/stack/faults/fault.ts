@@ -65,7 +65,7 @@ const RANDOM_LOSS = 0.3;
 
 const HEAL = () => 'Undo: dsc chaos heal';
 
-/** The kinds of faults. docs/ARCHITECTURE.md says how to add one. */
+/** The kinds of faults. docs/CONTRIBUTING.md says how to add one. */
 const KINDS = {
   /** The node dies at once (SIGKILL), and stays dead until it's restarted. */
   kill: {
