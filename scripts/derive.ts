@@ -15,7 +15,7 @@ import { availableSessions, sessionFolder } from '../src/course/lessons/sessions
 import { packagePath } from '../src/machine/package-root.ts';
 import { withMeasuredMinutes } from './course/minutes.ts';
 
-/** Folders that contain only derived files. */
+/** Folders that contain only derived files, and perhaps a README. */
 const FOLDERS = ['starters', 'python/starters', 'python/solutions/chat/page'];
 /** Web pages in the solutions. */
 const PAGE = /^[a-z]+\/page\//;
@@ -53,7 +53,7 @@ async function present(): Promise<Map<string, string>> {
         .slice(root.length + 1)
         .split(sep)
         .join('/');
-      if (LEFTOVERS.test(inside)) continue;
+      if (LEFTOVERS.test(inside) || inside === 'README.md') continue;
       files.set(`${folder}/${inside}`, await readFile(join(root, inside), 'utf8'));
     }
   }

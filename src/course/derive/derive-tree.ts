@@ -158,7 +158,7 @@ export async function solutionFiles(
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name).slice(folder.length + 1))
     .map((path) => path.split(sep).join('/'))
-    .filter((path) => !LEFTOVERS.test(path) && !SKELETON.test(path))
+    .filter((path) => !LEFTOVERS.test(path) && !SKELETON.test(path) && path !== 'README.md')
     .sort();
   const read = async (path: string) => [path, await readFile(join(folder, path), 'utf8')] as const;
   return new Map(await Promise.all(paths.map(read)));
