@@ -78,30 +78,15 @@ export async function measureChat(): Promise<string[]> {
 }
 
 function report(servers: Server[], figures: Figures[]): string[] {
-  const [, theirs] = figures;
   const { clients, roomSize, messages } = FAN_OUT;
   const rows = servers.map(({ name }, index) => {
     const { rate, cpuMicros, joinedMs, memoryKiB } = figures[index]!;
-    const ratio = (rate / theirs!.rate).toFixed(2);
-    return [
-      name,
-      count(rate),
-      ratio,
-      `${cpuMicros.toFixed(1)} µs`,
-      seconds(joinedMs),
-      `${count(memoryKiB)} KiB`,
-    ];
+    return [name, count(rate), `${cpuMicros.toFixed(1)} µs`, seconds(joinedMs), `${count(memoryKiB)} KiB`];
   });
-  const columns = [
-    'server',
-    'deliveries a second',
-    "ratio to Socket.IO's",
-    'CPU for each',
-    'time to join',
-    'memory for a client',
-  ];
+  const columns = ['server', 'deliveries a second', 'CPU for each', 'time to join', 'memory for a client'];
   return [
     `One chat server, with ${clients} clients in rooms of ${roomSize}, and ${messages} messages in each room. For the last two columns, ${count(HELD)} clients join and stay.`,
+    "Only session 6 is comparable to Socket.IO's server, which saves nothing, and doesn't tell clients who is online.",
     '',
     ...table(columns, rows),
   ];

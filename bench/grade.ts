@@ -1,4 +1,4 @@
-/** Grades a small class twice, and compares that with a `dsc verify` of each submission. */
+/** Grades a small class twice, which also shows that a regrade gives the same points. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
@@ -9,7 +9,8 @@ import { createWorkspace } from '../src/course/workspace/workspace.ts';
 import type { withTotals } from '../src/grade/reports.ts';
 import { createTemporaryFolder, removeFolder, writeTree } from '../src/machine/files/files.ts';
 import { writeSubmission } from '../test/support/submissions.ts';
-import { comparisons, type Pair } from './table.ts';
+import { median } from './median.ts';
+import { figures, seconds } from './table.ts';
 import { DSC } from './workspace.ts';
 
 /** The quickest one to verify. */
@@ -27,13 +28,12 @@ const KINDS = Object.entries({
 /** @returns the lines of the report @throws AssertionError if the regrade differs */
 export async function measureGrade(): Promise<string[]> {
   const root = createTemporaryFolder('bench');
-  const dsc = (folder: string, ...words: string[]) =>
-    spawnSync(process.execPath, [DSC, ...words, '--json'], { cwd: join(root, folder), encoding: 'utf8' })
-      .stdout;
+  const dsc = (...words: string[]) =>
+    spawnSync(process.execPath, [DSC, ...words, '--json'], { cwd: root, encoding: 'utf8' }).stdout;
   // Each run has a new folder for its reports, or else it would keep the earlier rows.
   const grade = (...words: string[]) =>
     (
-      JSON.parse(dsc('.', 'grade', `${SESSION}`, '--output', randomUUID(), ...words)) as ReturnType<
+      JSON.parse(dsc('grade', `${SESSION}`, '--output', randomUUID(), ...words)) as ReturnType<
         typeof withTotals
       >
     ).submissions;
@@ -44,20 +44,13 @@ export async function measureGrade(): Promise<string[]> {
     const gradeAll = () =>
       [...grade(...guided), ...grade('scratch', '--from-scratch')].map(({ reasons: _, ...rest }) => rest);
     const first = stopwatch(gradeAll);
-    const verifies = stopwatch(() =>
-      [...guided, 'scratch'].map((name) =>
-        dsc(name, 'verify', `${SESSION}`, '--all', '--seed', '1', '--runtime', 'process'),
-      ),
-    );
     const second = stopwatch(gradeAll);
     assert.deepEqual(second.result, first.result);
     const withPoints = first.result.filter(({ points }) => points !== null).length;
-    const pairs = [first, second].map(({ seconds }): Pair => [seconds * 1_000, verifies.seconds * 1_000]);
-    const peer = '`dsc verify --all` for each, on processes';
     return [
       `The ${CLASS_SIZE} submissions are correct, partial, broken, and untouched, in both languages, and one is from scratch. ${withPoints} got points, which were the same in two runs.`,
       '',
-      ...comparisons([{ what: `\`dsc grade ${SESSION}\``, peer, pairs }]),
+      ...figures([[`\`dsc grade ${SESSION}\``, seconds(median([first.ms, second.ms]))]]),
     ];
   } finally {
     await removeFolder(root);
@@ -78,7 +71,7 @@ async function writeClass(root: string): Promise<string[]> {
   return names;
 }
 
-function stopwatch<Result>(work: () => Result): { result: Result; seconds: number } {
+function stopwatch<Result>(work: () => Result): { result: Result; ms: number } {
   const began = performance.now();
-  return { result: work(), seconds: Math.round((performance.now() - began) / 1000) };
+  return { result: work(), ms: performance.now() - began };
 }

@@ -1,5 +1,5 @@
 /** Whole commands of dsc on Docker, compared with Compose on the same course folder. Images are cached for both. */
-import { appendFile, cp } from 'node:fs/promises';
+import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { until } from '../src/machine/wait.ts';
 import { type Comparison, comparisons, type Pair } from './table.ts';
@@ -11,8 +11,8 @@ const ROUNDS = Number(process.env.DSC_BENCH_PAIRS ?? 1);
 const PORTS = [8081, 8082, 8083];
 
 const LANGUAGES = [
-  { lang: 'ts', folder: 'typescript', comment: '//' },
-  { lang: 'py', folder: 'python', comment: '#' },
+  { name: 'TypeScript', lang: 'ts', folder: 'typescript', comment: '//' },
+  { name: 'Python', lang: 'py', folder: 'python', comment: '#' },
 ];
 
 /** @returns the lines of the report */
@@ -23,7 +23,7 @@ export async function measureStack(): Promise<string[]> {
     rows.push(...(await inWorkspace({ lang: language.lang, runtime: 'docker' }, measure)));
   }
   return [
-    'On both sides, starting includes the wait until every node responds to `/health`.',
+    'On both sides, starting follows an edit, and includes the wait until every node responds to `/health`.',
     'Before the nodes, dsc also starts a container for the proxy that injects network faults.',
     '',
     ...comparisons(rows),
@@ -43,7 +43,7 @@ async function timeUntilHealthy(): Promise<number> {
 
 async function measureIn(
   workspace: string,
-  { lang, folder, comment }: (typeof LANGUAGES)[number],
+  { name, lang, folder, comment }: (typeof LANGUAGES)[number],
 ): Promise<Comparison[]> {
   const dsc = (command: string) => timed(process.execPath, [DSC, ...command.split(' ')], workspace);
   const compose = (command: string) =>
@@ -52,33 +52,25 @@ async function measureIn(
   const composeUp = async () => compose('up --build --detach') + (await timeUntilHealthy());
   const edit = () =>
     appendFile(join(workspace, folder, 'messaging', `retry.${lang}`), `${comment} ${Date.now()}\n`);
-  dsc('solution --out solved');
-  await cp(join(workspace, 'solved', folder), join(workspace, folder), { recursive: true });
   dsc('stop');
   compose('build');
 
   const rounds: Record<string, number>[] = [];
   for (let round = 0; round < ROUNDS; round++) {
+    await edit();
     const start = dsc('start --runtime docker --no-book');
-    await edit();
-    const oneCheck = dsc('verify --live --only one-id --seed 1');
-    await edit();
-    const wholeSession = dsc('verify --seed 1');
     const stop = dsc('stop');
-    const up = await composeUp();
     await edit();
-    const upAfterEdit = await composeUp();
+    const up = await composeUp();
     const down = compose('down --volumes');
-    rounds.push({ start, oneCheck, wholeSession, stop, up, upAfterEdit, down });
+    rounds.push({ start, stop, up, down });
   }
   const compared = [
     ['`dsc start`', 'start', '`docker compose up --build --detach`', 'up', 1],
-    ['after an edit, `dsc verify` of one live check', 'oneCheck', '`up --build --detach`', 'upAfterEdit', 1],
-    ['after an edit, `dsc verify` of session 1', 'wholeSession', '`up --build --detach`', 'upAfterEdit', 1],
-    ['`dsc stop`', 'stop', '`down --volumes`', 'down'],
+    ['`dsc stop`', 'stop', '`docker compose down --volumes`', 'down'],
   ] as const;
   return compared.map(([what, ours, peer, theirs, limit]) => ({
-    what: `${lang}: ${what}`,
+    what: `${what}, ${name}`,
     peer,
     pairs: rounds.map((times): Pair => [times[ours]!, times[theirs]!]),
     limit,
