@@ -6,7 +6,7 @@ import { clusterBytes } from '../test/support/cluster-bytes.ts';
 import { readSetup } from '../test/support/page-cluster.ts';
 import { type RenderedBook, renderBook } from '../test/support/rendered-book.ts';
 import { median } from './median.ts';
-import { type Figure, figures, seconds } from './table.ts';
+import { type Figure, figures, seconds, withLimit } from './table.ts';
 
 const LANDING_PAGE = 'index.html';
 const VISITS = 9;
@@ -20,15 +20,19 @@ export async function measureClusters(): Promise<string[]> {
   const book = await renderBook();
   try {
     const bytes = [...(await clusterBytes(book)).values()];
-    const most = (Math.max(...bytes) / 1_000).toFixed(1);
+    const most = withLimit(Math.max(...bytes), kilobytes, { atMost: 60_000 });
     return figures([
-      ['the most that a page gains with its clusters, gzip', `${most} kB`, '<= 60 kB'],
+      ['the most that a page gains with its clusters, gzip', most],
       ...(await measureVisits(book)),
       ...(await measureLongRun(book)),
     ]);
   } finally {
     await book.close();
   }
+}
+
+function kilobytes(bytes: number): string {
+  return `${(bytes / 1_000).toFixed(1)} kB`;
 }
 
 /** How long visitors of the landing page wait for its cluster, and for the election that it begins with. */
@@ -79,7 +83,7 @@ async function measureLongRun({ browser }: RenderedBook): Promise<Figure[]> {
   const gained = (await heapBytes(page)) - before;
   return [
     ['virtual seconds in a second, three Raft nodes', (MINUTE_FIVE / forward).toFixed(0)],
-    ['one second back from minute five', seconds(back)],
+    ['rewinding by one second, after five minutes', seconds(back)],
     ['memory that a virtual hour takes', `${(gained / 2 ** 20).toFixed(1)} MiB`],
   ];
 }

@@ -19,9 +19,10 @@ import { ProcessRuntime } from '../src/stack/process/runtime.ts';
 import { seededRandom } from '../src/stack/proxy/random.ts';
 import { Stack } from '../src/stack/stack.ts';
 import { launchChromium } from '../test/support/chromium.ts';
+import { count } from './count.ts';
 import { cpuMs } from './cpu.ts';
 import { median } from './median.ts';
-import { type Figure, figures } from './table.ts';
+import { type Figure, figures, seconds, withLimit } from './table.ts';
 
 const DSC = packagePath('bin/dsc.js');
 const NODES = ['node1', 'node2', 'node3', 'node4', 'node5'];
@@ -151,14 +152,15 @@ async function compare(
     const cpu = seen.cpuOfAWrite / alone.cpuOfAWrite;
     pairs.push({ writes: seen.writes / alone.writes, cpu, rate: alone.writes / STRETCH_S });
   }
-  const writes = median(pairs.map((pair) => pair.writes)).toFixed(3);
-  const cpu = median(pairs.map((pair) => pair.cpu)).toFixed(3);
+  const writes = median(pairs.map((pair) => pair.writes));
+  const cpu = median(pairs.map((pair) => pair.cpu));
+  const share = (value: number) => `${(value * 100).toFixed(1)}%`;
   const how = everyMs === 0 ? 'under full load' : 'under normal load';
   const rate = median(pairs.map((pair) => pair.rate)).toFixed(0);
   return [
     [`five-node Raft ${how}: writes a second`, rate],
-    ['its writes, watched in the panel / not', writes, '>= 0.95'],
-    ['its CPU time for a write, watched in the panel / not', cpu, '<= 1.05'],
+    ['how much of that is left with the panel open', withLimit(writes, share, { atLeast: 0.95 })],
+    ['CPU time for a write with the panel, compared to without', withLimit(cpu, share, { atMost: 1.05 })],
   ];
 }
 
@@ -221,16 +223,17 @@ async function underChaos(stack: Stack, browser: Browser, address: string): Prom
   const { worstMs, told, late, dropped } = await page.evaluate(() => (window as any).seen);
   await page.context().close();
   const third = Math.ceil(heap.length / 3);
-  const mib = (values: number[]) => `${(median(values) / 2 ** 20).toFixed(1)} MiB`;
+  const [early, recent] = [median(heap.slice(0, third)), median(heap.slice(-third))];
+  const mib = (bytes: number) => `${(bytes / 2 ** 20).toFixed(1)} MiB`;
   return [
-    [`under ${CHAOS_S} s of random faults, seed ${SEED}: writes`, String(writes)],
-    ['messages that reached the panel', String(told)],
-    ['of those, older than a second', String(late), '0'],
-    ['the oldest one', `${worstMs.toFixed(0)} ms`, '<= 1000 ms'],
-    ['events that were dropped', String(dropped)],
-    ["the panel's memory in the first third", mib(heap.slice(0, third))],
-    ['in the last third', mib(heap.slice(-third)), 'no growth'],
-    ['at most', mib([Math.max(...heap)])],
+    [`under ${CHAOS_S} s of random faults, seed ${SEED}: writes`, count(writes)],
+    ['messages that reached the panel', count(told)],
+    ['of those, older than a second', withLimit(late, count, { atMost: 0 })],
+    ['the oldest one', withLimit(worstMs, seconds, { atMost: 1_000 })],
+    ['events that were dropped', count(dropped)],
+    ["the panel's memory in the first third of that time", mib(early)],
+    ["in the last third, when it shouldn't have grown", withLimit(recent, mib, { atMost: early })],
+    ['at its peak', mib(Math.max(...heap))],
   ];
 }
 

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { count } from './count.ts';
 import { Cluster } from './local-cluster.ts';
+import { ratio, table, withLimit } from './table.ts';
 import { type Client, type Implementation, workloads } from './workloads.ts';
 
 const CLIENTS = 64;
@@ -15,6 +16,8 @@ const [FEW, MANY] = [1_000, 50_000];
 const RECOVERY_MS = 4000;
 /** A light load, which adds at most 400 items. */
 const LIGHT = { clients: 16, forMs: 5000, pauseMs: 200 };
+/** The share of etcd's operations that our Raft should reach, by its language. */
+const MIN_SHARE_OF_ETCD: Record<string, number> = { TypeScript: 1, Python: 0.45 };
 
 /** When each successful operation ended, in ms since the load began, and how many failed. */
 interface Outcome {
@@ -35,18 +38,27 @@ export async function measureLoad(): Promise<string[]> {
       const fifthMs = LOAD_MS / 5;
       const rateIn = (fifth: number) =>
         count((endedMs.filter((ms) => Math.floor(ms / fifthMs) === fifth).length / fifthMs) * 1000);
-      const ratio = etcd ? (endedMs.length / etcd.endedMs.length).toFixed(2) : '';
-      return `| ${name}, ${implementations[index]!.name} | ${rateIn(0)} | ${rateIn(4)} | ${failed} | ${ratio} |`;
+      const implementation = implementations[index]!.name;
+      return [
+        `${name}, ${implementation}`,
+        rateIn(0),
+        rateIn(4),
+        withLimit(failed, count, { atMost: 0 }),
+        etcd ? shareOfEtcd(endedMs.length / etcd.endedMs.length, implementation) : '',
+      ];
     });
   });
   return [
     `Operations a second from ${CLIENTS} clients, which alternate between writing and reading for ${LOAD_MS / 1000} s. In the queue, a write is three requests: add, lease, and complete.`,
     "etcd is reached through its JSON gateway, which is slower than its gRPC, and the clients share the CPUs with the nodes. So the ratio shows that little is wasted, not that we're as fast as etcd.",
     '',
-    "| system | first fifth | last fifth | failed, 0 | all operations / etcd's, >= 1 (py: 0.45) |",
-    '| --- | --- | --- | --- | --- |',
-    ...rows,
+    ...table(['system', 'in the first fifth', 'in the last fifth', 'failed', "ratio to etcd's"], rows),
   ];
+}
+
+function shareOfEtcd(share: number, implementation: string): string {
+  const atLeast = MIN_SHARE_OF_ETCD[implementation];
+  return atLeast === undefined ? ratio(share) : withLimit(share, ratio, { atLeast });
 }
 
 /** @returns lines of the report */
@@ -55,31 +67,46 @@ export async function measureGrowth(): Promise<string[]> {
     // Both languages use the same file format, and TypeScript fills the files faster.
     const small = await fill(implementations[0]!, folder, FEW);
     const large = await fill(implementations[0]!, folder, MANY);
-    const lines: string[] = [];
+    const cells: string[][] = [];
     for (const each of implementations.filter(({ isEtcd }) => !isEtcd)) {
       const few = await afterRestart(each, small);
       const many = await afterRestart(each, large);
-      const cpu = `${few.cpuMs.toFixed(1)} | ${many.cpuMs.toFixed(1)} | ${(many.cpuMs / few.cpuMs).toFixed(2)}`;
-      const memory = `${count(few.peakMiB)} | ${count(many.peakMiB)}`;
-      lines.push(`| ${name}, ${each.name} | ${cpu} | ${memory} | ${few.failed + many.failed} |`);
+      cells.push([
+        `${name}, ${each.name}`,
+        few.cpuMs.toFixed(1),
+        many.cpuMs.toFixed(1),
+        withLimit(many.cpuMs / few.cpuMs, ratio, { atMost: 2 }),
+        count(few.peakMiB),
+        withLimit(many.peakMiB, count, { atMost: 256 }),
+        withLimit(few.failed + many.failed, count, { atMost: 0 }),
+      ]);
     }
-    return lines;
+    return cells;
   });
   return [
     `All nodes restart with ${count(FEW)} items, and with ${count(MANY)}. Then they get a light load, so all nodes' CPU time for an operation includes their background work. Memory is a node's peak in the restart.`,
     '',
-    '| system | CPU with few, ms | with many, ms | ratio, <= 2 | memory with few, MiB | with many, <= 256 MiB | failed, 0 |',
-    '| --- | --- | --- | --- | --- | --- | --- |',
-    ...rows,
+    ...table(
+      [
+        'system',
+        'CPU with few, ms',
+        'with many, ms',
+        'ratio',
+        'memory with few, MiB',
+        'with many, MiB',
+        'failed',
+      ],
+      rows,
+    ),
   ];
 }
 
 async function forEachSystem(
-  measure: (name: string, implementations: Implementation[], folder: string) => Promise<string[]>,
-): Promise<string[]> {
+  measure: (name: string, implementations: Implementation[], folder: string) => Promise<string[][]>,
+): Promise<string[][]> {
   const folder = await mkdtemp(join(tmpdir(), 'dsc-bench-load-'));
   try {
-    const rows: string[] = [];
+    const rows: string[][] = [];
     for (const [name, implementations] of Object.entries(await workloads(folder))) {
       if (!name.includes(process.env.DSC_BENCH_SYSTEM ?? '')) continue;
       console.error(`  ${name} ...`);

@@ -8,31 +8,29 @@ import { createTemporaryFolder, removeFolder } from '../src/machine/files/files.
 import { until } from '../src/machine/wait.ts';
 import { median } from './median.ts';
 import { eachSession } from './sessions.ts';
-import { seconds, table } from './table.ts';
+import { seconds, withLimit } from './table.ts';
 import { DSC } from './workspace.ts';
 
 const SAVES = 3;
 
 /** @returns the lines of the report */
 export async function measureOnCall(): Promise<string[]> {
-  const rows = await eachSession(async (session, lang) => {
+  const tables = await eachSession(async (session, lang) => {
     const { id, scenario } = await loadIncident(String(session));
     const root = createTemporaryFolder('bench');
     spawnSync(process.execPath, [DSC, 'oncall', id, '--lang', lang], { cwd: root });
     const times = await timeSaves(join(root, 'on-call', id), [scenario.slice(0, -1), scenario]).finally(() =>
       removeFolder(root),
     );
-    return times.map((ms) => seconds(ms, lang === 'ts' ? 1_000 : 2_000));
+    const limit = { atMost: lang === 'ts' ? 1_000 : 2_000 };
+    return [
+      ['our scenario without its last step', withLimit(times[0]!, seconds, limit)],
+      ['our whole scenario, which also runs on the fix', withLimit(times[1]!, seconds, limit)],
+    ];
   });
-  const columns = [
-    'session',
-    'our scenario without its last step, <= 1 s (py: 2 s)',
-    'our scenario, which also runs on the fix',
-  ];
   return [
-    `From the save of a scenario to its verdict, with all seeds; the median of ${SAVES} saves.`,
-    '',
-    ...table(columns, rows),
+    `From saving a scenario to its verdict, with all seeds. Each time is the median of ${SAVES} saves.`,
+    ...tables,
   ];
 }
 

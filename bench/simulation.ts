@@ -4,15 +4,15 @@ import { parseLanguages } from '../src/course/lessons/languages.ts';
 import { prepare } from '../src/verify/pool/prepare.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
 import { eachSession } from './sessions.ts';
-import { seconds, table } from './table.ts';
+import { type Figure, seconds } from './table.ts';
 
 /** By language. The first seed isn't counted, because it has to load the code. */
 const SEEDS = { ts: 20, py: 5 };
 
 /** @returns the lines of the report */
 export async function measureSimulation(): Promise<string[]> {
-  const rows = await eachSession((session, lang) =>
-    withCode({ session, languages: parseLanguages(lang) }, async (code) => {
+  const tables = await eachSession((session, lang) =>
+    withCode({ session, languages: parseLanguages(lang) }, async (code): Promise<Figure[]> => {
       const workers = new Workers(1);
       workers.setUp(await prepare(code));
       const total = { ms: 0, virtualMs: 0 };
@@ -25,19 +25,12 @@ export async function measureSimulation(): Promise<string[]> {
         bytes = Math.max(bytes, process.memoryUsage.rss());
       }
       await workers.close();
-      const speed = (total.virtualMs / total.ms).toFixed(0);
-      return [speed, seconds(total.ms / SEEDS[lang]), `${(bytes / 2 ** 20).toFixed(0)} MiB`];
+      return [
+        ['virtual seconds in a second', (total.virtualMs / total.ms).toFixed(0)],
+        ['one more seed', seconds(total.ms / SEEDS[lang])],
+        ["dsc's memory, without Python's processes", `${(bytes / 2 ** 20).toFixed(0)} MiB`],
+      ];
     }),
   );
-  const columns = [
-    'session',
-    'virtual seconds in a second',
-    'one more seed',
-    "dsc's memory, without Python's processes",
-  ];
-  return [
-    'Bad days on one thread. A live run has one virtual second in a second.',
-    '',
-    ...table(columns, rows),
-  ];
+  return ['Runs with random clients and faults ("bad days"), on one thread.', ...tables];
 }

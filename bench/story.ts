@@ -10,7 +10,7 @@ import { loadSuite } from '../src/verify/suite.ts';
 import { findImpact, showsImpact } from '../src/verify/virtual/impact.ts';
 import { median } from './median.ts';
 import { eachSession } from './sessions.ts';
-import { seconds, table } from './table.ts';
+import { type Figure, seconds, withLimit } from './table.ts';
 
 const BUGS = 5;
 const SEED = 7;
@@ -24,7 +24,7 @@ interface Search {
 
 /** @returns the lines of the report */
 export async function measureStory(): Promise<string[]> {
-  const rows = await eachSession(async (session, lang) => {
+  const tables = await eachSession(async (session, lang) => {
     const language = lang === 'ts' ? 'typescript' : 'python';
     const phaseMs = await withCode({ session, languages: [language] }, timeVirtualPhase);
     const searches: Search[] = [];
@@ -34,24 +34,16 @@ export async function measureStory(): Promise<string[]> {
     }
     const found = searches.filter(({ showsImpact }) => showsImpact).map(({ ms }) => ms);
     const notFound = searches.filter(({ showsImpact }) => !showsImpact).map(({ ms }) => ms);
-    return [seconds(phaseMs), ...summary(found), ...summary(notFound)];
+    return [
+      ['all checks of a correct solution, in virtual time', seconds(phaseMs)],
+      ...summary('searches that found a broken cluster', found, phaseMs),
+      ...summary('searches that tried all of their runs in vain', notFound, phaseMs),
+    ];
   });
   return [
-    'Both languages have the same bugs, evenly spaced among the listed mutants. The search begins with runs that those break, so other bugs can take longer. If it finds no impact, it has tried all of its runs. The aim is a median that is no longer than the phase.',
-    '',
-    ...table(
-      [
-        'session',
-        'the phase in virtual time',
-        'bugs with an impact',
-        'median',
-        'longest',
-        'bugs without',
-        'median',
-        'longest',
-      ],
-      rows,
-    ),
+    'After a function fails, dsc searches for a cluster that the bug breaks. The median search should take no longer than the checks in the first row.',
+    'Both languages have the same bugs, evenly spaced among the listed mutants. The search begins with runs that those break, so other bugs can take longer.',
+    ...tables,
   ];
 }
 
@@ -78,9 +70,13 @@ async function search(code: Code, name: string): Promise<Search> {
 }
 
 /** How many searches there were, and how long the median and the longest one took. @param times ms */
-function summary(times: number[]): string[] {
-  if (times.length === 0) return ['0', '', ''];
-  return [String(times.length), seconds(median(times)), seconds(Math.max(...times))];
+function summary(what: string, times: number[], limitMs: number): Figure[] {
+  const isEmpty = times.length === 0;
+  return [
+    [what, String(times.length)],
+    ['their median', isEmpty ? '' : withLimit(median(times), seconds, { atMost: limitMs })],
+    ['the longest one', isEmpty ? '' : seconds(Math.max(...times))],
+  ];
 }
 
 /** @returns ms */

@@ -8,12 +8,20 @@ export function table(header: readonly string[], rows: readonly (readonly string
   return [header, header.map(() => '---'), ...rows].map((cells) => `| ${cells.join(' | ')} |`);
 }
 
-/** What was measured, the result, and its limit, if it has one. */
-export type Figure = readonly [what: string, measured: string, limit?: string];
+/** What was measured, and the result. */
+export type Figure = readonly [what: string, measured: string];
 
 export function figures(rows: readonly Figure[]): string[] {
-  const cells = rows.map(([what, measured, limit = '']) => [what, measured, limit]);
-  return table(['what', 'measured', 'limit'], cells);
+  return table(['what', 'measured'], rows);
+}
+
+export type Limit = { atMost: number } | { atLeast: number };
+
+/** A figure and its limit. The figure is bold unless it meets the limit, before rounding. */
+export function withLimit(value: number, format: (value: number) => string, limit: Limit): string {
+  const isMet = 'atMost' in limit ? value <= limit.atMost : value >= limit.atLeast;
+  const bound = 'atMost' in limit ? `limit: ${format(limit.atMost)}` : `minimum: ${format(limit.atLeast)}`;
+  return isMet ? `${format(value)} (${bound})` : `**${format(value)}** (${bound})`;
 }
 
 export interface Comparison {
@@ -24,24 +32,22 @@ export interface Comparison {
   limit?: number | undefined;
 }
 
-/** The medians of both times and of their ratios. A ratio is bold if it's over its limit. */
+/** The medians of both times and of their ratios. */
 export function comparisons(rows: readonly Comparison[]): string[] {
   const cells = rows.map(({ what, peer, pairs, limit }) => {
     const ours = median(pairs.map(([ms]) => ms));
     const theirs = median(pairs.map(([, ms]) => ms));
-    const ratio = median(pairs.map(([one, other]) => one / other));
-    const shown = boldIf(ratio > (limit ?? Infinity), ratio.toFixed(2));
-    return [what, seconds(ours), peer, seconds(theirs), shown, limit === undefined ? '' : `<= ${limit}`];
+    const times = median(pairs.map(([one, other]) => one / other));
+    const shown = limit === undefined ? ratio(times) : withLimit(times, ratio, { atMost: limit });
+    return [what, seconds(ours), peer, seconds(theirs), shown];
   });
-  return table(['what', 'time', 'compared with', 'time', 'ratio', 'limit'], cells);
+  return table(['what', 'time', 'compared with', 'time', 'ratio'], cells);
 }
 
-/** A duration, in bold if it's over its limit. */
-export function seconds(ms: number, limitMs = Infinity): string {
-  const text = ms < 1_000 ? `${ms.toFixed(0)} ms` : `${(ms / 1_000).toFixed(1)} s`;
-  return boldIf(ms > limitMs, text);
+export function seconds(ms: number): string {
+  return ms < 1_000 ? `${ms.toFixed(0)} ms` : `${(ms / 1_000).toFixed(1)} s`;
 }
 
-function boldIf(isBold: boolean, text: string): string {
-  return isBold ? `**${text}**` : text;
+export function ratio(value: number): string {
+  return value.toFixed(2);
 }

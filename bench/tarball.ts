@@ -5,7 +5,8 @@ import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { createTemporaryFolder, removeFolder } from '../src/machine/files/files.ts';
 import { packagePath } from '../src/machine/package-root.ts';
-import { figures, seconds } from './table.ts';
+import { count } from './count.ts';
+import { figures, seconds, withLimit } from './table.ts';
 import { timed } from './workspace.ts';
 
 /** @returns the lines of the report */
@@ -29,7 +30,7 @@ export async function measureTarball(): Promise<string[]> {
     const files = run(folder, 'tar', 'tzf', tarball).trim().split('\n').length;
     return figures([
       ['size', `${((await stat(tarball)).size / 1e6).toFixed(1)} MB`],
-      ['files', files.toLocaleString('en'), '< 1,500'],
+      ['files', withLimit(files, count, { atMost: 1_500 })],
       ['CPU time of its install and first start, with empty caches', seconds(cpuMs)],
     ]);
   } finally {

@@ -5,7 +5,7 @@ import { writeSolution } from '../src/course/derive/write-solution.ts';
 import { ExitCode } from '../src/machine/user-error.ts';
 import { type Measured, quietMedian } from './quiet.ts';
 import { eachSession } from './sessions.ts';
-import { seconds, table } from './table.ts';
+import { seconds, withLimit } from './table.ts';
 import { DSC, inWorkspace } from './workspace.ts';
 
 /** Each run has a different seed, and some seeds take longer than others. */
@@ -13,7 +13,7 @@ const RUNS = 3;
 
 /** @returns the lines of the report */
 export async function measureVerify(hasDocker: boolean): Promise<string[]> {
-  const rows = await eachSession(async (session, lang) => {
+  const tables = await eachSession(async (session, lang) => {
     const onProcesses = await inWorkspace({ session, lang, runtime: 'process' }, async (workspace) => {
       const starter = await quietMedian(RUNS, () => timeToVerdict(workspace, [], ExitCode.checksFailed));
       await writeSolution(workspace, session);
@@ -21,31 +21,23 @@ export async function measureVerify(hasDocker: boolean): Promise<string[]> {
       return { starter, first, both: await quietMedian(RUNS, () => timeToVerdict(workspace, [])) };
     });
     const { starter, first, both } = onProcesses;
-    const show = ({ ms, isDisturbed }: Measured, budgetMs: number) =>
-      `${seconds(ms, budgetMs)}${isDisturbed ? '†' : ''}`;
+    const show = ({ ms, isDisturbed }: Measured, limitMs: number) =>
+      `${withLimit(ms, seconds, { atMost: limitMs })}${isDisturbed ? '†' : ''}`;
     const inDocker = () =>
       inWorkspace({ session, lang, runtime: 'docker' }, async (workspace) => {
         await writeSolution(workspace, session);
         return show(await quietMedian(1, () => timeToVerdict(workspace, [])), 18_000);
       });
     return [
-      show(starter, 2_000),
-      show(first, lang === 'ts' ? 3_000 : 8_000),
-      show(both, 10_000),
-      hasDocker ? await inDocker() : '-',
+      ['an untouched starter', show(starter, 2_000)],
+      ['a correct solution, only in virtual time', show(first, lang === 'ts' ? 3_000 : 8_000)],
+      ['in virtual time, and then on local processes', show(both, 10_000)],
+      ['in virtual time, and then in Docker', hasDocker ? await inDocker() : 'needs Docker'],
     ];
   });
-  const columns = [
-    'session',
-    'untouched starter, <= 2 s',
-    'first phase, <= 3 s (py: 8 s)',
-    'both phases on processes, <= 10 s',
-    'both phases in Docker, <= 18 s',
-  ];
   return [
-    `The median of ${RUNS} runs; a single run in the last column. A † means that other machines kept taking CPU time from this one.`,
-    '',
-    ...table(columns, rows),
+    `From typing \`dsc verify\` to its verdict. Each time is the median of ${RUNS} runs, except for a single run in Docker.`,
+    ...tables,
   ];
 }
 

@@ -10,27 +10,28 @@ import { until } from '../src/machine/wait.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
 import { median } from './median.ts';
 import { eachSession } from './sessions.ts';
-import { seconds, table } from './table.ts';
+import { type Figure, seconds, withLimit } from './table.ts';
 import { DSC, inWorkspace } from './workspace.ts';
 
 const SAVES = 3;
 
 /** @returns the lines of the report */
 export async function measureWatch(): Promise<string[]> {
-  const rows = await eachSession((session, lang) =>
-    inWorkspace({ session, lang, runtime: 'process' }, async (workspace) => {
+  const tables = await eachSession((session, lang) =>
+    inWorkspace({ session, lang, runtime: 'process' }, async (workspace): Promise<Figure[]> => {
       await writeSolution(workspace, session);
       const saves = await timeSaves(workspace, session, lang === 'ts' ? 'typescript' : 'python');
       const [first, all] = [median(saves.map(({ first }) => first)), median(saves.map(({ all }) => all))];
-      return [seconds(first, lang === 'ts' ? 300 : 600), seconds(all, lang === 'ts' ? 1_000 : 2_000)];
+      return [
+        ['the function that was saved', withLimit(first, seconds, { atMost: lang === 'ts' ? 300 : 600 })],
+        ['all functions', withLimit(all, seconds, { atMost: lang === 'ts' ? 1_000 : 2_000 })],
+      ];
     }),
   );
-  const columns = [
-    'session',
-    'the function that was saved, <= 0.3 s (py: 0.6 s)',
-    'all functions, <= 1 s (py: 2 s)',
+  return [
+    `From saving a correct solution to its verdict. Each time is the median of ${SAVES} saves.`,
+    ...tables,
   ];
-  return [`From the save of a correct solution; the median of ${SAVES} saves.`, '', ...table(columns, rows)];
 }
 
 /** @returns for each save, the ms until the first verdict, and until all functions have theirs */
