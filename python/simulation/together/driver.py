@@ -6,7 +6,7 @@
     ["close"]                                   kills all processes
     ["inode", path]                             what the action "sync" calls this file
 
-src/simulator/python/together.ts sends them.
+src/simulator/python/windows.ts sends them.
 """
 
 import asyncio
