@@ -30,12 +30,36 @@ function lacksBraces(node: SyntaxNode, parent: SyntaxNode): boolean {
   return !isElseIf;
 }
 
+/** `owner` is the name of the node that the token is a part of. */
+type Token = { text: string; owner: string };
+
+/** Whether formatters add and remove this token. */
+function isOptional({ text, owner }: Token): boolean {
+  if (/^[()]$/.test(text)) return OPTIONAL_PARENTHESES.test(owner);
+  return text === ',' || (text === '|' && owner === 'UnionType');
+}
+
+/** Appends a token with the usual spacing. A closing bracket replaces a trailing comma. */
+function withToken(code: string, token: Token, previous: Token): string {
+  const before = /^[)\]}]$/.test(token.text) ? code.replace(/,$/, '') : code;
+  const isAttached = before === '' || attachesToNext(previous) || attachesToPrevious(token);
+  return isAttached ? before + token.text : `${before} ${token.text}`;
+}
+
+function attachesToPrevious({ text, owner }: Token): boolean {
+  if (owner === 'PostfixExpression' && /^\W/.test(text)) return true;
+  return /^([,.:)\]]|\?\.)$/.test(text) || (/^[([<>]$/.test(text) && ATTACHED.test(owner));
+}
+
+function attachesToNext({ text, owner }: Token): boolean {
+  return /^([([.]|\?\.|\.\.\.)$/.test(text) || (text === '!' && owner === 'UnaryExpression');
+}
+
 class Reader {
   readonly statements: Statement[] = [];
   readonly #source: string;
   #current: Statement | undefined;
-  /** Whether the next token follows the last one without a space. */
-  #isAttached = false;
+  #previous: Token = { text: '', owner: '' };
 
   constructor(source: string) {
     this.#source = source;
@@ -90,32 +114,21 @@ class Reader {
     if (isOperation && this.#current) this.#current.key += '›';
   }
 
-  /** @param owner the name of the node that the token is a part of */
   #addToken(from: number, to: number, owner: string, position: Position): void {
     const written = this.#source.slice(from, to);
-    const token = written.trim();
-    if (token === '') return;
-    const start = from + written.indexOf(token);
+    const text = written.trim();
+    if (text === '') return;
+    const start = from + written.indexOf(text);
     const statement = this.#statementAt(start, position);
     if (statement.text === '') Object.assign(statement, { line: this.#lineAt(start), offset: start });
-    statement.text = this.#source.slice(statement.offset, start + token.length);
-    if (token === ';') return;
+    statement.text = this.#source.slice(statement.offset, start + text.length);
+    if (text === ';') return;
 
-    const isOptional =
-      token === ',' ||
-      (/^[()]$/.test(token) && OPTIONAL_PARENTHESES.test(owner)) ||
-      (token === '|' && owner === 'UnionType');
-    if (!isOptional) statement.key += ` ${token}`;
-
-    if (/^[)\]}]$/.test(token)) statement.code = statement.code.replace(/,$/, '');
-    const isAttached =
-      this.#isAttached ||
-      /^([,.:)\]]|\?\.)$/.test(token) ||
-      (/^[([<>]$/.test(token) && ATTACHED.test(owner)) ||
-      (owner === 'PostfixExpression' && /^\W/.test(token));
-    statement.code += isAttached || statement.code === '' ? token : ` ${token}`;
-    this.#isAttached = /^([([.]|\?\.|\.\.\.)$/.test(token) || (token === '!' && owner === 'UnaryExpression');
-    if (token === '(' && PRINT.test(statement.code)) statement.kind = 'print';
+    const token = { text, owner };
+    if (!isOptional(token)) statement.key += ` ${text}`;
+    statement.code = withToken(statement.code, token, this.#previous);
+    this.#previous = token;
+    if (text === '(' && PRINT.test(statement.code)) statement.kind = 'print';
     if (owner.startsWith('Import')) statement.kind = 'import';
   }
 
