@@ -11,7 +11,7 @@ import {
 import type { Lesson, Project } from '../src/course/lessons/lesson.ts';
 import { loadLessons } from '../src/course/lessons/sessions.ts';
 import { installNodePackages } from '../src/course/workspace/node-packages.ts';
-import { writeProgram } from '../src/course/workspace/programs.ts';
+import { writeProgram } from '../src/course/workspace/write-program.ts';
 import { writeTree } from '../src/machine/files/files.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 

@@ -1,7 +1,7 @@
 /** Docker follows the Dockerfile, and everything else `program.json`. They're known to agree only as dsc provides them. */
 import { resolve } from 'node:path';
 import { COMMANDS_FILE } from '../course/workspace/program-commands.ts';
-import { isChanged } from '../course/workspace/programs.ts';
+import { isChanged } from '../course/workspace/provided-versions.ts';
 import { readText } from '../machine/files/files.ts';
 import type { Service } from './compose/model.ts';
 import type { RuntimeName } from './runtime.ts';

@@ -28,12 +28,13 @@ import { otherVersion, recordOrigin } from './dsc-origin.ts';
 import { editorFiles, fillNodeModules } from './editor-files.ts';
 import { isOnlyReformatted } from './formatting.ts';
 import type { PlumbingFiles } from './plumbing.ts';
-import { type ProgramKind, programKind, programLanguage, projectFiles, writeProgram } from './programs.ts';
+import { type ProgramKind, programKind, programLanguage, projectFiles } from './programs.ts';
 import { type Progress, readProgress, updateProgress } from './progress.ts';
 import { readme } from './readme.ts';
 import { exercisePaths, type Track, trackOf } from './track.ts';
 import { codeFolder, stateFolder } from './workspace.ts';
 import { type GivenFile, type WrittenFiles, writeFiles } from './write-files.ts';
+import { writeProgram } from './write-program.ts';
 
 export interface ScaffoldOptions {
   /** Moves the files that the learner writes in this session to a backup first. From scratch, that's the whole program. */

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { addedDependencies } from '../../course/workspace/node-packages.ts';
 import { COMMANDS_FILE } from '../../course/workspace/program-commands.ts';
-import { isChanged, providedVersions, withoutLayout } from '../../course/workspace/programs.ts';
+import { isChanged, providedVersions, withoutLayout } from '../../course/workspace/provided-versions.ts';
 import { readText } from '../../machine/files/files.ts';
 import { UserError } from '../../machine/user-error.ts';
 import type { Build } from '../compose/model.ts';
