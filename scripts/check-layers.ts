@@ -65,7 +65,7 @@ const RULES: readonly Rule[] = [
     files: 'src/simulator/world/*',
     forbidden: ['node:*', 'src/*'],
     except: ['src/simulator/world/*', 'src/stack/proxy/random.ts'],
-    why: 'world/ also runs in a web page, where the bundler replaces only `events`, `stream`, and `util`',
+    why: 'world/ also runs in a web page, which has only the package `events`, and our own `stream` and `util`',
   },
   {
     files: 'lessons/*',

@@ -19,7 +19,9 @@ const MAKERS = [
   'src/course',
   'src/machine',
   'src/verify/linearizability',
-  ...['@mermaid-js/tiny', 'marked', 'yaml'].map((name) => `node_modules/${name}/package.json`),
+  ...['@mermaid-js/tiny', '@noble/hashes', 'events', 'marked', 'yaml'].map(
+    (name) => `node_modules/${name}/package.json`,
+  ),
 ];
 
 /** Everything that `readSources` reads. */

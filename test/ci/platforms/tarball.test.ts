@@ -32,7 +32,7 @@ test("the tarball has the lockfile's packages with their licenses, and no large 
     expect((await readJson(folder, path, 'package.json')).version, path).toBe(packages[path].version);
   }
   const licenses = await readFile(join(folder, 'dist/bundle/LICENSES.txt'), 'utf8');
-  for (const name of [...Object.keys(inlinedDependencies), 'docker-modem'])
+  for (const name of [...Object.keys(inlinedDependencies), 'docker-modem', '@noble/hashes', 'events'])
     expect(licenses).toContain(`# ${name} ${packages[`node_modules/${name}`].version}\n`);
   expect(licenses).not.toContain('undefined');
 
