@@ -31,7 +31,7 @@ export class Servers {
 
   /** Asks another server to number a message. Even after a NoAnswer, it might have done that. */
   async publish(to: string, draft: Draft): Promise<ChatMessage> {
-    return (await this.#call(to, '/_publish', draft)).message;
+    return (await this.#call<{ message: ChatMessage }>(to, '/_publish', draft)).message;
   }
 
   /** Asks for a room's messages after a given one, and subscribes to all new ones. */
@@ -53,7 +53,7 @@ export class Servers {
     await this.#call(to, '/_presence', { server: this.#nodeId, version, presence });
   }
 
-  async #call(to: string, path: string, body: unknown): Promise<any> {
+  async #call<Reply>(to: string, path: string, body: unknown): Promise<Reply> {
     const answer = await this.#client.post(to, path, body, this.#timeoutMs);
     if (answer.status === 200) return answer.body;
     throw new NoAnswer(`${to} responded with ${answer.status}: ${answer.body?.message}`);

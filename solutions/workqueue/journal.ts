@@ -3,7 +3,7 @@ import { type Entry, makePending } from './lease.ts';
 import type { Task } from './task.ts';
 
 /** A line in the journal: a task as it was after a change. Only the last line for a task counts. */
-interface JournalRecord {
+export interface JournalRecord {
   task: Task;
   leases: number;
   completedBy?: string;

@@ -28,7 +28,7 @@ export class Queue {
    * @param wallClock gives the time for a task's `createdAt`, in epoch ms. For leases and pauses, use
    *   `Date.now()`, because a monotonic time would mean nothing on disk. If that clock jumps, they end early or late
    */
-  constructor(settings: BrokerSettings, storage: Storage, records: any[], wallClock: () => number) {}
+  constructor(settings: BrokerSettings, storage: Storage, records: unknown[], wallClock: () => number) {}
 
   /**
    * `POST /task`: adds a task, unless the broker already has it.

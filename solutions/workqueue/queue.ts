@@ -1,6 +1,6 @@
 import type { Storage } from '../shared/storage.ts';
 import { Broker } from './broker.ts';
-import { Journal, replay } from './journal.ts';
+import { Journal, type JournalRecord, replay } from './journal.ts';
 import { nowMs } from './lease.ts';
 import type { BrokerSettings, Grant, Task, TaskStatus } from './task.ts';
 import { TaskTable } from './task-table.ts';
@@ -13,8 +13,8 @@ export class Queue {
   readonly #tasks: TaskTable;
   readonly #broker: Broker;
 
-  constructor(settings: BrokerSettings, storage: Storage, records: any[], wallClock: () => number) {
-    const entries = replay(records, nowMs());
+  constructor(settings: BrokerSettings, storage: Storage, records: unknown[], wallClock: () => number) {
+    const entries = replay(records as JournalRecord[], nowMs());
     this.#tasks = new TaskTable(new Journal(storage), entries, () => this.#broker.expireDue());
     this.#broker = new Broker(settings, this.#tasks, wallClock);
   }

@@ -151,7 +151,7 @@ export class Coordinator implements Core {
   async #ask(owner: string, key: string): Promise<Entry | undefined> {
     const message = { type: 'read', data: { key } };
     const { entry } = await this.#network.send(owner, message, this.#settings.replicaTimeoutMs);
-    return entry ?? undefined;
+    return (entry as Entry | null) ?? undefined;
   }
 
   /** Creates an entry that's newer than everything the owners reported. */

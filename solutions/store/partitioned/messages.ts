@@ -9,7 +9,7 @@ export interface Message {
  *
  * @throws NoAnswer if there was no reply within `timeoutMs`, or the other node refused
  */
-export type Send = (to: string, message: Message, timeoutMs: number) => Promise<any>;
+export type Send = (to: string, message: Message, timeoutMs: number) => Promise<Record<string, unknown>>;
 
 /** What a node needs to talk to the others. */
 export interface Network {

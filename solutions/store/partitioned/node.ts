@@ -98,7 +98,7 @@ export class RingNode {
   }
 
   /** Sends a message to a node and waits for the reply. Throws NoAnswer if there is none or the node refuses. */
-  async send(to: string, message: Message, timeoutMs: number): Promise<any> {
+  async send(to: string, message: Message, timeoutMs: number): Promise<Record<string, unknown>> {
     if (to === this.#config.nodeId) return this.receive(message);
     if (!this.#config.peers.has(to)) throw new NoAnswer(`${to} isn't in PEERS`);
     const path = `/_replica/${message.type}`;

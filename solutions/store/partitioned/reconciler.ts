@@ -7,6 +7,7 @@ import { type Entry, parseEntry, stampOf } from './entry.ts';
 import { type Membership, parseRing } from './membership.ts';
 import type { Network } from './messages.ts';
 import type { Replica } from './replica.ts';
+import type { RingState } from './ring.ts';
 import type { StoreSettings } from './settings.ts';
 
 /** How many stamps fit in one message. */
@@ -68,7 +69,7 @@ export class Reconciler {
         const { wanted } = await this.#call(peer, 'stamps', { stamps });
         await this.deliver(
           peer,
-          some.filter(({ key }) => wanted.includes(key)),
+          some.filter(({ key }) => (wanted as string[]).includes(key)),
         );
       }
     } catch (error) {
@@ -83,9 +84,9 @@ export class Reconciler {
     const { ring, pending } = this.#membership;
     const sums = this.#arcs.sumsWith(peer);
     const reply = await this.#call(peer, 'sums', { from: this.#network.nodeId, ring, sums });
-    this.#membership.adopt(reply.ring);
+    this.#membership.adopt(reply.ring as RingState);
     if (pending?.startedBy === peer && reply.pending !== pending.id) this.#membership.cancel(pending);
-    return reply.arcs;
+    return reply.arcs as number[];
   }
 
   /** Message `sums`: finds the arcs in which this node's entries differ from the sender's. */
@@ -159,7 +160,7 @@ export class Reconciler {
     return this.#membership.ownersOf(key).includes(node);
   }
 
-  #call(to: string, type: string, data: Record<string, unknown>): Promise<any> {
+  #call(to: string, type: string, data: Record<string, unknown>): Promise<Record<string, unknown>> {
     return this.#network.send(to, { type, data }, this.#settings.replicaTimeoutMs);
   }
 }

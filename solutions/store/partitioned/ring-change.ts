@@ -153,7 +153,7 @@ export class RingChange {
     const message = { type: 'ring', data: { step, ...change } };
     const tell = async (node: string): Promise<number> => {
       const { moved } = await this.#network.send(node, message, this.#timeoutMs);
-      return moved;
+      return moved as number;
     };
     return gather(nodes, tell, everyone);
   }
