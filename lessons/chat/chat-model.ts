@@ -1,4 +1,4 @@
-import type { CheckContext, EventuallyOptions, Hints } from '../../src/verify/authoring.ts';
+import type { CheckContext, EventuallyOptions, Hints, UncheckedJson } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { history } from './history.ts';
 import { listedRoom, presenceOf } from './presence.ts';
@@ -252,10 +252,10 @@ export class ChatModel {
     const isRight = async () => {
       seen = await presenceOf(this.#context, server, room.id);
       this.look();
-      const online = [seen].flat().filter((each: any) => each?.status === 'online');
+      const online = [seen].flat().filter((each: UncheckedJson) => each?.status === 'online');
       return (
         online
-          .map(({ userId }: any) => userId)
+          .map(({ userId }: UncheckedJson) => userId)
           .sort()
           .join() === this.#usersIn(room).join()
       );

@@ -6,6 +6,7 @@ import {
   type EventuallyOptions,
   type Frame,
   runs,
+  type UncheckedJson,
 } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { IN_ORDER } from '../shared/invariants.ts';
@@ -114,7 +115,7 @@ export class ChatClient {
     this.#views.asked(roomId, after);
     const send = () => this.socket.send({ type: 'join', roomId, ...(after !== undefined && { after }) });
     send();
-    const isIt = (body: any) => body?.type === 'joined' && body.roomId === roomId;
+    const isIt = (body: UncheckedJson) => body?.type === 'joined' && body.roomId === roomId;
     const joined = await this.reply(`joined ${roomId}`, isIt, from, send);
     const { sequenceNumber, messages, presence } = joined;
     this.#context.expect(
@@ -133,7 +134,7 @@ export class ChatClient {
   async leave(roomId: string): Promise<void> {
     const from = this.socket.frames.length;
     this.socket.send({ type: 'leave', roomId });
-    const isIt = (body: any) => body?.type === 'left' && body.roomId === roomId;
+    const isIt = (body: UncheckedJson) => body?.type === 'left' && body.roomId === roomId;
     await this.reply(`left ${roomId}`, isIt, from);
   }
 
@@ -147,9 +148,9 @@ export class ChatClient {
   async say(roomId: string, content: string, clientMessageId?: string): Promise<ChatMessage> {
     const from = this.socket.frames.length;
     const id = this.post(roomId, content, clientMessageId);
-    const isIt = (body: any) => body?.type === 'ack' && body.clientMessageId === id;
+    const isIt = (body: UncheckedJson) => body?.type === 'ack' && body.clientMessageId === id;
     const again = () => this.post(roomId, content, id);
-    const isOwn = (error: any) => (error.clientMessageId ?? id) === id;
+    const isOwn = (error: UncheckedJson) => (error.clientMessageId ?? id) === id;
     const ack = await this.reply(`an ack of ${id}`, isIt, from, again, isOwn);
     const message = readMessage(this.#context, ack.message, `the message in the ack of ${id}`);
     const { roomId: room, userId, content: text } = message;
@@ -175,16 +176,16 @@ export class ChatClient {
    */
   async reply(
     what: string,
-    isIt: (body: any) => boolean,
+    isIt: (body: UncheckedJson) => boolean,
     from = this.socket.frames.length,
     again?: () => void,
-    isOwn: (error: any) => boolean = () => true,
-  ): Promise<any> {
+    isOwn: (error: UncheckedJson) => boolean = () => true,
+  ): Promise<UncheckedJson> {
     return (await this.#replyFrame(what, isIt, from, again, isOwn)).body;
   }
 
   /** Expects a bad frame to get an `error` with this code, and the connection to stay open. */
-  async expectError(code: string | readonly string[], what: string, act: () => void): Promise<any> {
+  async expectError(code: string | readonly string[], what: string, act: () => void): Promise<UncheckedJson> {
     const from = this.socket.frames.length;
     act();
     const expected = `${what} gets an error frame with the code ${[code].flat().join(' or ')}`;
@@ -321,10 +322,10 @@ export class ChatClient {
 
   async #replyFrame(
     what: string,
-    isIt: (body: any) => boolean,
+    isIt: (body: UncheckedJson) => boolean,
     from: number,
     again?: () => void,
-    isOwn: (error: any) => boolean = () => true,
+    isOwn: (error: UncheckedJson) => boolean = () => true,
   ): Promise<Frame> {
     const expected = `${this.who} gets ${what}`;
     let read = from;

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { type Answer, create, dummy, fake, overlay, type TestCase } from '../../src/verify/authoring.ts';
 import { similarNames } from '../shared/inputs.ts';
+import type { Created, Fake } from '../shared/objects.ts';
 
 /** The people in a test case, and the rooms. */
 export interface Participants {
@@ -57,6 +58,11 @@ export function connections(
     return [name, create('chat/connection#Connection', user, socket)];
   });
   return Object.fromEntries(all);
+}
+
+/** One of `connections`. `$base` is set if the test case has replaced some of its methods. */
+export interface GivenConnection extends Created<[userId: string, socket: { bufferedBytes: Fake }]> {
+  $base?: GivenConnection;
 }
 
 /** The name of the fake that gets what's sent to a window. */

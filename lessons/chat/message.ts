@@ -1,4 +1,4 @@
-import { type CheckContext, runs } from '../../src/verify/authoring.ts';
+import { type CheckContext, runs, type UncheckedJson } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { isAboutNow } from '../shared/is-about-now.ts';
 
@@ -13,7 +13,7 @@ export interface ChatMessage {
 }
 
 /** Checks a message's shape. */
-export function readMessage(context: CheckContext, body: any, what: string): ChatMessage {
+export function readMessage(context: CheckContext, body: UncheckedJson, what: string): ChatMessage {
   const problem = problemOf(body);
   context.expect(problem === undefined, () => ({
     expected: `${what} is a message with id, roomId, userId, content, timestamp, and sequenceNumber`,
@@ -51,7 +51,7 @@ export function fieldsOf({
   return { id, roomId, userId, content, timestamp, sequenceNumber };
 }
 
-function problemOf(body: any): string | undefined {
+function problemOf(body: UncheckedJson): string | undefined {
   if (typeof body !== 'object' || body === null) return "it isn't an object";
   for (const name of ['id', 'roomId', 'userId', 'content']) {
     if (typeof body[name] !== 'string') return `its "${name}" is ${brief(body[name])}`;

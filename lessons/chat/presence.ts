@@ -1,4 +1,4 @@
-import type { CheckContext } from '../../src/verify/authoring.ts';
+import type { CheckContext, UncheckedJson } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { isAboutNow } from '../shared/is-about-now.ts';
 
@@ -42,7 +42,11 @@ export function expectOnline(
 }
 
 /** A room's entry in `GET /rooms`. The room must have members. */
-export async function listedRoom(context: CheckContext, server: string, room: string): Promise<any> {
+export async function listedRoom(
+  context: CheckContext,
+  server: string,
+  room: string,
+): Promise<UncheckedJson> {
   const response = await context.node(server).call('GET', '/rooms');
   context.expectStatus(response, 200, `GET /rooms at ${server}`);
   const entry = Array.isArray(response.body) && response.body.find((each) => each?.roomId === room);

@@ -1,4 +1,4 @@
-import type { Frame } from '../../src/verify/authoring.ts';
+import type { Frame, UncheckedJson } from '../../src/verify/authoring.ts';
 import type { ChatMessage } from './message.ts';
 
 export interface Presence {
@@ -19,7 +19,7 @@ export class RoomView {
   #hasJoined = false;
 
   /** @param after the number that the client sent as `after` when it joined */
-  joined(body: any, after: number | undefined): void {
+  joined(body: UncheckedJson, after: number | undefined): void {
     const history: ChatMessage[] = Array.isArray(body.messages) ? body.messages : [];
     this.before ??= after ?? (history[0]?.sequenceNumber ?? body.sequenceNumber + 1) - 1;
     // The history of a second join can repeat what the client already has.
@@ -57,7 +57,7 @@ export class Views {
     return this.#room(roomId);
   }
 
-  #handle(body: any): void {
+  #handle(body: UncheckedJson): void {
     if (body?.type === 'joined')
       this.#room(body.roomId).joined(body, this.#requested.get(body.roomId)?.shift());
     if (body?.type === 'message') this.#room(body.message?.roomId).messages.push(body.message);

@@ -1,4 +1,10 @@
-import { type CheckContext, type ClientSocket, describeFrame, runs } from '../../src/verify/authoring.ts';
+import {
+  type CheckContext,
+  type ClientSocket,
+  describeFrame,
+  runs,
+  type UncheckedJson,
+} from '../../src/verify/authoring.ts';
 import type { Draft, RoomRecord } from './room-record.ts';
 
 /** How many messages a join without `after` gets. */
@@ -101,7 +107,7 @@ export class Window {
     }
   }
 
-  #onNews(body: any): void {
+  #onNews(body: UncheckedJson): void {
     const { roomId, sequenceNumber } = body.type === 'message' ? (body.message ?? {}) : body;
     const [room, membership] = [...this.rooms].find(([{ id }]) => id === roomId) ?? [];
     if (!room || !membership) {
@@ -123,7 +129,7 @@ export class Window {
     }
   }
 
-  #onResponse(body: any): void {
+  #onResponse(body: UncheckedJson): void {
     // An ack may be late, so the responses to the messages before the next join or leave can come in any order.
     const end = this.pending.findIndex(({ type }) => type !== 'message');
     const due = this.pending.slice(0, end < 0 ? undefined : end + 1);
@@ -147,7 +153,7 @@ export class Window {
     else this.#onJoined(room, after, body);
   }
 
-  #isResponse(body: any, { type, room, draft, isAllowed }: Request): boolean {
+  #isResponse(body: UncheckedJson, { type, room, draft, isAllowed }: Request): boolean {
     if ((body?.message?.roomId ?? body?.roomId) !== room.id) return false;
     if ((body.clientMessageId || undefined) !== draft?.clientMessageId) return false;
     if (!isAllowed) return body.code === 'not_joined';
@@ -158,7 +164,7 @@ export class Window {
     );
   }
 
-  #onJoined(room: RoomRecord, after: number | undefined, body: any): void {
+  #onJoined(room: RoomRecord, after: number | undefined, body: UncheckedJson): void {
     this.#expect(!this.#early, this.#early, `gets no message from ${room.id} before "joined"`);
     const { sequenceNumber: last, messages, presence } = body;
     const isWhole = Number.isInteger(last) && Array.isArray(messages) && Array.isArray(presence);
@@ -177,7 +183,7 @@ export class Window {
     this.rooms.set(room, { has: Math.max(last, after ?? 0), earliest, ...before, online });
   }
 
-  #expect(condition: boolean, frame: any, expected: string, impact?: string): asserts condition {
+  #expect(condition: boolean, frame: UncheckedJson, expected: string, impact?: string): asserts condition {
     this.#context.expect(condition, () => ({
       expected: `${this.who} ${expected}`,
       seen: `it got ${describeFrame(frame)}`,
@@ -189,7 +195,7 @@ export class Window {
   }
 }
 
-function note(online: Set<string>, presence: any): void {
+function note(online: Set<string>, presence: UncheckedJson): void {
   if (presence?.status === 'online') online.add(presence.userId);
   else online.delete(presence?.userId);
 }

@@ -1,5 +1,13 @@
 import * as fc from 'fast-check';
-import { type CallResults, create, data, given, overlay, type TestCase } from '../../src/verify/authoring.ts';
+import {
+  type CallResults,
+  create,
+  data,
+  given,
+  overlay,
+  type TestCase,
+  type UncheckedJson,
+} from '../../src/verify/authoring.ts';
 import { int, mostly, withOnly } from '../shared/inputs.ts';
 
 export type Role = 'follower' | 'candidate' | 'leader';
@@ -184,7 +192,7 @@ export const termOfMessage = ({ currentTerm }: RaftNode, isLate: boolean): numbe
   isLate ? Math.max(1, currentTerm - 1) : currentTerm;
 
 /** Messages leave at the same time, so their order doesn't matter. */
-function inAnyOrder(send: any[]): any[] {
+function inAnyOrder(send: UncheckedJson[]): UncheckedJson[] {
   return send
     .map(({ to, term, data }) => ({ to, term, data }))
     .sort((a, b) => Number(a.to > b.to) - Number(a.to < b.to));
@@ -206,11 +214,14 @@ export function alsoInNewTerm(testCases: fc.Arbitrary<TestCase>): fc.Arbitrary<T
   });
 }
 
+/** What a function has returned, and made of its node and its effects. */
+export type RaftView = Record<'returned' | 'node' | 'effects', UncheckedJson>;
+
 /**
  * What to compare after a call: its result, the node, and the effects. Fields that mean nothing in the node's
  * new role are left out.
  */
-export function raftView({ calls: [ended] }: CallResults, { calls: [call] }: TestCase): any {
+export function raftView({ calls: [ended] }: CallResults, { calls: [call] }: TestCase): RaftView {
   const [node, effects] = [ended!.args[0], ended!.args.at(-1)];
   const {
     votes,

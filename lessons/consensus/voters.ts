@@ -1,4 +1,4 @@
-import { type CheckContext, isPreVote } from '../../src/verify/authoring.ts';
+import { type CheckContext, isPreVote, type UncheckedJson } from '../../src/verify/authoring.ts';
 import type { Message } from '../shared/cluster.ts';
 import { playPeer } from '../shared/fake-peer.ts';
 import { NODE_UNDER_TEST } from '../shared/peer.ts';
@@ -148,7 +148,7 @@ export class Voters {
     return this.#cluster.log(NODE_UNDER_TEST, from);
   }
 
-  async #reply(received: Received<any>): Promise<Reply<unknown>> {
+  async #reply(received: Received<UncheckedJson>): Promise<Reply<unknown>> {
     if (isPreVote(received.message)) return this.#grantPreVote(received.message);
     if (received.message.type === 'RequestVote') {
       this.votes.push(received);
@@ -167,7 +167,7 @@ export class Voters {
     return { term, data: { ...message.data, voteGranted: true } };
   }
 
-  async #respond(received: Received<any>) {
+  async #respond(received: Received<UncheckedJson>) {
     const reply = await this.#reply(received);
     if (reply === undefined) return undefined;
     const { type, term, from, to } = received.message;

@@ -5,6 +5,7 @@ import {
   type KeyValueOutput,
   MISMATCH,
   MISSING,
+  type UncheckedJson,
 } from '../../src/verify/authoring.ts';
 import type { Workload } from '../shared/histories.ts';
 import { pathOf } from './key-values.ts';
@@ -54,7 +55,7 @@ export function everyKindOfRequest(): Workload {
 }
 
 /** What a refused compare-and-set says about the key. */
-function whatIsThere(body: any): KeyValueOutput {
+function whatIsThere(body: UncheckedJson): KeyValueOutput {
   if (body?.exists === false) return MISSING;
   return body?.exists === true ? found(body.value) : MISMATCH;
 }

@@ -1,8 +1,8 @@
-import type { ImpactDetector, Incident } from '../../src/verify/authoring.ts';
+import type { ImpactDetector, Incident, UncheckedJson } from '../../src/verify/authoring.ts';
 
 /** A node has added up more than clients have asked for. */
 const chargedTwice: ImpactDetector = ({ calls }) => {
-  const sum = (messages: any[]) =>
+  const sum = (messages: UncheckedJson[]) =>
     messages.reduce((all, each) => all + (each?.type === 'add' ? Number(each.data?.n) || 0 : 0), 0);
   for (const { node, path, body, response } of calls) {
     if (response?.status !== 200) continue;

@@ -199,7 +199,9 @@ export class MessageModel {
   /** Notes that a node handles a message. Returns the reply. */
   #remember(to: string, envelope: Envelope): unknown {
     const { id, type, data } = envelope;
-    const last: any = this.#handled.findLast((each) => each.to === to && each.envelope.type === 'add')?.reply;
+    const last = this.#handled.findLast((each) => each.to === to && each.envelope.type === 'add')?.reply as
+      | { counter: number }
+      | undefined;
     const reply = { echo: data, slow: { ms: data.ms }, add: { counter: (last?.counter ?? 0) + data.n } }[
       type
     ];

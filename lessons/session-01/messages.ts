@@ -1,4 +1,4 @@
-import type { CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
+import type { CheckContext, NodeResponse, UncheckedJson } from '../../src/verify/authoring.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import { tooBusy } from '../shared/too-busy.ts';
 import { shortTimeouts } from './settings.ts';
@@ -8,7 +8,7 @@ export interface Envelope {
   id: string;
   type: string;
   from?: string;
-  data: any;
+  data: UncheckedJson;
 }
 
 export type InboxEntry = Required<Envelope> & { receivedAt: number };
@@ -45,7 +45,7 @@ export class Messages {
     type: string,
     data: unknown,
     deadlineMs = this.#context.scaleTimeout(GENEROUS_MS),
-  ): Promise<{ id: string; reply: any; attempts: number }> {
+  ): Promise<{ id: string; reply: UncheckedJson; attempts: number }> {
     const response = await this.send(from, to, type, data, deadlineMs);
     this.#context.expectStatus(response, 200, `POST /send of ${type} from ${from} to ${to}`);
     return response.body;

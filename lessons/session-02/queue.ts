@@ -1,4 +1,4 @@
-import type { CheckContext, NodeClient, NodeResponse } from '../../src/verify/authoring.ts';
+import type { CheckContext, NodeClient, NodeResponse, UncheckedJson } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { COMPLETED_IS_FINAL, LEASES_GROW, ONE_HOLDER } from '../shared/invariants.ts';
 import { isAboutNow } from '../shared/is-about-now.ts';
@@ -224,7 +224,7 @@ export class Queue {
   }
 
   /** Checks a task's shape. */
-  readTask(body: any, what: string): Task {
+  readTask(body: UncheckedJson, what: string): Task {
     const problem =
       typeof body?.id !== 'string' || body.id === ''
         ? 'it has no "id"'

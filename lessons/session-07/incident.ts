@@ -1,4 +1,4 @@
-import type { ImpactDetector, Incident } from '../../src/verify/authoring.ts';
+import type { ImpactDetector, Incident, UncheckedJson } from '../../src/verify/authoring.ts';
 
 const postedTwice: ImpactDetector = ({ people, calls }) => {
   const histories = calls.filter(
@@ -10,7 +10,7 @@ const postedTwice: ImpactDetector = ({ people, calls }) => {
   ]) {
     for (const { name, said } of people) {
       const copiesOf = (text: string) =>
-        shown.filter((each: any) => each.userId === name && each.content === text).length;
+        shown.filter((each: UncheckedJson) => each.userId === name && each.content === text).length;
       const text = said.find((each) => copiesOf(each) > said.filter((other) => other === each).length);
       if (text) return `the room shows "${text}" more often than ${name} said it`;
     }

@@ -1,10 +1,10 @@
-import type { ImpactDetector, Incident } from '../../src/verify/authoring.ts';
+import type { ImpactDetector, Incident, UncheckedJson } from '../../src/verify/authoring.ts';
 
 const lostCommand: ImpactDetector = ({ calls }) => {
   const answered = calls.filter(({ response }) => response?.status === 200);
   for (const { body, response } of answered.filter(({ path }) => path === '/command')) {
     const { index, term } = response!.body;
-    const isIt = (entry: any) => entry.index === index && entry.term === term;
+    const isIt = (entry: UncheckedJson) => entry.index === index && entry.term === term;
     for (const later of answered.filter(({ sentAt }) => sentAt > response!.at)) {
       const shown = later.response!.body;
       const isGone = later.path === '/log' ? !shown.some(isIt) : shown.index <= index;

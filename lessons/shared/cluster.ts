@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { CheckContext, Hints } from '../../src/verify/authoring.ts';
+import type { CheckContext, Hints, UncheckedJson } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import { LOGS_MATCH, ONE_LEADER } from './invariants.ts';
 import type { Position } from './position.ts';
@@ -40,7 +40,7 @@ export interface Leader {
 }
 
 /** A message between two nodes, and the response to it. */
-export interface Message<Data = any> {
+export interface Message<Data = UncheckedJson> {
   type: string;
   term: number;
   from: string;
@@ -158,7 +158,7 @@ export class LogCluster<Entry extends Position> extends Cluster {
   }
 
   /** Sends a message as if another node had sent it. Returns the response, which has the same form. */
-  async send<Data = any>(message: Message): Promise<Message<Data>> {
+  async send<Data = UncheckedJson>(message: Message): Promise<Message<Data>> {
     const { type, term, from, to } = message;
     const what = `${type} of term ${term} from ${from} to ${to}`;
     const response = await this.context.node(to).call('POST', this.#paths.message, message);

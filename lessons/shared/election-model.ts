@@ -8,7 +8,7 @@ import {
 import { Cluster, type Message } from './cluster.ts';
 import { playPeer } from './fake-peer.ts';
 import { NODE_UNDER_TEST, type Peer } from './peer.ts';
-import { EMPTY_LOG } from './position.ts';
+import { EMPTY_LOG, type Position } from './position.ts';
 import { below, oneOf, type RandomSource, shuffled, streamOf } from './rng.ts';
 import { stageCheck } from './stages.ts';
 
@@ -36,7 +36,7 @@ const TIMER: Hints = [
 interface Dialect {
   /** Where nodes post their messages. */
   path: string;
-  meet(context: CheckContext): Promise<Peer<any>>;
+  meet(context: CheckContext): Promise<Peer<Position>>;
   /** The `data` of a response to a RequestVote. */
   vote(isGranted: boolean): object;
   /** The `data` of a response that refuses a leader's message. */
@@ -91,7 +91,7 @@ type Move =
 class ElectionModel {
   readonly #context: CheckContext;
   readonly #dialect: Dialect;
-  readonly #peer: Peer<any>;
+  readonly #peer: Peer<Position>;
   /** The latest term that node1 has shown. */
   #term = 0;
   /** By term: the node that got node1's vote. */
@@ -103,7 +103,7 @@ class ElectionModel {
   /** Undefined while the peers refuse at once. */
   #held: Held[] | undefined;
 
-  constructor(context: CheckContext, dialect: Dialect, peer: Peer<any>) {
+  constructor(context: CheckContext, dialect: Dialect, peer: Peer<Position>) {
     this.#context = context;
     this.#dialect = dialect;
     this.#peer = peer;

@@ -1,4 +1,4 @@
-import type { CheckContext, FakePeerResponse } from '../../src/verify/authoring.ts';
+import type { CheckContext, FakePeerResponse, UncheckedJson } from '../../src/verify/authoring.ts';
 import type { Message } from './cluster.ts';
 import { parseJson } from './parse-json.ts';
 
@@ -26,7 +26,7 @@ export function playPeer(context: CheckContext, peer: string, respond: Respond):
   });
 }
 
-function isWellFormed(message: any, peer: string): boolean {
+function isWellFormed(message: UncheckedJson, peer: string): boolean {
   const hasEnvelope = typeof message?.type === 'string' && message.to === peer && isRecord(message.data);
   if (!hasEnvelope) return false;
   if (!WITH_ENTRIES.includes(message.type)) return true;

@@ -1,5 +1,5 @@
 import * as fc from 'fast-check';
-import type { TestCase } from '../../src/verify/authoring.ts';
+import type { TestCase, UncheckedJson } from '../../src/verify/authoring.ts';
 
 /** Whole numbers, both limits included. */
 export const int = (min: number, max: number) => fc.integer({ min, max: Math.max(min, max) });
@@ -110,13 +110,13 @@ export function withLongPause(testCases: fc.Arbitrary<TestCase>): fc.Arbitrary<T
 export const refusalStatus = fc.oneof(fc.constantFrom(400, 408, 409, 425, 429), int(400, 499));
 
 /** Names a function's results, which are an object in TypeScript, but a tuple in Python. */
-export function named(returned: any, ...names: string[]): any {
+export function named(returned: UncheckedJson, ...names: string[]): UncheckedJson {
   if (!Array.isArray(returned)) return returned;
   return Object.fromEntries(names.map((name, index) => [name, returned[index]]));
 }
 
 /** A record without the fields that a learner has added to it. Any other value stays as it is. */
-export function withOnly(record: any, fields: readonly string[]): any {
+export function withOnly(record: UncheckedJson, fields: readonly string[]): UncheckedJson {
   if (typeof record !== 'object' || record === null) return record;
   return Object.fromEntries(Object.entries(record).filter(([field]) => fields.includes(field)));
 }

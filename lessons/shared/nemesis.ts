@@ -3,6 +3,7 @@ import {
   type RandomChoices,
   type RandomFault,
   randomFaultsOn,
+  type UncheckedJson,
 } from '../../src/verify/authoring.ts';
 import { below, oneOf, type RandomSource, shuffled, streamOf } from './rng.ts';
 import { silence, slowDown } from './swarm.ts';
@@ -166,7 +167,7 @@ export class Nemesis {
   ): Promise<void> {
     const names = new Intl.ListFormat('en').format(healthy);
     const when = healthy.length > 1 ? `${names} are up and can reach each other` : `${node} is up`;
-    let healths: any[] = [];
+    let healths: UncheckedJson[] = [];
     let extensions = ELECTION_EXTENSIONS;
     const probe = async () => {
       if (await request(node, healthy)) return true;
@@ -183,7 +184,7 @@ export class Nemesis {
   }
 
   /** What these nodes say about themselves, unless they're silent. */
-  async #healths(nodes = this.#nodes): Promise<any[]> {
+  async #healths(nodes = this.#nodes): Promise<UncheckedJson[]> {
     const context = this.#context;
     const options = { timeoutMs: context.virtual ? SHORT_TIMEOUT_MS : context.slackMs };
     const requests = nodes.map((node) => context.node(node).try('GET', '/health', undefined, options));
@@ -301,6 +302,6 @@ export class Nemesis {
 }
 
 /** The node that leads in the latest term, if there is one. */
-function leaderOf(healths: readonly any[]): string | undefined {
+function leaderOf(healths: readonly UncheckedJson[]): string | undefined {
   return healths.filter((health) => health?.role === 'leader').sort((a, b) => b.term - a.term)[0]?.id;
 }

@@ -1,4 +1,4 @@
-import type { CallOptions, CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
+import type { CallOptions, CheckContext, NodeResponse, UncheckedJson } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import { decided, UNAVAILABLE } from './repeat-until.ts';
 
@@ -29,19 +29,25 @@ export abstract class StoreClient<Options> {
    * Puts a value, which must succeed before long. Repeats it while there's no leader, because a second put
    * does no harm.
    */
-  async write(node: string, key: string, value: unknown, options?: Options): Promise<any> {
+  async write(node: string, key: string, value: unknown, options?: Options): Promise<UncheckedJson> {
     const what = this.describe('PUT', node, key, options);
     return (await decided(this.context, what, 200, () => this.put(node, key, value, options))).body;
   }
 
   /** Deletes a key, which must succeed before long. Returns the body. */
-  async erase(node: string, key: string): Promise<any> {
+  async erase(node: string, key: string): Promise<UncheckedJson> {
     const what = this.describe('DELETE', node, key);
     return (await decided(this.context, what, 200, () => this.remove(node, key))).body;
   }
 
   /** Reads a key, which must return this value before long. Returns the whole body. */
-  async expectValue(node: string, key: string, value: unknown, why: string, options?: Options): Promise<any> {
+  async expectValue(
+    node: string,
+    key: string,
+    value: unknown,
+    why: string,
+    options?: Options,
+  ): Promise<UncheckedJson> {
     const what = `${this.describe('GET', node, key, options)} (${why})`;
     const response = await decided(this.context, what, [200, 404], () => this.get(node, key, options));
     const found =

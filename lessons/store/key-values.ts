@@ -1,4 +1,4 @@
-import type { CallOptions } from '../../src/verify/authoring.ts';
+import type { CallOptions, UncheckedJson } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { decided } from '../shared/repeat-until.ts';
 import { StoreClient } from '../shared/store-client.ts';
@@ -57,7 +57,7 @@ export class KeyValues extends StoreClient<RequestOptions> {
     return this.#readEntry(response.body, key, what);
   }
 
-  #readEntry(body: any, key: string, what: string): Entry {
+  #readEntry(body: UncheckedJson, key: string, what: string): Entry {
     const problem =
       body?.key !== key
         ? `its "key" is ${brief(body?.key)}`

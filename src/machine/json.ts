@@ -1,5 +1,12 @@
 import * as v from 'valibot';
 
+/**
+ * JSON from a learner's program: a body, a frame, a file, or what a function returned. It can have any shape. Data that
+ * dsc defines itself has a real type instead.
+ */
+// biome-ignore lint/suspicious/noExplicitAny: a check must be able to look into whatever a wrong program sent
+export type UncheckedJson = any;
+
 /** `problem` is a sentence that names the field, or the place of a syntax error. */
 export type Parsed<T> = { value: T; problem?: undefined } | { value?: undefined; problem: string };
 

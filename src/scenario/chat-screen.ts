@@ -8,6 +8,18 @@ export interface ChatMessage {
   content: string;
 }
 
+/** The events of `solutions/chat/page/chat-client.js`, with the `detail` of each. */
+export interface ChatEvents {
+  status:
+    | { state: 'connecting' | 'joined' }
+    | { state: 'waiting' | 'ended'; reason: string; retryMs?: number };
+  message: ChatMessage;
+  outbox: { content: string }[];
+  presence: { userId: string; status: 'online' | 'offline' }[];
+  missed: number;
+  refused: { message: string };
+}
+
 /** What a person in a chat sees. */
 export interface Screen {
   /** `connecting`, `joined`, `waiting` */
@@ -25,17 +37,17 @@ export interface Screen {
  */
 export function watchScreen(client: EventTarget, userId: string): Screen {
   const screen: Screen = { state: 'connecting', messages: [], present: [], unsent: [] };
-  const on = (type: string, show: (detail: any) => void) =>
+  const on = <Type extends keyof ChatEvents>(type: Type, show: (detail: ChatEvents[Type]) => void) =>
     client.addEventListener(type, (event) => show((event as CustomEvent).detail));
   on('status', ({ state }) => {
     screen.state = state;
   });
   on('message', (message) => screen.messages.push(message));
-  on('presence', (people: { userId: string; status: string }[]) => {
+  on('presence', (people) => {
     const online = people.filter(({ status }) => status === 'online');
     screen.present = online.map(({ userId }) => userId).filter((other) => other !== userId);
   });
-  on('outbox', (messages: { content: string }[]) => {
+  on('outbox', (messages) => {
     screen.unsent = messages.map(({ content }) => content);
   });
   return screen;

@@ -9,5 +9,5 @@ import { workqueue } from './workqueue/workqueue.ts';
 /** The folder `<name>/` has a file `<name>.ts` that exports `<name>`. The book's build relies on that. */
 export const SYSTEMS = { messaging, workqueue, store, chat, consensus } satisfies Record<
   SystemName,
-  System<any>
+  System<{ kind: string }>
 >;

@@ -1,9 +1,10 @@
+import type { UncheckedJson } from '../machine/json.ts';
 import type { ProxyMessage } from '../stack/proxy/protocol.ts';
 
 /** What a request and its response say, without when they were sent, and between whom. */
 export type Message = Pick<ProxyMessage, 'method' | 'path' | 'body' | 'status' | 'response'>;
 
-export type Fields = Record<string, any>;
+export type Fields = Record<string, UncheckedJson>;
 
 /** A message with the fields of its bodies. A body that's missing, cut off, or not a JSON object has none. */
 export interface ParsedMessage extends Pick<Message, 'method' | 'path' | 'status'> {

@@ -1,3 +1,5 @@
+import type { UncheckedJson } from '../machine/json.ts';
+
 /** A parsed line of a node's trace. */
 export interface TraceLine {
   /** Epoch ms, with decimals. */
@@ -13,7 +15,7 @@ export interface TraceLine {
 export function parseTrace(text: string): TraceLine | undefined {
   if (!text.startsWith('{"ts"')) return undefined;
   try {
-    const { ts, event, node: _node, msg, ...more } = JSON.parse(text) as Record<string, any>;
+    const { ts, event, node: _node, msg, ...more } = JSON.parse(text) as Record<string, UncheckedJson>;
     if (!Number.isFinite(ts)) return undefined;
     return { ts, event: String(event), ...(msg && { msg }), more };
   } catch {

@@ -7,6 +7,7 @@ export type {
   Incident,
 } from '../course/incidents/incident.ts';
 export type { Lesson, Project } from '../course/lessons/lesson.ts';
+export type { UncheckedJson } from '../machine/json.ts';
 export { type RandomChoices, type RandomFault, randomFaultsOn } from '../stack/faults/fault.ts';
 export { chatClient } from '../systems/chat/client.ts';
 export { describeFrame, runs } from '../systems/chat/frames.ts';
@@ -51,6 +52,7 @@ export {
 export {
   type Answer,
   type Call,
+  type CallResult,
   type CallResults,
   create,
   data,

@@ -1,4 +1,5 @@
 import type { ProgramKind } from '../course/workspace/programs.ts';
+import type { UncheckedJson } from '../machine/json.ts';
 import type { Fault, FaultFunctions } from '../stack/faults/fault.ts';
 import type { Interceptor, ProxyMessage } from '../stack/proxy/protocol.ts';
 import type { Bar } from './linearizability/explain.ts';
@@ -12,7 +13,7 @@ export interface NodeResponse {
   status: number;
   headers: Record<string, string>;
   /** Parsed JSON, or the text if it isn't JSON, or null if there's no body. */
-  body: any;
+  body: UncheckedJson;
   /** Time from sending the request to receiving the whole body, in ms. */
   ms: number;
 }
@@ -58,7 +59,7 @@ export interface Frame {
   /** When it was read, in epoch ms. */
   at: number;
   /** Parsed JSON, or the text if it isn't JSON. */
-  body: any;
+  body: UncheckedJson;
 }
 
 /** How a connection ended, as the client saw it. */

@@ -116,7 +116,7 @@ const WHEN_AN_ATTEMPT_BEGINS: Rules<[Attempt, Sending]> = {
       hint: '#still-running',
     },
   'sends the same message': ({ number, message }, sending) =>
-    Object.entries(plain(sending.message)).some(([field, value]) => message?.[field] !== value) && {
+    Object.entries(plain(sending.message) as object).some(([field, value]) => message?.[field] !== value) && {
       expected: `attempt ${number} should send the same message, with the same id`,
       seen: 'sends another one',
       hint: '#changed-message',

@@ -15,6 +15,7 @@ import {
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { ids, int, LONGEST_WAIT_MS, MONTH_MS, orRarely } from '../../shared/inputs.ts';
+import type { Created, Fake } from '../../shared/objects.ts';
 import { GRAIN_MS, message, refusal, reply, unknownType } from './messages.ts';
 
 /** Almost as long as a message can be, in characters. */
@@ -132,7 +133,7 @@ interface Copies {
 const idOf = ({ args }: Call | FakeCall): string => args[0].id;
 
 function copiesOf({ calls, fakes }: CallResults, testCase: TestCase): Copies[] {
-  const { answers } = (testCase.given!.inbox as any).args[0] as { answers: Answer[] };
+  const { answers } = (testCase.given!.inbox as Created<[Fake]>).args[0];
   const handledById = Map.groupBy(fakes, idOf);
   const copiesById = Map.groupBy(calls.keys(), (index) => idOf(testCase.calls[index]!));
   return [...copiesById].map(([id, indexes]) => ({

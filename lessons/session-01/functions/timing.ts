@@ -27,7 +27,9 @@ export function ceilingOf(failures: number, { backoffBaseMs, backoffMaxMs }: Tim
 /** All messages of a node share its timing. */
 export const leavesTimingAlone: Rule = ({ calls }, testCase) => {
   const index = testCase.calls.findLastIndex(({ of }) => of === RETRY);
-  const given = plain(testCase.calls[index]!.args.find((arg: any) => arg?.backoffBaseMs)) as Timing;
+  const given = plain(
+    testCase.calls[index]!.args.find((arg) => (arg as Partial<Timing>)?.backoffBaseMs),
+  ) as Timing;
   const now: Timing | undefined = calls[index]!.args.find((arg) => arg?.backoffBaseMs !== undefined);
   const changed = now && (Object.keys(given) as (keyof Timing)[]).find((name) => now[name] !== given[name]);
   return (

@@ -1,5 +1,7 @@
 /** A broker with a fake disk, and fixed lists of requests to it. */
 
+import type { Entry } from '../../../solutions/workqueue/lease.ts';
+import type { BrokerSettings } from '../../../solutions/workqueue/task.ts';
 import {
   type Answer,
   type Call,
@@ -14,7 +16,7 @@ import {
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { LONGEST_WAIT_MS, MONTH_MS } from '../../shared/inputs.ts';
-import { storage } from '../../shared/objects.ts';
+import { type Created, storage } from '../../shared/objects.ts';
 
 export const NOW = 1_700_000_000_000;
 
@@ -61,7 +63,7 @@ export function remembered(
   };
 }
 
-function withClasses({ task, ...entry }: any): unknown {
+function withClasses({ task, ...entry }: Entry): unknown {
   const $enums = { status: 'workqueue/task#TaskStatus' };
   const replayed = ['replayed', 'returned', task.id] as const;
   const ownTask = like([...replayed, 'task'], data('workqueue/task#Task', { ...task, $enums }));
@@ -88,7 +90,7 @@ export function brokerWith(
     tasks: create(
       'workqueue/task-table#TaskTable',
       given('journal'),
-      new Map(entries.map(([id, entry]) => [id, withClasses(entry)])),
+      new Map(entries.map(([id, entry]) => [id, withClasses(entry as Entry)])),
       method('broker', 'expireDue'),
     ),
     broker: create(
@@ -118,7 +120,10 @@ export function look(at: number, status?: string): Call {
 
 /** What a broker begins with, as far as it can matter to a test case's requests. */
 export function factsOf(testCase: TestCase): Facts {
-  const { tasks, broker } = testCase.given as any;
+  const { tasks, broker } = testCase.given as {
+    tasks: Created<[journal: unknown, Map<string, Entry>]>;
+    broker: Created<[BrokerSettings]>;
+  };
   const [{ leaseMs, maxRetries, backoffBaseMs, backoffMaxMs }, entries] = [broker.args[0], tasks.args[1]];
   const known = [...entries.values()].map(({ task, leases }) => ({ ...task, leases }));
   const waiting = known.filter(({ status }) => status === 'pending').length;

@@ -9,6 +9,7 @@ import {
   type Rules,
   resultsOf,
   type TestCase,
+  type UncheckedJson,
 } from '../../../src/verify/authoring.ts';
 import { named, withOnly } from '../../shared/inputs.ts';
 import { diskOf, FAST, factsOf } from './broker-test-cases.ts';
@@ -70,7 +71,7 @@ export const TASK_FIELDS = 'id payload retries status createdAt availableAt work
  * Hides what the contract leaves open: additional fields, whether a task keeps an earlier error when it's completed,
  * how an expired lease's error is worded, and whether a pause begins before or after a slow disk write.
  */
-function determined(all: any, syncMs: number): unknown {
+function determined(all: UncheckedJson, syncMs: number): unknown {
   if (!all) return all;
   const task = withOnly(all, TASK_FIELDS);
   if (task.status === 'completed') return { ...task, error: 'open' };
@@ -81,10 +82,10 @@ function determined(all: any, syncMs: number): unknown {
   };
 }
 
-function view(outcome: CallResults, testCase: TestCase): { calls: any[]; [record: string]: unknown } {
+function view(outcome: CallResults, testCase: TestCase): { calls: unknown[]; [record: string]: unknown } {
   const { calls } = testCase;
   const { syncMs, fullAt } = diskOf(testCase);
-  const results = resultsOf(outcome).map((result: any, index) => {
+  const results = resultsOf(outcome).map((result, index) => {
     // What a broker does with a full disk is up to the learner, as long as it doesn't promise anything.
     if (calls[index]!.at! >= fullAt || calls[index]!.name === 'get') return 'open';
     const returned = named(result.returned, 'task', 'added');
@@ -92,7 +93,7 @@ function view(outcome: CallResults, testCase: TestCase): { calls: any[]; [record
     if (calls[index]!.of !== 'broker')
       return {
         returned: Object.fromEntries(
-          result.returned.map((task: any) => [`task "${task.id}"`, determined(task, syncMs)]),
+          result.returned.map((task: UncheckedJson) => [`task "${task.id}"`, determined(task, syncMs)]),
         ),
       };
     const isAlone = calls.every(({ at }, other) => other === index || at !== calls[index]!.at);
@@ -160,13 +161,13 @@ const hintFor: HintFor = (seen, expected, testCase, [part, call, ...path]) => {
 };
 
 /** The task in a call's result. A list has several, so the path of the difference says which. */
-function taskIn(returned: any, path: readonly string[]): any {
+function taskIn(returned: UncheckedJson, path: readonly string[]): UncheckedJson {
   if (!path[1]?.startsWith('task "')) return named(returned, 'task', 'added')?.task ?? returned;
-  return returned.find(({ id }: any) => path[1] === `task "${id}"`);
+  return returned.find(({ id }: UncheckedJson) => path[1] === `task "${id}"`);
 }
 
 /** For a task that differs from ours, which shows what has happened to it. */
-function hintForTask(ours: any, yours: any, path: readonly string[]): Hint | undefined {
+function hintForTask(ours: UncheckedJson, yours: UncheckedJson, path: readonly string[]): Hint | undefined {
   const hasFailed = ours.error !== undefined && ['pending', 'failed'].includes(ours.status);
   const hasExpired = hasFailed && ours.error.startsWith('lease expired');
   if (hasExpired && yours.status === 'processing') return '#still-held';

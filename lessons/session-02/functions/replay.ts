@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
-import { type FunctionDescription, resultsOf } from '../../../src/verify/authoring.ts';
+import type { Entry } from '../../../solutions/workqueue/lease.ts';
+import { type CallResult, type FunctionDescription, resultsOf } from '../../../src/verify/authoring.ts';
 import { int, withOnly } from '../../shared/inputs.ts';
 import { TASK_FIELDS } from './broker.ts';
 import { NOW } from './broker-test-cases.ts';
@@ -43,9 +44,9 @@ const records = fc.array(
 );
 
 /** Leaves out the fields that a learner has added to the entries, or to their tasks. */
-function withOurFields(result: any): unknown {
+function withOurFields(result: CallResult): unknown {
   if (!result.returned) return result;
-  const entries = Object.entries<any>(result.returned).map(([id, { task, leases, lease, completedBy }]) => [
+  const entries = Object.entries<Entry>(result.returned).map(([id, { task, leases, lease, completedBy }]) => [
     id,
     { task: withOnly(task, TASK_FIELDS), leases, lease, completedBy },
   ]);

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
+import type { Point } from '../../../solutions/store/partitioned/ring.ts';
 import type { CallResults, FunctionDescription } from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
 import { hash32, nodes, RING } from './inputs.ts';
@@ -20,7 +21,7 @@ export const buildRing: FunctionDescription = {
   largest: { calls: [{ of: RING, name: 'buildRing', args: [['node1', 'node2'], MAX_VNODES] }] },
   rules: {
     'sorts the points': ({ calls }) => {
-      const hashes: number[] = calls.at(-1)!.returned.map(({ hash }: any) => hash);
+      const hashes: number[] = calls.at(-1)!.returned.map(({ hash }: Point) => hash);
       const next = hashes.findIndex((hash, index) => hash < hashes[index - 1]!);
       if (next < 0) return undefined;
       return {

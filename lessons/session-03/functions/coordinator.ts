@@ -1,4 +1,7 @@
 import * as fc from 'fast-check';
+import type { Entry } from '../../../solutions/store/partitioned/entry.ts';
+import type { Message } from '../../../solutions/store/partitioned/messages.ts';
+import type { StoreSettings } from '../../../solutions/store/partitioned/settings.ts';
 import {
   type Answer,
   type Call,
@@ -11,7 +14,7 @@ import {
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { counter, int } from '../../shared/inputs.ts';
-import { storage, trace } from '../../shared/objects.ts';
+import { type Created, type Fake, storage, trace } from '../../shared/objects.ts';
 import { DISK_MS, value } from '../../store/scenes.ts';
 import { COORDINATOR, ENTRY, RING } from './inputs.ts';
 
@@ -136,9 +139,15 @@ export const coordinator = fc
     };
   });
 
+/** The coordinator in a test case. */
+export type GivenCoordinator = Created<[{ peers: string[]; send: Fake }, StoreSettings]>;
+
+/** An owner's response to a read. Undefined if it stays silent. */
+export type ReadReply = { entry: Entry | null } | undefined;
+
 /** While the ring is changing, a key that keeps its owners can be read, but not written. No client waits for the end. */
 export function changeRing(given: TestCase['given']): Call {
-  const [, { nodes }] = (given!.membership as any).args;
+  const [, { nodes }] = (given!.membership as Created<[journal: unknown, { nodes: string[] }]>).args;
   const ring = data(`${RING}#RingState`, { epoch: 2, nodes });
   const change = data('store/partitioned/journal#PendingChange', { id: 'a', startedBy: 'node1', ring });
   return { of: 'membership', name: 'prepare', args: [change], description: 'the ring begins to change' };
@@ -146,10 +155,10 @@ export function changeRing(given: TestCase['given']): Call {
 
 /** The owners of the key, with their answers to a read and to a write. */
 export function ownersIn({ given }: TestCase): { node: string; read: Answer; write: Answer }[] {
-  const [{ peers, send }] = (given!.coordinator as any).args;
+  const [{ peers, send }] = (given!.coordinator as GivenCoordinator).args;
   return ['node1', ...peers.slice(0, -1)].map((node) => {
     const answerTo = (type: string) =>
-      send.answers.find(({ when }: any) => when[0] === node && when[1].type === type);
+      send.answers.find(({ when }) => when![0] === node && (when![1] as Message).type === type)!;
     return { node, read: answerTo('read'), write: answerTo('write') };
   });
 }
@@ -161,11 +170,11 @@ export const coordinating = {
   chapter: 'data-store/05-cap-theorem.md#refuse',
   untold: ['send', 'append', 'sync', 'trace', 'timestamp'],
   facts: (testCase) => {
-    const { mode, replicas } = (testCase.given!.coordinator as any).args[1];
+    const { mode, replicas } = (testCase.given!.coordinator as GivenCoordinator).args[1];
     const owners = ownersIn(testCase);
     const writes = testCase.calls.some(({ name }) => name === 'write');
     const rows = owners.map(({ node, read, write }) => {
-      const entry = (read.returns as any)?.entry;
+      const entry = (read.returns as ReadReply)?.entry;
       const value = entry?.deleted ? 'a deletion' : JSON.stringify(entry?.value);
       const has = entry
         ? `${value}, version ${entry.version}, timestamp ${entry.timestamp}`

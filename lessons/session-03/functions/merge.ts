@@ -1,3 +1,4 @@
+import type { Entry } from '../../../solutions/store/partitioned/entry.ts';
 import { type FunctionDescription, resultsOf } from '../../../src/verify/authoring.ts';
 import { mostly } from '../../shared/inputs.ts';
 import { RING_RECORDS } from '../../shared/records.ts';
@@ -15,14 +16,14 @@ export const merge: FunctionDescription = {
   records: RING_RECORDS,
   testCases: mostly(entries, copies).map((args) => ({ calls: [{ of: MERGE, name: 'merge', args }] })),
   hintFor: (seen, expected, { calls }) => {
-    const [a, b] = calls[0]!.args as any[];
+    const [a, b] = calls[0]!.args as [Entry, Entry];
     const [yours, ours] = [seen, expected].map((outcome) => outcome.calls[0]!.returned);
     if (yours?.timestamp === ours.timestamp && yours.writer === ours.writer) return undefined;
     if (a.timestamp !== b.timestamp) return '#later-write';
     return a.writer === b.writer ? undefined : '#same-timestamp';
   },
   view: (outcome, { calls }) => {
-    const [a, b] = calls[0]!.args as any[];
+    const [a, b] = calls[0]!.args as [Entry, Entry];
     const { returned } = outcome.calls[0]!;
     const isEither = a.writer === b.writer && [a, b].some((each) => each.version === returned?.version);
     // What decides comes first, so that it's the first difference.

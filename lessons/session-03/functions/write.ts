@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
+import type { Change } from '../../../solutions/store/partitioned/entry.ts';
 import {
-  type Answer,
+  type CallResult,
   type CallResults,
   data,
   type Ended,
@@ -14,7 +15,15 @@ import {
 import { int } from '../../shared/inputs.ts';
 import { RING_RECORDS } from '../../shared/records.ts';
 import { change, isBefore } from '../../store/scenes.ts';
-import { changeRing, coordinating, coordinator, NEWCOMER, ownersIn } from './coordinator.ts';
+import {
+  changeRing,
+  coordinating,
+  coordinator,
+  type GivenCoordinator,
+  NEWCOMER,
+  ownersIn,
+  type ReadReply,
+} from './coordinator.ts';
 
 const writing = (change: object, at?: number) => {
   const call = {
@@ -33,7 +42,8 @@ const isSent = ({ fakes }: CallResults) => fakes.some(({ args }) => args[1]?.typ
 /** Whether a write in mode ap ended before all owners that respond had confirmed it. */
 function isHasty({ calls, fakes }: CallResults, testCase: TestCase): boolean {
   const ended = calls.at(-2)!;
-  if ((testCase.given!.coordinator as any).args[1].mode !== 'ap' || !ended.returned) return false;
+  if ((testCase.given!.coordinator as GivenCoordinator).args[1].mode !== 'ap' || !ended.returned)
+    return false;
   const others = ownersIn(testCase).slice(1);
   const confirming = others.filter(({ node, write }) => {
     const sent = fakes.find(({ args }) => args[0] === node && args[1]?.type === 'write');
@@ -64,8 +74,8 @@ interface Write {
 
 function writeOf(outcome: CallResults, testCase: TestCase): Write {
   const [ended, { returned: held }] = outcome.calls.slice(-2) as [Ended, Ended];
-  const { value, deleted } = testCase.calls.at(-2)!.args[1] as any;
-  const [{ send }, { mode }] = (testCase.given!.coordinator as any).args;
+  const { value, deleted } = testCase.calls.at(-2)!.args[1] as Change;
+  const [{ send }, { mode }] = (testCase.given!.coordinator as GivenCoordinator).args;
   const owners = ownersIn(testCase);
   return {
     status: ended.threw?.status ?? 200,
@@ -75,8 +85,8 @@ function writeOf(outcome: CallResults, testCase: TestCase): Write {
     isRefusable: mode === 'cp' && owners.filter(({ read }) => read.throws).length >= owners.length / 2,
     isHasty: isHasty(outcome, testCase),
     holdsNew: held?.deleted === deleted && isDeepStrictEqual(held?.value, value),
-    holdsOld: send.answers.some(({ returns }: Answer) => {
-      const entry = (returns as any)?.entry;
+    holdsOld: send.answers.some(({ returns }) => {
+      const entry = (returns as ReadReply)?.entry;
       return entry?.timestamp === held?.timestamp && entry?.writer === held?.writer;
     }),
     held,
@@ -128,7 +138,7 @@ const FOR_A_SINGLE_WRITE: Rules<[Write]> = {
     },
 };
 
-function withoutSeen({ returned, ...rest }: any): unknown {
+function withoutSeen({ returned, ...rest }: CallResult): unknown {
   return { ...rest, returned: returned && { ...returned, seen: undefined } };
 }
 
@@ -181,7 +191,7 @@ export const write: FunctionDescription = {
   view: (outcome, testCase) => {
     // Either of two writes can come first, and owners can fall silent before the other one begins.
     if (ownersIn(testCase).some(({ read }) => read.until) && !isAlone(testCase)) return {};
-    if (!isAlone(testCase)) return { calls: resultsOf(outcome).map(({ threw }: any) => ({ threw })) };
+    if (!isAlone(testCase)) return { calls: resultsOf(outcome).map(({ threw }) => ({ threw })) };
     // An entry's `seen` depends on how many owners a solution waits for.
     const results = resultsOf(outcome);
     return {

@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import type { Voter } from '../../../solutions/store/replicated/vote.ts';
 import {
   type Call,
   create,
@@ -11,7 +12,7 @@ import {
   resultsOf,
 } from '../../../src/verify/authoring.ts';
 import { counter, int } from '../../shared/inputs.ts';
-import { trace } from '../../shared/objects.ts';
+import { type Created, trace } from '../../shared/objects.ts';
 import { node, settings } from './inputs.ts';
 import { nodeState, peers, withLog } from './objects.ts';
 
@@ -111,7 +112,11 @@ export const observeTerm: FunctionDescription = {
   },
   untold: ['trace', 'append', 'sync', 'send'],
   facts: ({ given }) => {
-    const { $base, role, leader } = given!.state as any;
+    const { $base, role, leader } = given!.state as {
+      $base: Created<[unknown, unknown, Pick<Voter, 'term' | 'votedFor'>]>;
+      role: string;
+      leader: string | null;
+    };
     const { term, votedFor } = $base.args[2];
     return {
       'at 0 ms': `${role} in term ${term}, voted for ${votedFor ?? 'no one'}, knows ${leader ?? 'no one'} as the leader`,

@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import type { VoteRequest, Voter } from '../../../solutions/store/replicated/vote.ts';
 import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { data } from '../../../src/verify/authoring.ts';
 import { counter, int, mostly } from '../../shared/inputs.ts';
@@ -46,7 +47,7 @@ export const shouldGrantVote: FunctionDescription = {
       return { calls: [{ of: VOTE, name: 'shouldGrantVote', args }] };
     }),
   hintFor: (_seen, _expected, { calls }) => {
-    const [voter, request] = calls[0]!.args as any[];
+    const [voter, request] = calls[0]!.args as [Voter, VoteRequest];
     if (request.term < voter.term) return '#old-candidate';
     if (voter.votedFor !== null)
       return voter.votedFor === request.candidate ? '#asks-again' : '#already-voted';

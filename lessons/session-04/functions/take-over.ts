@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
+import type { LogPart } from '../../../solutions/store/replicated/take-over.ts';
 import {
   type Answer,
   type Call,
@@ -13,12 +14,15 @@ import {
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
+import type { Created, Fake } from '../../shared/objects.ts';
 import { STORE_RECORDS } from '../../shared/records.ts';
 import { DISK_MS, isBefore } from '../../store/scenes.ts';
 import { ENTRY, log, MANY } from './inputs.ts';
 import { withLog } from './objects.ts';
 
 const TAKE_OVER = 'store/replicated/take-over';
+
+type Args = [log: unknown, currentTerm: number, part: LogPart];
 
 /** A node's log, and part of the leader's log. Both logs begin with the same entries. */
 const logs = fc
@@ -58,7 +62,7 @@ const logs = fc
 const SLOW_DISK_MS = 6_000;
 
 /** A follower's log, what the leader sends it, and how long its disk takes. */
-function copying(own: unknown[], currentTerm: number, part: any, write: Answer, count = 3): TestCase {
+function copying(own: unknown[], currentTerm: number, part: LogPart, write: Answer, count = 3): TestCase {
   const last = part.entries.at(-1);
   const nothingNew = last && { ...part, prevIndex: last.index, prevTerm: last.term, entries: [] };
   // The disk is still busy with the first part when the others arrive.
@@ -84,16 +88,17 @@ const diskWrite = fc.constantFrom<Answer>(
   { after: DISK_MS, throws: systemError('ENOSPC') },
 );
 
-const diskWriteOf = ({ given }: TestCase): Answer => (given!.storage as any).sync.answers[0];
+const diskWriteOf = ({ given }: TestCase): Answer => (given!.storage as { sync: Fake }).sync.answers[0]!;
 
 /** The entries in the first part that the leader sends. */
-const entriesOf = ({ calls }: TestCase): { index: number }[] => (calls[0]!.args[2] as any).entries;
+const entriesOf = ({ calls }: TestCase): LogPart['entries'] => (calls[0]!.args[2] as LogPart).entries;
 
-const ownLogOf = ({ given }: TestCase): { term: number }[] => (given!.log as any).args[1];
+const ownLogOf = ({ given }: TestCase): LogPart['entries'] =>
+  (given!.log as Created<[journal: unknown, LogPart['entries']]>).args[1];
 
 /** Whether the first part is from this term's leader, and the entry before it is in the node's log. */
 function fits(testCase: TestCase): boolean {
-  const [, currentTerm, { term, prevIndex, prevTerm }] = testCase.calls[0]!.args as any[];
+  const [, currentTerm, { term, prevIndex, prevTerm }] = testCase.calls[0]!.args as Args;
   return term >= currentTerm && (ownLogOf(testCase)[prevIndex - 1]?.term ?? 0) === prevTerm;
 }
 
@@ -171,7 +176,7 @@ export const takeOver: FunctionDescription = {
   untold: ['append'],
   facts: (testCase) => ({ log: ownLogOf(testCase) }),
   hintFor: (seen, expected, testCase, [where]) => {
-    const [, currentTerm, part] = testCase.calls[0]!.args as any[];
+    const [, currentTerm, part] = testCase.calls[0]!.args as Args;
     if (part.term < currentTerm)
       return { key: '#old-leader', values: { sender: part.term, receiver: currentTerm } };
     const values = { index: part.prevIndex, term: part.prevTerm };

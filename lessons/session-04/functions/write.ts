@@ -17,6 +17,7 @@ import {
 } from '../../../src/verify/authoring.ts';
 import { count } from '../../shared/count.ts';
 import { int, mostly } from '../../shared/inputs.ts';
+import type { Fake } from '../../shared/objects.ts';
 import { STORE_RECORDS } from '../../shared/records.ts';
 import { change, isBefore } from '../../store/scenes.ts';
 import { ENTRY, GRACE_MS, MANY, WRITE } from './inputs.ts';
@@ -78,8 +79,8 @@ const LONG = 'word '.repeat(100_000);
 
 /** How long each of the steps that a write waits for takes in a test case, ms. */
 function durationsOf({ given, calls }: TestCase): { store: number; isSafe: number } {
-  const [{ store }, isSafe] = [given!.leadership, calls[0]!.args[3]] as any[];
-  return { store: store.answers[0].after, isSafe: isSafe.answers[0].after };
+  const [{ store }, isSafe] = [given!.leadership, calls[0]!.args[3]] as [{ store: Fake }, Fake];
+  return { store: store.answers[0]!.after as number, isSafe: isSafe.answers[0]!.after as number };
 }
 
 /** One of a test case's writes. */
@@ -197,7 +198,7 @@ export const write: FunctionDescription = {
   },
   view: (outcome) => {
     // They can be called in any order, and more than once.
-    const passedTo = (step: string, what = (args: any[]) => args[0]) => {
+    const passedTo = (step: string, what = (args: FakeCall['args']) => args[0]) => {
       const all = outcome.fakes.filter(({ name }) => name === step).map(({ args }) => what(args));
       const distinct = new Map(all.map((each) => [inFull(each), each]));
       return [...distinct.keys()].sort().map((text) => distinct.get(text));

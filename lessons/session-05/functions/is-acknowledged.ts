@@ -9,9 +9,13 @@ import {
 import { GRACE_MS } from '../../session-04/functions/inputs.ts';
 import { withKeys } from '../../session-04/functions/objects.ts';
 import { int, mostly } from '../../shared/inputs.ts';
+import type { Fake } from '../../shared/objects.ts';
 import { leading } from './reads.ts';
 
 const ACKNOWLEDGE = 'store/replicated/acknowledge';
+
+/** The fakes of a test case's leadership. */
+type Leadership = Record<'isOnMajority' | 'isOnAll', Fake>;
 
 const rules: Rules = {
   'asks about the right entry': ({ fakes }, { calls }) => {
@@ -25,9 +29,9 @@ const rules: Rules = {
     };
   },
   'waits only for a majority': ({ calls: [ended] }, { given, calls }) => {
-    const { leadership } = given as any;
+    const { leadership } = given as { leadership: Leadership };
     const ack = calls[0]!.args[2];
-    const isLate = ended!.at! > leadership.isOnMajority.answers[0].after + GRACE_MS;
+    const isLate = ended!.at! > (leadership.isOnMajority.answers[0]!.after as number) + GRACE_MS;
     if (ack !== 'majority' || !isLate) return undefined;
     return {
       expected: 'for "majority", isAcknowledged should return as soon as isOnMajority does',
@@ -71,8 +75,8 @@ export const isAcknowledged: FunctionDescription = {
     }),
   rules,
   facts: ({ given }) => {
-    const { isOnMajority, isOnAll } = given!.leadership as any;
-    const [onMajority, onAll] = [isOnMajority, isOnAll].map(({ answers }) => answers[0].returns);
+    const { isOnMajority, isOnAll } = given!.leadership as Leadership;
+    const [onMajority, onAll] = [isOnMajority, isOnAll].map(({ answers }) => answers[0]!.returns);
     return {
       'the entry': `reaches ${onAll ? 'all nodes' : onMajority ? 'a majority, but not all nodes' : 'only a minority of the nodes'}`,
     };

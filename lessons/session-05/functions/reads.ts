@@ -77,7 +77,7 @@ export const weakRead = {
  */
 export function viewOfReads(outcome: CallResults, { calls }: TestCase, mayRefuse = false): unknown {
   return {
-    calls: resultsOf(outcome).map((result: any, index) => {
+    calls: resultsOf(outcome).map((result, index) => {
       if (calls[index]!.of !== 'reads') return {};
       if (result.returned) return { returned: withOnly(result.returned, ['value', 'exists', 'version']) };
       return mayRefuse && result.threw?.status === 503 ? { returned: undefined } : result;

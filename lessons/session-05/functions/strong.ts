@@ -8,6 +8,7 @@ import {
 } from '../../../src/verify/authoring.ts';
 import { log, settings } from '../../session-04/functions/inputs.ts';
 import { int, mostly } from '../../shared/inputs.ts';
+import type { Created, Fake } from '../../shared/objects.ts';
 import { commit, leading, READS, reading, TERM, viewOfReads } from './reads.ts';
 
 /** How long a leader waits for the other nodes, ms. */
@@ -72,7 +73,8 @@ const testCases = fc
   });
 
 /** How the node's leadership changes in a test case. It's empty if the node never leads. */
-const leadershipOf = ({ given }: TestCase): Answer[] => (given!.reads as any).args[3].answers;
+const leadershipOf = ({ given }: TestCase): Answer[] =>
+  (given!.reads as Created<[unknown, unknown, unknown, Fake]>).args[3].answers;
 
 export const strong: FunctionDescription = {
   id: 'strong',
@@ -84,7 +86,8 @@ export const strong: FunctionDescription = {
   rules: {
     'confirms that it leads, for each read': ({ calls, fakes }, testCase) => {
       const confirmed = fakes.filter(({ name }) => name === 'confirm');
-      const confirmMs: number = (testCase.given!.firstLeadership as any).confirm.answers[0].after;
+      const confirmMs = (testCase.given!.firstLeadership as { confirm: Fake }).confirm.answers[0]!
+        .after as number;
       const about = calls.findIndex(({ returned, at }, index) => {
         const call = testCase.calls[index]!;
         const isOwn = (began: number) => began > call.at! - 0.1 && began + confirmMs < at! + 0.1;

@@ -3,6 +3,7 @@ import {
   type CheckContext,
   type Hints,
   NO_HINTS,
+  type UncheckedJson,
   withHints,
 } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
@@ -57,7 +58,7 @@ export const check: Check = {
     for (const window of [first, second, first]) {
       await context.elapse(PAUSE_MS);
       await window.ping();
-      const all: any[] = [await presenceOf(context, 'chat1', room)].flat();
+      const all: UncheckedJson[] = [await presenceOf(context, 'chat1', room)].flat();
       const lastSeen = all.find((each) => each?.userId === 'bob')?.lastSeen;
       context.expect(lastSeen > before + PAUSE_MS / 2, {
         expected: `bob's lastSeen is the time of his latest ping, which came from ${window.who}`,

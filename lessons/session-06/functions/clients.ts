@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check';
 import type { Answer, Call, CallResults, Rule, TestCase } from '../../../src/verify/authoring.ts';
-import { crowdOf, NAMES } from '../../chat/connections.ts';
+import { crowdOf, type GivenConnection, NAMES } from '../../chat/connections.ts';
 
 /** More members than code that limits them would expect. */
 export const CROWD = crowdOf(1_100);
@@ -25,9 +25,9 @@ export const someWindows = fc.subarray(NAMES, { minLength: 1 });
 
 /** How many bytes are waiting for a window in a round, which counts from 0. */
 export const waitingFor = ({ given }: TestCase, window: string, round = 0): number =>
-  socketOf(given![window]).bufferedBytes.answers[round]?.returns ?? 0;
+  (socketOf(given![window] as GivenConnection).bufferedBytes.answers[round]?.returns as number) ?? 0;
 
-const socketOf = (connection: any) => (connection.$base ?? connection).args[1];
+const socketOf = (connection: GivenConnection) => (connection.$base ?? connection).args[1];
 
 /** The calls of `giveUp` for each window. */
 export const givenUpIn = ({ fakes }: CallResults) =>

@@ -12,7 +12,13 @@ import {
   resultsOf,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
-import { connections, NAMES, type Participants, windowIn } from '../../chat/connections.ts';
+import {
+  connections,
+  type GivenConnection,
+  NAMES,
+  type Participants,
+  windowIn,
+} from '../../chat/connections.ts';
 import { int } from '../../shared/inputs.ts';
 import { silenceOf, staysSilent } from './clients.ts';
 
@@ -95,7 +101,10 @@ export const ofMoves: Pick<FunctionDescription, 'rules' | 'view' | 'hintFor' | '
   },
   facts: ({ given, calls }) => {
     const windows = [...new Set(calls.filter(({ probe }) => !probe).map(({ args }) => windowIn(args[0])))];
-    const users = windows.map((name) => [`${name}.userId`, JSON.stringify((given![name] as any).args[0])]);
+    const users = windows.map((name) => [
+      `${name}.userId`,
+      JSON.stringify((given![name] as GivenConnection).args[0]),
+    ]);
     return Object.fromEntries(users.length > NAMES.length ? [] : users);
   },
 };

@@ -1,4 +1,4 @@
-import type { CheckContext } from '../../../src/verify/authoring.ts';
+import type { CheckContext, UncheckedJson } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { presenceOf } from '../../chat/presence.ts';
 import { ROOM_BY_SEQUENCER, SERVERS } from '../../chat/servers.ts';
@@ -31,7 +31,7 @@ export const check = stageCheck({
     await alice.join(room);
     await alice.say(room, 'Anybody?');
     const isGone = async () => {
-      const presence: any[] = [await presenceOf(context, 'chat1', room)].flat();
+      const presence: UncheckedJson[] = [await presenceOf(context, 'chat1', room)].flat();
       return !presence.some((each) => each?.userId === 'bob' && each.status === 'online');
     };
     await context.eventually(`bob, whose connection broke during his join, isn't in ${room}`, isGone, {

@@ -1,4 +1,10 @@
-import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
+import {
+  type Check,
+  type CheckContext,
+  type Hints,
+  type UncheckedJson,
+  withHints,
+} from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectHistory } from '../../chat/history.ts';
 import type { ChatMessage } from '../../chat/message.ts';
@@ -119,7 +125,7 @@ async function expectNoOther(
 ): Promise<void> {
   const from = client.socket.frames.length;
   client.post(room, 'with different content', id);
-  const isResponse = (body: any) =>
+  const isResponse = (body: UncheckedJson) =>
     body?.type === 'error' || (body?.type === 'ack' && body.clientMessageId === id);
   const response = await context.eventually(
     `sending ${id} again with different content gets a response`,

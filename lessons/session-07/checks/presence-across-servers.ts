@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext, UncheckedJson } from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { expectOnline } from '../../chat/presence.ts';
 import { otherThan, SERVERS } from '../../chat/servers.ts';
@@ -191,7 +191,9 @@ async function expectBothShow(
       async () => {
         const { body } = await context.node(server).call('GET', `/rooms/${room}/presence`);
         seen = body;
-        const online = body.filter((each: any) => each?.status === 'online').map((each: any) => each.userId);
+        const online = body
+          .filter((each: UncheckedJson) => each?.status === 'online')
+          .map((each: UncheckedJson) => each.userId);
         return users.every((user) => online.includes(user)) && new Set(online).size === users.length;
       },
       { seen: () => JSON.stringify(seen), ...(hints && { hints }) },

@@ -11,6 +11,7 @@ import {
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { int, MONTH_MS } from '../../shared/inputs.ts';
+import type { Created } from '../../shared/objects.ts';
 import { CHAT_RECORDS } from '../../shared/records.ts';
 import { message } from './messages.ts';
 
@@ -32,7 +33,7 @@ function arriving(last: number, numbers: readonly number[], pauseAfter = 0, paus
 /** A long history whose first message arrives last. A function that calls itself for each message runs out of stack. */
 const backwards = Array.from({ length: 1_100 }, (_, index) => 1_100 - index);
 
-const lastIn = ({ given }: TestCase): number => (given!.buffer as any).args[0];
+const lastIn = ({ given }: TestCase): number => (given!.buffer as Created<[number]>).args[0];
 
 const inWords = (numbers: readonly number[]) =>
   numbers.length === 0 ? 'nothing' : `message${numbers.length === 1 ? '' : 's'} ${runs(numbers)}`;

@@ -26,6 +26,7 @@ import {
 } from '../../chat/connections.ts';
 import { silenceOf, staysSilent } from '../../session-06/functions/clients.ts';
 import { int, LONGEST_WAIT_MS, mostly } from '../../shared/inputs.ts';
+import type { Fake } from '../../shared/objects.ts';
 import { CHAT_RECORDS } from '../../shared/records.ts';
 import { message } from './messages.ts';
 
@@ -162,17 +163,19 @@ function joiningAfterMany(): TestCase {
 function joinsIn({ calls, fakes }: CallResults, testCase: TestCase) {
   return testCase.calls.flatMap(({ name, args, at }, about) => {
     if (name !== 'catchUp') return [];
-    const [window, begin, callbacks] = [windowIn(args[0]), at!, args.slice(2) as any[]];
+    const [window, begin, callbacks] = [windowIn(args[0]), at!, args.slice(2) as Fake[]];
     const [registered, read, sent] = callbacks.map(({ serial }) =>
       fakes.filter((each) => each.serial === serial),
     );
-    const [, reading, sending] = callbacks.map(({ answers }) => answers[0]);
-    const history: History | undefined = plain(reading.returns);
+    const [, reading, sending] = callbacks.map(({ answers }) => answers[0]) as [Answer, Delayed, Delayed];
+    const history = plain(reading.returns) as History | undefined;
     const end = begin + reading.after + (history ? sending.after : 0);
     const isMeanwhile = (at = 0) => at > begin && at < end + BETWEEN_JOINS_MS;
     const live = testCase.calls
-      .filter(({ of, name, at }) => of === window && name === 'sendLive' && isMeanwhile(at))
-      .map(({ args: [{ text, message }], at }: any) => ({
+      .filter(
+        (call): call is SendLive => call.of === window && call.name === 'sendLive' && isMeanwhile(call.at),
+      )
+      .map(({ args: [{ text, message }], at }) => ({
         text,
         isKnown: at < end && message.sequenceNumber <= (history?.sequenceNumber ?? 0),
         got: fakes.find(
@@ -181,11 +184,18 @@ function joinsIn({ calls, fakes }: CallResults, testCase: TestCase) {
       }));
     const before = testCase.calls.slice(0, about).filter(({ args }) => windowIn(args[0]) === window);
     const isMember = before.at(-1)?.name === 'join';
-    const hasFailed = before.some(({ args }) => (args[3] as any)?.answers[0].throws);
+    const hasFailed = before.some(({ args }) => (args[3] as Fake | undefined)?.answers[0]?.throws);
     const did = { registered: registered![0], read: read![0], sent: sent!, ended: calls[about]! };
     const told = { history, error: reading.throws, readAt: begin + reading.after };
     return [{ about, window, begin, end, isMember, hasFailed, live, ...told, ...did }];
   });
+}
+
+type Delayed = Answer & { after: number };
+
+interface SendLive extends Call {
+  args: [{ text: string; message: ReturnType<typeof message> }];
+  at: number;
 }
 
 interface History {

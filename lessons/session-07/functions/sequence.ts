@@ -1,4 +1,6 @@
 import * as fc from 'fast-check';
+import type { JournalRecord } from '../../../solutions/chat/journal.ts';
+import type { Draft } from '../../../solutions/chat/message.ts';
 import {
   type Answer,
   type Call,
@@ -14,7 +16,7 @@ import {
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { int, LONGEST_WAIT_MS, MONTH_MS, marked, similarNames, withOnly } from '../../shared/inputs.ts';
-import { storage } from '../../shared/objects.ts';
+import { type Fake, storage } from '../../shared/objects.ts';
 import { message, NOW } from './messages.ts';
 
 type Message = ReturnType<typeof message>;
@@ -114,7 +116,7 @@ const manyMessages = ((): TestCase => {
 })();
 
 /** How each write ends in a test case. */
-const writeOf = ({ given }: TestCase): Answer => (given!.storage as any).sync.answers[0];
+const writeOf = ({ given }: TestCase): Answer => (given!.storage as { sync: Fake }).sync.answers[0]!;
 
 /** Ids are random, so the rules judge them. */
 const COMPARED = ['roomId', 'userId', 'content', 'timestamp', 'sequenceNumber'];
@@ -122,7 +124,7 @@ const COMPARED = ['roomId', 'userId', 'content', 'timestamp', 'sequenceNumber'];
 function viewOfSequence(outcome: CallResults, testCase: TestCase): unknown {
   // The rules say enough about a full disk.
   if (writeOf(testCase).throws) return {};
-  const calls = resultsOf(outcome).map((result: any) =>
+  const calls = resultsOf(outcome).map((result) =>
     result.returned?.id ? { returned: withOnly(result.returned, COMPARED) } : result,
   );
   const appended = outcome.fakes.filter(({ name }) => name === 'append').length;
@@ -133,7 +135,7 @@ function viewOfSequence(outcome: CallResults, testCase: TestCase): unknown {
 const knowsEachDraft: Rule = ({ calls }, testCase) => {
   const known: { key: string; draft: object; got: Message }[] = [];
   for (const [about, { name, args }] of testCase.calls.entries()) {
-    const [record, given] = args as any[];
+    const [record, given] = args as [JournalRecord, Draft?];
     const got: Message | undefined = name === 'remember' ? record.message : calls[about]!.returned;
     if (!got?.id) continue;
     const { roomId, userId, content, clientMessageId } = given ?? { ...got, ...record };

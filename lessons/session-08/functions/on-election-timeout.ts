@@ -1,5 +1,12 @@
 import * as fc from 'fast-check';
-import { type FunctionDescription, type Hint, isPreVote, type Rules } from '../../../src/verify/authoring.ts';
+import type { Effects } from '../../../solutions/consensus/effects.ts';
+import {
+  type FunctionDescription,
+  type Hint,
+  isPreVote,
+  type Rules,
+  type UncheckedJson,
+} from '../../../src/verify/authoring.ts';
 import { raftCall, raftCalls, raftNode, raftView } from '../../consensus/raft-nodes.ts';
 import { count } from '../../shared/count.ts';
 import { int, mostly } from '../../shared/inputs.ts';
@@ -19,7 +26,7 @@ const beginner = raftNode('follower').map((node) => {
 
 const rules: Rules = {
   'sends whole messages': ({ calls: [ended] }) =>
-    ended!.args.at(-1).send.some((each: any) => !each?.to || !each.data) && {
+    ended!.args.at(-1).send.some((each: UncheckedJson) => !each?.to || !each.data) && {
       expected: 'each item in effects.send should be a message, with a term, a sender, a receiver, and data',
       seen: 'has one without a receiver or without data',
       about: 0,
@@ -41,7 +48,7 @@ const rules: Rules = {
   },
   'starts an election each time': ({ calls }) => {
     const [first, ...later] = calls.map(({ args }) => args.at(-1));
-    const isSame = ({ send, resetElectionTimer }: any, n: number) =>
+    const isSame = ({ send, resetElectionTimer }: Effects, n: number) =>
       send.length === first.send.length &&
       send[0]?.term === first.send[0]?.term + n + 1 &&
       resetElectionTimer === first.resetElectionTimer;

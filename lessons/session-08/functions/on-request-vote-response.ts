@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import type { Message, RequestVoteResponse } from '../../../solutions/consensus/messages.ts';
 import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { type RaftNode, raftCall, raftCalls, raftNode, raftView } from '../../consensus/raft-nodes.ts';
 import { int, mostly } from '../../shared/inputs.ts';
@@ -60,7 +61,7 @@ export const onRequestVoteResponse: FunctionDescription = {
     return { ...view, node, effects: { ...view.effects, send: [] } };
   },
   hintFor: ({ calls: [ended] }, _expected, { calls: [call] }, [, field]) => {
-    const [node, { from, term, data }] = call!.args as [RaftNode, any];
+    const [node, { from, term, data }] = call!.args as [RaftNode, Message<RequestVoteResponse>];
     const { state } = ended!.args[0];
     if (!data.voteGranted) return state === 'leader' || field === 'votes' ? '#refusal-counted' : undefined;
     if (node.state !== 'candidate' || term !== node.currentTerm) return '#late-vote';

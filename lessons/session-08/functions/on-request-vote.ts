@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import type { Message, RequestVote } from '../../../solutions/consensus/messages.ts';
 import type { FunctionDescription, TestCase } from '../../../src/verify/authoring.ts';
 import {
   alsoInNewTerm,
@@ -84,7 +85,7 @@ export const onRequestVote: FunctionDescription = {
     return view;
   },
   hintFor: ({ calls: [ended] }, _expected, testCase, [, field]) => {
-    const [node, { from, term, data }] = testCase.calls[0]!.args as [RaftNode, any];
+    const [node, { from, term, data }] = testCase.calls[0]!.args as [RaftNode, Message<RequestVote>];
     if (field === 'persist') return hintForPersist(testCase);
     if (field === 'resetElectionTimer') return '#timer-after-vote';
     if (term < node.currentTerm) return '#old-candidate';

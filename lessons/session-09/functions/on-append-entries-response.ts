@@ -1,5 +1,11 @@
 import * as fc from 'fast-check';
 import type {
+  AppendEntries,
+  AppendEntriesResponse,
+  Message,
+  RaftMessage,
+} from '../../../solutions/consensus/messages.ts';
+import type {
   CallResults,
   FunctionDescription,
   HintFor,
@@ -9,6 +15,7 @@ import type {
 import {
   afterCommitting,
   type RaftNode,
+  type RaftView,
   type Role,
   raftCall,
   raftMessage,
@@ -19,6 +26,8 @@ import {
 import { int } from '../../shared/inputs.ts';
 import { RAFT_RECORDS } from '../../shared/records.ts';
 import { anyIn, file, fromAnEarlierTerm } from './replication.ts';
+
+type Args = [node: RaftNode, sent: Message<AppendEntries>, response: Message<AppendEntriesResponse>];
 
 /**
  * A peer's possible responses to a leader: it accepts the entries of the latest request or of an old one, or
@@ -83,11 +92,11 @@ const responses = fc
 
 /** A heartbeat does no harm, unless every response triggers another one. That never ends. */
 const sendsNoEcho: Rule = ({ calls: [ended] }, { calls: [call] }) => {
-  const [node, { data: sent }, { from, term, data }] = call!.args as [RaftNode, any, any];
+  const [node, { data: sent }, { from, term, data }] = call!.args as Args;
   const [after, effects] = [ended!.args[0], ended!.args.at(-1)];
   const isCurrent = node.state === 'leader' && term === node.currentTerm && data.success;
   const hasNoNews = sent.prevLogIndex === node.log.length && sent.leaderCommit === after.commitIndex;
-  if (!isCurrent || !hasNoNews || !effects.send.some(({ to }: any) => to === from)) return undefined;
+  if (!isCurrent || !hasNoNews || !effects.send.some(({ to }: RaftMessage) => to === from)) return undefined;
   return {
     expected: `onAppendEntriesResponse should send nothing to ${from}, which already has every entry`,
     seen: 'sends another heartbeat',
@@ -96,11 +105,11 @@ const sendsNoEcho: Rule = ({ calls: [ended] }, { calls: [call] }) => {
 };
 
 /** Leaves out heartbeats, and what was sent to other peers, because a leader can do that at any time. */
-function onlyFor(peer: string, view: any): any {
+function onlyFor(peer: string, view: RaftView): RaftView {
   const { node, effects } = view;
   // The leader can send several messages at once.
   effects.send = effects.send
-    .filter(({ to, data }: any) => to === peer && data.entries?.length > 0)
+    .filter(({ to, data }: Message<AppendEntries>) => to === peer && data.entries?.length > 0)
     .slice(0, 1);
   if (node.inFlight)
     node.inFlight = node.inFlight.filter((to: string) => to === peer && effects.send.length > 0);
@@ -108,7 +117,7 @@ function onlyFor(peer: string, view: any): any {
 }
 
 function viewOfResponse(outcome: CallResults, testCase: TestCase): unknown {
-  const [node, { data: sent }, { from, term, data }] = testCase.calls[0]!.args as [RaftNode, any, any];
+  const [node, { data: sent }, { from, term, data }] = testCase.calls[0]!.args as Args;
   const view = onlyFor(from, raftView(outcome, testCase));
   // The rest follows from matchIndex, so that's compared first.
   view.node = { state: view.node.state, matchIndex: view.node.matchIndex, ...view.node };
@@ -148,7 +157,7 @@ function viewOfResponse(outcome: CallResults, testCase: TestCase): unknown {
 }
 
 const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, { calls: [call] }, [, field]) => {
-  const [node, { data: sent }, { from, term, data }] = call!.args as [RaftNode, any, any];
+  const [node, { data: sent }, { from, term, data }] = call!.args as Args;
   if (node.state !== 'leader' || term !== node.currentTerm) return '#late-response';
   const { matchIndex, nextIndex } = ended!.args[0];
   if (!data.success && field !== 'nextIndex') return '#refusal-changes-more';
@@ -166,7 +175,7 @@ const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, { calls: [call
   if (field === 'commitIndex' && ended!.args[0].commitIndex === node.commitIndex) return '#not-committed';
   if (field === 'nextIndex') return '#wrong-next-index';
   const [sends, shouldSend] = [ended, right].map((each) =>
-    each!.args.at(-1).send.some(({ to }: any) => to === from),
+    each!.args.at(-1).send.some(({ to }: RaftMessage) => to === from),
   );
   if (field !== 'send' || !shouldSend) return undefined;
   return sends ? '#wrong-message' : '#nothing-sent';

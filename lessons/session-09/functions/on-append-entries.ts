@@ -16,6 +16,7 @@ import {
   logEntry,
   newcomer,
   type RaftNode,
+  type RaftView,
   raftCall,
   raftMessage,
   raftNode,
@@ -160,7 +161,7 @@ interface Message {
  * was committed, and the last one that this leader wrote. It can report either.
  */
 function agreedOn(
-  view: any,
+  view: RaftView,
   { currentTerm, commitIndex }: RaftNode,
   { prevLogIndex, entries, leaderCommit }: Message['data'],
 ): unknown {

@@ -1,5 +1,5 @@
 import type { FunctionDescription, TestCase } from '../../../src/verify/authoring.ts';
-import type { RaftNode } from '../../consensus/raft-nodes.ts';
+import type { RaftNode, RaftView } from '../../consensus/raft-nodes.ts';
 import { pendingRead } from '../../consensus/raft-nodes.ts';
 import { becomeFollower as before } from '../../session-08/functions/become-follower.ts';
 import { withOwnReads } from './readers.ts';
@@ -29,7 +29,7 @@ export const becomeFollower: FunctionDescription = {
     },
   },
   view: (outcome, testCase) => {
-    const view: any = before.view!(outcome, testCase);
+    const view = before.view!(outcome, testCase) as RaftView;
     delete view.node.reads;
     delete view.effects.reads;
     return view;

@@ -1,3 +1,5 @@
+import type { ReadAnswer } from '../../../solutions/consensus/effects.ts';
+import type { PendingRead } from '../../../solutions/consensus/state.ts';
 import type { FunctionDescription, Hint, Rules, TestCase } from '../../../src/verify/authoring.ts';
 import { data } from '../../../src/verify/authoring.ts';
 import { noEffects, type RaftNode } from '../../consensus/raft-nodes.ts';
@@ -27,7 +29,10 @@ function verdictOn(node: RaftNode, { round, readIndex }: RaftNode['reads'][numbe
 const rules: Rules = {
   'keeps the answers from earlier in the step': ({ calls: [ended] }, { calls: [call] }) => {
     const [earlier] = (call!.args[1] as { reads: { id: number }[] }).reads;
-    if (!earlier || ended!.args[1].reads.some((read: any) => read.id === earlier.id && !read.confirmed))
+    if (
+      !earlier ||
+      ended!.args[1].reads.some((read: ReadAnswer) => read.id === earlier.id && !read.confirmed)
+    )
       return undefined;
     return {
       expected: `the refusal of read ${earlier.id} should stay in effects.reads`,
@@ -39,8 +44,11 @@ const rules: Rules = {
     const [before, [node, effects]] = [call!.args[0] as RaftNode, ended!.args];
     const fates = Map.groupBy<number, { id: number; fate: Fate }>(
       [
-        ...effects.reads.map(({ id, confirmed }: any) => ({ id, fate: confirmed ? 'confirm' : 'refuse' })),
-        ...node.reads.map(({ id }: any) => ({ id, fate: 'keep' })),
+        ...effects.reads.map(({ id, confirmed }: ReadAnswer) => ({
+          id,
+          fate: confirmed ? 'confirm' : 'refuse',
+        })),
+        ...node.reads.map(({ id }: PendingRead) => ({ id, fate: 'keep' })),
       ],
       ({ id }) => id,
     );

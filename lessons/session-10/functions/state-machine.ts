@@ -45,7 +45,7 @@ export function lookUpAll(commands: readonly { key: string }[]): Call[] {
  * @param deleted the calls that return the version of a key that they deleted
  */
 export function viewOfMachine(outcome: CallResults, deleted: readonly number[] = []): { calls: unknown[] } {
-  const calls = resultsOf(outcome).map((result: any, index) => {
+  const calls = resultsOf(outcome).map((result, index) => {
     const { returned } = result;
     let held = withOnly(returned?.held ?? returned, ['value', 'exists', 'version']);
     if (held?.exists === false && !deleted.includes(index)) held = { ...held, version: undefined };

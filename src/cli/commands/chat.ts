@@ -1,15 +1,13 @@
 import { clearLine, createInterface, cursorTo, type Interface } from 'node:readline';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { ChatClient } from '../../scenario/chat-person.ts';
+import type { ChatEvents } from '../../scenario/chat-screen.ts';
 import { requireStack } from '../../session/session-target.ts';
 import { chatClient } from '../../systems/chat/client.ts';
 import type { Context } from '../context.ts';
 import type { OptionsOf } from '../program/program.ts';
 
-interface Person {
-  userId: string;
-  status: 'online' | 'offline';
-}
+type Person = ChatEvents['presence'][number];
 
 /**
  * Talks in a room. Lines from the keyboard or another program are sent as messages. Messages from the room go
@@ -53,7 +51,7 @@ function talk(client: ChatClient, lines: Interface, screen: Screen, signal: Abor
     const endWhenSettled = () => {
       if (inputEnded && client.isSettled) resolve();
     };
-    const on = (type: string, show: (detail: any) => void) =>
+    const on = <Type extends keyof ChatEvents>(type: Type, show: (detail: ChatEvents[Type]) => void) =>
       client.addEventListener(type, (event) => {
         show((event as CustomEvent).detail);
         endWhenSettled();
@@ -111,7 +109,7 @@ class Screen {
     this.#lines = lines;
   }
 
-  message(message: { sequenceNumber: number; userId: string; content: string }): void {
+  message(message: ChatEvents['message']): void {
     const { paint } = this.#context;
     const own = message.userId === this.#options.user;
     const who = own ? paint.bold(plain(message.userId)) : paint.bold.cyan(plain(message.userId));

@@ -82,7 +82,7 @@ export async function renderChecks(session: number, context: Context): Promise<s
   return [heading, ...rows, ...groups, ...notJudgedSection(open, context)];
 }
 
-interface ListedCheck extends Pick<Stage, 'fromSession'> {
+export interface ListedCheck extends Pick<Stage, 'fromSession'> {
   id: string;
   property: string;
   stage?: number;

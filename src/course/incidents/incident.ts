@@ -1,4 +1,6 @@
 /** An incident is data: `lessons/session-NN/incident.ts`. Its code is derived from the session's solution. */
+
+import type { UncheckedJson } from '../../machine/json.ts';
 import type { Language } from '../lessons/languages.ts';
 
 /** Its texts are Markdown, and its scenarios have a step in each line. */
@@ -113,13 +115,13 @@ export interface ClientCall {
   /** By name, in lowercase. */
   headers: Readonly<Record<string, string>>;
   /** Parsed JSON. */
-  body: any;
+  body: UncheckedJson;
   /** In ms, on the same clock as the response's time. */
   sentAt: number;
   /** Whether any node was dead, paused, or cut off from another at that time. */
   isDuringOutage: boolean;
   /** Absent while the client waits, and if no response ever arrives. */
-  response?: { status: number; body: any; at: number };
+  response?: { status: number; body: UncheckedJson; at: number };
 }
 
 export interface ChatUser {

@@ -1,6 +1,8 @@
 /** What programs use for debugging and housekeeping. Our own solutions need none of it, so the book's figures do without. */
 import { Console } from 'node:console';
 import { constants } from 'node:fs';
+import type { FileHandle } from 'node:fs/promises';
+import type { Agent, ClientRequest } from 'node:http';
 import { isBuiltin } from 'node:module';
 import { join, resolve } from 'node:path';
 import { Readable, Writable } from 'node:stream';
@@ -11,8 +13,16 @@ import { notSimulated, type ProgramProcess } from '../world/program-process.ts';
 import { membersOf } from './boundary.ts';
 
 type Node = ProgramProcess & { folder: string };
-type ModuleOf = (name: string) => any;
-type Operations = Record<string, (...args: any[]) => any>;
+type Operation<Result = unknown> = (...args: unknown[]) => Result;
+type Operations = Record<string, Operation>;
+
+/** Returns a built-in module as the program sees it. */
+export interface ModuleOf {
+  (name: 'process'): NodeJS.Process;
+  (name: 'console'): Console;
+  (name: 'fs'): typeof import('node:fs');
+  (name: string): unknown;
+}
 
 /**
  * The simulated members of `process`.
@@ -123,7 +133,7 @@ export function performanceOf({ now, timeOrigin }: Performance): object {
     timeOrigin,
     mark: (name: string, { startTime = now(), detail = null } = {}) =>
       add({ name, entryType: 'mark', startTime, duration: 0, detail }),
-    measure: (name: string, from?: any, to?: Moment) => {
+    measure: (name: string, from?: string | object, to?: Moment) => {
       const {
         start,
         end = to,
@@ -180,19 +190,29 @@ export function smallModulesOf(node: Node, moduleOf: ModuleOf): BuiltIns['module
 }
 
 /** The simulated `http`. Its requests never wait for a connection, so one that would have to leaves the simulation. */
-export function moreHttpOf(node: Node, http: Operations): Operations {
+export function moreHttpOf(node: Node, http: Record<string, Operation<ClientRequest>>): Operations {
   const open = new Set<{ agent: unknown; origin: unknown }>();
-  const request = (...args: any[]) => {
+  const request = (...args: unknown[]) => {
     const sent = http.request!(...args);
-    const agent = args.find((arg) => arg?.agent)?.agent;
+    const agent = (args as { agent?: Agent }[]).find((arg) => arg?.agent)?.agent;
     if (!Number.isFinite(agent?.maxSockets)) return sent;
     const own = { agent, origin: sent.getHeader('host') };
     const before = [...open].filter((other) => other.agent === agent && other.origin === own.origin);
-    if (before.length >= agent.maxSockets) node.leave("more requests at once than an agent's maxSockets");
+    if (before.length >= agent!.maxSockets) node.leave("more requests at once than an agent's maxSockets");
     open.add(own);
     return sent.prependOnceListener('response', () => open.delete(own)).once('close', () => open.delete(own));
   };
   return { ...http, request, get: (...args) => request(...args).end() };
+}
+
+/** The options of `createReadStream` and `createWriteStream`. */
+interface StreamOptions {
+  flags?: string;
+  fd?: number | FileHandle;
+  flush?: boolean;
+  start?: number;
+  end?: number;
+  encoding?: BufferEncoding;
 }
 
 const OUTPUTS: unknown[] = [1, 2, '/dev/stdout', '/dev/stderr'];
@@ -205,8 +225,8 @@ export function moreFilesOf(
   moduleOf: ModuleOf,
 ): BuiltIns['modules'] {
   const [fs, promises] = [modules.fs, modules['fs/promises']] as [Operations, Operations];
-  const only = (name: string, members: object) =>
-    new Proxy(members, {
+  const only = (name: string, members: unknown) =>
+    new Proxy(members as object, {
       get: (target, key) => {
         const isProbe = typeof key === 'symbol' || key === 'then' || key === 'toJSON';
         return key in target || isProbe ? Reflect.get(target, key) : node.leave(`${name}.${key}`);
@@ -223,8 +243,8 @@ export function moreFilesOf(
     (file: unknown, ...rest: unknown[]) =>
       INPUTS.includes(file) ? node.leave('the standard input') : fs[name]!(file, ...rest);
   const namesOnly =
-    (list: Operations[string]) =>
-    (path: unknown, ...rest: any[]) =>
+    (list: Operation) =>
+    (path: unknown, ...rest: { withFileTypes?: boolean; recursive?: boolean }[]) =>
       rest[0]?.withFileTypes || rest[0]?.recursive
         ? node.leave('fs.readdir with options')
         : list(path, ...rest);
@@ -236,14 +256,17 @@ export function moreFilesOf(
     if (!isData(path) && !OUTPUTS.includes(path)) moduleOf('process').stdout.write(data);
   };
   const showing =
-    (append: Operations[string]) =>
+    (append: (path: unknown, data: string, ...rest: unknown[]) => unknown) =>
     (path: unknown, data: string, ...rest: unknown[]) => {
       show(path, data);
       return append(path, data, ...rest);
     };
-  const createWriteStream = (path: unknown, { flags = 'w', fd, flush, start, encoding }: any = {}) => {
+  const createWriteStream = (
+    path: unknown,
+    { flags = 'w', fd, flush, start, encoding }: StreamOptions = {},
+  ) => {
     if (start !== undefined) node.leave('fs.createWriteStream with a start');
-    const file = fd?.fd ?? fd ?? (OUTPUTS.includes(path) ? path : fs.openSync!(path, flags));
+    const file = (fd as FileHandle)?.fd ?? fd ?? (OUTPUTS.includes(path) ? path : fs.openSync!(path, flags));
     const stream = new Writable({
       defaultEncoding: encoding,
       writev: (pieces, done) => {
@@ -264,15 +287,15 @@ export function moreFilesOf(
     });
     return own;
   };
-  const createReadStream = (path: unknown, options: any = {}) => {
+  const createReadStream = (path: unknown, options: BufferEncoding | StreamOptions = {}) => {
     const {
       encoding,
       fd,
       start,
       end = Number.POSITIVE_INFINITY,
-    } = typeof options === 'string' ? { encoding: options } : options;
+    }: StreamOptions = typeof options === 'string' ? { encoding: options } : options;
     const content = async function* () {
-      yield (await promises.readFile!(fd ?? path)).subarray(start, end + 1);
+      yield ((await promises.readFile!(fd ?? path)) as Buffer).subarray(start, end + 1);
     };
     return Readable.from(content(), { objectMode: false, encoding });
   };
@@ -301,12 +324,12 @@ export function moreFilesOf(
       ...promises,
       appendFile: showing(promises.appendFile!),
       constants: more.constants,
-      writeFile: (path: unknown, data: any, options: unknown) =>
+      writeFile: (path: unknown, data: Partial<AsyncIterable<unknown>>, options: unknown) =>
         data?.[Symbol.asyncIterator]
           ? node.leave('writeFile with a stream')
           : promises.writeFile!(path, data, options),
       open: async (...args: unknown[]) => {
-        const { fd, ...handle } = await promises.open!(...args);
+        const { fd, ...handle } = (await promises.open!(...args)) as Pick<FileHandle, 'fd' | 'stat'>;
         return only('FileHandle', {
           ...handle,
           fd,

@@ -23,6 +23,7 @@ import { directPackage, packageOf } from './direct-package.ts';
 import {
   atomicsOf,
   consoleOf,
+  type ModuleOf,
   moreFilesOf,
   moreHttpOf,
   performanceOf,
@@ -151,7 +152,8 @@ export class NodeProcess extends ProgramProcess {
       return withinBounds(name, genuine, modules[name] ?? {}, this);
     };
     const loaded = new Map<string, unknown>();
-    const moduleOf = (name: string) => loaded.get(name) ?? loaded.set(name, load(name)).get(name);
+    const moduleOf = ((name: string) =>
+      loaded.get(name) ?? loaded.set(name, load(name)).get(name)) as ModuleOf;
     // A live node's folder exists, too, even while it's empty.
     (modules.fs!.mkdirSync as (path: unknown) => void)(Object(common.env).DATA_DIR ?? '/data');
     const own = processOf(this, common, moduleOf);

@@ -21,7 +21,7 @@ import type { Caller, PythonProgram } from './program.ts';
 const SIGTERM = 15;
 
 /** What a program reports at the end of its turn. */
-type Turn = [now: number, until: number | null, actions: [name: string, ...details: any[]][]];
+type Turn = [now: number, until: number | null, actions: [name: string, ...details: unknown[]][]];
 
 /**
  * A node written in Python. It waits until it's told what happens next. The
@@ -121,10 +121,10 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
     if (this.#timer) this.#timer.run = undefined;
     this.#timer =
       until === null ? undefined : this.after(until - this.aheadMs - scheduler.now, () => this.#takeTurn());
-    for (const [name, ...details] of actions) this.#actions[name]!(...details);
+    for (const [name, ...details] of actions) this.#actions[name]!(...(details as never[]));
   }
 
-  readonly #actions: Record<string, (...details: any[]) => void> = {
+  readonly #actions: Record<string, (...details: never[]) => void> = {
     listen: (port: number) => this.#listen(port),
     unlisten: (port: number) => {
       this.#listeners.get(port)?.();

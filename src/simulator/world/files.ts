@@ -17,7 +17,11 @@ export interface OutsideFiles {
 type Data = string | Uint8Array;
 type Options = { encoding?: BufferEncoding | null; flag?: string | number; flush?: boolean };
 type Encoding = BufferEncoding | Options | null | undefined;
-type Operation = (...args: any[]) => unknown;
+type Operation = (...args: unknown[]) => unknown;
+/** Only a `FileHandle` has this field. */
+type Handle = { fd?: number };
+/** Where to read or write: in the buffer, and in the file. */
+type Range = Partial<Record<'offset' | 'length' | 'position', number | null | undefined>>;
 
 /**
  * The files of a process, as its program sees them: the `node:fs` module, with callback, promise, and
@@ -30,12 +34,12 @@ export function filesOf(
   more?: typeof housekeepingOf,
 ) {
   const { operations, descriptors } = operationsOf(disk, outside, more);
-  const waitsForDisk = (name: string, [file, , options]: any[]) =>
+  const waitsForDisk = (name: string, [file, , options]: unknown[]) =>
     name.endsWith('sync') ||
     (/^(write|append)/.test(name) &&
-      (options?.flush ||
-        lettersOf(options?.flag ?? '').includes('s') ||
-        descriptors.get(file?.fd ?? file)?.syncs));
+      ((options as Options)?.flush ||
+        lettersOf((options as Options)?.flag ?? '').includes('s') ||
+        descriptors.get((file as Handle)?.fd ?? (file as number))?.syncs));
   const later = (name: string, run: Operation) => {
     return (...args: unknown[]) =>
       new Promise<unknown>((resolve, reject) => {
@@ -70,7 +74,7 @@ export function filesOf(
         bytesWritten: await promises.writev!(fd, buffers, at),
         buffers,
       }),
-      read: async (target: any, ...rest: unknown[]) => {
+      read: async (target: Uint8Array, ...rest: unknown[]) => {
         const [buffer = Buffer.alloc(16_384), ...range] =
           target?.length >= 0 ? [target, ...rest] : [target?.buffer, target];
         return { bytesRead: await promises.read!(fd, buffer, ...range), buffer };
@@ -80,7 +84,7 @@ export function filesOf(
   };
   const promises: Record<string, Operation> = {};
   const fs: Record<string, unknown> = { promises };
-  for (const [name, operation] of Object.entries<Operation>(operations)) {
+  for (const [name, operation] of Object.entries(operations) as [string, Operation][]) {
     const run: Operation = (...args) => {
       if (disk.failing.has(process.name) && waitsForDisk(name, args)) throw systemError('EIO', name);
       return operation(...args);
@@ -145,8 +149,8 @@ function operationsOf({ files }: Disk, outside: OutsideFiles, more?: typeof hous
     return file;
   };
   /** @param given a path, a descriptor, or a `FileHandle` */
-  const opened = (given: any, flag: string | number) =>
-    fileOf(typeof given === 'number' ? given : (given.fd ?? open(given, flag)));
+  const opened = (given: unknown, flag: string | number) =>
+    fileOf(typeof given === 'number' ? given : ((given as Handle).fd ?? open(given, flag)));
   const writing = (flag: string) => (given: unknown, data: Data, options?: Encoding) => {
     const file = opened(given, (options as Options)?.flag ?? flag);
     file.write(bytesOf(data, options));
@@ -156,9 +160,9 @@ function operationsOf({ files }: Disk, outside: OutsideFiles, more?: typeof hous
     ...more?.({ files, outside, folders, isFolder, contentOf }),
     open,
     close: (_descriptor: number) => {},
-    read: (descriptor: number, target: Uint8Array, ...rest: any[]) =>
+    read: (descriptor: number, target: Uint8Array, ...rest: unknown[]) =>
       fileOf(descriptor).read(target, ...rangeOf(target, rest)),
-    write: (descriptor: number, data: Data, ...rest: any[]) => writeTo(fileOf(descriptor), data, rest),
+    write: (descriptor: number, data: Data, ...rest: unknown[]) => writeTo(fileOf(descriptor), data, rest),
     writev: (descriptor: number, pieces: Uint8Array[], at?: number) =>
       fileOf(descriptor).write(Buffer.concat(pieces), at),
     fsync: (descriptor: number) => fileOf(descriptor).sync(),
@@ -199,7 +203,7 @@ export function housekeepingOf({
   folders,
   isFolder,
   contentOf,
-}: Tree): Record<string, Operation> {
+}: Tree): Record<string, (...args: never[]) => unknown> {
   return {
     rename: (from: unknown, to: unknown) => {
       const old = pathOf(from);
@@ -244,9 +248,10 @@ function missing(syscall: string, path: string): Error {
 }
 
 /** Reads the arguments `(offset, length, position)`, which can also be one object. Each can be null. */
-function rangeOf(bytes: Uint8Array, [first, ...rest]: any[]): [number, number, number | null] {
-  const { offset, length, position } =
-    first && typeof first === 'object' ? first : { offset: first, length: rest[0], position: rest[1] };
+function rangeOf(bytes: Uint8Array, [first, ...rest]: unknown[]): [number, number, number | null] {
+  const { offset, length, position } = (
+    first && typeof first === 'object' ? first : { offset: first, length: rest[0], position: rest[1] }
+  ) as Range;
   return [
     offset ?? 0,
     length ?? bytes.length - (offset ?? 0),
@@ -254,8 +259,9 @@ function rangeOf(bytes: Uint8Array, [first, ...rest]: any[]): [number, number, n
   ];
 }
 
-function writeTo(file: OpenFile, data: Data, rest: any[]): number {
-  if (typeof data === 'string') return file.write(Buffer.from(data, rest[1]), rest[0]);
+function writeTo(file: OpenFile, data: Data, rest: unknown[]): number {
+  if (typeof data === 'string')
+    return file.write(Buffer.from(data, rest[1] as BufferEncoding), rest[0] as number);
   const [offset, length, position] = rangeOf(data, rest);
   return file.write(data.subarray(offset, offset + length), position);
 }
@@ -292,5 +298,5 @@ function decoded(content: Buffer, options: Encoding): Buffer | string {
 function bytesOf(data: Data, options: Encoding): Uint8Array {
   if (typeof data === 'string') return Buffer.from(data, encodingOf(options));
   if (data.buffer) return new Uint8Array(data.buffer, data.byteOffset, data.byteLength);
-  return Buffer.concat([...(data as Iterable<any>)].map((piece) => bytesOf(piece, options)));
+  return Buffer.concat([...(data as Iterable<unknown>)].map((piece) => bytesOf(piece as Data, options)));
 }

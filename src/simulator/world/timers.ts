@@ -9,7 +9,7 @@ const LONGEST_MS = 2 ** 31 - 1;
 
 const PROMISIFIED = Symbol.for('nodejs.util.promisify.custom');
 
-type Callback = (...args: any[]) => void;
+type Callback = (...args: unknown[]) => void;
 
 /** What `setTimeout` returns in Node. */
 class Timer {

@@ -1,7 +1,9 @@
+import type { UncheckedJson } from '../../machine/json.ts';
+
 const LONGEST_CONTENT = 24;
 
 /** A frame in a few words, the way a person would write it down: `message #3 "hello" from alice in den`. */
-export function describeFrame(frame: any): string {
+export function describeFrame(frame: UncheckedJson): string {
   if (typeof frame !== 'object' || frame === null) return `${JSON.stringify(frame)}`.slice(0, 60);
   const { type, roomId, clientMessageId, message } = frame;
   switch (type) {
@@ -40,7 +42,7 @@ function span(messages: unknown): string {
   return Array.isArray(messages) ? runs(messages.map((each) => each?.sequenceNumber)) : 'none';
 }
 
-function messageLabel({ sequenceNumber, content, userId, roomId }: any): string {
+function messageLabel({ sequenceNumber, content, userId, roomId }: UncheckedJson): string {
   return `#${sequenceNumber} ${quoted(content)} from ${userId} in ${roomId}`;
 }
 

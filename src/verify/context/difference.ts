@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { UncheckedJson } from '../../machine/json.ts';
 import type { FailureDetails } from '../check.ts';
 
 /** Values are shown whole if their text has fewer characters than this. */
@@ -8,7 +9,11 @@ const SHORT = 120;
  * Says how two JSON values differ. For long lists and objects, it shows only the part that differs.
  * @param name what the value is
  */
-export function describeDifference(actual: any, expected: any, name: string): FailureDetails {
+export function describeDifference(
+  actual: UncheckedJson,
+  expected: UncheckedJson,
+  name: string,
+): FailureDetails {
   // A name can end with a clause between commas.
   const what = name.replace(/,$/, '');
   const wanted = JSON.stringify(expected);
@@ -22,7 +27,7 @@ export function describeDifference(actual: any, expected: any, name: string): Fa
     (key) => !isDeepStrictEqual(actual[key], expected[key]),
   );
   if (!Array.isArray(actual)) {
-    const fields = (value: any) =>
+    const fields = (value: UncheckedJson) =>
       keys.map((key) => `${key} ${JSON.stringify(value[key]) ?? 'missing'}`).join(', ');
     return { expected: `${what}: ${fields(expected)}`, seen: fields(actual) };
   }

@@ -1,3 +1,4 @@
+import type { UncheckedJson } from '../../machine/json.ts';
 import type { Place } from '../../simulator/index.ts';
 
 /** How long code runs on after a test case's last call, and after a leap of the clock, so that timers can fire, ms. */
@@ -162,7 +163,7 @@ export interface FakeCall {
   serial: number;
   /** Ms since the test case began. */
   at: number;
-  args: any[];
+  args: UncheckedJson[];
   /** How many of the test case's calls had begun. */
   begun: number;
   /** The index of the answer that it got. Absent if the fake has none. */
@@ -173,9 +174,9 @@ export interface FakeCall {
 
 /** How a call ended. If it never did, it has neither `returned` nor `threw`. */
 export interface Ended {
-  returned?: any;
+  returned?: UncheckedJson;
   /** The error's class, its text, and its own fields. */
-  threw?: { error: string; message: string; [field: string]: any };
+  threw?: { error: string; message: string; [field: string]: UncheckedJson };
   /** Whether it threw one of the language's own errors, such as a TypeError, and not because a fake did. */
   crashed?: boolean;
   /** The lines in the learner's folder that the error came through, innermost first. */
@@ -183,7 +184,7 @@ export interface Ended {
   /** When it ended, in ms since the test case began. */
   at?: number;
   /** Its arguments, as they were after the call. */
-  args: any[];
+  args: UncheckedJson[];
   /** The names of the function's parameters. One that's destructured has an empty name. */
   parameters?: string[];
   /** Set if the call seems to run forever: where, if that's known. */
@@ -259,7 +260,7 @@ export function mapFields(record: object, convert = (value: unknown) => value): 
 }
 
 /** A test case's data in the form that it has in `CallResults`, so that the two can be compared. */
-export function plain(value: unknown): any {
+export function plain(value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value) || value instanceof Set) return [...value].map(plain);
   return mapFields(value instanceof Map ? Object.fromEntries(value) : value, plain);
@@ -276,12 +277,19 @@ export function ownCalls({ given = {}, calls }: TestCase): Call[] {
   });
 }
 
+/** How a call ended, in the form that's compared. It has one of these fields. */
+export interface CallResult {
+  returned?: UncheckedJson;
+  threw?: Record<string, UncheckedJson>;
+  ended?: false;
+}
+
 /**
  * What each call returned or threw, in the form that's compared. An error's message is left out, except that an error
  * for a client (one with a `status`) must not have an empty one. If an error has a `code`, only that and the status
  * count, because code can throw a subclass with fields of its own.
  */
-export function resultsOf({ calls }: CallResults): unknown[] {
+export function resultsOf({ calls }: CallResults): CallResult[] {
   return calls.map(({ returned, threw, at }) => {
     if (at === undefined) return { ended: false };
     if (!threw) return { returned };

@@ -54,7 +54,7 @@ export class Replay {
     );
     this.body = element(
       'section',
-      { onkeydown: (event) => this.#key(event) },
+      { onkeydown: (event: KeyboardEvent) => this.#key(event) },
       element(
         'div',
         { class: 'ui-verdict', 'data-verdict': 'fail' },

@@ -89,7 +89,7 @@ export class ClusterFigure {
     this.body = element(
       'div',
       // mdBook uses single keys to turn pages and to search.
-      { class: 'cluster-live ui-parts', onkeydown: (event) => event.stopPropagation() },
+      { class: 'cluster-live ui-parts', onkeydown: (event: Event) => event.stopPropagation() },
       element(
         'p',
         { class: 'cluster-origin' },

@@ -1,4 +1,4 @@
-type Attribute = string | number | boolean | null | undefined | ((event: any) => void);
+type Attribute = string | number | boolean | null | undefined | ((event: never) => void);
 type Child = Node | string | null | undefined;
 
 /**
@@ -14,7 +14,7 @@ export function element<Tag extends keyof HTMLElementTagNameMap>(
   const made = document.createElement(tag);
   for (const [name, value] of Object.entries(attributes)) {
     if (value === undefined || value === null || value === false) continue;
-    if (typeof value === 'function') made.addEventListener(name.slice(2), value);
+    if (typeof value === 'function') made.addEventListener(name.slice(2), value as EventListener);
     else made.setAttribute(name, value === true ? '' : String(value));
   }
   made.append(...children.filter((child) => child !== undefined && child !== null));

@@ -1,3 +1,4 @@
+import type { UncheckedJson } from '../../../machine/json.ts';
 import type { Answer } from '../test-case.ts';
 
 /**
@@ -13,7 +14,7 @@ export function answersOf(answers: readonly Answer[]): (args: unknown[], at: num
 }
 
 /** Whether a value contains everything in `wanted`. */
-function includes(value: any, wanted: unknown): boolean {
+function includes(value: UncheckedJson, wanted: unknown): boolean {
   if (typeof wanted !== 'object' || wanted === null) return value === wanted;
   return Object.entries(wanted).every(([key, item]) => includes(value?.[key], item));
 }

@@ -28,9 +28,12 @@ const SIMULATED = /^(set|clear|performance|Date|Math|AbortSignal)/;
 const file = process.argv[2]!;
 const { testCase, folder, modules, stop }: DebuggedCall = deserialize(readFileSync(file));
 
+/** What a compiled program is called with, by the parameter's name. */
+type Given = { process: NodeJS.Process; __builtIn(name: string): object };
+
 /** Takes the place of a compiled program: installs the simulated clock and timers, and imports the learner's files. */
-async function load(...values: any[]): Promise<unknown> {
-  const given = Object.fromEntries(PARAMETERS.map((name, index) => [name, values[index]]));
+async function load(...values: unknown[]): Promise<unknown> {
+  const given = Object.fromEntries(PARAMETERS.map((name, index) => [name, values[index]])) as Given;
   const globals = Object.fromEntries(Object.entries(given).filter(([name]) => SIMULATED.test(name)));
   replaceBuiltIns(globals, (name) => (name.startsWith('timers') ? { ...given.__builtIn(name) } : undefined));
   Object.assign(process, { hrtime: given.process.hrtime, uptime: given.process.uptime });

@@ -9,10 +9,15 @@ import {
   type TestCase,
 } from '../test-case.ts';
 
-/** Returns a module of the program: `messaging/retry`. @throws NotCallable */
-export type Load = (file: string) => Record<string, any>;
+/** A module or an object in the learner's program. */
+type Members = Record<string, unknown>;
 
-type MakeFake = (fake: SpecialOf<'fake'>) => (...args: unknown[]) => unknown;
+export type Method = (...args: unknown[]) => unknown;
+
+/** Returns a module of the program: `messaging/retry`. @throws NotCallable */
+export type Load = (file: string) => Members;
+
+type MakeFake = (fake: SpecialOf<'fake'>) => Method;
 
 /** What the code does with its inputs. */
 type Notes = Pick<CallResults, 'lacking'> & { read: string[] };
@@ -23,7 +28,7 @@ export class Inputs {
   readonly #notes: Notes;
   readonly #load: Load;
   readonly #makeFake: MakeFake;
-  readonly #given = new Map<string, any>();
+  readonly #given = new Map<string, Members>();
   readonly #namesOfGiven = new Map<unknown, string>();
 
   constructor(testCase: TestCase, notes: Notes, load: Load, makeFake: MakeFake) {
@@ -37,18 +42,18 @@ export class Inputs {
   createGiven(): void {
     for (const [name, value] of Object.entries(this.#testCase.given ?? {})) {
       const made = this.make(value);
-      this.#given.set(name, made);
+      this.#given.set(name, made as Members);
       this.#namesOfGiven.set(made, name);
     }
   }
 
   /** A given object by its name, or else a module. @throws NotCallable */
-  find(name: string): Record<string, any> {
+  find(name: string): Members {
     return this.#given.get(name) ?? this.#load(name);
   }
 
   /** Copies a value, so that the learner's code can change it, and replaces each `Special` with the real thing. */
-  make(value: unknown): any {
+  make(value: unknown): unknown {
     if (typeof value !== 'object' || value === null) return value;
     if (Array.isArray(value)) return value.map((item) => this.make(item));
     if (value instanceof Set) return new Set([...value].map((item) => this.make(item)));
@@ -57,7 +62,7 @@ export class Inputs {
     const fields = mapFields(value, (item) => this.make(item));
     const { $base, $like } = value as Recipe;
     if ($like) Object.assign(fields, { ...this.#sampleAt($like), ...fields });
-    const made = $base ? withFields(this.make($base), fields) : fields;
+    const made = $base ? withFields(this.make($base) as object, fields) : fields;
     if (this.#testCase.watched) this.#watch(made, { ...fields });
     return made;
   }
@@ -102,7 +107,7 @@ export class Inputs {
       case 'fake':
         return this.#makeFake(value);
       case 'method':
-        return (...args: unknown[]) => this.#given.get(value.of)[value.name](...args);
+        return (...args: unknown[]) => (this.#given.get(value.of)![value.name] as Method)(...args);
       case 'spy':
         return this.#spyOn(value);
     }
@@ -116,7 +121,9 @@ export class Inputs {
     if (creator.length > args.length) this.#notes.lacking ??= `a value for the new parameter of ${name}`;
     try {
       // With `new`, a plain function still returns its own object. An arrow function has no prototype.
-      return creator.prototype ? new creator(...args) : creator(...args);
+      return creator.prototype
+        ? new (creator as new (...args: unknown[]) => unknown)(...args)
+        : creator(...args);
     } catch (error) {
       throw new NotCallable(`${name} throws ${error}`);
     }
@@ -126,9 +133,9 @@ export class Inputs {
     const [file, name] = sample.name.split('#') as [string, string];
     const { read } = this.#notes;
     const readBefore = read.length;
-    const args = this.make(sample.args);
+    const args = this.make(sample.args) as unknown[];
     try {
-      return { returned: this.#load(file)[name](...args), args };
+      return { returned: (this.#load(file)[name] as Method)(...args), args };
     } catch {
       // That function's own check reports this.
       return {};
@@ -139,7 +146,7 @@ export class Inputs {
 
   #sampleAt([name, ...keys]: NonNullable<Recipe['$like']>): object {
     let found = this.#given.get(name);
-    for (const key of keys) found = found instanceof Map ? found.get(key) : found?.[key];
+    for (const key of keys) found = found instanceof Map ? found.get(key) : (found?.[key] as Members);
     return Object.fromEntries(this.#unwatchedEntries(found ?? {}));
   }
 
@@ -156,15 +163,15 @@ export class Inputs {
 
   #spyOn({ of, name }: SpecialOf<'spy'>): unknown {
     const [first, ...fields] = of.split('.');
-    const owner = fields.reduce((object, field) => object?.[field], this.#given.get(first!));
+    const owner = fields.reduce((object, field) => object?.[field] as Members, this.#given.get(first!));
     const real = owner?.[name];
     if (typeof real !== 'function') throw new NotCallable(`${of} has no ${name}`);
     const record = this.#makeFake({ $: 'fake', name, serial: 0, answers: [] });
-    owner[name] = (...args: unknown[]) => {
+    owner![name] = (...args: unknown[]) => {
       record(...args);
       return real.apply(owner, args);
     };
-    return owner[name];
+    return owner![name];
   }
 
   /** Makes an object note which of these fields are read. A Proxy would be simpler, but `structuredClone` rejects those. */

@@ -13,7 +13,7 @@ import {
   type TestCase,
 } from '../test-case.ts';
 import { answersOf } from './answers.ts';
-import { Inputs, type Load } from './inputs.ts';
+import { Inputs, type Load, type Method } from './inputs.ts';
 
 /** A call that hasn't ended after this much virtual time never will, ms. */
 export const FOREVER_MS = 30_000;
@@ -114,7 +114,8 @@ export class TestCaseRun {
   }
 
   #give({ does, returns, throws }: Answer): unknown {
-    if (does) this.#inputs.find(does.of)[does.name](...this.#inputs.make(does.args));
+    if (does)
+      (this.#inputs.find(does.of)[does.name] as Method)(...(this.#inputs.make(does.args) as unknown[]));
     if (!throws) return this.#inputs.make(returns);
     const error = this.#inputs.make(throws);
     this.#thrownByFakes.add(error);

@@ -1,3 +1,5 @@
+import type { UncheckedJson } from '../../../machine/json.ts';
+
 /** Two numbers count as equal if they differ by at most this much. */
 const TOLERANCE = 0.01;
 
@@ -10,7 +12,7 @@ const DATE_TOLERANCE_MS = 3;
  * a small tolerance. undefined and null count as the same, because Python only has None.
  * @returns undefined if they're equal
  */
-export function findDifference(expected: any, seen: any): string[] | undefined {
+export function findDifference(expected: UncheckedJson, seen: UncheckedJson): string[] | undefined {
   if ((expected ?? null) === (seen ?? null)) return undefined;
   if (typeof expected === 'number' && typeof seen === 'number') {
     const tolerance = expected > EARLIEST_DATE ? DATE_TOLERANCE_MS : TOLERANCE;

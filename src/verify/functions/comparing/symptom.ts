@@ -1,5 +1,6 @@
 /** Decides whether a function did something wrong in a test case. `explaining/` puts that into words. */
 import type { Language } from '../../../course/lessons/languages.ts';
+import type { UncheckedJson } from '../../../machine/json.ts';
 import type { Place } from '../../../simulator/index.ts';
 import { stubsIn } from '../../report/not-implemented.ts';
 import { type FunctionDescription, firstViolation, type Hint, type Violation } from '../function-check.ts';
@@ -110,7 +111,7 @@ function findWrongType({ check, testCase, expected, seen, language }: Comparison
 }
 
 /** A record is of another type if it lacks at least half of our fields. */
-function haveSameType(ours: any, theirs: any): boolean {
+function haveSameType(ours: UncheckedJson, theirs: UncheckedJson): boolean {
   if (typeof ours !== typeof theirs || Array.isArray(ours) !== Array.isArray(theirs)) return false;
   if (typeof ours !== 'object' || Array.isArray(ours)) return true;
   const fields = Object.keys(ours);

@@ -6,6 +6,7 @@ import type { Named } from '../../../course/derive/our-versions.ts';
 import { exerciseFile, languageOfFile } from '../../../course/lessons/languages.ts';
 import type { Statement } from '../../../course/source/statement.ts';
 import { readStatements } from '../../../course/source/statements.ts';
+import type { UncheckedJson } from '../../../machine/json.ts';
 import type { Hint } from '../function-check.ts';
 import { sameName } from '../names.ts';
 import type { CallResults, TestCase } from '../test-case.ts';
@@ -320,10 +321,10 @@ function inValues(
 }
 
 /** Compares one of our values with the learner's value in the same place. */
-function inValue(our: any, their: any): Hint | undefined {
+function inValue(our: UncheckedJson, their: UncheckedJson): Hint | undefined {
   if (Number.isNaN(their) && typeof our === 'number') return '#not-a-number';
   if (!our || !their || typeof our !== 'object' || typeof their !== 'object') return undefined;
-  const isDataOf = (message: any, value: any) =>
+  const isDataOf = (message: UncheckedJson, value: UncheckedJson) =>
     message.to && message.data && !value.data && Object.keys(message.data).some((key) => key in value);
   if (isDataOf(our, their)) return '#no-envelope';
   if (isDataOf(their, our)) return '#extra-envelope';

@@ -1,5 +1,6 @@
 /** Words for the title of a function's failure, and for its rows "Expected" and "Yours". */
 import { inLanguage } from '../../../course/derive/stub.ts';
+import type { UncheckedJson } from '../../../machine/json.ts';
 import type { Fact } from '../../outcome.ts';
 import type { Comparison, Difference, Symptom } from '../comparing/symptom.ts';
 import type { Violation } from '../function-check.ts';
@@ -185,7 +186,7 @@ function describePart(
 }
 
 function valuesAt(path: readonly string[], values: readonly unknown[]): unknown[] {
-  return values.map((value) => path.reduce((inner: any, key) => inner?.[key], value));
+  return values.map((value) => path.reduce((inner: UncheckedJson, key) => inner?.[key], value));
 }
 
 /** Fields are joined by dots. Some views name a place in words: `votedFor in what it wrote to disk`. */

@@ -1,4 +1,5 @@
 import type { Language } from '../../../course/lessons/languages.ts';
+import type { UncheckedJson } from '../../../machine/json.ts';
 import { EPOCH } from '../../../simulator/index.ts';
 import { formatMs } from '../../report/wording.ts';
 import { formatName } from '../names.ts';
@@ -46,7 +47,7 @@ const NEAR_START_MS = 1e10;
  * Formats a value in the learner's language.
  * @param other the value that it's compared with; a long value is shortened to the part around the first difference
  */
-export function formatValue(value: unknown, options: FormatOptions, other?: any): string {
+export function formatValue(value: unknown, options: FormatOptions, other?: UncheckedJson): string {
   if (typeof value === 'string') return formatString(value, other);
   if (typeof value === 'number') return formatNumber(value);
   if (typeof value !== 'object' || value === null)
@@ -69,7 +70,7 @@ export function collectionIn(
 }
 
 /** An object or a Map in TypeScript, and a dataclass or a dict in Python. */
-function formatRecord(value: object, options: FormatOptions, other: any): string {
+function formatRecord(value: object, options: FormatOptions, other: UncheckedJson): string {
   const isMap = value instanceof Map;
   const entries: [string, unknown][] = isMap ? [...value] : Object.entries(mapFields(value));
   const isDict = isMap || collectionIn(options.holder, options) === 'dict';
@@ -158,7 +159,7 @@ function formatSet(items: unknown[], options: FormatOptions, other: unknown): st
   return items.length > 0 ? inBraces : 'set()';
 }
 
-function formatList(items: any[], options: FormatOptions, other: any): string {
+function formatList(items: UncheckedJson[], options: FormatOptions, other: UncheckedJson): string {
   const terms = termsOf(items);
   const hasMoreToSay = Array.isArray(other)
     ? terms === termsOf(other) && !isSame(items, other)
@@ -171,7 +172,7 @@ function formatList(items: any[], options: FormatOptions, other: any): string {
 }
 
 /** Summarizes a Raft log by its terms: `[entries 1-4 with terms 1 1 2 2]`. @returns undefined for any other list */
-function termsOf(items: any[]): string | undefined {
+function termsOf(items: UncheckedJson[]): string | undefined {
   const first = items[0]?.index;
   if (!first || !items.every((item, n) => item?.index === first + n && Number.isInteger(item.term))) return;
   if (items.length === 1) return `[entry ${first} with term ${items[0].term}]`;

@@ -110,7 +110,7 @@ function callRows(name: string, args: readonly unknown[] | undefined, found: Cou
     const n = isRecord(arg) ? outcome.calls[call]!.args.findIndex((each) => isSame(each, arg)) : -1;
     if (n < 0) return formatBriefly(arg, context);
     const parameter = parameterName(call, n, context);
-    const before = plain(testCase.calls[call]!.args[n]);
+    const before = plain(testCase.calls[call]!.args[n]) as Record<string, unknown>;
     for (const [field, value] of Object.entries(arg as object)) {
       if (!(field in before) || isSame(before[field], value)) continue;
       const text = formatBriefly(value, { ...context, holder: field });
