@@ -97,19 +97,22 @@ async function measure(server: Server, dataDir: string): Promise<Figures> {
   const fanOut = await underLoad(server, dataDir, [clients, roomSize, messages]);
   const held = await underLoad(server, dataDir, [HELD, roomSize, 0]);
   return {
-    rate: fanOut.lines[1].deliveries / (fanOut.lines[1].ms / 1000),
-    cpuMicros: (fanOut.cpuMs * 1000) / fanOut.lines[1].deliveries,
+    rate: fanOut.lines[1]!.deliveries / (fanOut.lines[1]!.ms / 1000),
+    cpuMicros: (fanOut.cpuMs * 1000) / fanOut.lines[1]!.deliveries,
     joinedMs: held.lines[0].joinedMs,
     memoryKiB: held.memoryKiB / HELD,
   };
 }
+
+/** What chat-load.ts prints. There's no second line if its clients send no messages. */
+type LoadLines = [{ joinedMs: number }, { deliveries: number; ms: number }?];
 
 /** Starts a new server, and a separate process that runs the clients and prints what they measure. */
 async function underLoad(
   server: Server,
   dataDir: string,
   load: number[],
-): Promise<{ lines: any[]; memoryKiB: number; cpuMs: number }> {
+): Promise<{ lines: LoadLines; memoryKiB: number; cpuMs: number }> {
   await rm(dataDir, { recursive: true, force: true });
   const [port = 0] = await freePorts(1);
   const [program = '', ...words] = server.command;
@@ -132,7 +135,7 @@ async function underLoad(
     const clients = spawn(process.execPath, [packagePath('bench/chat-load.ts'), ...words], {
       stdio: ['pipe', 'pipe', 'inherit'],
     });
-    const lines: any[] = [];
+    const lines: unknown[] = [];
     /** The server's CPU time so far at each line that the clients print. */
     const cpu: number[] = [];
     const wanted = load[2] === 0 ? 1 : 2;
@@ -144,7 +147,7 @@ async function underLoad(
     if (lines.length < wanted) throw new Error(`the clients of ${server.name} gave up`);
     const memoryKiB = (await residentKiB(running)) - before;
     clients.stdin.write('enough\n');
-    return { lines, memoryKiB, cpuMs: cpu.at(-1)! - cpu[0]! };
+    return { lines: lines as LoadLines, memoryKiB, cpuMs: cpu.at(-1)! - cpu[0]! };
   } finally {
     running.kill('SIGKILL');
     await new Promise((resolve) => running.once('close', resolve));

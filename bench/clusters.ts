@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { engineForPages, solutionForPages } from '../src/book/clusters/engine.ts';
 import { clusterBytes } from '../test/support/cluster-bytes.ts';
-import { readSetup } from '../test/support/page-cluster.ts';
+import { readSetup, type WithEngine } from '../test/support/page-cluster.ts';
 import { type RenderedBook, renderBook } from '../test/support/rendered-book.ts';
 import { median } from './median.ts';
 import { type Figure, figures, seconds, withLimit } from './table.ts';
@@ -65,14 +65,14 @@ async function measureLongRun({ browser }: RenderedBook): Promise<Figure[]> {
   await page.addScriptTag({ content: `window.engine = ${engine}; window.program = ${program};` });
   const { plan } = await readSetup('old-leader');
   await page.evaluate((plan) => {
-    const { engine, program } = window as any;
-    (window as any).run = new engine.ClusterRun(program, plan, []);
+    const { engine, program } = window as WithEngine;
+    (window as WithEngine).run = new engine.ClusterRun(program, plan, []);
   }, plan);
   /** @returns how long it takes to get there, ms */
   const goTo = (moment: number) =>
     page.evaluate(async (moment) => {
       const began = performance.now();
-      await (window as any).run.goTo(moment);
+      await (window as WithEngine).run.goTo(moment);
       return performance.now() - began;
     }, moment);
   await goTo(0);

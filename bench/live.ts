@@ -13,6 +13,7 @@ import { updateProgress } from '../src/course/workspace/progress.ts';
 import { createWorkspace, stateFolder } from '../src/course/workspace/workspace.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 import { until } from '../src/machine/wait.ts';
+import type { ClusterEvent } from '../src/observe/model/events.ts';
 import { randomFaults } from '../src/session/faults/random-faults.ts';
 import { readProcessRecords } from '../src/stack/process/records.ts';
 import { ProcessRuntime } from '../src/stack/process/runtime.ts';
@@ -170,28 +171,31 @@ async function clusterCpuMs(workspace: string): Promise<number> {
   return (await Promise.all(times)).reduce((sum, ms) => sum + ms, 0);
 }
 
+/** The window of a page from `open`. */
+type Watched = typeof window & { seen: Record<'worstMs' | 'told' | 'late' | 'dropped', number> };
+
 /** Opens a page with the panel, and measures how old each message is when the page gets it. */
 async function open(browser: Browser, address: string): Promise<Page> {
   const context = await browser.newContext({ viewport: { width: 1600, height: 1000 } });
   const page = await context.newPage();
   await page.addInitScript(() => {
     const seen = { worstMs: 0, told: 0, late: 0, dropped: 0, last: Number.POSITIVE_INFINITY };
-    (window as any).seen = seen;
+    (window as Watched).seen = seen;
     window.EventSource = class extends EventSource {
       constructor(url: string | URL) {
         super(url);
         this.addEventListener('message', ({ data }) => {
-          const { events, dropped } = JSON.parse(data);
-          const messages = events.filter(({ type }: any) => type === 'message');
+          const { events, dropped } = JSON.parse(data) as { events: ClusterEvent[]; dropped: number };
+          const messages = events.filter((event) => event.type === 'message');
           // Leaves out messages from before the page was opened.
-          const fresh = messages.filter(({ seq }: any) => seq > seen.last);
+          const fresh = messages.filter(({ seq }) => seq > seen.last);
           for (const { at } of fresh) {
             const ageMs = Date.now() - at;
             seen.worstMs = Math.max(seen.worstMs, ageMs);
             seen.told++;
             if (ageMs > 1_000) seen.late++;
           }
-          const newest = Math.max(...messages.map(({ seq }: any) => seq));
+          const newest = Math.max(...messages.map(({ seq }) => seq));
           if (messages.length > 0) seen.last = Math.max(newest, Number.isFinite(seen.last) ? seen.last : 0);
           seen.dropped += dropped;
         });
@@ -220,7 +224,7 @@ async function underChaos(stack: Stack, browser: Browser, address: string): Prom
   await chaos;
   over.abort();
   await watched;
-  const { worstMs, told, late, dropped } = await page.evaluate(() => (window as any).seen);
+  const { worstMs, told, late, dropped } = await page.evaluate(() => (window as Watched).seen);
   await page.context().close();
   const third = Math.ceil(heap.length / 3);
   const [early, recent] = [median(heap.slice(0, third)), median(heap.slice(-third))];

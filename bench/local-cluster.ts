@@ -4,6 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Agent } from 'undici';
 import type { Language } from '../src/course/lessons/languages.ts';
+import type { UncheckedJson } from '../src/machine/json.ts';
 import { pythonEnvironment } from '../src/machine/python.ts';
 import { until } from '../src/machine/wait.ts';
 import { freePorts } from '../src/stack/ports.ts';
@@ -67,7 +68,7 @@ export function ours(solution: string, language: Language, words: string[], node
       });
     },
     async standing(url) {
-      const { id, leader = nodes[0] } = (await (await fetch(`${url}/health`)).json()) as any;
+      const { id, leader = nodes[0] } = (await (await fetch(`${url}/health`)).json()) as UncheckedJson;
       return { leads: id === leader, settled: leader !== null };
     },
   };

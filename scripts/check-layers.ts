@@ -135,13 +135,23 @@ function matches(text: string, patterns: readonly string[]): boolean {
   );
 }
 
-/** A node of Babel's syntax tree. */
-type SyntaxNode = Record<string, any>;
+/** A node of Babel's syntax tree, with the fields that matter here. Its `type` says which of them it has. */
+interface SyntaxNode {
+  type: string;
+  loc: { start: { line: number } };
+  source: SyntaxNode | null;
+  expression: SyntaxNode;
+  callee: { name?: string };
+  arguments: SyntaxNode[];
+  value: string;
+  expressions: SyntaxNode[];
+  quasis: [{ value: { cooked: string } }];
+}
 
 /** Every module that the code names, including those that are only for types. Computed names are left out. */
 function importsIn(node: unknown): { specifier: string; line: number }[] {
   if (typeof node !== 'object' || node === null) return [];
-  const source = sourceOf(node);
+  const source = sourceOf(node as SyntaxNode);
   const specifier = source && textOf(source);
   if (specifier !== undefined) return [{ specifier, line: source!.loc.start.line }];
   return Object.entries(node).flatMap(([key, child]) =>

@@ -26,13 +26,15 @@ try {
   await removeFolder(staging);
 }
 
-async function npmPack(
-  cwd: string,
-  ...options: string[]
-): Promise<{ filename: string; files: { path: string }[] }> {
+interface Packed {
+  filename: string;
+  files: { path: string }[];
+}
+
+async function npmPack(cwd: string, ...options: string[]): Promise<Packed> {
   const { stdout } = await execa('npm', ['pack', '--json', '--ignore-scripts', ...options], { cwd });
   // Some versions of npm print a list, and others an object by the package's name.
-  return Object.values<any>(JSON.parse(stdout))[0];
+  return Object.values<Packed>(JSON.parse(stdout))[0]!;
 }
 
 /**

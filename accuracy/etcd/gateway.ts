@@ -25,6 +25,15 @@ export interface RaftStatus {
   applied: number;
 }
 
+/** etcd's response to a read. */
+export interface Range {
+  kvs?: { value?: string; mod_revision: string }[];
+}
+
+interface DebugVariables {
+  'raft.status': { raftState: string; term: number; lead: string; applied: number };
+}
+
 /** A client of etcd's HTTP gateway. In its JSON, keys and values are base64, and numbers are strings. */
 export class Gateway {
   readonly #url: string;
@@ -36,14 +45,14 @@ export class Gateway {
   }
 
   /** @throws NoOutcome */
-  async call(path: string, body: unknown, timeoutMs = this.#timeoutMs): Promise<any> {
+  async call<Result>(path: string, body: unknown, timeoutMs = this.#timeoutMs): Promise<Result> {
     try {
       const answer = await fetch(`${this.#url}/v3/${path}`, {
         method: 'POST',
         body: JSON.stringify(body),
         signal: AbortSignal.timeout(timeoutMs),
       });
-      const result: any = await answer.json();
+      const result = (await answer.json()) as Result & { error?: string };
       if (answer.ok) return result;
       throw new NoOutcome(`etcd: ${result.error ?? answer.status}`, false);
     } catch (error) {
@@ -55,7 +64,7 @@ export class Gateway {
 
   /** @param serializable reads this member's own copy, which may be stale */
   async get(key: string, serializable = false): Promise<Found | undefined> {
-    return found(await this.call('kv/range', { key: encode(key), serializable }));
+    return found(await this.call<Range>('kv/range', { key: encode(key), serializable }));
   }
 
   /**
@@ -64,17 +73,18 @@ export class Gateway {
    */
   async raftStatus(timeoutMs: number): Promise<RaftStatus> {
     const answer = await fetch(`${this.#url}/debug/vars`, { signal: AbortSignal.timeout(timeoutMs) });
-    const variables: any = await answer.json();
+    const variables = (await answer.json()) as DebugVariables;
     const { raftState, term, lead, applied } = variables['raft.status'];
     return { state: STATES[raftState] ?? 'candidate', term, leaderId: BigInt(`0x${lead}`), applied };
   }
 
   /** The members' names, by id. */
   async members(): Promise<Map<bigint, string>> {
-    const { members = [] } = await this.call('cluster/member/list', {});
-    return new Map(
-      members.map((member: { ID: string; name?: string }) => [BigInt(member.ID), member.name ?? '']),
+    const { members = [] } = await this.call<{ members?: { ID: string; name?: string }[] }>(
+      'cluster/member/list',
+      {},
     );
+    return new Map(members.map((member) => [BigInt(member.ID), member.name ?? '']));
   }
 }
 
@@ -83,7 +93,7 @@ export function encode(text: string): string {
 }
 
 /** The only key in the response to a range request, if there is one. */
-export function found({ kvs }: { kvs?: { value?: string; mod_revision: string }[] }): Found | undefined {
+export function found({ kvs }: Range): Found | undefined {
   const [first] = kvs ?? [];
   if (first === undefined) return undefined;
   const text = Buffer.from(first.value ?? '', 'base64').toString();

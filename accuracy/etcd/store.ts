@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { HttpError } from '../../solutions/shared/http-error.ts';
 import type { HttpAnswer } from '../../solutions/shared/http-server.ts';
-import { encode, type Found, found, type Gateway, NoOutcome } from './gateway.ts';
+import { encode, type Found, found, type Gateway, NoOutcome, type Range } from './gateway.ts';
 
 export interface Numbered {
   clientId?: string;
@@ -106,8 +106,10 @@ export class Store {
   ): Promise<{ held?: Found; session?: Found }> {
     const names = [keyName(key), ...(clientId === undefined ? [] : [sessionName(clientId)])];
     const success = names.map((name) => ({ request_range: { key: encode(name), serializable } }));
-    const { responses } = await this.#gateway.call('kv/txn', { success });
-    const [held, session] = responses.map((one: any) => found(one.response_range));
+    const { responses } = await this.#gateway.call<{ responses: { response_range: Range }[] }>('kv/txn', {
+      success,
+    });
+    const [held, session] = responses.map((one) => found(one.response_range));
     return { ...(held && { held }), ...(session && { session }) };
   }
 
@@ -127,7 +129,7 @@ export class Store {
       compare.push(unchanged(sessionName(clientId), session));
       success.push(put(sessionName(clientId), { requestId, answer }));
     }
-    const { succeeded } = await this.#gateway.call('kv/txn', { compare, success });
+    const { succeeded } = await this.#gateway.call<{ succeeded?: boolean }>('kv/txn', { compare, success });
     return succeeded === true;
   }
 

@@ -3,6 +3,7 @@ import { ChatClient } from '../../lessons/chat/client.ts';
 import { ROOM_BY_SEQUENCER, SERVERS } from '../../lessons/chat/servers.ts';
 import { Cluster } from '../../lessons/shared/cluster.ts';
 import { NODES } from '../../lessons/store/nodes.ts';
+import type { UncheckedJson } from '../../src/machine/json.ts';
 import type { Check, CheckContext } from '../../src/verify/check.ts';
 
 export interface System extends Pick<Check, 'services' | 'settings'> {
@@ -61,7 +62,7 @@ export const CHAT: System = {
   async connect(context) {
     const alice = await ChatClient.enter(context, 'chat1', 'alice', ROOM);
     await ChatClient.enter(context, 'chat2', 'bob', ROOM);
-    const history = async (server: string): Promise<any[]> => {
+    const history = async (server: string): Promise<UncheckedJson[]> => {
       const response = await context.node(server).call('GET', `/rooms/${ROOM}/messages`);
       context.expectStatus(response, 200, `the history at ${server}`);
       return response.body;
@@ -127,7 +128,7 @@ function store(described: Omit<Store, 'services' | 'connect'>): Store {
         const values: Record<string, unknown> = {};
         // This comes first, because a read would repair the copies.
         for (const each of replication === 'leaderless' ? NODES : []) {
-          const entries: any[] = (await context.node(each).call('GET', '/_local')).body;
+          const entries: UncheckedJson[] = (await context.node(each).call('GET', '/_local')).body;
           values[`${each}'s own copy`] = entries.find(
             (entry) => entry.key === decodeURIComponent(key),
           )?.value;

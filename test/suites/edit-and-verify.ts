@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { leftoversOf, requireEngine } from '../support/docker-stack.ts';
 import { dsc, json } from '../support/dsc.ts';
+import type { StartOutput, VerifyOutput } from '../support/outputs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** The version of the code in each round. Some rounds have no edit, and one undoes an edit. */
@@ -50,7 +51,7 @@ export function editAndVerify(language: keyof typeof PROGRAMS): void {
       solution = join(course, 'solved', folder);
     }
     await cp(solution, join(course, folder), { recursive: true });
-    const { project } = json(await run('start --runtime docker --json'));
+    const { project } = json<StartOutput>(await run('start --runtime docker --json'));
     const lowerLayers = async () =>
       (await engine.docker.getImage(`${project}-node1`).inspect()).RootFS.Layers?.slice(0, -1);
     const atFirst = await lowerLayers();
@@ -58,7 +59,7 @@ export function editAndVerify(language: keyof typeof PROGRAMS): void {
 
     for (const version of ROUNDS) {
       await writeFile(join(course, file), `${code}\n${printing(`version ${version}`)}\n`);
-      const verified = json(await run(`verify --live --only ${check} --json`));
+      const verified = json<VerifyOutput>(await run(`verify --live --only ${check} --json`));
       expect(verified).toMatchObject({ verdict: 'pass', runtime: 'docker' });
       const { stdout } = await run('logs node1');
       expect(stdout.match(/version \d/g)?.at(-1)).toBe(`version ${version}`);

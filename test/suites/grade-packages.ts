@@ -4,6 +4,7 @@ import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { dsc, json } from '../support/dsc.ts';
 import { listPackages, writeProgram } from '../support/frameworks.ts';
+import type { GradeOutput } from '../support/outputs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** Tests that a program from scratch, on a framework, gets all points in Docker. */
@@ -16,7 +17,9 @@ export function gradeWithPackages(name: 'express' | 'fastapi'): void {
     await listPackages(name, course);
     if (name === 'express')
       await execa({ cwd: join(course, 'messaging') })`npm pkg set scripts.preinstall=false`;
-    const { submissions, rubric } = json(await dsc(['grade', '1', 'ann', '--from-scratch', '--json'], cwd));
+    const { submissions, rubric } = json<GradeOutput>(
+      await dsc(['grade', '1', 'ann', '--from-scratch', '--json'], cwd),
+    );
     expect(submissions).toMatchObject([{ points: rubric.length, notes: [] }]);
   }, 600_000);
 }

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { dsc, json } from '../support/dsc.ts';
 import { fix, reproduce } from '../support/incidents.ts';
+import type { ScenarioOutput } from '../support/outputs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** Tests our scenario and our fix for an incident on real nodes. */
@@ -14,7 +15,9 @@ export function liveIncident(id: string): void {
     await reproduce(folder, id);
     for (const kind of ['broken', 'passed']) {
       await dsc(['start', '--runtime', 'process'], folder);
-      const { outcome, steps } = json(await dsc(['scenario', 'scenario.txt', '--live', '--json'], folder));
+      const { outcome, steps } = json<ScenarioOutput>(
+        await dsc(['scenario', 'scenario.txt', '--live', '--json'], folder),
+      );
       expect(outcome.kind, JSON.stringify({ outcome, steps })).toBe(kind);
       await fix(folder, id);
     }

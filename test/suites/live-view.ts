@@ -5,6 +5,7 @@ import type { RuntimeName } from '../../src/stack/runtime.ts';
 import { launchChromium } from '../support/chromium.ts';
 import { dsc, json } from '../support/dsc.ts';
 import { visit } from '../support/live-page.ts';
+import type { StatusOutput } from '../support/outputs.ts';
 import { builtBook } from '../support/rendered-book.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
@@ -45,8 +46,8 @@ const SYSTEMS = [
 
 /** Alice sends a message in a room, and stays. */
 async function sayHello(workspace: string): Promise<void> {
-  const { nodes } = json(await dsc(['status', '--json'], workspace));
-  const socket = new WebSocket(`${nodes[0].url.replace('http', 'ws')}/ws?userId=alice`);
+  const { nodes } = json<StatusOutput>(await dsc(['status', '--json'], workspace));
+  const socket = new WebSocket(`${nodes[0]!.url.replace('http', 'ws')}/ws?userId=alice`);
   onTestFinished(() => socket.close());
   await new Promise((resolve) => socket.addEventListener('open', resolve));
   socket.send(JSON.stringify({ type: 'join', roomId: 'general' }));

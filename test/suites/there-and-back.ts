@@ -4,6 +4,7 @@ import { availableSessions, loadLesson } from '../../src/course/lessons/sessions
 import { scaffold } from '../../src/course/workspace/scaffold.ts';
 import { dsc, json } from '../support/dsc.ts';
 import { solve } from '../support/learner.ts';
+import type { VerifyOutput } from '../support/outputs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 const WITHIN_MS = 1_200_000;
@@ -24,7 +25,7 @@ export function passesInTurn(sessions: readonly number[], language: Language): v
       const lesson = await loadLesson(session);
       await scaffold(workspace, lesson, [language]);
       if (sessions.indexOf(session) === index) await solve(workspace, lesson, language);
-      const result = json(await dsc(['verify', '--simulated', '--json'], workspace));
+      const result = json<VerifyOutput>(await dsc(['verify', '--simulated', '--json'], workspace));
       expect(result).toMatchObject({ session, verdict: 'pass' });
     }
   });

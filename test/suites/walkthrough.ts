@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RuntimeName } from '../../src/stack/runtime.ts';
 import { loadChecks } from '../../src/verify/load-checks.ts';
 import { json, spawnDsc } from '../support/dsc.ts';
+import type { StatusOutput, VerifyOutput } from '../support/outputs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** For each session, a node to break, and a quick check that shows whether it was healed. */
@@ -68,9 +69,9 @@ export function walkthrough(session: Session, lang: 'ts' | 'py', runtime: Runtim
     });
 
     test('the started nodes are running and respond', async () => {
-      const { nodes } = json(await spawnDsc(['status', '--json'], workspace));
-      expect(nodes.map((node: any) => node.state.status)).toEqual(nodes.map(() => 'running'));
-      expect(nodes.every((node: any) => node.health.status === 'ok')).toBe(true);
+      const { nodes } = json<StatusOutput>(await spawnDsc(['status', '--json'], workspace));
+      expect(nodes.map((node) => node.state.status)).toEqual(nodes.map(() => 'running'));
+      expect(nodes.every((node) => node.health!.status === 'ok')).toBe(true);
     });
 
     test('the unchanged starter does not pass, and dsc names the function to write and its place', async () => {
@@ -83,12 +84,12 @@ export function walkthrough(session: Session, lang: 'ts' | 'py', runtime: Runtim
 
     test('a killed node is reported as dead, and comes back', async () => {
       expect((await spawnDsc(['chaos', 'kill', node], workspace)).exitCode).toBe(0);
-      const dead = json(await spawnDsc(['status', '--json'], workspace));
-      expect(dead.nodes.find((each: any) => each.name === node).state.status).toBe('exited');
+      const dead = json<StatusOutput>(await spawnDsc(['status', '--json'], workspace));
+      expect(dead.nodes.find((each) => each.name === node)!.state.status).toBe('exited');
       expect(dead.faults).toHaveLength(1);
       expect((await spawnDsc(['chaos', 'restart', node], workspace)).exitCode).toBe(0);
-      const back = json(await spawnDsc(['status', '--json'], workspace));
-      expect(back.nodes.find((each: any) => each.name === node).state.status).toBe('running');
+      const back = json<StatusOutput>(await spawnDsc(['status', '--json'], workspace));
+      expect(back.nodes.find((each) => each.name === node)!.state.status).toBe('running');
       expect(back.faults).toEqual([]);
     });
 
@@ -100,20 +101,20 @@ export function walkthrough(session: Session, lang: 'ts' | 'py', runtime: Runtim
       expect((await spawnDsc(['chaos', 'isolate', node], workspace)).exitCode).toBe(0);
       const only = `${check},${await liveChecks(session)}`;
       const verified = await spawnDsc(['verify', '--only', only, '--json'], workspace);
-      const result = json(verified);
-      expect(result.results.filter((check: any) => check.verdict !== 'pass')).toEqual([]);
+      const result = json<VerifyOutput>(verified);
+      expect(result.results.filter((check) => check.verdict !== 'pass')).toEqual([]);
       expect(verified.exitCode).toBe(0);
       expect(result.runtime).toBe(runtime);
-      const { nodes, faults } = json(await spawnDsc(['status', '--json'], workspace));
-      expect(nodes.map((node: any) => node.state.status)).toEqual(nodes.map(() => 'running'));
+      const { nodes, faults } = json<StatusOutput>(await spawnDsc(['status', '--json'], workspace));
+      expect(nodes.map((node) => node.state.status)).toEqual(nodes.map(() => 'running'));
       expect(faults).toEqual([]);
     });
 
     test('kill-leader kills one node', async () => {
       const killed = await spawnDsc(['chaos', 'kill-leader'], workspace);
       expect(killed).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('was killed') });
-      const { nodes } = json(await spawnDsc(['status', '--json'], workspace));
-      expect(nodes.filter((node: any) => node.state.status === 'exited')).toHaveLength(1);
+      const { nodes } = json<StatusOutput>(await spawnDsc(['status', '--json'], workspace));
+      expect(nodes.filter((node) => node.state.status === 'exited')).toHaveLength(1);
     });
 
     test('stop leaves nothing running', async () => {
@@ -147,7 +148,7 @@ export function mixedCluster(
     // The lessons read these variables when they're loaded, which happens only once in a process.
     const verified = await spawnDsc(words, await temporaryFolder(), variables);
     expect(verified.stderr).toBe('');
-    expect(json(verified).results.filter((check: any) => check.verdict !== 'pass')).toEqual([]);
+    expect(json<VerifyOutput>(verified).results.filter((check) => check.verdict !== 'pass')).toEqual([]);
     expect(verified.exitCode).toBe(0);
   });
 }

@@ -1,6 +1,7 @@
 /** Runs axe in a page. Only serious and critical problems count. */
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
+import type { AxeResults, RunOptions } from 'axe-core';
 import type { Page } from 'playwright-core';
 
 const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
@@ -8,11 +9,14 @@ const AXE = createRequire(import.meta.url).resolve('axe-core/axe.min.js');
 /** These rules are slow. The first runs separately, and what the second finds is never serious. */
 const WITHOUT_SLOW_RULES = { rules: { 'color-contrast': { enabled: false }, region: { enabled: false } } };
 
+/** A page's window, once axe is loaded. */
+export type WithAxe = typeof window & { axe: typeof import('axe-core') };
+
 /** @param where a CSS selector */
 export async function seriousViolations(page: Page, where = 'html'): Promise<string[]> {
   await addAxe(page);
   const others = await page.evaluate(
-    ({ where, options }) => (window as any).axe.run(where, { resultTypes: ['violations'], ...options }),
+    ({ where, options }) => (window as WithAxe).axe.run(where, { resultTypes: ['violations'], ...options }),
     { where, options: WITHOUT_SLOW_RULES },
   );
   return [...describe(others), ...(await contrastViolations(page, where))];
@@ -46,8 +50,8 @@ export async function contrastViolations(page: Page, where = 'html'): Promise<st
         if (!samples.has(style) && !measured.includes(style)) samples.set(style, element);
       }
       if (samples.size === 0) return { styles: [], violations: [] };
-      const options = { runOnly: ['color-contrast'], resultTypes: ['violations'] };
-      const { violations } = await (window as any).axe.run([...samples.values()], options);
+      const options: RunOptions = { runOnly: ['color-contrast'], resultTypes: ['violations'] };
+      const { violations } = await (window as WithAxe).axe.run([...samples.values()], options);
       return { styles: [...samples.keys()], violations };
     },
     { where, measured },
@@ -60,8 +64,8 @@ async function addAxe(page: Page): Promise<void> {
   if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(await readFile(AXE, 'utf8'));
 }
 
-function describe({ violations }: { violations: any[] }): string[] {
+function describe({ violations }: Pick<AxeResults, 'violations'>): string[] {
   return violations
     .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-    .map(({ id, nodes }) => `${id}: ${nodes[0].html.slice(0, 200)} ${nodes[0].failureSummary}`);
+    .map(({ id, nodes }) => `${id}: ${nodes[0]!.html.slice(0, 200)} ${nodes[0]!.failureSummary}`);
 }

@@ -11,7 +11,7 @@ export type BrowserName = (typeof BROWSERS)[number];
 export interface Tab {
   goTo(url: string): Promise<unknown>;
   /** @returns the value of a JavaScript expression */
-  evaluate(expression: string): Promise<any>;
+  evaluate<Value>(expression: string): Promise<Value>;
   /** Waits for the first element that matches an XPath expression, and clicks it. */
   click(xpath: string): Promise<unknown>;
   close(): Promise<unknown>;
@@ -45,14 +45,16 @@ async function withWebDriver([program = '', ...args]: string[], capabilities: ob
     withinMs: WITHIN_MS,
     what: `${program} to listen`,
   });
-  const { sessionId } = await post(`${base}/session`, { capabilities: { alwaysMatch: capabilities } });
+  const { sessionId } = await post<{ sessionId: string }>(`${base}/session`, {
+    capabilities: { alwaysMatch: capabilities },
+  });
   const session = `${base}/session/${sessionId}`;
   await post(`${session}/timeouts`, { implicit: WITHIN_MS });
   return {
     goTo: (url) => post(`${session}/url`, { url }),
     evaluate: (expression) => post(`${session}/execute/sync`, { script: `return ${expression}`, args: [] }),
     async click(value) {
-      const found = await post(`${session}/element`, { using: 'xpath', value });
+      const found = await post<Record<string, string>>(`${session}/element`, { using: 'xpath', value });
       await post(`${session}/execute/sync`, {
         script: "arguments[0].scrollIntoView({ block: 'center' })",
         args: [found],
@@ -66,10 +68,10 @@ async function withWebDriver([program = '', ...args]: string[], capabilities: ob
   };
 }
 
-async function post(url: string, body: object): Promise<any> {
+async function post<Value>(url: string, body: object): Promise<Value> {
   const headers = { 'content-type': 'application/json' };
   const response = await fetch(url, { method: 'POST', headers, body: JSON.stringify(body) });
-  const { value } = (await response.json()) as { value: any };
+  const { value } = (await response.json()) as { value: Value & { error?: string; message?: string } };
   if (!response.ok) throw new Error(`${url}: ${value.error}: ${value.message}`);
   return value;
 }

@@ -100,7 +100,7 @@ export function dscIn(
   });
 }
 
-/** Parses the output of a command with `--json`. */
-export function json(run: Run): any {
+/** Parses the output of a command with `--json`. outputs.ts has the types. */
+export function json<Output = unknown>(run: Run): Output {
   return JSON.parse(run.stdout);
 }

@@ -6,6 +6,7 @@ import { onTestFinished } from 'vitest';
 import { packagePath } from '../../src/machine/package-root.ts';
 import type { VerifyResult } from '../../src/verify/result.ts';
 import { dsc, json } from './dsc.ts';
+import type { VerifyOutput } from './outputs.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
 /** What all of the programs pass. Those with Express and FastAPI pass the whole session. */
@@ -49,7 +50,7 @@ export async function courseWith(name: Framework, runtime = 'process'): Promise<
 
 /** Runs `dsc verify`. @returns its JSON */
 export async function verify(course: string, ...words: string[]) {
-  return json(await dsc(['verify', ...words, '--json'], course));
+  return json<VerifyOutput>(await dsc(['verify', ...words, '--json'], course));
 }
 
 /** Where a run judged at least one check. */

@@ -27,3 +27,10 @@ export function everythingIn({ model, now, actions }: Pick<ClusterRun, 'model' |
   const { nodes, faults, view, timers, messages, marks, lines } = model;
   return JSON.stringify({ now, actions, nodes, faults, view, timers, messages, marks, lines });
 }
+
+/** A page's window, once it has the values of `engineForPages` and `solutionForPages`, and perhaps a run of them. */
+export type WithEngine = typeof window & {
+  engine: { ClusterRun: typeof ClusterRun };
+  program: ConstructorParameters<typeof ClusterRun>[0];
+  run: ClusterRun;
+};

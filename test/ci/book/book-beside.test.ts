@@ -8,6 +8,7 @@ import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { copyCheckout, shortenBook } from '../../support/checkout.ts';
 import { dsc, dscIn, json } from '../../support/dsc.ts';
 import { sendWithNewIds } from '../../support/new-ids.ts';
+import type { ReplayOutput, StartOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** A fresh clone, where the book hasn't been built yet. */
@@ -27,7 +28,7 @@ const processes = async () => (await execa('pgrep', ['-af', clone], { reject: fa
 test('dsc start serves the book until dsc stop, even right after a fresh clone', async () => {
   const workspace = join(await temporaryFolder(), 'course');
   const words = ['start', 'session-1', '--runtime', 'process', '--yes', '--dir', workspace, '--json'];
-  const start = async () => json(await dscIn(clone, words, '/tmp')).book as string;
+  const start = async () => json<StartOutput>(await dscIn(clone, words, '/tmp')).book as string;
   try {
     const first = await start();
     expect(await text(first)).toContain('The full book is being built.');
@@ -58,7 +59,7 @@ test('dsc start serves the book until dsc stop, even right after a fresh clone',
     const [run, check] = ['run', 'check'].map((name) => address.searchParams.get(name));
     const recorded = JSON.parse(await text(`${root}/panel/runs/${run}?check=${check}`));
     expect(recorded.check.outcome.timeline.rows.length).toBeGreaterThan(2);
-    expect(json(await dsc(['replay', '--json'], workspace)).check).toEqual(recorded.check);
+    expect(json<ReplayOutput>(await dsc(['replay', '--json'], workspace)).check).toEqual(recorded.check);
   } finally {
     expect((await dsc(['stop'], workspace)).exitCode).toBe(0);
   }

@@ -86,13 +86,15 @@ describe('a diagram', () => {
   test('follows the theme without being rendered again', async () => {
     const { page } = await read(book, QUEUE, { theme: 'light' });
     await drawn(page);
+    type Marked = Element & { marked?: true };
     const look = () =>
       page.evaluate(() => {
         const label = document.querySelector('figure.diagram svg .nodeLabel, figure.diagram svg text')!;
-        return { fill: getComputedStyle(label).fill, same: (label as any).marked === true };
+        return { fill: getComputedStyle(label).fill, same: (label as Marked).marked === true };
       });
     await page.evaluate(() => {
-      (document.querySelector('figure.diagram svg .nodeLabel, figure.diagram svg text') as any).marked = true;
+      (document.querySelector('figure.diagram svg .nodeLabel, figure.diagram svg text') as Marked).marked =
+        true;
     });
     const light = await look();
     await page.evaluate(() => document.querySelector<HTMLElement>('#mdbook-theme-navy')!.click());

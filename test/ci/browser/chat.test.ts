@@ -9,6 +9,7 @@ import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { ProcessRuntime } from '../../../src/stack/process/runtime.ts';
 import { Stack } from '../../../src/stack/stack.ts';
+import type { WithAxe } from '../../support/accessibility.ts';
 import { launchChromium } from '../../support/chromium.ts';
 
 const require = createRequire(import.meta.url);
@@ -224,10 +225,10 @@ describe("the chat's page", () => {
         await page.locator('#messages .own').first().waitFor();
         await page.evaluate(axe);
         const found = await page.evaluate(async () => {
-          const { violations } = await (window as any).axe.run();
+          const { violations } = await (window as WithAxe).axe.run();
           return violations
-            .filter(({ impact }: any) => impact === 'serious' || impact === 'critical')
-            .map(({ id, nodes }: any) => `${id}: ${nodes[0].html.slice(0, 200)} ${nodes[0].failureSummary}`);
+            .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+            .map(({ id, nodes }) => `${id}: ${nodes[0]!.html.slice(0, 200)} ${nodes[0]!.failureSummary}`);
         });
         const overflow = await page.evaluate(() => document.documentElement.scrollWidth > window.innerWidth);
         expect({ colorScheme, viewport, found, overflow }).toEqual({

@@ -16,7 +16,7 @@ import {
   seconds,
   states,
 } from '../../support/cluster-page.ts';
-import { everythingIn, readSetup, runTo } from '../../support/page-cluster.ts';
+import { everythingIn, readSetup, runTo, type WithEngine } from '../../support/page-cluster.ts';
 import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 import { repeats } from '../../support/repeats.ts';
 
@@ -49,7 +49,7 @@ test.each(['old-leader', 'gap'])('%s has the same events in Chromium as in Node'
   await page.addScriptTag({ content: `window.engine = ${engine}; window.program = ${program};` });
   const events = await page.evaluate(
     async ([given, given2, everything]) => {
-      const { engine, program } = window as any;
+      const { engine, program } = window as WithEngine;
       const run = new engine.ClusterRun(program, given, given2);
       await run.goTo(4_500);
       await run.goTo(1_000);

@@ -6,12 +6,14 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { WorkspaceBackend } from '../../../src/book/server/panel-backend.ts';
 import { type BookServer, serveBook } from '../../../src/book/server/serve.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import type { BrokenProperty } from '../../../src/verify/outcome.ts';
 import { seriousViolations } from '../../support/accessibility.ts';
 import { launchChromium } from '../../support/chromium.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { PANEL_PARTS, visit } from '../../support/live-page.ts';
 import { sendWithNewIds } from '../../support/new-ids.ts';
+import type { ReplayOutput, StatusOutput } from '../../support/outputs.ts';
 import { builtBook } from '../../support/rendered-book.ts';
 
 const CHAPTER = 'fundamentals/02-message-passing.html';
@@ -58,8 +60,8 @@ describe('a real cluster beside the chapter', () => {
     await page.getByRole('button', { name: 'Kill node2' }).click();
     await expect.poll(() => state('node2')).toBe('dead');
     await expect.poll(() => page.locator('.ui-news').textContent()).toContain('node2 is dead');
-    const { nodes } = json(await dsc(['status', '--json'], workspace));
-    expect(nodes.find(({ name }: any) => name === 'node2').state.status).toBe('exited');
+    const { nodes } = json<StatusOutput>(await dsc(['status', '--json'], workspace));
+    expect(nodes.find(({ name }) => name === 'node2')!.state.status).toBe('exited');
     await page.getByRole('button', { name: 'Restart node2' }).click();
     await expect.poll(() => state('node2')).toBe('running');
   });
@@ -87,12 +89,12 @@ describe('a real cluster beside the chapter', () => {
     await failed.getByRole('link', { name: 'Step through it' }).click();
     await page.getByText(/^Step \d+ of \d+/).waitFor();
 
-    const { check } = json(await dsc(['replay', '--json'], workspace));
-    const steps = check.outcome.timeline.rows;
+    const { check } = json<ReplayOutput>(await dsc(['replay', '--json'], workspace));
+    const steps = (check.outcome as BrokenProperty).timeline.rows;
     const labels = await page.locator('.ui-timeline [data-kind] .ui-label').allTextContents();
     const told = (text: string) => text.replace(/^(lost, |fault, |response, )?(\S+( to \S+)?: )?/, '');
     expect(labels).toEqual(shown);
-    expect(labels.map(told)).toEqual(steps.map(({ label }: any) => told(label)));
+    expect(labels.map(told)).toEqual(steps.map(({ label }) => told(label)));
 
     expect(await seriousViolations(page, PANEL_PARTS)).toEqual([]);
     // The same figure as in the chapters shows the step's message on its way.
@@ -100,21 +102,25 @@ describe('a real cluster beside the chapter', () => {
     expect(names).toEqual(expect.arrayContaining(['node1', 'node2']));
     await page.locator('.ui-replay .cluster-ring .message').waitFor();
     const step = () => page.getByText(/^Step \d+ of/).textContent();
-    const broke = steps.findIndex(({ decisive }: any) => decisive) + 1;
+    const broke = steps.findIndex(({ decisive }) => decisive) + 1;
     expect(await step()).toContain(`Step ${broke} of ${steps.length}`);
     await page.locator('#live-panel').getByRole('button', { name: 'Back' }).press('Enter');
     expect(await step()).toContain(`Step ${broke - 1} of`);
     await page.keyboard.press('Home');
     expect(await step()).toContain('Step 1 of');
     await page.locator('.ui-timeline .ui-label button').first().press('Enter');
-    expect(await page.locator('.ui-timeline pre').textContent()).toContain(steps[0].event.path);
+    expect(await page.locator('.ui-timeline pre').textContent()).toContain(
+      (steps[0]!.event as { path: string }).path,
+    );
     expect(await page.locator('[aria-current=step]').count()).toBe(1);
     expect(page.url()).toContain(CHAPTER.replace(/.*\//, ''));
     await page.getByRole('link', { name: 'Back to the live cluster' }).click();
     await expect.poll(() => state('node1')).toBe('running');
     await page.reload();
     const verdict = page.locator('.live-panel > header .ui-verdict');
-    await expect.poll(() => verdict.textContent()).toContain(`Seen: ${check.outcome.seen}`);
+    await expect
+      .poll(() => verdict.textContent())
+      .toContain(`Seen: ${(check.outcome as BrokenProperty).seen}`);
     expect(await verdict.getByRole('link').getAttribute('href')).toContain(`check=${check.id}`);
     expect(complaints).toEqual([]);
   });

@@ -8,6 +8,7 @@ import { keepResults } from '../../../src/session/saved-results.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { BROKEN } from '../../support/outcomes.ts';
+import type { VerifyOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test.each([
@@ -22,7 +23,7 @@ test.each([
   const words = ['verify', '1', 'handled-once', flag, '--runtime', 'process', '--repeat', '2'];
   const { stdout, stderr } = await dsc(words, workspace);
   for (const printed of [/Again +dsc (.*)/.exec(stdout), /fail: dsc (.*)/.exec(stderr)]) {
-    const again = json(await dsc([...printed![1]!.split(' '), '--json'], workspace));
+    const again = json<VerifyOutput>(await dsc([...printed![1]!.split(' '), '--json'], workspace));
     expect(again).toMatchObject({ runtime, results: [{ id: 'handled-once', verdict: 'fail' }] });
     expect(again.phases).toHaveLength(1);
   }

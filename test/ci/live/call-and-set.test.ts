@@ -1,6 +1,8 @@
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import type { UncheckedJson } from '../../../src/machine/json.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { CallOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** Starts our solution of a session. @returns a function that runs a command in its course folder */
@@ -44,8 +46,8 @@ test("with --every, a request doesn't wait for the one before it", async () => {
     exitCode: 0,
     stderr: expect.not.stringContaining('Warning'),
   });
-  const times = json(await run('call node2 GET /inbox --json')).body.map(
-    (message: any) => message.receivedAt,
+  const times = json<CallOutput>(await run('call node2 GET /inbox --json')).body.map(
+    (message: UncheckedJson) => message.receivedAt,
   );
   expect(times).toHaveLength(12);
   expect(Math.max(...times) - Math.min(...times)).toBeLessThan(3000);
@@ -54,7 +56,7 @@ test("with --every, a request doesn't wait for the one before it", async () => {
 test('the settings of dsc start last, and a restart can change them for some nodes', async () => {
   const run = await started(3, '--set', 'REPLICAS=1', '--set', 'MODE=ap');
   const copies = async (node: string) =>
-    json(await run(`call ${node} GET /_owner/apple --json`)).body.owners.length;
+    json<CallOutput>(await run(`call ${node} GET /_owner/apple --json`)).body.owners.length;
   expect(await copies('node1')).toBe(1);
   await run('chaos restart node1');
   expect((await run('chaos restart node2 node3 --set REPLICAS=2')).stdout).toMatch(

@@ -9,6 +9,7 @@ import { writeTree } from '../../../src/machine/files/files.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { until } from '../../../src/machine/wait.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
+import type { StartOutput } from '../../support/outputs.ts';
 
 const WITHIN_MS = 30_000;
 let workspace = '';
@@ -16,7 +17,7 @@ let workspace = '';
 beforeAll(async () => {
   workspace = await realpath(await mkdtemp(join(tmpdir(), 'dsc-chat-command-')));
   const start = ['start', 'session-7', '--dir', workspace, '--yes', '--runtime', 'process', '--json'];
-  expect(json(await dsc(start, '/')).nodes).toMatchObject({
+  expect(json<StartOutput>(await dsc(start, '/')).nodes).toMatchObject({
     chat1: expect.any(String),
     chat2: expect.any(String),
   });

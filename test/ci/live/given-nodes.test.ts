@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { dsc, json } from '../../support/dsc.ts';
+import type { CallOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const START = ['start', 'session-1', '--yes', '--runtime', 'process'];
@@ -18,10 +19,10 @@ test('nodes can run our solution before anything is written, and verify still ch
   onTestFinished(async () => void (await dsc(['stop'], workspace)));
   const started = await dsc([...START, '--solution'], workspace);
   expect(started.stdout).toContain("They're running our solution.");
-  expect(json(await dsc(SEND, workspace)).body).toMatchObject({ reply: 'hello' });
+  expect(json<CallOutput>(await dsc(SEND, workspace)).body).toMatchObject({ reply: 'hello' });
   const verified = await dsc(['verify', 'echo-comes-back'], workspace);
   expect(verified.stdout).toMatch(/To write +`sendWithRetry/);
-  expect(json(await dsc(SEND, workspace)).status).toBe(200);
+  expect(json<CallOutput>(await dsc(SEND, workspace)).status).toBe(200);
   await dsc(START, workspace);
-  expect(json(await dsc(SEND, workspace)).body.message).toBe('not implemented: send');
+  expect(json<CallOutput>(await dsc(SEND, workspace)).body.message).toBe('not implemented: send');
 });

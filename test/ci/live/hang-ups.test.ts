@@ -8,6 +8,7 @@ import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { until } from '../../../src/machine/wait.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
+import type { StatusOutput } from '../../support/outputs.ts';
 
 const WITHIN = 30_000;
 const DSC = `${process.execPath} ${packagePath('bin', 'dsc.js')}`;
@@ -65,8 +66,8 @@ function processes(): string[] {
 }
 
 const states = async () => {
-  const { nodes } = json(await dsc(['status', '--json'], workspace));
-  return nodes.map((node: any) => node.state.status);
+  const { nodes } = json<StatusOutput>(await dsc(['status', '--json'], workspace));
+  return nodes.map((node) => node.state.status);
 };
 
 test('a fault with --for leaves other faults in force when it ends', async () => {

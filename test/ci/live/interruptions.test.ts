@@ -7,6 +7,7 @@ import { packagePath } from '../../../src/machine/package-root.ts';
 import { until } from '../../../src/machine/wait.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
 import { foreignProgram } from '../../support/foreign-program.ts';
+import type { CallOutput, ListOutput, StatusOutput, VerifyOutput } from '../../support/outputs.ts';
 import { processesBelow } from '../../support/processes-below.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -50,7 +51,7 @@ for (const step of ['setting up the session', 'starting the proxy', 'starting no
     expect(all).toContain('Interrupted');
     expect(processesBelow(workspace)).toEqual([]);
     // This is why dsc next starts the same session again.
-    expect(json(await dsc(['list', '--json'], workspace)).sessions[0]).toMatchObject({
+    expect(json<ListOutput>(await dsc(['list', '--json'], workspace)).sessions[0]).toMatchObject({
       state: 'open',
       current: true,
     });
@@ -68,9 +69,9 @@ test('during dsc verify, no one else can break the nodes, and Ctrl-C heals them 
   expect(refused).toMatchObject({ exitCode: 3, stderr: expect.stringContaining(`process ${child.pid}`) });
   child.kill('SIGINT');
   expect((await child).exitCode).toBe(130);
-  const { nodes, faults } = json(await dsc(['status', '--json'], workspace));
+  const { nodes, faults } = json<StatusOutput>(await dsc(['status', '--json'], workspace));
   expect(faults).toEqual([]);
-  expect(nodes.map((node: any) => node.state.status)).toEqual(['running', 'running', 'running']);
+  expect(nodes.map((node) => node.state.status)).toEqual(['running', 'running', 'running']);
 });
 
 test('Ctrl-C in a terminal stops dsc verify in the middle of a check', async () => {
@@ -120,9 +121,9 @@ test('doctor resumes nodes that a killed dsc left paused', async () => {
   await dsc(['chaos', 'pause', 'node2'], workspace);
   const doctor = await dsc(['doctor'], workspace);
   expect(doctor.stdout).toContain('undone: node2 paused');
-  const { nodes, faults } = json(await dsc(['status', '--json'], workspace));
+  const { nodes, faults } = json<StatusOutput>(await dsc(['status', '--json'], workspace));
   expect(faults).toEqual([]);
-  expect(nodes[1].state.status).toBe('running');
+  expect(nodes[1]!.state.status).toBe('running');
 });
 
 test('a node whose port is taken moves to another one, and dsc says so', async () => {
@@ -133,13 +134,17 @@ test('a node whose port is taken moves to another one, and dsc says so', async (
   const { port } = neighbor.address() as { port: number };
   const started = await dsc([...START, '--dir', workspace], '/tmp', { NODE2_PORT: String(port) });
   expect(started.stdout).toMatch(new RegExp(`Port ${port} is taken, so node2 is listening on \\d+`));
-  expect(json(await dsc(['call', 'node2', 'GET', '/health', '--json'], workspace)).status).toBe(200);
+  expect(json<CallOutput>(await dsc(['call', 'node2', 'GET', '/health', '--json'], workspace)).status).toBe(
+    200,
+  );
   await dsc(['chaos', 'kill', 'node2'], workspace);
-  const { nodes } = json(await dsc(['status', '--json'], workspace));
-  await foreignProgram(Number(new URL(nodes[1].url).port));
+  const { nodes } = json<StatusOutput>(await dsc(['status', '--json'], workspace));
+  await foreignProgram(Number(new URL(nodes[1]!.url).port));
   const restarted = await dsc(['chaos', 'restart', 'node2'], workspace);
   expect(restarted.stdout).toMatch(/Port \d+ is taken, so it's now listening on \d+/);
-  expect(json(await dsc(['call', 'node2', 'GET', '/health', '--json'], workspace)).body.id).toBe('node2');
+  expect(json<CallOutput>(await dsc(['call', 'node2', 'GET', '/health', '--json'], workspace)).body.id).toBe(
+    'node2',
+  );
   await dsc(['stop'], workspace);
 });
 
@@ -181,7 +186,7 @@ test('verify can report as JUnit and JSON, and the same seed gives the same chec
   expect(toFile).toMatchObject({ exitCode: 0, stdout: expect.stringContaining('check passed') });
   expect(toFile.stderr).toContain(`dsc couldn't write ${results}`);
   expect(await readFile(file, 'utf8')).toContain('<testsuite');
-  const result = json(await dsc(['verify', ...only, '--json'], workspace));
+  const result = json<VerifyOutput>(await dsc(['verify', ...only, '--json'], workspace));
   expect(result).toMatchObject({ session: 1, seed: 7, verdict: 'pass' });
 });
 
@@ -190,11 +195,11 @@ test('chaos says what it did, and refuses invalid faults', async () => {
   expect((await dsc(['chaos', 'partition', 'node1|node2,node3'], workspace)).stdout).toContain(
     'no messages pass between them',
   );
-  expect(json(await dsc(['status', '--json'], workspace)).faults).toHaveLength(1);
+  expect(json<StatusOutput>(await dsc(['status', '--json'], workspace)).faults).toHaveLength(1);
   expect((await dsc(['chaos', 'delay', '100ms', 'node1', '--for', '50ms'], workspace)).stdout).toContain(
     'Undone',
   );
-  const { faults: still } = json(await dsc(['status', '--json'], workspace));
+  const { faults: still } = json<StatusOutput>(await dsc(['status', '--json'], workspace));
   expect(still).toMatchObject([{ what: 'node1 cut off from node2, node3' }]);
   expect((await dsc(['chaos', 'heal'], workspace)).stdout).toContain(
     'Undone: node1 cut off from node2, node3',
@@ -207,7 +212,7 @@ test('chaos says what it did, and refuses invalid faults', async () => {
   expect((await dsc(['chaos', 'restart', 'node2'], workspace)).exitCode).toBe(0);
   const random = await dsc(['chaos', 'random', '--seed', '3', '--for', '2s'], workspace);
   expect(random.stdout).toMatch(/for \d\.\d s/);
-  const { nodes, faults } = json(await dsc(['status', '--json'], workspace));
+  const { nodes, faults } = json<StatusOutput>(await dsc(['status', '--json'], workspace));
   expect(faults).toEqual([]);
-  expect(nodes.map((node: any) => node.state.status)).toEqual(['running', 'running', 'running']);
+  expect(nodes.map((node) => node.state.status)).toEqual(['running', 'running', 'running']);
 });

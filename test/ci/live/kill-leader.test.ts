@@ -5,6 +5,7 @@ import { availableSessions, loadLesson } from '../../../src/course/lessons/sessi
 import { ExitCode } from '../../../src/machine/user-error.ts';
 import { systemNamed } from '../../../src/systems/systems.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { ChaosOutput, StatusOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** Starts a session in a new course folder. @returns a way to run commands there, and the folder */
@@ -18,9 +19,10 @@ async function start(session: number, ...options: string[]) {
   const killLeader = async () => {
     const killed = await run('chaos kill-leader --json');
     expect(killed).toMatchObject({ exitCode: 0 });
-    return json(killed).did;
+    return json<ChaosOutput>(killed).did;
   };
-  const dead = async () => json(await run('status --json')).faults.map(({ node }: any) => node);
+  const dead = async () =>
+    json<StatusOutput>(await run('status --json')).faults.map((fault) => (fault as { node?: string }).node);
   return { run, killLeader, dead, workspace };
 }
 
@@ -62,7 +64,7 @@ test('in session 7, it kills the server that numbers the messages of a room', as
   const { run, killLeader, dead } = await start(7, '--solution');
   // This leaves messages in a room whose sequencer is chat2.
   const predicted = await run('chaos kill-leader --predict --for 100ms --json');
-  expect(json(predicted).did).toMatch(/^chat1 was killed\. .*no room/);
+  expect(json<ChaosOutput>(predicted).did).toMatch(/^chat1 was killed\. .*no room/);
   expect(await killLeader()).toMatch(/^chat2 was killed\. .*sequencer.*"dsc-attic"/);
   expect(await dead()).toEqual(['chat2']);
 });
@@ -82,8 +84,8 @@ test('it tells who took over, or that too few nodes are left', async () => {
   expect((await run('chaos kill-leader')).stdout).toMatch(
     /^node\d, the leader of term \d+, was killed.* (node\d) is the leader in .* follows \1\n.*restart node/s,
   );
-  const { election } = json(await run('chaos pause leader --json'));
-  expect(election.result).toEqual({ kind: 'no-majority', majority: 2, running: 1 });
+  const { election } = json<ChaosOutput>(await run('chaos pause leader --json'));
+  expect(election!.result).toEqual({ kind: 'no-majority', majority: 2, running: 1 });
   const { exitCode, stderr } = await run('chaos kill-leader --json');
   expect(exitCode).toBe(ExitCode.inconclusive);
   expect(JSON.parse(stderr).error.why).toContain('1 of 3');
@@ -95,7 +97,7 @@ test('dsc chaos runs a step of a scenario, with its roles', async () => {
   const { run, dead } = await start(4, '--solution', ...timeouts);
   const writeAt = async (node: string) => (await run(`call ${node} PUT /roof value=tiles`)).stderr;
   for (const node of ['node1', 'node2', 'node3']) await expect.poll(() => writeAt(node)).toContain('-> 200');
-  const said = async (step: string) => json(await run(`chaos ${step} --json`)).did;
+  const said = async (step: string) => json<ChaosOutput>(await run(`chaos ${step} --json`)).did;
   const [, leader, follower = ''] = /^The next reply from (\w+) to (\w+) for \/roof will/.exec(
     await said('lose-reply leader follower /roof'),
   )!;

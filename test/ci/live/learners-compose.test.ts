@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { freePorts } from '../../../src/stack/ports.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { StatusOutput } from '../../support/outputs.ts';
 import { processesBelow } from '../../support/processes-below.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -38,7 +39,7 @@ test("the nodes use the learner's Compose file and .env, and dsc names the lines
     '.env:6: "HEARTBEAT_MS=50" is ignored: the checks need HEARTBEAT_MS=3000.',
   );
   expect(verified.stderr.match(/(?<=need\s+PEERS=)\w+/g)).toEqual(['chat2', 'chat1']);
-  const { nodes } = json(await dsc(['status', '--json'], workspace));
+  const { nodes } = json<StatusOutput>(await dsc(['status', '--json'], workspace));
   expect(nodes[0]).toMatchObject({ url: `http://127.0.0.1:${port}`, state: { status: 'running' } });
   expect(await variablesOf(workspace)).toEqual(expect.arrayContaining(['HEARTBEAT_MS=50', 'MINE=7']));
 

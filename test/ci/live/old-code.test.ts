@@ -2,13 +2,14 @@ import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { dsc, json } from '../../support/dsc.ts';
+import type { StatusOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('status and call name the nodes that run old code, until the command that they print restarts them', async () => {
   const course = await temporaryFolder();
   onTestFinished(async () => void (await dsc(['stop'], course)));
   await dsc(['start', '1', '--runtime', 'process', '--yes', '--set', 'BACKOFF_MAX_MS=1234'], course);
-  const oldCode = async () => json(await dsc(['status', '--json'], course)).oldCode;
+  const oldCode = async () => json<StatusOutput>(await dsc(['status', '--json'], course)).oldCode;
   const call = async (node: string) => (await dsc(['call', node, 'GET', '/health'], course)).stderr;
   expect(await oldCode()).toEqual([]);
 

@@ -5,6 +5,7 @@ import { beforeEach, expect, test } from 'vitest';
 import { until } from '../../../src/machine/wait.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { filesBelow } from '../../support/files-below.ts';
+import type { StatusOutput } from '../../support/outputs.ts';
 import { processesBelow } from '../../support/processes-below.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -33,8 +34,8 @@ test('a renamed course folder keeps its nodes, a copy gets its own, and deleting
   await rename(workspace, moved);
   expect((await run(['chaos', 'restart', 'node1'], moved)).exitCode).toBe(0);
   expect((await run(['verify', 'says-it-is-there'], moved)).exitCode).toBe(0);
-  const { nodes } = json(await run(['status', '--json'], moved));
-  expect(nodes.map((node: any) => node.state.status)).toEqual(['running', 'running', 'running']);
+  const { nodes } = json<StatusOutput>(await run(['status', '--json'], moved));
+  expect(nodes.map((node) => node.state.status)).toEqual(['running', 'running', 'running']);
 
   const original = processesBelow(moved);
   expect(original).toHaveLength(4);

@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { availableSessions, loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { until } from '../../../src/machine/wait.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { PredictOutput, StatusOutput } from '../../support/outputs.ts';
 import { repeats } from '../../support/repeats.ts';
 
 /** For each session, faults, and what dsc has to measure while they last. The first is the lesson's own. */
@@ -61,7 +62,9 @@ test.each(repeats(await availableSessions()))(
     expect(await dsc(start.split(' '), folder)).toMatchObject({ exitCode: 0 });
     const { useIt, breakIt, withoutLeader } = await loadLesson(session);
     const hasLeader = async () =>
-      json(await dsc(['status', '--json'], workspace)).nodes.every(({ health }: any) => health?.leader);
+      json<StatusOutput>(await dsc(['status', '--json'], workspace)).nodes.every(
+        ({ health }) => health?.leader,
+      );
     if (!withoutLeader) await until(hasLeader, { withinMs: 60_000, what: 'a leader' });
     let shown = '';
     for (const command of useIt.commands) {
@@ -80,17 +83,17 @@ test.each(repeats(await availableSessions()))(
       const measured = await until(
         async () => {
           const run = await predict();
-          return run.exitCode === 0 && json(run);
+          return run.exitCode === 0 && json<PredictOutput>(run);
         },
         { withinMs: 60_000, what: fault },
       );
-      expect(measured.questions.map((question: any) => question.right)).toEqual(
+      expect(measured.questions.map((question) => question.right)).toEqual(
         right.map((pattern) => expect.stringMatching(pattern)),
       );
       for (const { why } of measured.questions) expect(why).toMatch(/^[^.]+\. [^.]+\.$/);
-      const { nodes, faults } = json(await dsc(['status', '--json'], workspace));
+      const { nodes, faults } = json<StatusOutput>(await dsc(['status', '--json'], workspace));
       expect(faults).toEqual([]);
-      expect(nodes.map(({ state }: any) => state.status)).not.toContain('exited');
+      expect(nodes.map(({ state }) => state.status)).not.toContain('exited');
     }
   },
 );

@@ -4,6 +4,7 @@ import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
+import type { StatusOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const DSC = packagePath('bin', 'dsc.js');
@@ -15,9 +16,9 @@ test("verify leaves running nodes running, another session's nodes untouched, an
   }
   onTestFinished(async () => void (await dsc(['stop'], workspace)));
   const uptimes = async (): Promise<number[]> => {
-    const { nodes } = json(await dsc(['status', '--json'], workspace));
-    expect(nodes.map((node: any) => node.state.status)).toEqual(['running', 'running', 'running']);
-    return nodes.map((node: any) => node.health.uptimeMs);
+    const { nodes } = json<StatusOutput>(await dsc(['status', '--json'], workspace));
+    expect(nodes.map((node) => node.state.status)).toEqual(['running', 'running', 'running']);
+    return nodes.map((node) => node.health!.uptimeMs as number);
   };
 
   const before = await uptimes();

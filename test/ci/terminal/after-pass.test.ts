@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { heightOf } from '../../../src/cli/output/rows.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { StatusOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
 
@@ -41,7 +42,7 @@ test('after a pass, the steps get working nodes, and Ctrl-C in a prediction harm
   await shown('node2 paused');
   type('\x03');
   await shown('Press Enter');
-  expect(json(await dsc(['status', '--json'], workspace)).faults).toEqual([]);
+  expect(json<StatusOutput>(await dsc(['status', '--json'], workspace)).faults).toEqual([]);
   type('\r');
   await shown('step 2 of 5');
   await appendFile(join(workspace, 'typescript', 'messaging', 'inbox.ts'), '\nconst x = ;\n');

@@ -5,6 +5,7 @@ import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { replaceIn } from '../../support/checkout.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { commit, git } from '../../support/learner.ts';
+import type { RunsOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
 
@@ -130,7 +131,7 @@ test('Ctrl-C ends only what has the terminal, a pass is reused, and nodes that t
   await second.shown('[on call]');
   second.type('q');
   await second.ended;
-  expect(json(await dsc(['replay', '--list', '--json'], workspace)).runs).toHaveLength(1);
+  expect(json<RunsOutput>(await dsc(['replay', '--list', '--json'], workspace)).runs).toHaveLength(1);
 });
 
 test('with TERM=dumb, the loop only appends lines, and without a terminal, dsc verifies once', async () => {

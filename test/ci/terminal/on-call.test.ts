@@ -5,9 +5,11 @@ import { expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { loadIncident } from '../../../src/course/incidents/incidents.ts';
 import { codeVersion } from '../../../src/stack/code-version.ts';
+import type { BrokenProperty } from '../../../src/verify/outcome.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json, spawnDsc } from '../../support/dsc.ts';
 import { fix, reproduce } from '../../support/incidents.ts';
+import type { ListOutput, ScenarioOutput, VerifyOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
 
@@ -46,7 +48,8 @@ test("the loop leads from a ticket to its postmortem, and leaves the learner's c
     type('h');
     await shown(next);
   }
-  const incidents = async () => json(await dsc(['list', '--json'], course)).sessions[3].incidents;
+  const incidents = async () =>
+    json<ListOutput>(await dsc(['list', '--json'], course)).sessions[3]!.incidents;
   await expect.poll(incidents).toMatchObject([{ id: 'session-4', hints: { reproduce: 3 } }]);
 
   await save('delay 10ms', ...(await loadIncident('4')).scenario);
@@ -72,7 +75,7 @@ test("the loop leads from a ticket to its postmortem, and leaves the learner's c
 
 test('an incident needs no course folder, and its cluster runs live', async () => {
   const cwd = await temporaryFolder();
-  expect(json(await dsc(['oncall', '1', '--json'], cwd)).incident.phase).toBe('reproduce');
+  expect(json<VerifyOutput>(await dsc(['oncall', '1', '--json'], cwd)).incident!.phase).toBe('reproduce');
   const folder = join(cwd, 'on-call/session-1');
   onTestFinished(async () => void (await dsc(['stop'], folder)));
   expect((await dsc(['solution'], folder)).stdout).toContain('Our answer');
@@ -86,15 +89,17 @@ test('an incident needs no course folder, and its cluster runs live', async () =
     'const { now } = Date; Date.now = () => now() + Math.floor(performance.now() / 100) * 400;',
   );
   const env = { NODE_OPTIONS: `--require ${JSON.stringify(sleepy)}` };
-  const { outcome } = json(await spawnDsc(['scenario', 'scenario.txt', '--live', '--json'], folder, env));
-  expect(outcome.seen).toContain('the orders add up to 30');
+  const { outcome } = json<ScenarioOutput>(
+    await spawnDsc(['scenario', 'scenario.txt', '--live', '--json'], folder, env),
+  );
+  expect((outcome as BrokenProperty).seen).toContain('the orders add up to 30');
 });
 
 test("on a learner's own nodes, a scenario chooses who times out first, in either language", async () => {
   const course = await temporaryFolder();
   await courseIn(course, '8', '--lang', 'ts,ts,py');
   await writeFile(join(course, 'a.txt'), 'wait for leader');
-  const unwritten = json(await dsc(['scenario', 'a.txt', '--json'], course));
+  const unwritten = json<ScenarioOutput>(await dsc(['scenario', 'a.txt', '--json'], course));
   expect(unwritten).toMatchObject({ steps: [], outcome: { kind: 'to-write' } });
   await writeSolution(course, 8);
   for (const node of ['node2', 'node3']) {
@@ -108,6 +113,9 @@ test("on a learner's own nodes, a scenario chooses who times out first, in eithe
     await writeFile(join(course, 'a.txt'), steps.join('\n'));
     const run = await dsc(['scenario', 'a.txt', '--json'], course);
     expect(run.exitCode).toBe(0);
-    expect(json(run).steps[2].nodes).toMatchObject({ node1: 'dead', [node]: 'leader (term 2)' });
+    expect(json<ScenarioOutput>(run).steps[2]!.nodes).toMatchObject({
+      node1: 'dead',
+      [node]: 'leader (term 2)',
+    });
   }
 });

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { until } from '../../../src/machine/wait.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { StatusOutput } from '../../support/outputs.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
 
 let workspace: string;
@@ -21,8 +22,8 @@ beforeAll(async () => {
 });
 
 async function status() {
-  const { nodes, faults } = json(await dsc(['status', '--json'], workspace));
-  const leader: string | undefined = nodes.find(({ health }: any) => health?.role === 'leader')?.name;
+  const { nodes, faults } = json<StatusOutput>(await dsc(['status', '--json'], workspace));
+  const leader = nodes.find(({ health }) => health?.role === 'leader')?.name;
   return { nodes, faults, leader };
 }
 

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { dsc, json, type Run } from '../../support/dsc.ts';
+import type { StatusOutput } from '../../support/outputs.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
 
 /** Writes to the clipboard (OSC 52), in 7 and in 8 bits. Then it clears the screen, hides text, and overwrites the line. */
@@ -61,7 +62,7 @@ test.each([
 });
 
 test('JSON still has exactly what the node said', async () => {
-  expect(json(await dsc(['status', '--json'], workspace)).nodes[0].health.role).toBe(ATTACK);
+  expect(json<StatusOutput>(await dsc(['status', '--json'], workspace)).nodes[0]!.health!.role).toBe(ATTACK);
 });
 
 test("dsc top shows them as text, too, and doesn't let them move the cursor", async () => {

@@ -9,8 +9,10 @@ import { until } from '../../../src/machine/wait.ts';
 import { modelAt } from '../../../src/observe/model/cluster-model.ts';
 import type { ClusterEvent } from '../../../src/observe/model/events.ts';
 import type { NodeView } from '../../../src/observe/model/node-view.ts';
+import type { BrokenProperty } from '../../../src/verify/outcome.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
 import { sendWithNewIds } from '../../support/new-ids.ts';
+import type { ReplayOutput, RunsOutput, StatusOutput } from '../../support/outputs.ts';
 
 const WITHIN = 20_000;
 const DSC = [process.execPath, packagePath('bin', 'dsc.js')];
@@ -110,19 +112,19 @@ test('dsc top shows the progress of dsc verify, and the replay shows the same ti
   expect(timeline(verified.stdout)).toContain('✗');
   expect(timeline(replayed.stdout)).toBe(timeline(verified.stdout));
 
-  const { runs } = json(await dsc(['replay', '--list', '--json'], workspace));
+  const { runs } = json<RunsOutput>(await dsc(['replay', '--list', '--json'], workspace));
   expect(runs).toMatchObject([{ session: 1, verdict: 'fail', failed: ['one-id'] }]);
-  const { run, check } = json(await dsc(['replay', runs[0].id, '--json'], workspace));
-  expect({ run, id: check.id }).toEqual({ run: runs[0].id, id: 'one-id' });
-  const steps = check.outcome.timeline.rows;
+  const { run, check } = json<ReplayOutput>(await dsc(['replay', runs[0]!.id, '--json'], workspace));
+  expect({ run, id: check.id }).toEqual({ run: runs[0]!.id, id: 'one-id' });
+  const steps = (check.outcome as BrokenProperty).timeline.rows;
   const recorded = (await readFile(join(workspace, '.dsc', 'runs', `${run}.jsonl`), 'utf8'))
     .trim()
     .split('\n');
   const events = recorded.map((line) => JSON.parse(line) as ClusterEvent);
   // The recording includes the state of the cluster at the last step.
   const lost = events.filter((event) => event.type === 'message' && event.outcome === 'request-lost');
-  expect(lost.some(({ at }) => at <= steps.at(-1).at && at >= steps[0].at)).toBe(true);
-  expect(modelAt(events, steps.at(-1).at).nodes[0]?.status).toBe('running');
+  expect(lost.some(({ at }) => at <= steps.at(-1)!.at && at >= steps[0]!.at)).toBe(true);
+  expect(modelAt(events, steps.at(-1)!.at).nodes[0]?.status).toBe('running');
 });
 
 test('an unknown run, an unknown check, and a course folder without runs are reported', async () => {
@@ -132,10 +134,10 @@ test('an unknown run, an unknown check, and a course folder without runs are rep
     expect.stringContaining('no run called no-such-run'),
   ]);
   await dsc(['verify', '--only', 'says-it-is-there'], workspace);
-  const { runs } = json(await dsc(['replay', '--list', '--json'], workspace));
-  const passed = await dsc(['replay', runs[0].id], workspace);
+  const { runs } = json<RunsOutput>(await dsc(['replay', '--list', '--json'], workspace));
+  const passed = await dsc(['replay', runs[0]!.id], workspace);
   expect([passed.exitCode, passed.stderr]).toEqual([2, expect.stringContaining('No check in run')]);
-  const wrong = await dsc(['replay', runs[0].id, '--check', 'nonsense'], workspace);
+  const wrong = await dsc(['replay', runs[0]!.id, '--check', 'nonsense'], workspace);
   expect(wrong.stderr).toContain('It has says-it-is-there');
 });
 
@@ -179,7 +181,7 @@ test('in a terminal, keys break and heal nodes, the screen adapts to its size, a
   expect((await screen()).split('\n').every((line) => line.length <= 40)).toBe(true);
   await press('q');
   await shows(/before\nended with 0/);
-  expect(json(await dsc(['status', '--json'], workspace)).faults).toEqual([]);
+  expect(json<StatusOutput>(await dsc(['status', '--json'], workspace)).faults).toEqual([]);
 });
 
 test('in a terminal, a failed check is replayed step by step until Ctrl-C', async () => {

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { withCode } from '../../../accuracy/solution.ts';
 import { parseJson } from '../../../lessons/shared/parse-json.ts';
 import { availableSessions, loadLesson, sessionFolder } from '../../../src/course/lessons/sessions.ts';
+import type { UncheckedJson } from '../../../src/machine/json.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import type { ProxyMessage } from '../../../src/stack/proxy/protocol.ts';
 import type { Check } from '../../../src/verify/check.ts';
@@ -35,7 +36,7 @@ function runOf(session: number): Promise<[Check, JobResult][]> {
 }
 
 /** Whether real JSON has the example's fields, with the same types. The values of `type` and `error` count, too. */
-function isLike(example: any, real: any, field = ''): boolean {
+function isLike(example: UncheckedJson, real: UncheckedJson, field = ''): boolean {
   if (['type', 'error'].includes(field)) return example === real;
   if (Array.isArray(example))
     return Array.isArray(real) && example.every((item) => real.some((other) => isLike(item, other)));

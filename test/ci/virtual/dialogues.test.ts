@@ -90,7 +90,7 @@ describe.each(['typescript', 'python'] as const)('the core in %s', (language) =>
   test.each(dialogues)('follows %s', async (name) => {
     const file = join(DIALOGUES, name);
     const dialogue = await readFile(file, 'utf8');
-    const tell = async (line: Line): Promise<any> => (await twin.tell([line]))[0];
+    const tell = async <Answer>(line: Line) => (await twin.tell([line]))[0] as Answer;
     await tell({ machine: true });
     const played =
       name === 'state-machine.txt'

@@ -9,6 +9,7 @@ import { isProblem, statusOf } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
+import type { VerifyOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
@@ -154,9 +155,9 @@ test.each([
     await writeSolution(workspace, 1);
     const path = join(workspace, language, file);
     await writeFile(path, (await readFile(path, 'utf8')).replace(text, by));
-    const whole = json(await dsc(['verify', '1', '--json'], workspace));
+    const whole = json<VerifyOutput>(await dsc(['verify', '1', '--json'], workspace));
     const id = language === 'python' ? 'backoff_ms' : 'backoffMs';
-    expect(whole.results.filter(({ verdict }: any) => verdict !== 'not-reached')).toMatchObject([
+    expect(whole.results.filter(({ verdict }) => verdict !== 'not-reached')).toMatchObject([
       { id, verdict: 'fail' },
     ]);
     const shown = await dsc(['verify', 'backoff'], workspace);

@@ -9,9 +9,11 @@ import { exerciseFile, type Language } from '../../../src/course/lessons/languag
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { recordImpact } from '../../../src/session/record-impact.ts';
 import { findTarget } from '../../../src/session/session-target.ts';
+import type { BrokenProperty } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import type { Impact } from '../../../src/verify/virtual/impact.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { ReplayOutput, RunsOutput, SimulateOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const VOTE = { id: 'onRequestVote', file: 'consensus/election' };
@@ -35,7 +37,7 @@ test('a wrong function breaks a cluster before the others are written, and dsc s
   const { workspace } = await learner('const isFree = true;');
   const verified = await dsc(['verify', '8', 'onRequestVote'], workspace);
   expect(verified.stdout).toMatch(/Yours.*voteGranted=true\nIn a cluster, node1 votes for both/s);
-  expect(json(await dsc(['replay', '--list', '--json'], workspace)).runs[0].failed).toEqual([
+  expect(json<RunsOutput>(await dsc(['replay', '--list', '--json'], workspace)).runs[0]!.failed).toEqual([
     VOTE.id,
     'one-vote-a-term',
   ]);
@@ -43,17 +45,19 @@ test('a wrong function breaks a cluster before the others are written, and dsc s
   const told = await dsc(words, workspace);
   expect(told.exitCode).toBe(1);
   expect(told.stdout).toContain(words.join(' '));
-  const { check } = json(await dsc(['replay', '--json'], workspace));
-  const { impact, results } = json(await dsc([...words, '--json'], workspace));
+  const { check } = json<ReplayOutput>(await dsc(['replay', '--json'], workspace));
+  const { impact, results } = json<SimulateOutput>(await dsc([...words, '--json'], workspace));
   expect(impact).toMatch(/node\d (votes for both|and node\d both lead)/);
   expect(told.stdout.replace(/\s+/g, ' ')).toContain(`Here's what your onRequestVote does: ${impact}.`);
-  expect(results[0].outcome.timeline).toEqual(check.outcome.timeline);
+  expect((results[0]!.outcome as BrokenProperty).timeline).toEqual(
+    (check.outcome as BrokenProperty).timeline,
+  );
 });
 
 test.each([['--json'], ['--reporter', 'junit']])("with %s, dsc verify doesn't search", async (...flags) => {
   const { workspace } = await learner('const isFree = true;');
   await dsc(['verify', '8', VOTE.id, ...flags], workspace);
-  expect(json(await dsc(['replay', '--list', '--json'], workspace)).runs).toMatchObject([
+  expect(json<RunsOutput>(await dsc(['replay', '--list', '--json'], workspace)).runs).toMatchObject([
     { failed: [VOTE.id] },
   ]);
 });
@@ -96,7 +100,8 @@ test('a crash has no damage to offer', async () => {
 
 test('a correct function and an unwritten one have no damage', async () => {
   const { workspace } = await learner('const isFree = [null, from].includes(node.votedFor);');
-  const why = async (name: string) => json(await dsc(['simulate', '8', name, '--json'], workspace)).why;
+  const why = async (name: string) =>
+    json<SimulateOutput>(await dsc(['simulate', '8', name, '--json'], workspace)).why;
   expect([await why('onRequestVote'), await why('onElectionTimeout')]).toEqual(['passes', 'unclear']);
 });
 

@@ -8,9 +8,11 @@ import { readSkeleton } from '../../../src/course/derive/derive-tree.ts';
 import { snakeCase } from '../../../src/course/derive/stub.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
 import { loadStages } from '../../../src/verify/load-checks.ts';
+import type { ToBuild } from '../../../src/verify/outcome.ts';
 import { firstToExplain } from '../../../src/verify/result.ts';
 import { testFinishedProjects } from '../../suites/finished-projects.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { VerifyOutput } from '../../support/outputs.ts';
 import { PROJECT_SESSIONS, projectFolder } from '../../support/projects.ts';
 
 const FIRST_SESSIONS = PROJECT_SESSIONS.filter(({ session, project }) => session === project.sessions[0]);
@@ -19,11 +21,11 @@ test.each(FIRST_SESSIONS)(
   "session $session's skeleton in $language starts, and stops at a method to write",
   async ({ session, language }) => {
     const { course } = await projectFolder(session, language);
-    const { results } = json(await dsc(['verify', '--simulated', '--json'], course));
+    const { results } = json<VerifyOutput>(await dsc(['verify', '--simulated', '--json'], course));
     expect(results.slice(0, 2)).toMatchObject([{ verdict: 'pass' }, { verdict: 'pass' }]);
-    const { outcome } = firstToExplain<any>(results);
+    const { outcome } = firstToExplain(results) as { outcome: Required<ToBuild> };
     expect(outcome).toMatchObject({ kind: 'to-build', stub: {} });
-    const [, file, line] = /^(.*):(\d+)$/.exec(outcome.stub.place)!;
+    const [, file, line] = /^(.*):(\d+)$/.exec(outcome.stub.place!)!;
     const lines = (await readFile(file!, 'utf8')).split('\n');
     expect(lines[Number(line) - 1]).toContain(`not implemented: ${outcome.stub.name}`);
   },
@@ -37,7 +39,8 @@ test.each([
   async (language, file, placeholder) => {
     const { course, program } = await projectFolder(4, language);
     const verify = async () =>
-      json(await dsc(['verify', 'wins-an-election', '--simulated', '--json'], course)).results[0].outcome;
+      json<VerifyOutput>(await dsc(['verify', 'wins-an-election', '--simulated', '--json'], course))
+        .results[0]!.outcome;
     const path = join(program, file);
     const lines = (await readFile(path, 'utf8')).split('\n');
     const place = `${path}:${lines.findIndex((line) => line.includes(' start(')) + 1}`;

@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { finishedProjects, patchedFiles } from '../../../accuracy/finished-projects.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
+import type { BrokenProperty } from '../../../src/verify/outcome.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { VerifyOutput } from '../../support/outputs.ts';
 import { projectFolder } from '../../support/projects.ts';
 import { repeats } from '../../support/repeats.ts';
 
@@ -26,7 +28,7 @@ async function folderWith(name: string, session?: number) {
   };
   const verify = (...more: string[]) =>
     dsc(['verify', 'random-runs', '--simulated', '--seed', '1', ...more], course);
-  const result = async () => json(await verify('--json')).results[0];
+  const result = async () => json<VerifyOutput>(await verify('--json')).results[0]!;
   return { course, edit, verify, result };
 }
 
@@ -78,8 +80,8 @@ test.each(
   await edit(text, by);
   const { property, outcome } = await result();
   expect(property).toBe("Nodes don't flood each other");
-  expect(outcome.blame.place).toMatch(/core\.(ts|py):\d+$/);
-  expect(outcome.evidence[0]).toMatch(/^called from consensus\/core/);
+  expect((outcome as BrokenProperty).blame!.place).toMatch(/core\.(ts|py):\d+$/);
+  expect((outcome as BrokenProperty).evidence[0]).toMatch(/^called from consensus\/core/);
 });
 
 test.each(

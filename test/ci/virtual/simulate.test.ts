@@ -3,10 +3,12 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
+import type { BrokenProperty } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { simulate } from '../../../src/verify/virtual/bad-days.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
+import type { ReplayOutput, SimulateOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writtenSolution } from '../../support/virtual-time.ts';
 
@@ -64,11 +66,13 @@ test("dsc simulate explains the learner's own mistake, and how to repeat that ru
   await writeFile(path, FORGETFUL.by(await readFile(path, 'utf8')));
   const found = await dsc(['simulate', '2', '--json'], workspace);
   expect(found.exitCode).toBe(1);
-  const { seed, results } = json(found);
+  const { seed, results } = json<SimulateOutput>(found);
   const told = await dsc(['simulate', '2', '--seed', String(seed)], workspace);
   expect(told.exitCode).toBe(1);
-  expect(told.stdout).toContain(results[0].outcome.expected);
+  expect(told.stdout).toContain((results[0]!.outcome as BrokenProperty).expected);
   expect(told.stdout).toContain(`dsc simulate 2 --seed ${seed}`);
-  const { check } = json(await dsc(['replay', '--json'], workspace));
-  expect(check.outcome.timeline).toEqual(results[0].outcome.timeline);
+  const { check } = json<ReplayOutput>(await dsc(['replay', '--json'], workspace));
+  expect((check.outcome as BrokenProperty).timeline).toEqual(
+    (results[0]!.outcome as BrokenProperty).timeline,
+  );
 });

@@ -150,19 +150,21 @@ test.for(VARIED)('%s is readable in the other themes', async (path) => {
   await page.context().close();
 });
 
+type Printed = typeof window & { printed: { figures: number; drawings: number } };
+
 test('a diagram is rendered in light colors before the print page prints itself', async () => {
   const { page } = await read(book, 'introduction.html', { theme: 'navy' });
   await page.addInitScript(() => {
     window.print = () => {
-      (window as any).printed = {
+      (window as Printed).printed = {
         figures: document.querySelectorAll('figure.diagram').length,
         drawings: document.querySelectorAll('figure.diagram svg').length,
       };
     };
   });
   await page.goto(`${BOOK_URL}/print.html`);
-  await page.waitForFunction(() => (window as any).printed);
-  const { figures, drawings } = await page.evaluate(() => (window as any).printed);
+  await page.waitForFunction(() => (window as Printed).printed);
+  const { figures, drawings } = await page.evaluate(() => (window as Printed).printed);
   expect(figures).toBeGreaterThan(5);
   expect(drawings).toBe(figures);
   await page.emulateMedia({ media: 'print' });

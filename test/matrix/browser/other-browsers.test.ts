@@ -8,7 +8,7 @@ test.for(BROWSERS)("in %s, a figure's nodes replace a leader that the reader kil
   const tab = await openTab(browser);
   onTestFinished(async () => void (await tab.close()));
   const leadersTerm = async () => {
-    const text = await tab.evaluate("document.querySelector('.cluster-nodes')?.innerText ?? ''");
+    const text = await tab.evaluate<string>("document.querySelector('.cluster-nodes')?.innerText ?? ''");
     return Number(/leader · term (\d+)/.exec(text)?.[1]);
   };
   await tab.goTo(site.url);

@@ -9,6 +9,7 @@ import { findObserved } from '../../../src/session/session-target.ts';
 import { requireEngine } from '../../support/docker-stack.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
 import { foreignProgram } from '../../support/foreign-program.ts';
+import type { StatusOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('after docker compose up has replaced a container, dsc tells the truth about its nodes', async () => {
@@ -31,7 +32,7 @@ test('after docker compose up has replaced a container, dsc tells the truth abou
   await run('chaos isolate node3');
   await run('chaos kill node1');
   await run('chaos kill node2');
-  const before = json(await run('status'));
+  const before = json<StatusOutput>(await run('status'));
   const model = new ClusterModel();
   void observe(
     { workspace, find: () => findObserved(workspace) },
@@ -41,12 +42,12 @@ test('after docker compose up has replaced a container, dsc tells the truth abou
 
   await compose('up --detach --timeout 0 node1');
   const url = `http://${(await compose('port node1 8080')).stdout.trim()}`;
-  const status = json(await run('status'));
+  const status = json<StatusOutput>(await run('status'));
   expect
     .soft(status)
     .toMatchObject({ proxied: false, faults: [{ node: 'node2' }], nodes: [{ url }, {}, {}] });
   expect.soft((await run('chaos partition node1|node2,node3')).stderr).toContain('proxy-missing');
-  await foreignProgram(Number(new URL(before.nodes[0].url).port));
+  await foreignProgram(Number(new URL(before.nodes[0]!.url).port));
   const responds = async () => (await run('call node1 GET /health')).stdout.includes('"id":"node1"');
   await until(responds, { withinMs: 20_000, what: 'node1 on its new port' });
   await until(() => model.nodes.some((node) => node.url === url), {
@@ -56,14 +57,14 @@ test('after docker compose up has replaced a container, dsc tells the truth abou
 
   // Faults on nodes still work, and stay in the ledger.
   await run('chaos pause node1');
-  expect(json(await run('status')).faults).toMatchObject([
+  expect(json<StatusOutput>(await run('status')).faults).toMatchObject([
     { node: 'node2' },
     { kind: 'pause', node: 'node1' },
   ]);
 
   // Without dsc's record, the ports come from the containers, too.
   await rm(join(workspace, '.dsc', 'stack.json'));
-  expect(json(await run('status')).nodes[0].url).toBe(url);
+  expect(json<StatusOutput>(await run('status')).nodes[0]!.url).toBe(url);
   watching.abort();
 
   expect(await dsc(start, folder)).toMatchObject({ exitCode: 0 });

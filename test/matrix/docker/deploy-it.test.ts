@@ -9,6 +9,7 @@ import { packagePath } from '../../../src/machine/package-root.ts';
 import { checkDeployment } from '../../../src/session/deployment.ts';
 import { findContainers, findTarget } from '../../../src/session/session-target.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
+import type { StartOutput, StatusOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
 
@@ -92,9 +93,9 @@ test("a project's learner hears that the guided course's nodes have the ports", 
   const course = await temporaryFolder();
   const start = (...more: string[]) => dsc(['start', '5', '--runtime', 'process', '--yes', ...more], course);
   onTestFinished(async () => void (await dsc(['stop'], course)));
-  const { nodes } = json(await start('--json'));
+  const { nodes } = json<StartOutput>(await start('--json'));
   await start('--from-scratch');
-  vi.stubEnv('NODE1_PORT', new URL(nodes.node1).port);
+  vi.stubEnv('NODE1_PORT', new URL(nodes.node1!).port);
   onTestFinished(() => void vi.unstubAllEnvs());
   const project = await findTarget(join(course, 'from-scratch'));
   await dsc(['stop'], project.workspace);
@@ -140,8 +141,8 @@ async function follow(session: number, language: string) {
 
   async function waitForLeader(): Promise<void> {
     const allFollowOneNode = async () => {
-      const { nodes } = json(await dsc(['status', '--json'], cwd));
-      const running: any[] = nodes.filter(({ state }: any) => state.status === 'running');
+      const { nodes } = json<StatusOutput>(await dsc(['status', '--json'], cwd));
+      const running = nodes.filter(({ state }) => state.status === 'running');
       const leader = running.find(({ name }) => running.every(({ health }) => health?.leader === name));
       const followers = running.filter((node) => node !== leader).map(({ name }) => name);
       if (leader)

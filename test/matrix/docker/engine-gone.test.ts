@@ -5,6 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { until } from '../../../src/machine/wait.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
+import type { StartOutput, StatusOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** A proxy for the engine that can be closed, to simulate stopping Docker. */
@@ -79,12 +80,12 @@ test("when Docker stops during dsc verify, it's the machine's fault, and dsc cle
 
   // The session goes on without Docker.
   const without = await dsc(['verify', '--live', '--only', 'echo-comes-back', '--json'], workspace, env);
-  expect(json(without).runtime).toBe('process');
-  expect(json(await dsc(['start', '--json'], workspace, env)).runtime).toBe('process');
+  expect(json<StartOutput>(without).runtime).toBe('process');
+  expect(json<StartOutput>(await dsc(['start', '--json'], workspace, env)).runtime).toBe('process');
 
   await door.open();
   expect((await dsc(['start', 'session-1', '--runtime', 'docker'], workspace, env)).exitCode).toBe(0);
-  const { faults } = json(await dsc(['status', '--json'], workspace, env));
+  const { faults } = json<StatusOutput>(await dsc(['status', '--json'], workspace, env));
   expect(faults).toEqual([]);
   expect((await dsc(['stop'], workspace, env)).exitCode).toBe(0);
 });

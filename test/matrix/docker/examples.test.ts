@@ -2,6 +2,7 @@ import { on, once } from 'node:events';
 import { execa } from 'execa';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { WebSocket } from 'ws';
+import type { UncheckedJson } from '../../../src/machine/json.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { playExample, pythonLine } from '../../support/examples.ts';
 
@@ -61,7 +62,7 @@ async function enterGarden(user: string, port: number) {
   const socket = new WebSocket(`ws://localhost:${port}/ws?userId=${user}`);
   const frames = on(socket, 'message');
   const send = (frame: object) => socket.send(JSON.stringify({ roomId: 'garden', ...frame }));
-  const next = async (type: string): Promise<any> => {
+  const next = async (type: string): Promise<UncheckedJson> => {
     const frame = JSON.parse((await frames.next()).value![0]);
     return frame.type === type ? frame : next(type);
   };

@@ -3,16 +3,17 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { writeClass } from '../../support/class.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { GradeOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test("a class gets points for its code, however it's packed", async () => {
   const cwd = await temporaryFolder();
   await writeClass(cwd);
   const grade = async (words: string) => {
-    const { submissions } = json(await dsc(['grade', ...words.split(' '), '--json'], cwd));
-    const summary = (row: any) =>
+    const { submissions } = json<GradeOutput>(await dsc(['grade', ...words.split(' '), '--json'], cwd));
+    const summary = (row: GradeOutput['submissions'][number]) =>
       [row.points === null ? row.status : `${row.points}/${row.outOf}`, ...row.notes].join(' ');
-    return Object.fromEntries(submissions.map((row: any) => [row.name, summary(row)]));
+    return Object.fromEntries(submissions.map((row) => [row.name, summary(row)]));
   };
   const like = (pattern: RegExp) => expect.stringMatching(pattern);
 

@@ -5,6 +5,7 @@ import { gradeWithPackages } from '../../suites/grade-packages.ts';
 import { writeTree } from '../../support/course-fixture.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { filesBelow } from '../../support/files-below.ts';
+import type { GradeOutput } from '../../support/outputs.ts';
 import { COMPILED_WITH_TSC, NODE_SERVER } from '../../support/programs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -25,7 +26,9 @@ test.for([
       'dist/main.js': NODE_SERVER,
       'program.json': JSON.stringify({ build, start: ['node', 'dist/main.js'] }),
     });
-    const { submissions } = json(await dsc(['grade', '1', 'ann', '--from-scratch', '--json'], cwd));
+    const { submissions } = json<GradeOutput>(
+      await dsc(['grade', '1', 'ann', '--from-scratch', '--json'], cwd),
+    );
     expect(submissions).toMatchObject([{ points: 0 }]);
     const written = (await filesBelow(cwd)).filter((path) => !path.startsWith(join(cwd, 'ann')));
     expect((await Promise.all(written.map((path) => readFile(path, 'utf8')))).join()).toContain(feedback);

@@ -5,6 +5,7 @@ import { writeTree } from '../../../src/machine/files/files.ts';
 import { COMPILED_PROGRAM } from '../../support/compiled-program.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { GradeOutput } from '../../support/outputs.ts';
 import { forgedReport, inJudge, writeSubmission } from '../../support/submissions.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -48,7 +49,7 @@ test('cheats earn nothing, and hostile code costs only itself', async () => {
 
   const run = await dsc(['grade', '6', ...Object.keys(appended), 'honest', '--json'], cwd);
   const saying = (words: string) => expect.arrayContaining([expect.stringContaining(words)]);
-  const rowOf = (name: string) => json(run).submissions.find((row: any) => row.name === name);
+  const rowOf = (name: string) => json<GradeOutput>(run).submissions.find((row) => row.name === name);
   expect([...Object.keys(appended), 'honest'].map(rowOf)).toMatchObject([
     { status: 'forged', points: null },
     { status: 'forged', points: null },
@@ -67,7 +68,7 @@ test("a build runs without root's rights, and one that fails is a zero", async (
   const files = Object.entries({ ...COMPILED_PROGRAM, 'compile.cjs': compile });
   await writeTree(join(cwd, 'ann', 'chat'), new Map(files));
   const run = await dsc(['grade', '6', 'ann', '--from-scratch', '--json'], cwd);
-  expect(json(run).submissions).toMatchObject([
+  expect(json<GradeOutput>(run).submissions).toMatchObject([
     {
       status: 'graded',
       points: 0,
@@ -85,7 +86,7 @@ test('code that loops or blocks is stopped', async () => {
   });
   const stopped = { points: null, notes: expect.arrayContaining(['It was stopped after 5 s.']) };
   const run = await dsc(['grade', '6', '*', '--timeout', '5', '--json'], cwd);
-  expect(json(run).submissions).toMatchObject([stopped, stopped]);
+  expect(json<GradeOutput>(run).submissions).toMatchObject([stopped, stopped]);
 });
 
 test('a second run grades only what has changed, and keeps the other rows', async () => {

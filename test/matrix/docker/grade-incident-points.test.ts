@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { dsc, json } from '../../support/dsc.ts';
 import { fix, reproduce } from '../../support/incidents.ts';
+import type { GradeOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('a scenario and a fix each earn their points', async () => {
@@ -19,7 +20,7 @@ test('a scenario and a fix each earn their points', async () => {
   await cp(join(folderOf('both'), 'scenario.txt'), join(cwd, 'loose_1_11_scenario-1.txt'));
   await cp(join(folderOf('fixed'), 'typescript/chat/connection.ts'), join(cwd, 'loose_1_12_connection.ts'));
 
-  const { submissions } = json(await dsc(['grade', '6', '*', '--oncall', '--json'], cwd));
+  const { submissions } = json<GradeOutput>(await dsc(['grade', '6', '*', '--oncall', '--json'], cwd));
   expect(submissions).toMatchObject([
     { name: 'both', points: 6 },
     { name: 'fixed', points: 3, reasons: { reproduced: expect.stringContaining('line 1') } },

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { dsc, json } from '../../support/dsc.ts';
 import { fix, reproduce } from '../../support/incidents.ts';
+import type { GradeOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test("an incident's scenario and its fix earn their points, but not those of the session", async () => {
@@ -11,7 +12,7 @@ test("an incident's scenario and its fix earn their points, but not those of the
   await dsc(['oncall', '6'], join(cwd, 'ann'));
   const incident = join(cwd, 'ann/on-call/session-6');
   const grade = async (...words: string[]) =>
-    json(await dsc(['grade', '6', 'ann', ...words, '--json'], cwd)).submissions;
+    json<GradeOutput>(await dsc(['grade', '6', 'ann', ...words, '--json'], cwd)).submissions;
 
   await reproduce(incident, '6');
   expect(await grade('--oncall')).toMatchObject([

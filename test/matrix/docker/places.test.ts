@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { DockerRuntime } from '../../../src/stack/docker/runtime.ts';
 import { requireEngine } from '../../support/docker-stack.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { StartOutput, StatusOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test("containers stay with a renamed course folder, and are found after it's deleted", async () => {
@@ -16,7 +17,7 @@ test("containers stay with a renamed course folder, and are found after it's del
     string,
   ];
   const start = ['start', 'session-1', '--runtime', 'docker', '--yes', '--json', '--dir', course];
-  const { project } = json(await run(start, folder));
+  const { project } = json<StartOutput>(await run(start, folder));
   // dsc knows a folder by its inode number. If a new folder got the number of a deleted one, it would take over
   // these containers and remove them. The number of an open folder is never reused.
   for (const path of [course, join(course, '.dsc')]) {
@@ -26,8 +27,8 @@ test("containers stay with a renamed course folder, and are found after it's del
   const engine = await requireEngine();
   onTestFinished(() => new DockerRuntime(engine, project, folder).remove());
   const states = async () => {
-    const { nodes } = json(await run(['status', '--json'], moved));
-    return nodes.map((node: any) => node.state.status);
+    const { nodes } = json<StatusOutput>(await run(['status', '--json'], moved));
+    return nodes.map((node) => node.state.status);
   };
 
   await rename(course, moved);

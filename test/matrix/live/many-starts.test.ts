@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { freePorts } from '../../../src/stack/ports.ts';
 import { dsc, json, spawnDsc } from '../../support/dsc.ts';
+import type { StartOutput, StatusOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('ten courses of two users can start at the same time, each with its own nodes', async () => {
@@ -19,11 +20,11 @@ test('ten courses of two users can start at the same time, each with its own nod
     courses.map(({ course, environment }) => spawnDsc([...start, course], folder, environment)),
   );
   expect(started.map(({ exitCode, stderr }) => (exitCode ? stderr : ''))).toEqual(courses.map(() => ''));
-  const urls = started.flatMap((run) => Object.values(json(run).nodes));
+  const urls = started.flatMap((run) => Object.values(json<StartOutput>(run).nodes));
   expect(new Set(urls)).toHaveLength(30);
   expect(urls).toContain(`http://127.0.0.1:${wanted[0]![1]}`);
   for (const { course, environment } of courses) {
-    const { nodes } = json(await dsc(['status', '--json'], course, environment));
-    expect(nodes.map(({ health }: any) => health?.id)).toEqual(['node1', 'node2', 'node3']);
+    const { nodes } = json<StatusOutput>(await dsc(['status', '--json'], course, environment));
+    expect(nodes.map(({ health }) => health?.id)).toEqual(['node1', 'node2', 'node3']);
   }
 });

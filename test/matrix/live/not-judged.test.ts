@@ -10,6 +10,7 @@ import { ExitCode, NOT_ON_THIS_SYSTEM, UserError } from '../../../src/machine/us
 import { notJudgedIn } from '../../../src/verify/result.ts';
 import { replaceIn } from '../../support/checkout.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { SessionOutput, VerifyOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { smallStack, verifyAll } from '../../support/verify-one.ts';
 
@@ -36,7 +37,7 @@ test("such a line at the top of a file doesn't make its functions vanish", async
   const file = join(course, 'typescript/messaging/retry.ts');
   const line = "process.getBuiltinModule('child_process').execSync('exit 0');";
   await writeFile(file, `${line}\n${await readFile(file, 'utf8')}`);
-  const { verdict, results } = json(await dsc([...VERIFY, '--json'], course));
+  const { verdict, results } = json<VerifyOutput>(await dsc([...VERIFY, '--json'], course));
   expect(verdict).toBe('inconclusive');
   const named = { reason: 'not-callable', why: expect.stringContaining('messaging/retry.ts:1') };
   expect(notJudgedIn({ results })).toMatchObject([{ id: 'backoffMs', ...named }]);
@@ -49,7 +50,7 @@ test("a renamed function isn't judged, and dsc list says so, too", async () => {
   const { stdout, exitCode } = await dsc([...VERIFY, '--simulated'], course);
   expect(exitCode).toBe(ExitCode.inconclusive);
   expect(stdout).toMatch(/Not judged\s+backoffMs: .*has no backoffMs/);
-  const { checks } = json(await dsc(['list', '1', '--json'], course));
+  const { checks } = json<SessionOutput>(await dsc(['list', '1', '--json'], course));
   expect(checks[0]).toMatchObject({ verdict: null, why: expect.stringContaining('has no backoffMs') });
 });
 
@@ -60,7 +61,7 @@ test('--simulated names the command that completes it, and only that one passes 
   expect([exitCode, await passedAt()]).toEqual([0, undefined]);
   expect(stdout).toMatch(/\n\d+ checks passed in virtual time/);
   const next = /Next +dsc (.*) \(/.exec(stdout)![1]!.split(' ');
-  const result = json(await dsc([...next, '--json'], course));
+  const result = json<VerifyOutput>(await dsc([...next, '--json'], course));
   expect([result.passed, notJudgedIn(result)]).toEqual([true, []]);
   expect(await passedAt()).toBeDefined();
 });

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Finding } from '../../../src/cli/output/finding.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { DoctorOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test("doctor is content with Python only while it has the course's packages, which --prepare fetches", async () => {
@@ -11,7 +12,7 @@ test("doctor is content with Python only while it has the course's packages, whi
   const machine = { XDG_CACHE_HOME: folder, DOCKER_HOST: `unix://${folder}/no-engine` };
   const doctor = async (flags: string[] = []) => {
     const run = await dsc(['doctor', '--json', ...flags], folder, machine);
-    const findings: Finding[] = json(run).findings;
+    const findings: Finding[] = json<DoctorOutput>(run).findings;
     const states = (name: string) =>
       findings.filter(({ subject }) => subject === name).map(({ state }) => state);
     return {

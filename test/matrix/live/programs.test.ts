@@ -7,6 +7,7 @@ import { programs } from '../../suites/programs.ts';
 import { replaceIn } from '../../support/checkout.ts';
 import { writeTree } from '../../support/course-fixture.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { GradeOutput } from '../../support/outputs.ts';
 import { COMPILED_WITH_TSC, NODE_SERVER, programWith } from '../../support/programs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
@@ -19,7 +20,7 @@ async function grade(upload: string) {
   const later = (await loadStages(1)).slice(1);
   await writeFile(join(cwd, 'weights'), later.map(({ id }) => `${id}: 0\n`).join(''));
   const flags = ['--from-scratch', '--no-container', '--weights=weights', '--json'];
-  return json(await dsc(['grade', '1', upload, ...flags], cwd)).submissions;
+  return json<GradeOutput>(await dsc(['grade', '1', upload, ...flags], cwd)).submissions;
 }
 
 test("nothing that was written for a container runs outside one, and dsc says that it wasn't used", async () => {

@@ -9,6 +9,7 @@ import { createTemporaryFolder, removeFolder, writeTree } from '../../../src/mac
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { json, spawnDsc, TEST_ENVIRONMENT } from '../../support/dsc.ts';
 import { solve } from '../../support/learner.ts';
+import type { VerifyOutput } from '../../support/outputs.ts';
 
 const root = createTemporaryFolder('python-tools');
 const machine = { XDG_CACHE_HOME: join(root, 'cache') };
@@ -89,7 +90,7 @@ test("damage to the cache is repaired, and without a network, it's the machine's
   await shell(`uv pip uninstall --python ${environments()[0]} idna`);
   const refused = await spawnDsc(VERIFY, course, offline);
   expect([refused.exitCode, JSON.parse(refused.stderr).error.code]).toEqual([3, 'python-setup']);
-  expect(json(await spawnDsc(VERIFY, course, machine)).verdict).toBe('pass');
+  expect(json<VerifyOutput>(await spawnDsc(VERIFY, course, machine)).verdict).toBe('pass');
   expect((await lstat(join(course, '.venv'))).isDirectory()).toBe(true);
   expect(existsSync(inCache('idna'))).toBe(true);
 });

@@ -7,6 +7,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { findEngine } from '../../../src/stack/docker/engine.ts';
 import { dsc, json, spawnDsc } from '../../support/dsc.ts';
 import { foreignProgram } from '../../support/foreign-program.ts';
+import type { StatusOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** @returns the server's URL */
@@ -37,7 +38,7 @@ test("a slow proxy is still there, and a silent one doesn't cost the learner the
     if (!isSilent) setTimeout(forward, 1_500);
   });
   await writeFile(file, JSON.stringify(record));
-  expect.soft(json(await run('status --json')).proxied).toBe(true);
+  expect.soft(json<StatusOutput>(await run('status --json')).proxied).toBe(true);
 
   isSilent = true;
   const [status, verify] = await Promise.all([run('status'), run('verify --live --json')]);
@@ -70,7 +71,7 @@ test("dsc stop --all doesn't say that nothing was running if the engine is silen
 test("dsc call doesn't talk to a program that has taken a dead node's port", async () => {
   const { run } = await startSession1();
   await run('chaos kill node1');
-  await foreignProgram(Number(new URL(json(await run('status --json')).nodes[0].url).port));
+  await foreignProgram(Number(new URL(json<StatusOutput>(await run('status --json')).nodes[0]!.url).port));
   expect(await run('call node1 GET /health')).toMatchObject({
     stdout: '',
     stderr: expect.stringContaining('dsc chaos restart node1'),

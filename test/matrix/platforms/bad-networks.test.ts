@@ -6,6 +6,7 @@ import type { Finding } from '../../../src/cli/output/finding.ts';
 import { ACCOUNT, GATEWAY, type Internet, PROXY_PORT } from '../../rig/internet.ts';
 import { Rig } from '../../rig/rig.ts';
 import { json } from '../../support/dsc.ts';
+import type { DoctorOutput } from '../../support/outputs.ts';
 
 let rig: Rig;
 let course: string;
@@ -47,7 +48,7 @@ async function expectNodes(runtime: 'docker' | 'process', more = '', env = {}): 
 }
 
 async function doctorOnDocker(): Promise<Finding | undefined> {
-  const findings: Finding[] = json(await dsc('doctor --json')).findings;
+  const findings: Finding[] = json<DoctorOutput>(await dsc('doctor --json')).findings;
   return findings.find(({ subject }) => subject === 'Docker');
 }
 

@@ -12,6 +12,7 @@ import { ELECTION, figure, press } from '../../support/cluster-page.ts';
 import { condaPython } from '../../support/conda.ts';
 import { dscIn, json, spawnDsc } from '../../support/dsc.ts';
 import { sendWithNewIds } from '../../support/new-ids.ts';
+import type { VerifyOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const NEWEST_PYTHON = '3.15';
@@ -52,7 +53,7 @@ async function courseFolder(session: number, checkout = packagePath()): Promise<
 test('in a clone with core.autocrlf, the starter fails, and the solution passes all checks', async () => {
   const clone = await cloneWithCrlf();
   const course = await courseFolder(SESSION, clone);
-  expect(json(await dscIn(clone, VERIFY, course)).verdict).toBe('fail');
+  expect(json<VerifyOutput>(await dscIn(clone, VERIFY, course)).verdict).toBe('fail');
   expect(checksPassed(await dscIn(clone, SOLUTION, course))).toEqual(usual);
 });
 
@@ -76,9 +77,11 @@ test("with TMPDIR and the code behind links, a failed check is the code's fault"
   await sendWithNewIds(course);
   await rename(join(course, 'typescript'), elsewhere);
   await symlink(elsewhere, join(course, 'typescript'));
-  const { results } = json(await spawnDsc(['verify', 'one-id', '--json'], course, await linkedTmpdir()));
+  const { results } = json<VerifyOutput>(
+    await spawnDsc(['verify', 'one-id', '--json'], course, await linkedTmpdir()),
+  );
   expect(results).toMatchObject([{ id: 'one-id', verdict: 'fail' }]);
-  expect(results[0].outcome.kind).not.toBe('not-started');
+  expect(results[0]!.outcome.kind).not.toBe('not-started');
 });
 
 test("with Apple's Python, a clone builds the whole book, and its clusters elect a leader", async () => {

@@ -9,6 +9,7 @@ import { until } from '../../../src/machine/wait.ts';
 import { type Engine, findEngine } from '../../../src/stack/docker/engine.ts';
 import { removeOldImages } from '../../../src/stack/docker/remove.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { CallOutput, StatusOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** Requests for volumes are held until the next multiple of this, so that they race, ms. */
@@ -68,10 +69,10 @@ test("on Podman, dsc runs a session, and deletes nothing of anyone else's, whate
   const { socket, podman } = await startPodman(folder);
   const env = { DOCKER_HOST: await withoutFilters(socket), XDG_CACHE_HOME: join(folder, 'cache') };
   const workspace = join(folder, 'course');
-  const run = async (command: string, cwd = workspace) => {
+  const run = async <Output>(command: string, cwd = workspace) => {
     const ran = await dsc([...command.split(' '), '--json'], cwd, env);
     expect(ran, ran.stderr).toMatchObject({ exitCode: 0 });
-    return json(ran);
+    return json<Output>(ran);
   };
   const names = async () => {
     const lists = [
@@ -85,7 +86,7 @@ test("on Podman, dsc runs a session, and deletes nothing of anyone else's, whate
   };
 
   await run(`start 2 --solution --runtime docker --yes --dir ${workspace}`, folder);
-  const { project } = await run('status');
+  const { project } = await run<StatusOutput>('status');
   const label = '--label=dsc.project=other --label=dsc.service=broker';
   await podman(`volume create ${label} other-volume`);
   await podman(`network create ${label} other-network`);
@@ -98,9 +99,9 @@ test("on Podman, dsc runs a session, and deletes nothing of anyone else's, whate
 
   await run('call broker POST /task id=kept data=1');
   await run('chaos restart broker');
-  expect((await run('call broker GET /task/kept')).status).toBe(200);
+  expect((await run<CallOutput>('call broker GET /task/kept')).status).toBe(200);
   await run('chaos restart broker --wipe');
-  expect((await run('call broker GET /task/kept')).status).toBe(404);
+  expect((await run<CallOutput>('call broker GET /task/kept')).status).toBe(404);
 
   const quota = () => podman(`exec ${project}-worker1-1 node -p ${READ_QUOTA}`);
   await run('chaos slow worker1');

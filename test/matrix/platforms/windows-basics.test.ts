@@ -11,6 +11,7 @@ import { COMPILED_PROGRAM } from '../../support/compiled-program.ts';
 import { writeTree } from '../../support/course-fixture.ts';
 import { json } from '../../support/dsc.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
+import type { StatusOutput } from '../../support/outputs.ts';
 import { COMPILED_WITH_TSC } from '../../support/programs.ts';
 import { installWine, startCourse, type WindowsCourse, type Wine } from '../../support/wine.ts';
 
@@ -39,7 +40,7 @@ describe('on Windows, a course in TypeScript', () => {
   });
 
   test('has nodes that can be paused, slowed down, killed, and healed', async () => {
-    const broker = async () => json(await dsc('status', '--json')).nodes[0];
+    const broker = async () => json<StatusOutput>(await dsc('status', '--json')).nodes[0]!;
     expect((await broker()).state, (await dsc('logs', 'broker')).stdout).toEqual({ status: 'running' });
     await dsc('chaos', 'pause', 'broker');
     expect((await broker()).state).toEqual({ status: 'paused' });
@@ -96,7 +97,9 @@ test('on Windows, a program from scratch is built and started, and built again w
   for (const source of ['one', 'two']) {
     await writeTree(join(course, 'messaging'), { ...COMPILED_PROGRAM, 'source.txt': source });
     expect(await dsc('start', '--no-book')).toMatchObject({ exitCode: 0 });
-    await expect.poll(async () => json(await dsc('status', '--json')).nodes[0].health?.source).toBe(source);
+    await expect
+      .poll(async () => json<StatusOutput>(await dsc('status', '--json')).nodes[0]!.health?.source)
+      .toBe(source);
   }
   await dsc('stop');
 });

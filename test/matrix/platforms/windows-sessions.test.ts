@@ -8,6 +8,7 @@ import { replaceIn } from '../../support/checkout.ts';
 import { SESSION, VERIFY } from '../../support/checks-passed.ts';
 import { json } from '../../support/dsc.ts';
 import { fix, reproduce } from '../../support/incidents.ts';
+import type { VerifyOutput } from '../../support/outputs.ts';
 import { installWine, startCourse, type WindowsCourse, type Wine } from '../../support/wine.ts';
 
 let wine: Wine;
@@ -53,7 +54,7 @@ describe('on Windows, a course in Python', () => {
 
 test('on Windows, an incident can be reproduced and fixed', async () => {
   const { course, dsc } = await startCourse(wine, SESSION, 'ts');
-  const phase = async () => json(await dsc('oncall', '1', '--json')).incident.phase;
+  const phase = async () => json<VerifyOutput>(await dsc('oncall', '1', '--json')).incident!.phase;
   expect(await phase()).toBe('reproduce');
   await reproduce(join(course, 'on-call/session-1'), '1');
   await fix(join(course, 'on-call/session-1'), '1');

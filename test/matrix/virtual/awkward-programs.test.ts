@@ -6,13 +6,14 @@ import { expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
-import { statusOf } from '../../../src/verify/outcome.ts';
+import { type BrokenProperty, statusOf } from '../../../src/verify/outcome.ts';
 import type { JobResult } from '../../../src/verify/pool/jobs.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { evidenceOf } from '../../../src/verify/report/wording.ts';
 import { firstToExplain } from '../../../src/verify/result.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
+import type { VerifyOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { simulatedSolution } from '../../support/virtual-time.ts';
 
@@ -77,7 +78,7 @@ async function verifyWith(change: (source: string) => string, ...args: string[])
   const path = join(workspace, 'typescript/messaging/retry.ts');
   await writeFile(path, change(await readFile(path, 'utf8')));
   const run = await dsc(['verify', ...args, '--simulated', '--json'], workspace);
-  return { ...json(run), stderr: run.stderr };
+  return { ...json<VerifyOutput>(run), stderr: run.stderr };
 }
 
 test("debugging code changes no verdict, and nothing of it gets into dsc's output", async () => {
@@ -115,7 +116,7 @@ test('dsc names the line of a loop without end', async () => {
   await writeFile(path, source);
   const line = source.split('\n').findIndex((text) => text.includes('for (;;);')) + 1;
   const run = await dsc(['verify', '--simulated', '--only', 'echo-comes-back', '--json'], workspace);
-  const { outcome } = json(run).results[0];
+  const { outcome } = json<VerifyOutput>(run).results[0] as { outcome: BrokenProperty };
   expect(outcome.evidence[0]).toBe(`node2 is stuck in a loop: messaging/node.ts:${line}`);
   expect(outcome.timeline.rows).not.toEqual([]);
 });

@@ -5,6 +5,7 @@ import { packagePath } from '../../../src/machine/package-root.ts';
 import { copyCheckout } from '../../support/checkout.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc, dscIn, json } from '../../support/dsc.ts';
+import type { DoctorOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test.each([
@@ -29,7 +30,7 @@ test("a package that's missing after a pull isn't a bug in dsc", async () => {
   }
   const graded = await dscIn(clone, ['grade', '1', '.'], clone);
   expect([graded.exitCode, graded.stderr]).toEqual([3, expect.stringContaining('npm ci')]);
-  const { findings } = json(
+  const { findings } = json<DoctorOutput>(
     await dscIn(clone, ['doctor', '--json'], clone, { DOCKER_HOST: 'unix:///nowhere' }),
   );
   expect(findings).toContainEqual(

@@ -6,6 +6,7 @@ import { packagePath } from '../../../src/machine/package-root.ts';
 import { chosenRuntime } from '../../../src/session/chosen-runtime.ts';
 import { readTree } from '../../support/course-fixture.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { StartOutput, VerifyOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const start = (cwd: string, ...words: string[]) =>
@@ -22,10 +23,10 @@ test('from scratch has its own folder and progress, and judges only the program 
   ];
   const before = await guidedFiles();
 
-  const started = json(await dsc(['start', '1', '--from-scratch', '--json'], guided));
+  const started = json<StartOutput>(await dsc(['start', '1', '--from-scratch', '--json'], guided));
   expect(await chosenRuntime(own)).toBe('process');
   expect(started).toMatchObject({ workspace: own, fromScratch: true, nodes: {} });
-  expect(json(await dsc(['verify', '--json'], own)).results[0]).toMatchObject({
+  expect(json<VerifyOutput>(await dsc(['verify', '--json'], own)).results[0]).toMatchObject({
     id: 'listens',
     verdict: 'unwritten',
   });
@@ -34,7 +35,7 @@ test('from scratch has its own folder and progress, and judges only the program 
   await execa({ cwd: join(own, 'messaging') })`npx --offline dsc --version`;
 
   await cp(packagePath('accuracy', 'controls', 'messaging'), join(own, 'messaging'), { recursive: true });
-  const verified = json(
+  const verified = json<VerifyOutput>(
     await dsc(['verify', 'listens,health', '--simulated', '--json'], join(own, 'messaging')),
   );
   expect(verified.verdict).toBe('pass');
@@ -44,17 +45,19 @@ test('from scratch has its own folder and progress, and judges only the program 
 test('a program goes with the learner, and only --fresh replaces it, with a backup', async () => {
   const own = await temporaryFolder();
   await start(own, '8', '--from-scratch', '--lang', 'go');
-  expect(json(await start(own, '9')).languages).toEqual(['go']);
+  expect(json<StartOutput>(await start(own, '9')).languages).toEqual(['go']);
   await writeFile(join(own, 'consensus', 'main.go'), 'mine');
   const program = await readTree(join(own, 'consensus'));
 
   expect((await start(own, '10', '--lang', 'other')).exitCode).toBe(2);
-  expect(json(await start(own, '6', '--empty', '--lang', 'ts')).languages).toEqual(['typescript']);
+  expect(json<StartOutput>(await start(own, '6', '--empty', '--lang', 'ts')).languages).toEqual([
+    'typescript',
+  ]);
   expect(await readTree(join(own, 'consensus'))).toEqual(program);
 
   // Without its dsc.json, the folder must not become a guided one.
   await rm(join(own, 'dsc.json'));
-  const again = json(await start(own, '10', '--lang', 'other', '--fresh'));
+  const again = json<StartOutput>(await start(own, '10', '--lang', 'other', '--fresh'));
   expect(again).toMatchObject({ fromScratch: true, languages: ['other'] });
   expect(Object.values(await readTree(join(own, 'backups')))).toContain('mine');
 });

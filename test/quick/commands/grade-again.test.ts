@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { replaceIn } from '../../support/checkout.ts';
 import { readTree, writeTree } from '../../support/course-fixture.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { GradeOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 async function classWith(files: Record<string, string> = {}) {
@@ -23,7 +24,7 @@ test("an instructor's edits stay until there's something new to report, and are 
   await grade('ann', 'bo');
   expect(await readTree(out)).toEqual(edited);
 
-  const { submissions, copies } = json(await grade('late', '--json'));
+  const { submissions, copies } = json<GradeOutput>(await grade('late', '--json'));
   expect(submissions).toMatchObject([{ name: 'ann' }, { name: 'bo' }, { name: 'late' }]);
   const kept = await Promise.all(copies.map((copy: string) => readFile(copy, 'utf8')));
   expect(kept).toEqual([edited['grades.json'], edited['grades.csv']]);

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { courseMidway, passedAt, startedAt } from '../../support/course-midway.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { ListOutput } from '../../support/outputs.ts';
 
 test("list shows each session's progress, and counts its incident's hints", async () => {
   const { course } = await courseMidway();
@@ -18,7 +19,7 @@ test("list shows each session's progress, and counts its incident's hints", asyn
   expect(details).toMatch(/Session +started 2026-12-16, passed 2026-12-17 in ts and py, 5 runs, 3 hints\n/);
   expect(details).toMatch(/Quiz +12 of 16\n +On call +started 2026-12-17, 0 runs, 2 hints\n/);
 
-  const { sessions, projects, ...folder } = json(await dsc(['list', '--json'], course));
+  const { sessions, projects, ...folder } = json<ListOutput>(await dsc(['list', '--json'], course));
   expect(projects).toMatchObject(Array(4).fill({ state: 'open' }));
   expect(folder).toEqual({
     workspace: course,

@@ -9,6 +9,7 @@ import { sessionProgress, updateProgress } from '../../../src/course/workspace/p
 import { scaffold } from '../../../src/course/workspace/scaffold.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import type { ListOutput, SessionOutput, StartOutput } from '../../support/outputs.ts';
 import { projectFolder } from '../../support/projects.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -31,7 +32,7 @@ test('a project names its files, runs, and is replaced only on request', async (
   expect((await start('--empty')).exitCode).toBe(2);
   await dsc(['reset', '--yes'], course);
   expect(await readFile(core, 'utf8')).toContain('not implemented: step');
-  expect(json(await start('--empty', '--fresh', '--json')).projectFiles).toEqual([]);
+  expect(json<StartOutput>(await start('--empty', '--fresh', '--json')).projectFiles).toEqual([]);
   await dsc(['reset', '--yes'], course);
   expect(existsSync(core)).toBe(false);
 });
@@ -137,13 +138,13 @@ test("a project's last session repeats the earlier stages, and isn't finished wh
   await updateProgress(course, (progress) => {
     for (const session of [8, 9]) sessionProgress(progress, session).passedAt = new Date().toISOString();
   });
-  const raft = async () => json(await dsc(['list', '--json'], course)).projects.at(-1);
+  const raft = async () => json<ListOutput>(await dsc(['list', '--json'], course)).projects.at(-1);
   const before = await raft();
 
-  const { checks } = json(await dsc(['list', '10', '--json'], course));
+  const { checks } = json<SessionOutput>(await dsc(['list', '10', '--json'], course));
   expect(checks.at(-1)).toMatchObject({ id: 'session-9-bad-day', fromSession: 9 });
   const { stdout } = await dsc(['verify', '10', 'session-8-votes-for-newer-logs', '--simulated'], course);
   expect(stdout).toMatch(/✖ Stage 6 of \d+ from session 8: /);
-  expect(await raft()).toMatchObject({ state: 'started', stages: { passed: before.stages.passed - 1 } });
+  expect(await raft()).toMatchObject({ state: 'started', stages: { passed: before!.stages!.passed - 1 } });
   expect((await dsc(['list', '10'], course)).stdout).toContain('session-8-votes-for-newer-logs fails');
 });

@@ -12,15 +12,18 @@ import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { PASSED } from '../../support/outcomes.ts';
+import type { ListOutput, QuizOutput, StartOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('without a terminal, a quiz shows its questions but not the answers', async () => {
   const shown = await dsc(['quiz', '2'], await temporaryFolder());
   expect(shown.stdout).toContain('1. Which of these can be done twice without harm?');
   expect(shown.stdout).not.toContain('idempotent.');
-  const { chapter, questions } = json(await dsc(['quiz', 'ch02', '--json'], await temporaryFolder()));
+  const { chapter, questions } = json<QuizOutput>(
+    await dsc(['quiz', 'ch02', '--json'], await temporaryFolder()),
+  );
   expect(chapter).toBe('02-message-passing');
-  expect(Object.keys(questions[0])).toEqual(['id', 'ask', 'options']);
+  expect(Object.keys(questions[0]!)).toEqual(['id', 'ask', 'options']);
 });
 
 test('answers are graded and explained, and the best result is kept', async () => {
@@ -33,7 +36,7 @@ test('answers are graded and explained, and the best result is kept', async () =
   expect(marked.stdout).toContain(`${right.length} of ${right.length} right.`);
   const worse = json(await dsc(['quiz', '1', '--answers', wrong, '--json'], workspace));
   expect(worse).toMatchObject({ right: right.length - 1, of: right.length });
-  const { quizzes } = json(await dsc(['list', '--json'], workspace));
+  const { quizzes } = json<ListOutput>(await dsc(['list', '--json'], workspace));
   expect(quizzes).toEqual({ '01-what-is-ds': { right: right.length, of: right.length } });
 });
 
@@ -52,7 +55,7 @@ test("without a chapter, the quiz asks what the session's learner hasn't answere
   const piped = (await dsc(['quiz'], workspace)).stdout;
   expect(piped).toMatch(/dsc quiz chapter-11 +What Is Consensus\? \(2 of 6 right\)/);
   expect(piped).toContain('Answer with: dsc quiz chapter-12 --answers');
-  expect(json(await dsc(['quiz', '--json'], workspace)).chapter).toBe('12-raft-algorithm');
+  expect(json<QuizOutput>(await dsc(['quiz', '--json'], workspace)).chapter).toBe('12-raft-algorithm');
   for (const [number, { quiz }] of [...(await loadChapters()).entries()].slice(11, 13))
     await dsc(['quiz', String(number + 1), '--answers', quiz.map(rightLetter).join('')], workspace);
   const again = (await dsc(['quiz'], workspace)).stdout;
@@ -80,7 +83,7 @@ test('without a session, dsc start means the current one', async () => {
   const workspace = await inSession8();
   onTestFinished(async () => void (await dsc(['stop'], workspace)));
   const started = await dsc(['start', '--lang', 'ts', '--runtime', 'process', '--json'], workspace);
-  expect(json(started).session).toBe(8);
+  expect(json<StartOutput>(started).session).toBe(8);
 });
 
 test('too few answers, or an unknown chapter, are usage errors', async () => {

@@ -2,6 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { dsc, json } from '../../support/dsc.ts';
+import type { VerifyOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** A server that responds to these paths with JSON, and to all others with a 404. */
@@ -20,7 +21,7 @@ test("what isn't built yet is the next step, and only a bug gets a timeline", as
     return dsc(['verify', '--simulated', ...words], own);
   };
 
-  const listening = json(await verify(serving({}), '--json'));
+  const listening = json<VerifyOutput>(await verify(serving({}), '--json'));
   expect(listening.results.slice(0, 2)).toMatchObject([
     { id: 'listens', verdict: 'pass' },
     { id: 'health', stage: { number: 2 }, outcome: { kind: 'to-build' } },

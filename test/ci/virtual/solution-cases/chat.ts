@@ -3,6 +3,7 @@ import { ChatClient } from '../../../../lessons/chat/client.ts';
 import { ROOM_BY_SEQUENCER, SERVERS } from '../../../../lessons/chat/servers.ts';
 import { longTimeouts, shortPublishTimeout } from '../../../../lessons/chat/settings.ts';
 import { type BadRequest, expectRefused } from '../../../../lessons/shared/bad-requests.ts';
+import type { UncheckedJson } from '../../../../src/machine/json.ts';
 import type { CheckContext } from '../../../../src/verify/check.ts';
 import type { Case, CaseGroup } from './case.ts';
 
@@ -48,12 +49,12 @@ const BAD_REQUESTS: BadRequest[] = [
   ['GET', `/rooms/${'r'.repeat(129)}/messages`, undefined, 400],
 ];
 
-async function bodyOf(context: CheckContext, server: string, path: string): Promise<any> {
+async function bodyOf(context: CheckContext, server: string, path: string): Promise<UncheckedJson> {
   return (await context.node(server).call('GET', path)).body;
 }
 
 /** Sends a frame that must get an error with this code, and returns that error. */
-function errorFor(client: ChatClient, frame: string | object, code: string): Promise<any> {
+function errorFor(client: ChatClient, frame: string | object, code: string): Promise<UncheckedJson> {
   const text = typeof frame === 'string' ? frame : JSON.stringify(frame);
   const what = text.slice(0, 80);
   return client.expectError(code, what, () => client.socket.sendRaw(text, what));

@@ -4,6 +4,7 @@ import { NODES, without } from '../../../../lessons/consensus/nodes.ts';
 import { ELECTION_MAX_MS, withElections } from '../../../../lessons/consensus/settings.ts';
 import { type BadRequest, expectRefused } from '../../../../lessons/shared/bad-requests.ts';
 import { Cluster } from '../../../../lessons/shared/cluster.ts';
+import type { UncheckedJson } from '../../../../src/machine/json.ts';
 import type { CheckContext, NodeResponse } from '../../../../src/verify/check.ts';
 import type { Case, CaseGroup } from './case.ts';
 
@@ -56,7 +57,7 @@ const BAD_HEADERS: Record<string, string>[] = [
   { 'X-Client-Id': 'a b', 'X-Request-Id': '1' },
 ];
 
-async function bodyOf(context: CheckContext, node: string, path: string): Promise<any> {
+async function bodyOf(context: CheckContext, node: string, path: string): Promise<UncheckedJson> {
   return (await context.node(node).call('GET', path)).body;
 }
 
@@ -192,7 +193,7 @@ const withoutStore: Case = {
     const { node } = await new Cluster(context, NODES).leader();
     await expectRefused(context, without(node)[0]!, ['POST', '/command', { key: 'k', value: 2 }, 421]);
     assertResponse(await context.node(node).call('POST', '/command', COMMAND), 200);
-    const commands = (await bodyOf(context, node, '/log')).map((entry: any) => entry.command);
+    const commands = (await bodyOf(context, node, '/log')).map((entry: UncheckedJson) => entry.command);
     assert.deepEqual(commands, [null, COMMAND]);
     await expectRefused(context, node, ['GET', '/kv/k', undefined, 404, 'not_found']);
   },

@@ -5,6 +5,7 @@ import { Store } from '../../../../lessons/session-03/store.ts';
 import { type BadRequest, expectRefused } from '../../../../lessons/shared/bad-requests.ts';
 import { expectPoliteEnd } from '../../../../lessons/shared/polite-end.ts';
 import { NODES } from '../../../../lessons/store/nodes.ts';
+import type { UncheckedJson } from '../../../../src/machine/json.ts';
 import type { CheckContext, NodeResponse } from '../../../../src/verify/check.ts';
 import type { Case, CaseGroup } from './case.ts';
 
@@ -40,7 +41,7 @@ function ownerOf(key: string, nodes: readonly string[] = NODES): string {
   return ringRule(nodes, { vnodes: 64, replicas: 1 })(key)[0]!;
 }
 
-async function bodyOf(context: CheckContext, node: string, path: string): Promise<any> {
+async function bodyOf(context: CheckContext, node: string, path: string): Promise<UncheckedJson> {
   return (await context.node(node).call('GET', path)).body;
 }
 

@@ -3,6 +3,7 @@ import { RaftPeer } from '../../../../../lessons/consensus/peer.ts';
 import type { Message } from '../../../../../lessons/shared/cluster.ts';
 import { EMPTY_LOG } from '../../../../../lessons/shared/position.ts';
 import { createState, step } from '../../../../../solutions/consensus/core.ts';
+import type { RaftMessage } from '../../../../../solutions/consensus/messages.ts';
 import type { CheckContext, NodeResponse } from '../../../../../src/verify/check.ts';
 
 /**
@@ -15,7 +16,7 @@ function contextOfStandingNode(elections: readonly number[]) {
   const heard: Message[] = [];
   const response = (body: unknown): NodeResponse => ({ seq: 1, status: 200, headers: {}, body, ms: 0 });
   const status = () => ({ ...node, lastLogIndex: node.log.length, lastLogTerm: node.log.at(-1)?.term ?? 0 });
-  const receive = (message: any) => {
+  const receive = (message: RaftMessage) => {
     for (let n = 0; n < (elections[heard.length] ?? 0); n++) step(node, { type: 'electionTimeout' });
     heard.push(message);
     return step(node, { type: 'request', message }).reply;
@@ -23,7 +24,7 @@ function contextOfStandingNode(elections: readonly number[]) {
   const context = {
     node: () => ({
       call: async (_method: string, path: string, body: unknown) =>
-        response(path === '/status' ? status() : receive(body)),
+        response(path === '/status' ? status() : receive(body as RaftMessage)),
     }),
     expectStatus: () => {},
     expect: (holds: boolean) => expect(holds).toBe(true),

@@ -17,7 +17,7 @@ function node(name: string, more: object = {}) {
   return { name, url: '', language: 'typescript', status: 'running', responds: true, more: [], ...more };
 }
 
-function told(...events: object[]): { model: any; said: string[] } {
+function told(...events: object[]): { model: ClusterModel; said: string[] } {
   const said: string[] = [];
   const model = new ClusterModel((text: string) => said.push(text));
   for (const event of events) model.handle(event as ClusterEvent);
@@ -70,9 +70,9 @@ test('a fault that a check reports is announced once, and so is its end', () => 
 });
 
 test("a message that's reported again is the same message", () => {
-  const message: any = madeUpMessage(NAMES, 1, 10);
+  const message = madeUpMessage(NAMES, 1, 10);
   const { model } = told({ ...message, outcome: 'waiting' }, madeUpMessage(NAMES, 2, 11), message);
-  expect(model.messages.map(({ seq, outcome }: any) => [seq, outcome])).toEqual([
+  expect(model.messages.map(({ seq, outcome }) => [seq, outcome])).toEqual([
     [2, 'responded'],
     [3, 'responded'],
   ]);
@@ -89,7 +89,7 @@ test('nothing grows without limit', () => {
   expect(model.lines.length).toBeLessThanOrEqual(MAX_LINES);
   expect(model.marks.length).toBeLessThanOrEqual(MAX_MARKS);
   expect(model.happenings.length).toBeLessThanOrEqual(MAX_HAPPENINGS);
-  expect(model.messages.at(-1).seq).toBe(20_000);
+  expect(model.messages.at(-1)!.seq).toBe(20_000);
 });
 
 test('a new session starts without anything from the one before', () => {

@@ -249,7 +249,9 @@ const GENUINE =
 test('every public member of what the simulation replaces is simulated, harmless, or leaves', async () => {
   const world = new World(1);
   const values = await new NodeProcess(world, 'node1', async (...given) => given, []).load([], {});
-  const given = Object.fromEntries(PARAMETERS.map((name, index) => [name, (values as any[])[index]]));
+  const given = Object.fromEntries(
+    PARAMETERS.map((name, index) => [name, (values as unknown[])[index]]),
+  ) as Record<string, object> & { __builtIn(name: string): object };
   const modules = builtinModules.filter(
     (name) => !/^(_|node:|sys$)/.test(name) && !HARMLESS_MODULES.test(name),
   );

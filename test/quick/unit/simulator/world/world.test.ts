@@ -88,7 +88,9 @@ test('timers can be refreshed, cleared, and used as numbers', async () => {
 
 test('a crash leaves what was synced, even after a rename', async () => {
   const world = new World(1);
-  const { fs } = filesOf(start(world, 'node1'), world.disk, NO_FILES, housekeepingOf) as { fs: any };
+  const { fs } = filesOf(start(world, 'node1'), world.disk, NO_FILES, housekeepingOf) as unknown as {
+    fs: typeof import('node:fs');
+  };
   const log = fs.openSync('/data/node1/log.new', 'a');
   fs.appendFileSync(log, 'safe');
   fs.fsyncSync(log);

@@ -1,8 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import type { ChatMessage } from '../../../../../solutions/chat/message.ts';
 import { OrderingBuffer } from '../../../../../solutions/chat/ordering-buffer.ts';
 
 describe('the ordering buffer', () => {
-  const message = (sequenceNumber: number) => ({ sequenceNumber }) as any;
+  const message = (sequenceNumber: number) => ({ sequenceNumber }) as ChatMessage;
   const accept = (buffer: OrderingBuffer, ...all: number[]) =>
     all.map((number) => buffer.accept(message(number)).map(({ sequenceNumber }) => sequenceNumber));
 
