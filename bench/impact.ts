@@ -23,7 +23,7 @@ interface Search {
 }
 
 /** @returns the lines of the report */
-export async function measureStory(): Promise<string[]> {
+export async function measureImpact(): Promise<string[]> {
   const tables = await eachSession(async (session, lang) => {
     const language = lang === 'ts' ? 'typescript' : 'python';
     const phaseMs = await withCode({ session, languages: [language] }, timeVirtualPhase);
