@@ -35,7 +35,7 @@ const TYPE_NAMES: Record<string, string> = {
 };
 
 /** What follows the field's name, unless the schema has a message of its own. */
-function describeIssue({ input, expected, received }: v.BaseIssue<unknown>): string {
+export function describeIssue({ input, expected, received }: v.BaseIssue<unknown>): string {
   if (input === undefined) return 'is missing';
   if (expected === 'never') return 'is unknown';
   if (expected === null) return `can't be ${received}`;

@@ -1,4 +1,5 @@
-import type { Activity } from './lesson.ts';
+import * as v from 'valibot';
+import { ACTIVITIES, type Activity } from './lesson.ts';
 
 /** A chapter's data, without its text: `lessons/session-NN/chapters/*.yaml`. */
 export interface Chapter {
@@ -32,44 +33,67 @@ export interface Annotation {
   notes: Note[];
 }
 
-export interface Note {
+interface Located {
+  /** Its line in the data file. */
+  line: number;
+}
+
+const TextSchema = v.pipe(v.string(), v.trim(), v.nonEmpty('is empty'));
+
+export type Note = v.InferOutput<typeof NoteSchema> & Located;
+const NoteSchema = v.object({
   /** Text that occurs on exactly one line of the region. */
-  typescript: string;
-  python: string;
-  ask: string;
-  answer: string;
-  /** Its line in the data file. */
-  line: number;
-}
+  typescript: TextSchema,
+  python: TextSchema,
+  ask: TextSchema,
+  answer: TextSchema,
+});
 
-export interface Question {
-  /** Stable, and unique in the course. */
-  id: string;
-  /** The id of the objective that it tests. */
-  objective: string;
-  ask: string;
-  options: Option[];
-  /** How to test a prediction on the cluster. */
-  try?: Experiment;
-  /** Its line in the data file. */
-  line: number;
-}
-
-export interface Option {
-  text: string;
-  right: boolean;
+export type Option = v.InferOutput<typeof OptionSchema>;
+const OptionSchema = v.object({
+  text: TextSchema,
+  right: v.optional(v.boolean(), false),
   /** Why it is right or wrong. */
-  why: string;
-}
+  why: TextSchema,
+});
 
-export interface Experiment {
+const ExperimentSchema = v.object({
   /** The dsc command that tests it. */
-  command: string;
+  command: TextSchema,
   /** The transcript (`book/transcripts/`) that proves the right answer. */
-  transcript: string;
+  transcript: TextSchema,
   /** The part of the transcript's output that proves it. */
-  shows: string;
-}
+  shows: TextSchema,
+});
+
+export type Question = v.InferOutput<typeof QuestionSchema> & Located;
+const QuestionSchema = v.object({
+  /** Stable, and unique in the course. */
+  id: TextSchema,
+  /** The id of the objective that it tests. */
+  objective: TextSchema,
+  ask: TextSchema,
+  options: v.array(OptionSchema),
+  /** How to test a prediction on the cluster. */
+  try: v.exactOptional(ExperimentSchema),
+});
+
+/** A chapter as its author writes it. */
+export const ChapterFileSchema = v.object({
+  page: TextSchema,
+  minutes: v.record(
+    v.picklist(ACTIVITIES, `isn't an activity; use one of ${ACTIVITIES.join(', ')}`),
+    v.pipe(v.number(), v.integer("isn't a whole number of minutes"), v.minValue(0, 'is negative')),
+  ),
+  objectives: v.record(v.string(), TextSchema),
+  annotation: v.object({
+    region: TextSchema,
+    intro: TextSchema,
+    notes: v.pipe(v.array(NoteSchema), v.nonEmpty('is empty')),
+  }),
+  quiz: v.array(QuestionSchema),
+  goingFurther: v.optional(v.array(QuestionSchema), []),
+});
 
 /** `01-what-is-ds` -> 1 */
 export function chapterNumber({ name }: Pick<Chapter, 'name'>): number {

@@ -1,9 +1,11 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import * as v from 'valibot';
 import { ifMissing } from '../../machine/files/if-missing.ts';
+import { describeIssue } from '../../machine/json.ts';
 import { lessonsPath } from '../../machine/package-root.ts';
-import type { Chapter, Option, Question } from './chapter.ts';
-import { ACTIVITIES, type Activity } from './lesson.ts';
+import { type Chapter, ChapterFileSchema, type Option } from './chapter.ts';
+import { ACTIVITIES } from './lesson.ts';
 import { readLocatedYaml } from './located-yaml.ts';
 import { describeProblem, type Problem } from './problem.ts';
 import { allQuestions, shuffledOptions } from './quiz.ts';
@@ -14,7 +16,6 @@ const QUESTIONS = { least: 4, most: 8 };
 const OPTIONS = { least: 3, most: 4 };
 
 const QUESTION_LISTS = ['quiz', 'goingFurther'] as const;
-type QuestionList = (typeof QUESTION_LISTS)[number];
 
 /**
  * The chapters of every available session, in the book's order.
@@ -55,71 +56,29 @@ export function parseChapter(
   if (problems.length > 0) return { chapter: undefined, problems };
   const report = (path: readonly (string | number)[], message: string) =>
     void problems.push({ file, line: yaml.lineOf(path), message });
-  const reader = new Reader(yaml.value, report);
-  const questionsIn = (list: QuestionList) =>
-    reader.indexes(list).map((index) => questionOf(reader, [list, index], yaml.lineOf([list, index])));
+  const parsed = v.safeParse(ChapterFileSchema, yaml.value, { message: describeIssue });
+  for (const issue of parsed.issues ?? []) {
+    const path = issue.path?.map(({ key }) => key as string | number) ?? [];
+    report(path, `"${path.at(-1) ?? file}" ${issue.message}`);
+  }
+  if (!parsed.success) return { chapter: undefined, problems };
+  const { page, minutes, objectives, annotation, quiz, goingFurther } = parsed.output;
+  const withLines = <Item>(items: readonly Item[], ...path: string[]) =>
+    items.map((item, index) => ({ ...item, line: yaml.lineOf([...path, index]) }));
   const chapter: Chapter = {
     session,
     file,
     name: file.replace(/^.*\/|\.yaml$/g, ''),
-    page: reader.text('page'),
-    minutes: minutesOf(reader),
-    objectives: reader.keys('objectives').map((id) => ({ id, text: reader.text('objectives', id) })),
-    annotation: {
-      region: reader.text('annotation', 'region'),
-      intro: reader.text('annotation', 'intro'),
-      notes: reader.indexes('annotation', 'notes').map((index) => {
-        const at = ['annotation', 'notes', index] as const;
-        return {
-          typescript: reader.text(...at, 'typescript'),
-          python: reader.text(...at, 'python'),
-          ask: reader.text(...at, 'ask'),
-          answer: reader.text(...at, 'answer'),
-          line: yaml.lineOf(at),
-        };
-      }),
-    },
-    quiz: questionsIn('quiz'),
-    goingFurther: reader.value('goingFurther') === undefined ? [] : questionsIn('goingFurther'),
+    page,
+    minutes: Object.fromEntries(ACTIVITIES.map((each) => [each, minutes[each] ?? 0])) as Chapter['minutes'],
+    objectives: Object.entries(objectives).map(([id, text]) => ({ id, text })),
+    annotation: { ...annotation, notes: withLines(annotation.notes, 'annotation', 'notes') },
+    quiz: withLines(quiz, 'quiz'),
+    goingFurther: withLines(goingFurther, 'goingFurther'),
   };
   checkQuiz(chapter, report);
   for (const question of allQuestions(chapter)) question.options = shuffledOptions(question);
   return { chapter: problems.length === 0 ? chapter : undefined, problems };
-}
-
-function minutesOf(reader: Reader): Record<Activity, number> {
-  const known = ACTIVITIES;
-  for (const key of reader.keys('minutes')) {
-    if (!known.some((activity) => activity === key)) {
-      reader.report(['minutes', key], `"${key}" isn't an activity; use one of ${known.join(', ')}`);
-    }
-  }
-  return Object.fromEntries(
-    known.map((activity) => [activity, reader.minutes('minutes', activity)]),
-  ) as Record<Activity, number>;
-}
-
-function questionOf(reader: Reader, at: readonly [QuestionList, number], line: number): Question {
-  const options = reader.indexes(...at, 'options').map((option) => ({
-    text: reader.text(...at, 'options', option, 'text'),
-    right: reader.value(...at, 'options', option, 'right') === true,
-    why: reader.text(...at, 'options', option, 'why'),
-  }));
-  const tried = reader.value(...at, 'try') !== undefined;
-  return {
-    id: reader.text(...at, 'id'),
-    objective: reader.text(...at, 'objective'),
-    ask: reader.text(...at, 'ask'),
-    options,
-    ...(tried && {
-      try: {
-        command: reader.text(...at, 'try', 'command'),
-        transcript: reader.text(...at, 'try', 'transcript'),
-        shows: reader.text(...at, 'try', 'shows'),
-      },
-    }),
-    line,
-  };
 }
 
 type Report = (path: readonly (string | number)[], message: string) => void;
@@ -177,51 +136,4 @@ function acrossChapters(chapters: readonly Chapter[]): Problem[] {
     }
   }
   return problems;
-}
-
-/** Reads values from a parsed file, and reports those that are missing or have the wrong type. */
-class Reader {
-  readonly report: Report;
-  readonly #root: unknown;
-
-  constructor(root: unknown, report: Report) {
-    this.#root = root;
-    this.report = report;
-  }
-
-  value(...path: (string | number)[]): unknown {
-    return path.reduce<unknown>(
-      (value, key) => (value as Record<string | number, unknown> | null | undefined)?.[key],
-      this.#root,
-    );
-  }
-
-  text(...path: (string | number)[]): string {
-    const value = this.value(...path);
-    if (typeof value === 'string' && value.trim() !== '') return value.trim();
-    this.report(path, `"${path.at(-1)}" is missing or isn't text`);
-    return '';
-  }
-
-  /** 0 if there's no such value. */
-  minutes(...path: (string | number)[]): number {
-    const value = this.value(...path) ?? 0;
-    if (typeof value === 'number' && Number.isInteger(value) && value >= 0) return value;
-    this.report(path, `"${path.at(-1)}" isn't a whole number of minutes`);
-    return 0;
-  }
-
-  keys(...path: (string | number)[]): string[] {
-    const value = this.value(...path);
-    if (value !== null && typeof value === 'object' && !Array.isArray(value)) return Object.keys(value);
-    this.report(path, `"${path.at(-1)}" is missing or has no entries`);
-    return [];
-  }
-
-  indexes(...path: (string | number)[]): number[] {
-    const value = this.value(...path);
-    if (Array.isArray(value) && value.length > 0) return [...value.keys()];
-    this.report(path, `"${path.at(-1)}" is missing or isn't a list`);
-    return [];
-  }
 }

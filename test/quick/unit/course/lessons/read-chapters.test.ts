@@ -84,7 +84,7 @@ test.each([
     'no objective "two"',
   ],
   ['an unknown activity', GOOD.replace('demo', 'dance'), 2, "isn't an activity"],
-  ['no annotation', GOOD.replace('annotation:', 'remarks:'), 1, '"region" is missing'],
+  ['no annotation', GOOD.replace('annotation:', 'remarks:'), 1, '"annotation" is missing'],
 ])('%s is reported with its line', (_, text, line, message) => {
   const found = problems(text);
   expect(found.length).toBeGreaterThan(0);
