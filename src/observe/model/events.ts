@@ -11,24 +11,23 @@ import type { NodeView } from './node-view.ts';
  * `message` is repeated, with the same `seq`, when more is known about it.
  */
 export type ClusterEvent =
-  | StackEvent
+  /** State: what's running in this workspace; null if nothing is. */
+  | (Moment & { type: 'cluster'; cluster: Cluster | null })
   | NodesEvent
-  | FaultsEvent
-  | SystemEvent
-  | TimersEvent
+  /** State: the ledger of faults, oldest first. */
+  | (Moment & { type: 'faults'; faults: FaultView[] })
+  /** State: what matters in this system. */
+  | (Moment & { type: 'system'; view: SystemView })
+  /** State: the timers that matter in this system. Only a simulation knows them. */
+  | (Moment & { type: 'timers'; timers: TimerView[] })
   | NodeEvent
-  | LeftOutEvent
+  /** How many messages were skipped, because there were too many. */
+  | (Moment & { type: 'left-out'; messages: number })
   | RunEvent;
 
 interface Moment {
   /** Epoch ms. */
   at: number;
-}
-
-/** State: what's running in this workspace; null if nothing is. */
-export interface StackEvent extends Moment {
-  type: 'cluster';
-  cluster: Cluster | null;
 }
 
 export interface Cluster {
@@ -55,12 +54,6 @@ export interface NodesEvent extends Moment {
   nodes: NodeView[];
 }
 
-/** State: the ledger of faults, oldest first. */
-export interface FaultsEvent extends Moment {
-  type: 'faults';
-  faults: FaultView[];
-}
-
 export interface FaultView {
   id: string;
   /** Epoch ms. */
@@ -72,24 +65,6 @@ export interface FaultView {
   what: string;
   /** The directions in which no message passes because of it: sender and receiver. */
   cuts?: [from: string, to: string][];
-}
-
-/** State: what matters in this system. */
-export interface SystemEvent extends Moment {
-  type: 'system';
-  view: SystemView;
-}
-
-/** State: the timers that matter in this system. Only a simulation knows them. */
-export interface TimersEvent extends Moment {
-  type: 'timers';
-  timers: TimerView[];
-}
-
-/** How many messages were skipped, because there were too many. */
-export interface LeftOutEvent extends Moment {
-  type: 'left-out';
-  messages: number;
 }
 
 /** An event of a run of `dsc verify`. */

@@ -6,7 +6,7 @@ import { type LogEvent, type MessageEvent, messageEvent, type NoteEvent } from '
 import { Protocol } from '../../systems/protocol.ts';
 import type { Inside, Inspector } from '../../systems/system.ts';
 import { type SystemView, systemNamed } from '../../systems/systems.ts';
-import type { Cluster, ClusterEvent, TimersEvent } from '../model/events.ts';
+import type { Cluster, ClusterEvent } from '../model/events.ts';
 import { KnownNodes, logEvents, type NodeChange, roleChanges, statusChange } from '../model/known-nodes.ts';
 import type { NodeView } from '../model/node-view.ts';
 
@@ -69,7 +69,7 @@ export class PageObserver {
   }
 
   /** The timers that matter in this system. */
-  timers(): TimersEvent {
+  timers(): ClusterEvent {
     const timers = this.#inspector.timers?.(this.#nodes.all) ?? [];
     return { type: 'timers', at: EPOCH + this.#cluster.now, timers };
   }
