@@ -81,8 +81,7 @@ function quoted(task: Task, language: Language, use: Use): string {
 }
 
 function foldedSteps({ steps }: Task, language: Language): string {
-  if (!steps) return '';
-  return `<details class="folded">\n<summary>Hint: the steps</summary>\n\n${inLanguage(steps, language)}\n\n</details>\n`;
+  return steps ? `${folded('Hint: the steps', inLanguage(steps, language))}\n` : '';
 }
 
 function inWords({ name, text }: Task, language: Language): string {

@@ -1,4 +1,4 @@
-import { deriveTree } from '../../course/derive/derive-tree.ts';
+import { solutionOf } from '../../course/derive/derive-tree.ts';
 import { dedent, findFunction } from '../../course/derive/our-versions.ts';
 import { inLanguage } from '../../course/derive/stub.ts';
 import { loadTasks } from '../../course/derive/tasks.ts';
@@ -175,11 +175,7 @@ async function renderSolution(
   const { highlight } = await import('../output/highlight.ts');
   const lines: string[] = [];
   for (const language of new Set(languages)) {
-    const { name, text } = findFunction(
-      await deriveTree(language, { session, kind: 'snapshot' }),
-      check,
-      language,
-    )!;
+    const { name, text } = findFunction(await solutionOf(language, session), check, language)!;
     const title = `Our version of ${name}, from ${language}/${exerciseFile(check.file, language)}`;
     lines.push(paint.bold(paragraph('', title, width)), '', highlight(dedent(text), language, paint), '');
   }

@@ -1,7 +1,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
 import type { ChalkInstance } from 'chalk';
-import { deriveTree } from '../../course/derive/derive-tree.ts';
+import { solutionOf } from '../../course/derive/derive-tree.ts';
 import { type Language, parseLanguages } from '../../course/lessons/languages.ts';
 import { chooseSession, loadLesson, sessionFolder } from '../../course/lessons/sessions.ts';
 import { Backup } from '../../course/workspace/backup.ts';
@@ -37,7 +37,7 @@ export async function run(options: OptionsOf<'solution'>, context: Context): Pro
   const backup = new Backup(workspace);
   const compared: string[] = [];
   for (const language of languages) {
-    const tree = await deriveTree(language, { session: lesson.number, kind: 'snapshot' });
+    const tree = await solutionOf(language, lesson.number);
     if (!onlyCompares) {
       for (const file of await editedFiles(join(folder, language), tree))
         await backup.copy(relative(workspace, file));

@@ -14,7 +14,6 @@ import type { VerifyResult } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { row } from '../output/rows.ts';
-import { shownPath } from '../output/shown-path.ts';
 import type { OptionsOf } from '../program/program.ts';
 import {
   beginningOf,
@@ -26,7 +25,7 @@ import {
 import { impactCulprit, impactHeight } from './impact-summary.ts';
 import { loadTaskDetails } from './task-details.ts';
 import { typedCommand } from './typed-command.ts';
-import { verifySummary } from './verdict-text.ts';
+import { plainPage, verifySummary } from './verdict-text.ts';
 
 /** The exit code for each verdict of a run. */
 export const EXIT_CODES: Readonly<Record<Verdict, ExitCode>> = {
@@ -62,10 +61,8 @@ async function summarize(
 ): Promise<void> {
   const { target, solution, whole } = plan;
   const lines = verifySummary(result, target.lesson, {
-    paint: context.paint,
-    width: context.width,
+    ...plainPage(context),
     height: (context.stdout as NodeJS.WriteStream).rows || Infinity,
-    shownPath: (path) => shownPath(context.cwd, path),
     linesBelow: impactCulprit(result, plan, options) ? impactHeight(context) : 0,
     ...typedCommand(options, result.session),
     own: !solution,

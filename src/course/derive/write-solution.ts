@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { writeTree } from '../../machine/files/files.ts';
 import { LANGUAGES } from '../lessons/languages.ts';
 import { installNodePackages } from '../workspace/node-packages.ts';
-import { deriveTree } from './derive-tree.ts';
+import { solutionOf } from './derive-tree.ts';
 
 /**
  * Writes the complete solution of a session, ready to run in every language: `<root>/typescript`,
@@ -11,7 +11,7 @@ import { deriveTree } from './derive-tree.ts';
  */
 export async function writeSolution(root: string, session: number): Promise<void> {
   for (const language of LANGUAGES) {
-    const tree = await deriveTree(language, { session, kind: 'snapshot' });
+    const tree = await solutionOf(language, session);
     await writeTree(join(root, language), tree);
   }
   await installNodePackages(root);

@@ -16,6 +16,7 @@ import { type SystemView, systemNamed } from '../../systems/systems.ts';
 import { parseTrace } from '../../systems/trace-line.ts';
 import { faultView } from '../fault-view.ts';
 import type { Cluster, ClusterEvent } from '../model/events.ts';
+import { roleIn } from '../model/known-nodes.ts';
 import type { NodeView } from '../model/node-view.ts';
 import { HttpAsker } from './http-asker.ts';
 
@@ -235,7 +236,6 @@ export class StackObserver {
 const SHOWN_ELSEWHERE = new Set(['id', 'status', 'uptimeMs', 'role', 'term', 'leader']);
 
 function nodeView({ name, url, state, health }: NodeStatus, language: string): NodeView {
-  const { role, term, leader } = health ?? {};
   const more = Object.entries(health ?? {}).filter(([key]) => !SHOWN_ELSEWHERE.has(key));
   return {
     name,
@@ -245,9 +245,7 @@ function nodeView({ name, url, state, health }: NodeStatus, language: string): N
     ...(state.status === 'exited' && { exitCode: state.exitCode }),
     ...('exceededBytes' in state && { isOutOfMemory: true }),
     responds: health !== undefined,
-    ...(typeof role === 'string' && { role }),
-    ...(typeof term === 'number' && { term }),
-    ...((typeof leader === 'string' || leader === null) && { leader }),
+    ...roleIn(health ?? {}),
     more: more.map(([key, value]) => `${key} ${typeof value === 'object' ? JSON.stringify(value) : value}`),
   };
 }

@@ -57,7 +57,7 @@ export function roleChanges(node: string, lines: readonly string[]): NodeChange[
   });
 }
 
-/** What the fields of a `state` trace say about the node. */
+/** What the fields of a `state` trace, or of /health, say about the node. */
 export function roleIn({ role, term, leader }: Record<string, unknown>): Partial<NodeView> {
   return {
     ...(typeof role === 'string' && { role }),
