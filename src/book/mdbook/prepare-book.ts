@@ -57,15 +57,17 @@ const MERMAID_SCRIPT = 'assets/mermaid.tiny.js';
 export async function prepareBook(context: PreprocessorContext, book: Book): Promise<Problem[]> {
   const folder = sourceFolder(context);
   const problems: Problem[] = [];
+  const read = async () => {
+    const { readSources } = await import('../pages/sources.ts');
+    const sources = await readSources();
+    problems.push(...sources.problems);
+    return sources;
+  };
+  let reading: ReturnType<typeof read> | undefined;
   const build: BuildContext = {
     cache: new BuildCache(packagePath(BUILD_CACHE), hashOf(MAKERS.map((path) => packagePath(path)))),
     sourcesHash: hashOf(SOURCES.map((path) => packagePath(path))),
-    sources: once(async () => {
-      const { readSources } = await import('../pages/sources.ts');
-      const sources = await readSources();
-      problems.push(...sources.problems);
-      return sources;
-    }),
+    sources: () => (reading ??= read()),
     report: (problem) => void problems.push(problem),
   };
   const finish = async (path: string, content: string) => {
@@ -162,12 +164,4 @@ function provide(from: string, to: string): void {
   if (source && copy && copy.size === source.size && copy.mtimeMs >= source.ctimeMs) return;
   mkdirSync(dirname(to), { recursive: true });
   copyFileSync(from, to);
-}
-
-function once<T>(make: () => Promise<T>): () => Promise<T> {
-  let made: Promise<T> | undefined;
-  return () => {
-    made ??= make();
-    return made;
-  };
 }

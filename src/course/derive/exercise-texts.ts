@@ -1,5 +1,4 @@
 import { readFile } from 'node:fs/promises';
-import { join } from 'node:path';
 import { ifMissing } from '../../machine/files/if-missing.ts';
 import { lessonsPath } from '../../machine/package-root.ts';
 import { availableSessions, sessionFolder } from '../lessons/sessions.ts';
@@ -8,9 +7,9 @@ import { availableSessions, sessionFolder } from '../lessons/sessions.ts';
 export type ExerciseTexts = ReadonlyMap<string, readonly string[]>;
 
 /** Reads every session's `exercises.md`. */
-export async function loadExerciseTexts(lessons = lessonsPath()): Promise<ExerciseTexts> {
-  const files = (await availableSessions(lessons)).map((session) =>
-    readFile(join(lessons, sessionFolder(session), 'exercises.md'), 'utf8').catch(ifMissing('')),
+export async function loadExerciseTexts(): Promise<ExerciseTexts> {
+  const files = (await availableSessions()).map((session) =>
+    readFile(lessonsPath(sessionFolder(session), 'exercises.md'), 'utf8').catch(ifMissing('')),
   );
   return new Map((await Promise.all(files)).flatMap((text) => [...readExerciseTexts(text)]));
 }

@@ -83,7 +83,7 @@ export async function readProgress(workspace: string): Promise<Progress> {
  * @throws UserError like `readProgress`
  */
 export function updateProgress(workspace: string, change: (progress: Progress) => void): Promise<Progress> {
-  return locked(workspace, async () => {
+  const update = async () => {
     const before = await readProgress(workspace);
     const progress = structuredClone(before);
     change(progress);
@@ -93,19 +93,16 @@ export function updateProgress(workspace: string, change: (progress: Progress) =
       await write(file, `${JSON.stringify(manifestOf(progress), null, 2)}\n`);
     }
     return progress;
-  });
+  };
+  // Uses its own lock, because `verify` writes progress while it holds the workspace's lock.
+  const options = { name: '.dsc.json.lock', waitMs: WAIT_FOR_WRITER_MS };
+  return withLock(workspace, 'writing dsc.json', update, options);
 }
 
 /** The session's progress. Adds an empty entry if it's missing. */
 export function sessionProgress(progress: Progress, session: number): SessionProgress {
   progress.sessions[session] ??= { startedAt: new Date().toISOString(), runs: 0, hints: {} };
   return progress.sessions[session];
-}
-
-/** Uses its own lock, because `verify` writes progress while it holds the workspace's lock. */
-function locked<T>(workspace: string, work: () => Promise<T>): Promise<T> {
-  const options = { name: '.dsc.json.lock', waitMs: WAIT_FOR_WRITER_MS };
-  return withLock(workspace, 'writing dsc.json', work, options);
 }
 
 async function write(file: string, text: string): Promise<void> {

@@ -183,7 +183,7 @@ class RunWatch {
   async #isUnfinished(id: string): Promise<boolean> {
     const { mtimeMs } = await stat(runFile(this.#workspace, id));
     if (Date.now() - mtimeMs > RUN_SILENT_MS) return false;
-    const events = (await readRunFile(this.#workspace, id)) ?? [];
+    const events = await readRunFile(this.#workspace, id);
     return !events.some(endsRun);
   }
 }

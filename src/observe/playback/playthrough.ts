@@ -27,10 +27,11 @@ export class Playthrough {
   done = 0;
   /** Until when messages that aren't routine are on their way, as far as is known, virtual ms. */
   busyUntil = 0;
+  /** Moments that are worth a stop, because something has just changed. Virtual ms, in order. */
+  readonly stops: number[] = [];
   readonly #cluster: PageCluster;
   readonly #observer: PageObserver;
   readonly #services: readonly string[];
-  readonly #stops: number[] = [];
 
   /** @param emit called with important news */
   static async begin(
@@ -55,11 +56,6 @@ export class Playthrough {
   /** Virtual ms since the beginning. */
   get now(): number {
     return this.#cluster.now;
-  }
-
-  /** Moments that are worth a stop, because something has just changed. Virtual ms, in order. */
-  get stops(): readonly number[] {
-    return this.#stops;
   }
 
   /** What clients have seen so far. */
@@ -123,9 +119,9 @@ export class Playthrough {
 
   /** What happens in quick succession is one stop. */
   #stopSoon(): void {
-    const last = this.#stops.at(-1) ?? Number.NEGATIVE_INFINITY;
-    if (last >= this.now) this.#stops.pop();
-    this.#stops.push(this.now + REACTION_MS);
+    const last = this.stops.at(-1) ?? Number.NEGATIVE_INFINITY;
+    if (last >= this.now) this.stops.pop();
+    this.stops.push(this.now + REACTION_MS);
   }
 }
 

@@ -24,11 +24,10 @@ export async function runIds(workspace: string): Promise<string[]> {
 
 /**
  * The events of a run, except for a last line that's still being written.
- * @returns undefined if there's no such file
+ * @returns none if there's no such file
  */
-export async function readRunFile(workspace: string, id: string): Promise<ClusterEvent[] | undefined> {
-  const text = await readFile(runFile(workspace, id), 'utf8').catch(ifMissing(undefined));
-  return text === undefined ? undefined : eventsOf(text);
+export async function readRunFile(workspace: string, id: string): Promise<ClusterEvent[]> {
+  return eventsOf(await readFile(runFile(workspace, id), 'utf8').catch(ifMissing('')));
 }
 
 /** Reads a growing file. Each call returns the events added since the previous one. */

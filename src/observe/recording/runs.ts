@@ -22,9 +22,7 @@ export interface RunSummary {
 /** The recorded runs of a workspace, newest first. */
 export async function listRuns(workspace: string): Promise<RunSummary[]> {
   const ids = await runIds(workspace);
-  const runs = await Promise.all(
-    ids.map(async (id) => summary(id, (await readRunFile(workspace, id)) ?? [])),
-  );
+  const runs = await Promise.all(ids.map(async (id) => summary(id, await readRunFile(workspace, id))));
   return runs.filter((run) => run !== undefined);
 }
 
@@ -49,7 +47,7 @@ export async function newestFailed(
 ): Promise<{ id: string; events: ClusterEvent[] } | undefined> {
   let newest: { id: string; events: ClusterEvent[] } | undefined;
   for (const id of await runIds(workspace)) {
-    const events = (await readRunFile(workspace, id)) ?? [];
+    const events = await readRunFile(workspace, id);
     const run = summary(id, events);
     if (!run) continue;
     if (check === undefined ? run.failed.length > 0 : run.failed.includes(check)) return { id, events };
