@@ -17,23 +17,17 @@ import type { OptionsOf } from '../program/program.ts';
  * Keeps all files.
  */
 export async function run(options: OptionsOf<'stop'>, context: Context): Promise<ExitCode> {
+  const workspace = await findWorkspace(context.cwd);
+  const book = workspace && (await findServer(workspace));
   const progress = await ProgressLine.create(context, options.json);
-  try {
-    const workspace = await findWorkspace(context.cwd);
-    const book = workspace && (await findServer(workspace));
-    const stopped = options.all ? await stopAll(progress) : await stopHere(context, progress);
-    progress.stop();
-    if (options.json) context.print(JSON.stringify({ stopped }));
-    else if (stopped.length === 0)
-      context.print(book ? 'Stopped the book. No nodes were running.' : 'Nothing was running.');
-    else
-      context.say(
-        options.all ? `Stopped ${stopped.join(', ')}.` : 'Stopped your nodes. Your files are still there.',
-      );
-    return ExitCode.ok;
-  } finally {
-    progress.stop();
-  }
+  const stopping = options.all ? stopAll(progress) : stopHere(context, progress);
+  const stopped = await stopping.finally(() => progress.stop());
+  if (options.json) context.print(JSON.stringify({ stopped }));
+  else if (stopped.length === 0)
+    context.print(book ? 'Stopped the book. No nodes were running.' : 'Nothing was running.');
+  else if (options.all) context.say(`Stopped ${stopped.join(', ')}.`);
+  else context.say('Stopped your nodes. Your files are still there.');
+  return ExitCode.ok;
 }
 
 async function stopAll(progress: ProgressLine): Promise<string[]> {

@@ -25,14 +25,7 @@ export async function endingLines(cwd: string, { paint, width }: Page): Promise<
     items.length > 0
       ? [paint.bold(title), ...items.map((item) => paragraph(`  ${paint.green('✔')} `, item, width))]
       : [];
-  return stacked(
-    list(
-      'What you built',
-      built.map(([system]) => BUILT[system]),
-    ),
-    list(
-      'What you survived on call',
-      solved.map(({ title }) => `"${title}"`),
-    ),
-  );
+  const systems = built.map(([system]) => BUILT[system]);
+  const tickets = solved.map(({ title }) => `"${title}"`);
+  return stacked(list('What you built', systems), list('What you survived on call', tickets));
 }

@@ -17,20 +17,14 @@ export function row(label: string, text: string, { paint, width }: Page): string
 
 /** A title with paragraphs below it. Empty if there are no paragraphs. */
 export function section(title: string, texts: readonly string[], { paint, width }: Page): string[] {
-  return titled(
-    title,
-    texts.map((text) => paragraph(INDENT, text, width)),
-    paint,
-  );
+  const lines = texts.map((text) => paragraph(INDENT, text, width));
+  return titled(title, lines, paint);
 }
 
 /** Like `section`, but for lines that must not wrap, such as a drawing or a node's output. */
 export function block(title: string, lines: readonly string[], { paint }: Pick<Page, 'paint'>): string[] {
-  return titled(
-    title,
-    lines.map((line) => INDENT + line),
-    paint,
-  );
+  const indented = lines.map((line) => INDENT + line);
+  return titled(title, indented, paint);
 }
 
 function titled(title: string, lines: string[], paint: ChalkInstance): string[] {
