@@ -1,8 +1,7 @@
 import { courseLanguages } from '../course/lessons/languages.ts';
 import type { Code } from '../verify/pool/code.ts';
 import type { VerifyResult } from '../verify/result.ts';
-import type { Impact, ImpactOptions, NoImpact } from '../verify/virtual/impact.ts';
-import { findImpact } from '../verify/virtual/impact.ts';
+import { findImpact, type Impact, type ImpactOptions, type NoImpact } from '../verify/virtual/impact.ts';
 import type { SessionTarget } from './session-target.ts';
 import { recordVirtual } from './verify-session.ts';
 

@@ -3,8 +3,7 @@
 import { join } from 'node:path';
 import { writeSolution } from '../course/derive/write-solution.ts';
 import { courseLanguages, formatLanguages, isCourseLanguage } from '../course/lessons/languages.ts';
-import type { IgnoredLine } from '../course/workspace/compose-folder.ts';
-import { composeFile, serviceNames } from '../course/workspace/compose-folder.ts';
+import { composeFile, type IgnoredLine, serviceNames } from '../course/workspace/compose-folder.ts';
 import { protectFromGitClean } from '../course/workspace/own-repository.ts';
 import { FIRST_FILES, programKind } from '../course/workspace/programs.ts';
 import { sessionProgress, updateProgress } from '../course/workspace/progress.ts';
@@ -28,8 +27,7 @@ import { prepareNodes, putBack, solutionNodes, usesOwnImage } from './checked-no
 import { installPackages } from './packages.ts';
 import type { SessionPlan } from './plan.ts';
 import { keepResults } from './saved-results.ts';
-import type { SessionTarget } from './session-target.ts';
-import { openStack } from './session-target.ts';
+import { openStack, type SessionTarget } from './session-target.ts';
 import { requireUsableCode } from './usable-code.ts';
 
 /** A run's result, and what became of the learner's nodes. */

@@ -3,8 +3,7 @@ import { availableSessions, sessionFolder } from '../../course/lessons/sessions.
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { CHAOS_USAGE } from '../../session/faults/chaos-usage.ts';
 import type { Context } from '../context.ts';
-import type { OptionsOf } from '../program/program.ts';
-import { buildProgram } from '../program/program.ts';
+import { buildProgram, type OptionsOf } from '../program/program.ts';
 
 /** The words that can follow a command. */
 interface Completion {

@@ -1,14 +1,12 @@
 import type { Grades } from '../../grade/grades.ts';
-import type { Grade } from '../../grade/points.ts';
-import { itemsWith, outOf, pointsOf } from '../../grade/points.ts';
+import { type Grade, itemsWith, outOf, pointsOf } from '../../grade/points.ts';
 import { notesOf } from '../../grade/reports.ts';
 import type { RosterLine } from '../../grade/roster.ts';
 import type { Credit } from '../../grade/sandboxes/protocol.ts';
 import { truncatedList } from '../../grade/uploads/copy.ts';
 import { printable } from '../../machine/printable.ts';
 import { cut } from '../output/cut.ts';
-import type { Page } from '../output/paragraph.ts';
-import { paragraph } from '../output/paragraph.ts';
+import { type Page, paragraph } from '../output/paragraph.ts';
 import { stacked } from '../output/rows.ts';
 import { renderTable } from '../output/table.ts';
 

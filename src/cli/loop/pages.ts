@@ -11,8 +11,7 @@ import { worksWords } from '../../verify/report/wording.ts';
 import { firstToExplain } from '../../verify/result.ts';
 import { hintLines } from '../commands/hint.ts';
 import type { Context } from '../context.ts';
-import type { Page } from '../output/paragraph.ts';
-import { paragraph, unbroken } from '../output/paragraph.ts';
+import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
 import { heightOf, row, stacked } from '../output/rows.ts';
 import { shownPath } from '../output/shown-path.ts';
 import { markOf } from '../output/status-mark.ts';
@@ -21,8 +20,7 @@ import { renderEntries } from '../session/progress-text.ts';
 import { renderChecks } from '../session/session-details.ts';
 import { healedNote } from '../verify/present.ts';
 import { typedCommand } from '../verify/typed-command.ts';
-import type { SummaryOptions } from '../verify/verdict-text.ts';
-import { explainResult, plainPage, verifySummary } from '../verify/verdict-text.ts';
+import { explainResult, plainPage, type SummaryOptions, verifySummary } from '../verify/verdict-text.ts';
 import type { Judged, LoopState, PageContent } from './state.ts';
 
 /** Lays out a page for the terminal's current width. */

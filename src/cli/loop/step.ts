@@ -10,8 +10,7 @@ import {
   resumeSearch,
   showRunEvent,
 } from './runs.ts';
-import type { Effect, LoopEvent, LoopState } from './state.ts';
-import { emptyView } from './state.ts';
+import { type Effect, emptyView, type LoopEvent, type LoopState } from './state.ts';
 
 /**
  * The loop's state machine. Like the Raft core that learners write, it has no clock, files, or terminal: it updates

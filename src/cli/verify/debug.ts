@@ -26,14 +26,12 @@ import { loadFunctions } from '../../verify/functions/load-functions.ts';
 import type { Code } from '../../verify/pool/code.ts';
 import { prepareCode } from '../../verify/pool/prepare.ts';
 import { outcomeWords } from '../../verify/report/wording.ts';
-import type { VerifyResult } from '../../verify/result.ts';
-import { firstToExplain, subjectOf } from '../../verify/result.ts';
+import { firstToExplain, subjectOf, type VerifyResult } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
 import { runInForeground } from '../program/interruption.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { EXIT_CODES } from './present.ts';
-import type { TypedCommand } from './typed-command.ts';
-import { typedCommand } from './typed-command.ts';
+import { type TypedCommand, typedCommand } from './typed-command.ts';
 import { plainPage, verifySummary } from './verdict-text.ts';
 import { wrongFunction } from './wrong-function.ts';
 

@@ -3,13 +3,11 @@ import { describeIgnored } from '../../course/workspace/compose-folder.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import type { ExitCode } from '../../machine/user-error.ts';
 import type { SessionPlan } from '../../session/plan.ts';
-import type { SessionEvent } from '../../session/verify-session.ts';
-import { verifySession } from '../../session/verify-session.ts';
+import { type SessionEvent, verifySession } from '../../session/verify-session.ts';
 import type { Engine } from '../../verify/engine.ts';
 import { junit } from '../../verify/report/reporters.ts';
 import type { VerifyResult } from '../../verify/result.ts';
-import type { Tried } from '../../verify/seeds.ts';
-import { trySeeds } from '../../verify/seeds.ts';
+import { type Tried, trySeeds } from '../../verify/seeds.ts';
 import { allChecksOf } from '../../verify/suite.ts';
 import type { Context } from '../context.ts';
 import { showError } from '../output/error.ts';
@@ -19,8 +17,7 @@ import type { OptionsOf } from '../program/program.ts';
 import { Checklist } from './checklist.ts';
 import { printImpact } from './impact-summary.ts';
 import { EXIT_CODES, isForPeople, prepareReport, present, writeReport } from './present.ts';
-import type { TypedCommand } from './typed-command.ts';
-import { planCommand, typedCommand } from './typed-command.ts';
+import { planCommand, type TypedCommand, typedCommand } from './typed-command.ts';
 
 /** Verifies once or several times, and prints what happens. */
 export async function verifyInMode(

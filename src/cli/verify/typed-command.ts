@@ -1,12 +1,10 @@
 import { findIncident } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import type { SessionPlan } from '../../session/plan.ts';
-import { planVerify } from '../../session/plan.ts';
+import { planVerify, type SessionPlan } from '../../session/plan.ts';
 import { findTarget } from '../../session/session-target.ts';
 import { canBeLive } from '../../verify/decide.ts';
 import { allChecksOf } from '../../verify/suite.ts';
-import type { OptionsOf } from '../program/program.ts';
-import { commandLine } from '../program/program.ts';
+import { commandLine, type OptionsOf } from '../program/program.ts';
 import type { SummaryOptions } from './verdict-text.ts';
 
 /** What the learner typed, so that a report can suggest commands for the same code and nodes. */

@@ -1,6 +1,5 @@
 /** The ways to take the course. A course folder has one track, and code asks the track whatever differs between them. */
-import type { AnyLanguage, Language } from '../lessons/languages.ts';
-import { exerciseFile, formatLanguages } from '../lessons/languages.ts';
+import { type AnyLanguage, exerciseFile, formatLanguages, type Language } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { FROM_SCRATCH_PAGE } from '../lessons/sessions.ts';
 import { isEmptyProgram, programLanguage } from './programs.ts';

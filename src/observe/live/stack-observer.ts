@@ -1,15 +1,13 @@
 import { type AnyLanguage, languageOf } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import type { Track } from '../../course/workspace/track.ts';
-import { titleOf } from '../../course/workspace/track.ts';
+import { type Track, titleOf } from '../../course/workspace/track.ts';
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import { Queue } from '../../machine/queue.ts';
 import { sleep } from '../../machine/wait.ts';
 import type { NodeStatus } from '../../stack/bare-stack.ts';
 import type { LogLine } from '../../stack/runtime.ts';
 import type { Stack } from '../../stack/stack.ts';
-import type { LogEvent } from '../../systems/events.ts';
-import { messageEvent, traceEvent } from '../../systems/events.ts';
+import { type LogEvent, messageEvent, traceEvent } from '../../systems/events.ts';
 import type { Probe } from '../../systems/probe.ts';
 import { Protocol } from '../../systems/protocol.ts';
 import { type SystemView, systemNamed } from '../../systems/systems.ts';

@@ -1,6 +1,5 @@
 import { readDateStamp } from '../../machine/files/date-stamp.ts';
-import type { CheckStatus } from '../../verify/outcome.ts';
-import { isProblem } from '../../verify/outcome.ts';
+import { type CheckStatus, isProblem } from '../../verify/outcome.ts';
 import { type CheckResult, statusOfRun } from '../../verify/result.ts';
 import type { ClusterEvent } from '../model/events.ts';
 import { stepsOf } from '../model/replay.ts';

@@ -1,5 +1,4 @@
-import type { AnyLanguage } from '../../course/lessons/languages.ts';
-import { languageOf } from '../../course/lessons/languages.ts';
+import { type AnyLanguage, languageOf } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Recording } from '../../simulator/index.ts';
 import { messageEvent } from '../../systems/events.ts';
