@@ -1,11 +1,6 @@
 /** Everything that a lesson can import from dsc. docs/WRITING.md explains how to add a check or a function. */
 
-export type {
-  ClientCall,
-  Edits,
-  ImpactDetector,
-  Incident,
-} from '../course/incidents/incident.ts';
+export type { ClientCall, ImpactDetector, Incident } from '../course/incidents/incident.ts';
 export type { Lesson, Project } from '../course/lessons/lesson.ts';
 export type { UncheckedJson } from '../machine/json.ts';
 export { type RandomChoices, type RandomFault, randomFaultsOn } from '../stack/faults/fault.ts';
@@ -29,15 +24,7 @@ export type {
   Subject,
 } from './check.ts';
 export { NO_HINTS, withHints } from './context/endings.ts';
-export {
-  DONE,
-  found,
-  KeyValueHistory,
-  type KeyValueInput,
-  type KeyValueOutput,
-  MISMATCH,
-  MISSING,
-} from './context/history.ts';
+export { KeyValueHistory } from './context/history.ts';
 export {
   type Facts,
   type FunctionDescription,
@@ -74,6 +61,8 @@ export {
   type TestCase,
 } from './functions/test-case.ts';
 export type { SentRequest } from './linearizability/history.ts';
+export type { KeyValueInput, KeyValueOutput } from './linearizability/key-value.ts';
+export { DONE, found, MISMATCH, MISSING } from './linearizability/key-value.ts';
 export type { ProjectNotes } from './load-checks.ts';
 export type { MeasuredAnswer, Predict, PredictionQuestion, ProbedCluster } from './predictions/prediction.ts';
 export type * from './random-runs/random-runs.ts';

@@ -1,12 +1,13 @@
+import type { KeyValueOperation } from '../../src/verify/linearizability/history.ts';
 import {
+  ABSENT,
   type KeyState,
   type KeyValueInput,
-  type KeyValueOperation,
   type KeyValueOutput,
   MISMATCH,
 } from '../../src/verify/linearizability/key-value.ts';
-import { keyValueModel as model } from '../../src/verify/linearizability/key-value-model.ts';
-import { REJECTED } from '../../src/verify/linearizability/model.ts';
+import { REJECTED, step } from '../../src/verify/linearizability/key-value-model.ts';
+import { describe } from '../../src/verify/linearizability/key-value-words.ts';
 
 /** Random histories, which a seed can reproduce, and a checker that's too simple to be wrong. */
 
@@ -60,12 +61,12 @@ export function simulateStore(random: () => number, recipe: HistoryRecipe): KeyV
   for (const operation of running.toSorted((a, b) => a.effect - b.effect)) {
     if (operation.effect === Number.POSITIVE_INFINITY) continue;
     const { input } = operation;
-    const state = states.get(input.key) ?? model.initial;
+    const state = states.get(input.key) ?? ABSENT;
     const output = correctOutput(state, input, random, recipe);
     outputs.set(operation, output);
-    const next = model.step(state, input, output);
+    const next = step(state, input, output);
     if (next === REJECTED)
-      throw new Error(`the simulated store gives a wrong response: ${model.describe(input, output)}`);
+      throw new Error(`the simulated store gives a wrong response: ${describe(input, output)}`);
     states.set(input.key, next);
   }
   return running
@@ -85,7 +86,7 @@ export function inventHistory(random: () => number, recipe: HistoryRecipe): KeyV
     const input = randomInput(random, recipe, index + 1);
     const client = String(index + 1);
     if (random() < recipe.unknown) return { client, input, called };
-    const imagined = random() < 0.3 ? model.initial : { value: randomValue(random, recipe, index) };
+    const imagined = random() < 0.3 ? ABSENT : { value: randomValue(random, recipe, index) };
     return {
       client,
       input,
@@ -106,7 +107,7 @@ export function mutate(
   if (!operation.response) return history;
   const imagined =
     random() < 0.2
-      ? model.initial
+      ? ABSENT
       : { value: randomValue(random, recipe, 1 + Math.floor(random() * recipe.operations)) };
   const response =
     random() < 0.7
@@ -116,7 +117,7 @@ export function mutate(
 }
 
 /** Tries every order of the operations, with and without each one whose outcome is unknown. For at most 8 operations. */
-export function bruteForce(history: KeyValueHistory, specification = model): boolean {
+export function bruteForce(history: KeyValueHistory): boolean {
   const placed = new Set<number>();
   const search = (state: KeyState): boolean => {
     const waiting = history.filter((operation, index) => operation.response && !placed.has(index));
@@ -124,7 +125,7 @@ export function bruteForce(history: KeyValueHistory, specification = model): boo
     const firstReturn = Math.min(...waiting.map(({ response }) => response!.at));
     return history.some(({ input, called, response }, index) => {
       if (placed.has(index) || called > firstReturn) return false;
-      const next = specification.step(state, input, response?.output);
+      const next = step(state, input, response?.output);
       if (next === REJECTED) return false;
       placed.add(index);
       const right = search(next);
@@ -132,7 +133,7 @@ export function bruteForce(history: KeyValueHistory, specification = model): boo
       return right;
     });
   };
-  return search(specification.initial);
+  return search(ABSENT);
 }
 
 function randomInput(random: () => number, recipe: HistoryRecipe, number: number): KeyValueInput {
@@ -164,7 +165,7 @@ function correctOutput(
   if (input.kind === 'get') return told;
   if (input.kind === 'delete' && told.kind === 'missing' && random() < 0.5) return told;
   if (input.kind !== 'cas') return { kind: 'done' };
-  const done = model.step(state, input, { kind: 'done' }) !== REJECTED;
+  const done = step(state, input, { kind: 'done' }) !== REJECTED;
   if (done) return { kind: 'done' };
   return random() < (recipe.silent ?? 0.5) ? MISMATCH : told;
 }

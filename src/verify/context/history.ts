@@ -1,20 +1,6 @@
 import { checkHistory } from '../linearizability/check.ts';
-import { explain } from '../linearizability/explain.ts';
-import { HistoryRecorder, type OpenOperation } from '../linearizability/history.ts';
-import type { KeyValueInput, KeyValueOutput } from '../linearizability/key-value.ts';
-import { keyValueModel } from '../linearizability/key-value-model.ts';
-
-export {
-  DONE,
-  found,
-  type KeyValueInput,
-  type KeyValueOutput,
-  MISMATCH,
-  MISSING,
-} from '../linearizability/key-value.ts';
-
-import type { Bar } from '../linearizability/explain.ts';
-import type { SentRequest } from '../linearizability/history.ts';
+import { type Bar, explain } from '../linearizability/explain.ts';
+import { HistoryRecorder } from '../linearizability/history.ts';
 
 /** Whether a store with a single copy of the data could have given these responses. */
 export type Judgment =
@@ -24,20 +10,10 @@ export type Judgment =
   | { verdict: 'unknown' };
 
 /** What the clients of a key-value store did, and the responses they got. */
-export class KeyValueHistory {
-  readonly #recorder = new HistoryRecorder<KeyValueInput, KeyValueOutput>();
-
-  /**
-   * Call this right before sending a request, and one of the returned functions as soon as its outcome is
-   * known.
-   */
-  begin(client: string, input: KeyValueInput, request: SentRequest): OpenOperation<KeyValueOutput> {
-    return this.#recorder.begin(client, input, request);
-  }
-
+export class KeyValueHistory extends HistoryRecorder {
   /** The number of operations that might have happened. */
   get size(): number {
-    return this.#recorder.operations().length;
+    return this.operations().length;
   }
 
   /**
@@ -45,9 +21,9 @@ export class KeyValueHistory {
    * @param budgetMs after this time, the verdict is `unknown`
    */
   async judge(budgetMs: number): Promise<Judgment> {
-    const judged = await checkHistory(keyValueModel, this.#recorder.operations(), { budgetMs });
+    const judged = await checkHistory(this.operations(), { budgetMs });
     if (judged.verdict !== 'not-linearizable') return judged;
-    const why = await explain(keyValueModel, judged.operations, { budgetMs });
+    const why = await explain(judged.operations, { budgetMs });
     return {
       verdict: judged.verdict,
       key: judged.part,

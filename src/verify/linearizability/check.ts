@@ -1,6 +1,6 @@
 import { setImmediate as eventLoopTurn } from 'node:timers/promises';
-import type { Operation } from './history.ts';
-import type { Model } from './model.ts';
+import type { KeyValueOperation } from './history.ts';
+import { relevant } from './key-value-causes.ts';
 import { findOrder } from './search.ts';
 
 export interface CheckHistoryOptions {
@@ -8,10 +8,10 @@ export interface CheckHistoryOptions {
   budgetMs?: number;
 }
 
-export type HistoryVerdict<Input, Output> =
+export type HistoryVerdict =
   | { verdict: 'linearizable' }
-  /** `part` is the name of the part whose operations have no valid order. */
-  | { verdict: 'not-linearizable'; part: string; operations: readonly Operation<Input, Output>[] }
+  /** `part` is the key whose operations have no valid order. */
+  | { verdict: 'not-linearizable'; part: string; operations: readonly KeyValueOperation[] }
   /** Not decided within the budget. The other verdicts are never guesses. */
   | { verdict: 'unknown' };
 
@@ -21,18 +21,17 @@ const BUDGET_MS = 10_000;
  * Decides whether a history is linearizable: whether its operations can be ordered so that every response is
  * right, and any operation that returned before another was called also comes before it.
  *
- * Parts that don't affect each other are checked separately, which takes far less time: a history is
+ * The operations on each key are a part that's checked separately, which takes far less time: a history is
  * linearizable if and only if each part is (Herlihy and Wing 1990 call this locality; Horn and Kroening 2015,
  * P-compositionality). All parts make progress in turn, so that a hard one doesn't hide another that's wrong.
  */
-export async function checkHistory<State, Input, Output>(
-  model: Model<State, Input, Output>,
-  operations: readonly Operation<Input, Output>[],
+export async function checkHistory(
+  operations: readonly KeyValueOperation[],
   { budgetMs = BUDGET_MS }: CheckHistoryOptions = {},
-): Promise<HistoryVerdict<Input, Output>> {
+): Promise<HistoryVerdict> {
   const deadline = performance.now() + budgetMs;
-  const parts = Map.groupBy(operations, ({ input }) => model.partition(input));
-  const searches = new Map([...parts].map(([part, members]) => [part, findOrder(model, members)]));
+  const parts = Map.groupBy(operations, ({ input }) => input.key);
+  const searches = new Map([...parts].map(([part, members]) => [part, findOrder(relevant(members))]));
   let isKnown = true;
   while (searches.size > 0) {
     if (performance.now() > deadline) return { verdict: 'unknown' };

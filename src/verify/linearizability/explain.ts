@@ -1,13 +1,16 @@
 import { type CheckHistoryOptions, checkHistory } from './check.ts';
 import {
+  type Contradiction,
   clientName,
   historyUntil,
   isCompleted,
-  type Operation,
+  type KeyValueOperation,
   type SentRequest,
   withoutResponse,
 } from './history.ts';
-import type { Contradiction, Model } from './model.ts';
+import { writers } from './key-value-causes.ts';
+import { explainContradiction } from './key-value-explanation.ts';
+import { describe } from './key-value-words.ts';
 
 /** Why a part of a history isn't linearizable, as plain data. */
 export interface Explanation {
@@ -22,7 +25,7 @@ export interface Explanation {
 /** An operation, drawn as a bar from its call to its response. */
 export interface Bar {
   client: string;
-  /** In the model's words, with the response if it matters: `put x=3`, `get x -> 1`. */
+  /** In a learner's words, with the response if it matters: `put x=3`, `get x -> 1`. */
   words: string;
   request?: SentRequest;
   /** ms, by the history's clock. */
@@ -51,16 +54,15 @@ const SHARE_OF_ONE = 0.1;
  * 5,000.
  * @returns undefined if the budget wasn't enough to prove that the part isn't linearizable
  */
-export async function explain<State, Input, Output>(
-  model: Model<State, Input, Output>,
-  operations: readonly Operation<Input, Output>[],
+export async function explain(
+  operations: readonly KeyValueOperation[],
   { budgetMs = BUDGET_MS }: CheckHistoryOptions = {},
 ): Promise<Explanation | undefined> {
   const deadline = performance.now() + budgetMs;
   /** Whether a history is proven not to be linearizable. False if the check ran out of time. */
-  const isWrong = async (history: readonly Operation<Input, Output>[], maxMs = SHARE_OF_ONE * budgetMs) => {
+  const isWrong = async (history: readonly KeyValueOperation[], maxMs = SHARE_OF_ONE * budgetMs) => {
     const leftMs = Math.min(maxMs, deadline - performance.now());
-    const { verdict } = await checkHistory(model, history, { budgetMs: leftMs });
+    const { verdict } = await checkHistory(history, { budgetMs: leftMs });
     return verdict === 'not-linearizable';
   };
   if (!(await isWrong(operations, budgetMs))) return undefined;
@@ -76,19 +78,19 @@ export async function explain<State, Input, Output>(
   );
   const last = latestFirst.find((operation) => needed.includes(operation))!;
   const contradiction = { operations: needed, last, all: operations };
-  const told = model.summarize?.(contradiction);
+  const told = explainContradiction(contradiction);
   return {
-    sentence: told ?? listResponses(model, contradiction),
+    sentence: told ?? listResponses(contradiction),
     isSpecific: told !== undefined,
-    bars: barsOf(model, contradiction),
+    bars: barsOf(contradiction),
   };
 }
 
 /** The history up to the first response that can't be right. */
-async function shortestPrefix<Input, Output>(
-  operations: readonly Operation<Input, Output>[],
-  isWrong: (history: readonly Operation<Input, Output>[]) => Promise<boolean>,
-): Promise<Operation<Input, Output>[]> {
+async function shortestPrefix(
+  operations: readonly KeyValueOperation[],
+  isWrong: (history: readonly KeyValueOperation[]) => Promise<boolean>,
+): Promise<KeyValueOperation[]> {
   const moments = operations.flatMap(({ response }) => response?.at ?? []).sort((a, b) => a - b);
   let right = -1;
   let wrong = moments.length - 1;
@@ -122,20 +124,17 @@ async function minimalSubset<Item>(
   return reduce([], false, items);
 }
 
-function barsOf<State, Input, Output>(
-  model: Model<State, Input, Output>,
-  contradiction: Contradiction<Input, Output>,
-): Bar[] {
+function barsOf(contradiction: Contradiction): Bar[] {
   const { operations, last } = contradiction;
-  const roleOf = (operation: Operation<Input, Output>): Bar['role'] => {
+  const roleOf = (operation: KeyValueOperation): Bar['role'] => {
     if (operation === last) return 'last';
     return operations.some((each) => each === operation) ? 'contradiction' : 'context';
   };
-  return [...operations, ...(model.writers?.(contradiction) ?? [])]
+  return [...operations, ...writers(contradiction)]
     .sort((a, b) => a.called - b.called)
     .map((operation) => ({
       client: operation.client,
-      words: model.describe(operation.input, operation.response?.output),
+      words: describe(operation.input, operation.response?.output),
       ...(operation.request && { request: operation.request }),
       called: operation.called,
       ...(operation.response && { returned: operation.response.at }),
@@ -143,13 +142,10 @@ function barsOf<State, Input, Output>(
     }));
 }
 
-/** The fallback if `model.summarize` gives no sentence: lists the responses in the order of their calls. */
-function listResponses<State, Input, Output>(
-  model: Model<State, Input, Output>,
-  { operations, last }: Contradiction<Input, Output>,
-): string {
-  const inWords = ({ client, input, response }: Operation<Input, Output>) =>
-    `${clientName(client)}'s "${model.describe(input, response?.output)}"`;
+/** The fallback if `explainContradiction` gives no sentence: lists the responses in the order of their calls. */
+function listResponses({ operations, last }: Contradiction): string {
+  const inWords = ({ client, input, response }: KeyValueOperation) =>
+    `${clientName(client)}'s "${describe(input, response?.output)}"`;
   const earlier = operations.filter((operation) => operation !== last).sort((a, b) => a.called - b.called);
   const where = last.request ? ` at ${last.request.node}` : '';
   const given = earlier.length > 0 ? `, given ${new Intl.ListFormat('en').format(earlier.map(inWords))}` : '';

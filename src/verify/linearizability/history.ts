@@ -1,28 +1,38 @@
+import type { KeyValueInput, KeyValueOutput } from './key-value.ts';
+
 /**
  * A client's operation, as the client saw it. In a linearizable history, each operation takes effect at a
  * single instant between its call and its response (Herlihy and Wing 1990).
  */
-export interface Operation<Input, Output> {
+export interface KeyValueOperation {
   /**
    * The client that made the call. Only explanations use it: operations of one client can overlap like any
    * others.
    */
   readonly client: string;
-  readonly input: Input;
+  readonly input: KeyValueInput;
   readonly request?: SentRequest | undefined;
   /** When the request was about to be sent, in ms of a monotonic clock. */
   readonly called: number;
   /** Absent if the outcome is unknown: the operation can take effect at any time after its call, or never. */
-  readonly response?: Response<Output>;
+  readonly response?: Response;
 }
 
 /** An operation that got its response. */
-export type Completed<Input, Output> = Operation<Input, Output> & { readonly response: Response<Output> };
+export type Completed = KeyValueOperation & { readonly response: Response };
 
-export function isCompleted<Each extends Operation<unknown, unknown>>(
-  operation: Each,
-): operation is Each & { response: NonNullable<Each['response']> } {
+export function isCompleted<Each extends KeyValueOperation>(operation: Each): operation is Each & Completed {
   return operation.response !== undefined;
+}
+
+/** Operations whose responses can't all be right, no matter what happened to the other operations. */
+export interface Contradiction {
+  /** None of them can be left out. */
+  readonly operations: readonly Completed[];
+  /** The operation whose response arrived last. */
+  readonly last: Completed;
+  /** Every operation on the key. */
+  readonly all: readonly KeyValueOperation[];
 }
 
 /** Where a request went, and which of the check's requests it was. Only explanations use it. */
@@ -32,16 +42,16 @@ export interface SentRequest {
   seq?: number;
 }
 
-export interface Response<Output> {
+export interface Response {
   /** When the whole response had arrived, in ms, by the same clock as `called`. */
   readonly at: number;
-  readonly output: Output;
+  readonly output: KeyValueOutput;
 }
 
 /** An operation that has begun. It ends at most once. */
-export interface OpenOperation<Output> {
+export interface OpenOperation {
   /** The whole response has just arrived. */
-  ok(output: Output): void;
+  ok(output: KeyValueOutput): void;
   /**
    * There's no telling whether it happened: a timeout, a broken connection, 504. An operation that's never
    * ended counts as unknown, too.
@@ -54,15 +64,15 @@ export interface OpenOperation<Output> {
   refused(): void;
 }
 
-interface Slot<Input, Output> {
-  operation: Operation<Input, Output>;
+interface Slot {
+  operation: KeyValueOperation;
   state: 'open' | 'ended' | 'refused';
 }
 
 /** Records what live clients do, as they do it. */
-export class HistoryRecorder<Input, Output> {
+export class HistoryRecorder {
   readonly #now: () => number;
-  readonly #slots: Slot<Input, Output>[] = [];
+  readonly #slots: Slot[] = [];
 
   /** @param now a monotonic clock in ms; the default is this process's own */
   constructor(now: () => number = () => performance.now()) {
@@ -76,8 +86,8 @@ export class HistoryRecorder<Input, Output> {
    * @param client the client that makes the call
    * @throws Error from the returned functions if the operation has already ended
    */
-  begin(client: string, input: Input, request?: SentRequest): OpenOperation<Output> {
-    const slot: Slot<Input, Output> = {
+  begin(client: string, input: KeyValueInput, request?: SentRequest): OpenOperation {
+    const slot: Slot = {
       operation: { client, input, ...(request && { request }), called: this.#now() },
       state: 'open',
     };
@@ -101,7 +111,7 @@ export class HistoryRecorder<Input, Output> {
    * Everything that might have happened, in the order of the calls. The outcome of an open operation is
    * unknown.
    */
-  operations(): Operation<Input, Output>[] {
+  operations(): KeyValueOperation[] {
     return this.#slots.filter(({ state }) => state !== 'refused').map(({ operation }) => operation);
   }
 }
@@ -110,10 +120,7 @@ export class HistoryRecorder<Input, Output> {
  * The history as it was known at a given time: the calls made and the responses received by then.
  * @param until ms; calls and responses at exactly that time are included
  */
-export function historyUntil<Input, Output>(
-  operations: readonly Operation<Input, Output>[],
-  until: number,
-): Operation<Input, Output>[] {
+export function historyUntil(operations: readonly KeyValueOperation[], until: number): KeyValueOperation[] {
   return operations
     .filter(({ called }) => called <= until)
     .map((operation) =>
@@ -122,11 +129,7 @@ export function historyUntil<Input, Output>(
 }
 
 /** The operation as if its response had never arrived. */
-export function withoutResponse<Input, Output>({
-  client,
-  input,
-  called,
-}: Operation<Input, Output>): Operation<Input, Output> {
+export function withoutResponse({ client, input, called }: KeyValueOperation): KeyValueOperation {
   return { client, input, called };
 }
 

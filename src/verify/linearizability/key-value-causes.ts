@@ -1,14 +1,5 @@
-import {
-  ABSENT,
-  expectedState,
-  type KeyState,
-  type KeyValueInput,
-  type KeyValueOperation,
-  type KeyValueOutput,
-  same,
-  text,
-} from './key-value.ts';
-import type { Contradiction } from './model.ts';
+import type { Contradiction, KeyValueOperation } from './history.ts';
+import { ABSENT, expectedState, type KeyState, type KeyValueInput, same, text } from './key-value.ts';
 
 const MAX_WRITERS = 4;
 
@@ -30,9 +21,11 @@ export function stateLeft({ input, response }: KeyValueOperation): KeyState | un
 }
 
 /**
- * See `Model.relevant`: a write whose outcome is unknown matters only if another operation might have seen
- * what it wrote. Any write can be behind a refusal that doesn't name the key's value, but one write per
- * refusal is enough, and the earliest ones will do.
+ * Leaves out the operations on a key whose outcome is unknown and that can't have caused any response. That never
+ * changes a verdict, but it saves the search from trying them everywhere.
+ *
+ * Such a write matters only if another operation might have seen what it wrote. Any write can be behind a refusal
+ * that doesn't name the key's value, but one write per refusal is enough, and the earliest ones will do.
  */
 export function relevant(operations: readonly KeyValueOperation[]): readonly KeyValueOperation[] {
   const refused = operations.filter(({ response }) => response?.output.kind === 'mismatch');
@@ -64,13 +57,10 @@ function mayLeadTo(input: Exclude<KeyValueInput, { kind: 'get' }>, state: KeySta
 }
 
 /**
- * See `Model.writers`: the latest writes that began before the last response, or else the first one after it.
+ * The other operations that might have written what the contradicting ones saw: the latest writes that began before
+ * the last response, or else the first one after it.
  */
-export function writers({
-  operations,
-  last,
-  all,
-}: Contradiction<KeyValueInput, KeyValueOutput>): KeyValueOperation[] {
+export function writers({ operations, last, all }: Contradiction): KeyValueOperation[] {
   const states = operations.flatMap((operation) => stateFound(operation) ?? []);
   const wrote = (operation: KeyValueOperation) => {
     const { input } = operation;

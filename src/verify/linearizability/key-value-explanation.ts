@@ -1,15 +1,7 @@
-import { type Completed, clientName } from './history.ts';
-import {
-  ABSENT,
-  type KeyState,
-  type KeyValueInput,
-  type KeyValueOperation,
-  type KeyValueOutput,
-  same,
-} from './key-value.ts';
+import { type Completed, type Contradiction, clientName, type KeyValueOperation } from './history.ts';
+import { ABSENT, type KeyState, type KeyValueInput, same } from './key-value.ts';
 import { stateFound, stateLeft } from './key-value-causes.ts';
 import { words } from './key-value-words.ts';
-import type { Contradiction } from './model.ts';
 
 /** What a response says about its key. */
 interface Fact {
@@ -28,11 +20,7 @@ interface Fact {
  * are likely to see.
  * @returns undefined for any other kind
  */
-export function explainContradiction({
-  operations,
-  last,
-  all,
-}: Contradiction<KeyValueInput, KeyValueOutput>): string | undefined {
+export function explainContradiction({ operations, last, all }: Contradiction): string | undefined {
   const end = factOf(last);
   const others = operations.filter((operation) => operation !== last).map(factOf);
   return (
@@ -45,7 +33,7 @@ export function explainContradiction({
   );
 }
 
-function factOf(operation: Completed<KeyValueInput, KeyValueOutput>): Fact {
+function factOf(operation: Completed): Fact {
   return {
     operation,
     who: clientName(operation.client),

@@ -1,5 +1,3 @@
-import type { Operation } from './history.ts';
-
 /** A request to a key-value store. Values are JSON. */
 export type KeyValueInput =
   | { readonly kind: 'get'; readonly key: string }
@@ -19,8 +17,6 @@ export type KeyValueOutput =
   | { readonly kind: 'missing' }
   /** A compare-and-set was refused, and the response doesn't say which value the key has. */
   | { readonly kind: 'mismatch' };
-
-export type KeyValueOperation = Operation<KeyValueInput, KeyValueOutput>;
 
 export const DONE: KeyValueOutput = { kind: 'done' };
 export const MISSING: KeyValueOutput = { kind: 'missing' };

@@ -1,10 +1,11 @@
-import { isCompleted, type Operation } from './history.ts';
-import { type Model, REJECTED } from './model.ts';
+import { isCompleted, type KeyValueOperation } from './history.ts';
+import { ABSENT, type KeyState, stateKey } from './key-value.ts';
+import { REJECTED, step } from './key-value-model.ts';
 
 /** A prefix of a linearization: the operations that have taken effect, as a bit set, and the state after them. */
-interface Configuration<State> {
+interface Configuration {
   readonly done: bigint;
-  readonly state: State;
+  readonly state: KeyState;
 }
 
 /** A search pauses after this many configurations: about a millisecond. */
@@ -20,18 +21,16 @@ const MAX_CONFIGURATIONS = 1_000_000;
  * An operation without a response can take effect at any time after its call, or never. So of two
  * configurations that differ only in such operations, the one that has used fewer can do whatever the other
  * can.
- * @param operations the operations of one part (see `Model.partition`)
+ * @param operations the operations on one key
  * @returns a search that yields now and then, and in the end returns whether there's such an order, or
  * undefined if it gave up
  */
-export function* findOrder<State, Input, Output>(
-  model: Model<State, Input, Output>,
-  operations: readonly Operation<Input, Output>[],
+export function* findOrder(
+  operations: readonly KeyValueOperation[],
 ): Generator<void, boolean | undefined, void> {
-  const relevant = model.relevant?.(operations) ?? operations;
   // The last configuration pushed is tried first, so the operation that returned first comes last here, and
   // those without a response come first.
-  const all = relevant
+  const all = operations
     .toSorted((a, b) => (b.response?.at ?? Infinity) - (a.response?.at ?? Infinity) || b.called - a.called)
     .map((operation, index) => ({ ...operation, bit: 1n << BigInt(index) }));
   const returned = all.filter(isCompleted).reverse();
@@ -42,8 +41,8 @@ export function* findOrder<State, Input, Output>(
    * taken effect.
    */
   const visited = new Map<string, bigint[]>();
-  const wasVisited = ({ done, state }: Configuration<State>) => {
-    const key = `${(done & mustBeDone).toString(36)} ${model.key(state)}`;
+  const wasVisited = ({ done, state }: Configuration) => {
+    const key = `${(done & mustBeDone).toString(36)} ${stateKey(state)}`;
     const others = done & ~mustBeDone;
     const before = visited.get(key) ?? [];
     if (before.some((fewer) => (fewer & others) === fewer)) return true;
@@ -51,7 +50,7 @@ export function* findOrder<State, Input, Output>(
     return false;
   };
 
-  const open: Configuration<State>[] = [{ done: 0n, state: model.initial }];
+  const open: Configuration[] = [{ done: 0n, state: ABSENT }];
   for (let count = 1; open.length > 0; count++) {
     if (count % PAUSE_EVERY === 0) yield;
     if (count > MAX_CONFIGURATIONS) return undefined;
@@ -62,7 +61,7 @@ export function* findOrder<State, Input, Output>(
     if (wasVisited(configuration)) continue;
     for (const { bit, called, input, response } of all) {
       if ((done & bit) !== 0n || called > first.response.at) continue;
-      const next = model.step(state, input, response?.output);
+      const next = step(state, input, response?.output);
       if (next !== REJECTED) open.push({ done: done | bit, state: next });
     }
   }

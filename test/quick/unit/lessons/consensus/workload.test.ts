@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import { everyKindOfRequest } from '../../../../../lessons/consensus/workload.ts';
-import { found, type KeyValueOutput, MISMATCH, MISSING } from '../../../../../src/verify/context/history.ts';
+import {
+  found,
+  type KeyValueOutput,
+  MISMATCH,
+  MISSING,
+} from '../../../../../src/verify/linearizability/key-value.ts';
 
 const REFUSALS: [string, object, KeyValueOutput][] = [
   ['that the key has another value', { exists: true, value: 'x' }, found('x')],

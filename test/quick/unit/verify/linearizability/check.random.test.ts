@@ -2,7 +2,8 @@ import { describe, expect, test } from 'vitest';
 import { seededRandom } from '../../../../../src/stack/proxy/random.ts';
 import { checkHistory } from '../../../../../src/verify/linearizability/check.ts';
 import type { KeyValueInput } from '../../../../../src/verify/linearizability/key-value.ts';
-import { keyValueModel as model } from '../../../../../src/verify/linearizability/key-value-model.ts';
+import { describe as inWords } from '../../../../../src/verify/linearizability/key-value-words.ts';
+import { findOrder } from '../../../../../src/verify/linearizability/search.ts';
 import {
   bruteForce,
   type HistoryRecipe,
@@ -11,8 +12,6 @@ import {
   mutate,
   simulateStore,
 } from '../../../../support/random-histories.ts';
-
-const { relevant: _relevant, ...plainModel } = model;
 
 const KINDS: KeyValueInput['kind'][][] = [
   ['get', 'put'],
@@ -45,10 +44,8 @@ describe('small histories', () => {
       for (let change = round % 3; change > 0; change--) history = mutate(random, history, recipe);
       const expected = bruteForce(history) ? 'linearizable' : 'not-linearizable';
       seen[expected]++;
-      for (const specification of [model, plainModel]) {
-        const { verdict } = await checkHistory(specification, history);
-        expect(verdict, print(history)).toBe(expected);
-      }
+      expect((await checkHistory(history)).verdict, print(history)).toBe(expected);
+      expect(hasOrder(history), print(history)).toBe(expected === 'linearizable');
     }
     expect(Math.min(...Object.values(seen))).toBeGreaterThan(225);
   });
@@ -59,15 +56,23 @@ test.each([5, 6])('longer histories of a correct store are accepted (seed %i)', 
   for (let round = 0; round < 60; round++) {
     const recipe = { ...randomRecipe(random, 100), values: 0, silent: 0, unknown: 0.1 };
     const history = simulateStore(random, recipe);
-    expect((await checkHistory(model, history)).verdict, print(history)).toBe('linearizable');
+    expect((await checkHistory(history)).verdict, print(history)).toBe('linearizable');
   }
 });
+
+/** The search alone, without leaving out any operation first. */
+function hasOrder(history: KeyValueHistory): boolean | undefined {
+  const search = findOrder(history);
+  for (;;) {
+    const { done, value } = search.next();
+    if (done) return value;
+  }
+}
 
 function print(history: KeyValueHistory): string {
   return history
     .map(
-      ({ called, response, input }) =>
-        `${called}..${response?.at ?? ''} ${model.describe(input, response?.output)}`,
+      ({ called, response, input }) => `${called}..${response?.at ?? ''} ${inWords(input, response?.output)}`,
     )
     .join('\n');
 }

@@ -1,17 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { checkHistory } from '../../../../../src/verify/linearizability/check.ts';
-import type { Operation } from '../../../../../src/verify/linearizability/history.ts';
+import type { KeyValueOperation } from '../../../../../src/verify/linearizability/history.ts';
 import {
   DONE,
   found,
   type KeyValueInput,
-  type KeyValueOperation,
   type KeyValueOutput,
   MISMATCH,
   MISSING,
 } from '../../../../../src/verify/linearizability/key-value.ts';
-import { keyValueModel as model } from '../../../../../src/verify/linearizability/key-value-model.ts';
-import { type Model, REJECTED } from '../../../../../src/verify/linearizability/model.ts';
 import { bruteForce } from '../../../../support/random-histories.ts';
 
 const key = 'x';
@@ -39,9 +36,9 @@ const maybe = ({ client, input, called }: KeyValueOperation): KeyValueOperation 
 
 /** Expects this verdict from the checker, and from trying out every order. */
 async function expectVerdict(linearizable: boolean, history: KeyValueOperation[]) {
-  const { verdict } = await checkHistory(model, history);
+  const { verdict } = await checkHistory(history);
   expect(verdict).toBe(linearizable ? 'linearizable' : 'not-linearizable');
-  expect(bruteForce(history, model)).toBe(linearizable);
+  expect(bruteForce(history)).toBe(linearizable);
 }
 
 const YES: [string, KeyValueOperation[]][] = [
@@ -176,26 +173,5 @@ test('one key that is not linearizable is enough', async () => {
   const lost = (operation: KeyValueOperation) => ({ ...operation, input: { ...operation.input, key: 'y' } });
   const operations = [put(1, 0, 10), get(20, 30, MISSING)].map(lost);
   const wrong = { verdict: 'not-linearizable', part: 'y', operations };
-  expect(await checkHistory(model, [...fine, ...operations])).toEqual(wrong);
-});
-
-test('any other model will do: a counter that returns its new value', async () => {
-  const counter: Model<number, 'add', number> = {
-    initial: 0,
-    key: String,
-    partition: () => 'counter',
-    describe: (input, output) => `${input} -> ${output}`,
-    step: (state, _input, output) => (output === undefined || output === state + 1 ? state + 1 : REJECTED),
-  };
-  const add = (called: number, at: number, output: number): Operation<'add', number> => ({
-    client: '1',
-    input: 'add',
-    called,
-    response: { at, output },
-  });
-  const verdict = async (history: Operation<'add', number>[]) =>
-    (await checkHistory(counter, history)).verdict;
-  expect(await verdict([add(0, 10, 2), add(0, 10, 1)])).toBe('linearizable');
-  expect(await verdict([add(0, 10, 1), add(0, 10, 1)])).toBe('not-linearizable');
-  expect(await verdict([{ client: '1', input: 'add', called: 0 }, add(5, 10, 2)])).toBe('linearizable');
+  expect(await checkHistory([...fine, ...operations])).toEqual(wrong);
 });

@@ -1,15 +1,11 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { checkHistory } from '../../../../../src/verify/linearizability/check.ts';
-import { HistoryRecorder, historyUntil } from '../../../../../src/verify/linearizability/history.ts';
 import {
-  DONE,
-  found,
-  type KeyValueInput,
+  HistoryRecorder,
+  historyUntil,
   type KeyValueOperation,
-  type KeyValueOutput,
-  MISSING,
-} from '../../../../../src/verify/linearizability/key-value.ts';
-import { keyValueModel as model } from '../../../../../src/verify/linearizability/key-value-model.ts';
+} from '../../../../../src/verify/linearizability/history.ts';
+import { DONE, found, MISSING } from '../../../../../src/verify/linearizability/key-value.ts';
 
 /** Twelve appends at once, and a response that none of their 479,001,600 orders explains. */
 function hardHistory(): KeyValueOperation[] {
@@ -35,7 +31,7 @@ describe('a check', () => {
       clearInterval(timer);
       vi.useRealTimers();
     });
-    expect(await checkHistory(model, hardHistory(), { budgetMs: 200 })).toEqual({ verdict: 'unknown' });
+    expect(await checkHistory(hardHistory(), { budgetMs: 200 })).toEqual({ verdict: 'unknown' });
     expect(performance.now()).toBe(250);
   });
 
@@ -46,7 +42,7 @@ describe('a check', () => {
       called: 0,
       response: { at: 1, output: found('never written') },
     };
-    expect(await checkHistory(model, [...hardHistory(), read], { budgetMs: 60_000 })).toEqual({
+    expect(await checkHistory([...hardHistory(), read], { budgetMs: 60_000 })).toEqual({
       verdict: 'not-linearizable',
       part: 'other',
       operations: [read],
@@ -57,7 +53,7 @@ describe('a check', () => {
 describe('recording', () => {
   const record = () => {
     let time = 0;
-    const recorder = new HistoryRecorder<KeyValueInput, KeyValueOutput>(() => ++time);
+    const recorder = new HistoryRecorder(() => ++time);
     return { recorder, get: () => recorder.begin('1', { kind: 'get', key: 'x' }) };
   };
 

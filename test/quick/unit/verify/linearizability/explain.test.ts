@@ -3,16 +3,17 @@ import { seededRandom } from '../../../../../src/stack/proxy/random.ts';
 import { checkHistory } from '../../../../../src/verify/linearizability/check.ts';
 import { drawExplanation } from '../../../../../src/verify/linearizability/draw.ts';
 import { explain } from '../../../../../src/verify/linearizability/explain.ts';
-import { withoutResponse } from '../../../../../src/verify/linearizability/history.ts';
+import {
+  type KeyValueOperation,
+  withoutResponse,
+} from '../../../../../src/verify/linearizability/history.ts';
 import {
   DONE,
   found,
   type KeyValueInput,
-  type KeyValueOperation,
   type KeyValueOutput,
   MISSING,
 } from '../../../../../src/verify/linearizability/key-value.ts';
-import { keyValueModel as model } from '../../../../../src/verify/linearizability/key-value-model.ts';
 import { type KeyValueHistory, mutate, simulateStore } from '../../../../support/random-histories.ts';
 
 // When its time is up, `explain` settles for a longer explanation. So that can't happen here, its clock stands still.
@@ -115,9 +116,9 @@ describe('a sentence for a beginner', () => {
       called: rest.called - 1000,
       response: { ...response!, at: response!.at - 1000 },
     }));
-    expect((await explain(model, history))?.sentence).toBe(sentence);
+    expect((await explain(history))?.sentence).toBe(sentence);
     const clean = history[0]!.response!.output.kind === 'done' && history[0]!.input.kind === 'put';
-    expect((await explain(model, [...(clean ? before : []), ...history, ...noise]))?.sentence).toBe(sentence);
+    expect((await explain([...(clean ? before : []), ...history, ...noise]))?.sentence).toBe(sentence);
   });
 });
 
@@ -133,7 +134,7 @@ describe('an explanation', () => {
   ];
 
   test('has the operations that contradict each other, as plain data', async () => {
-    expect(await explain(model, stale)).toEqual({
+    expect(await explain(stale)).toEqual({
       isSpecific: true,
       sentence: 'client 2 wrote 2 to x, and then read the older 1.',
       bars: [
@@ -145,7 +146,7 @@ describe('an explanation', () => {
   });
 
   test('is drawn with bars, of any width', async () => {
-    const explanation = (await explain(model, stale))!;
+    const explanation = (await explain(stale))!;
     expect(drawExplanation(explanation, 80).split('\n')).toEqual([
       'client 1  put x=1     |------|                                 0 .. 10 ms',
       'client 2  put x=2                   |------|                20 .. 32.5 ms',
@@ -165,7 +166,7 @@ describe('an explanation', () => {
       get(3, found(2), 30, 40),
       get(4, found(1), 50, 60),
     ];
-    const explanation = (await explain(model, history))!;
+    const explanation = (await explain(history))!;
     expect(explanation.bars.map(({ words, role }) => [words, role])).toEqual([
       ['put x=1', 'contradiction'],
       ['put x=2', 'context'],
@@ -178,7 +179,7 @@ describe('an explanation', () => {
   });
 
   test('is given only for a proven contradiction', async () => {
-    expect(await explain(model, [put(1, 1, 0, 10), get(2, found(1), 20, 30)])).toBeUndefined();
+    expect(await explain([put(1, 1, 0, 10), get(2, found(1), 20, 30)])).toBeUndefined();
   });
 
   test('of a long history is a proof by itself, and needs each of its responses', async () => {
@@ -196,7 +197,7 @@ describe('an explanation', () => {
       const whole = { ...recipe, values: 0, silent: 0 };
       const history = mutate(random, mutate(random, simulateStore(random, whole), whole), whole);
       // The budget is long enough, even on a busy machine, to leave out every operation that isn't needed.
-      const explanation = await explain(model, history);
+      const explanation = await explain(history);
       if (!explanation) continue;
       explained++;
       const essential = explanation.bars.filter(({ role }) => role !== 'context');
@@ -222,5 +223,5 @@ async function contradicts(history: KeyValueHistory, kept: KeyValueHistory): Pro
   const known = history
     .filter(({ called }) => called <= end)
     .map((operation) => (kept.includes(operation) ? operation : withoutResponse(operation)));
-  return (await checkHistory(model, known)).verdict === 'not-linearizable';
+  return (await checkHistory(known)).verdict === 'not-linearizable';
 }
