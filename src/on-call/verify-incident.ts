@@ -12,7 +12,6 @@ import { courseLanguages, type Language } from '../course/lessons/languages.ts';
 import { requireIncident } from '../course/workspace/track.ts';
 import type { FaultLines } from '../scenario/fault-lines.ts';
 import type { Check } from '../verify/check.ts';
-import { VIRTUAL_TIMEOUT_SCALE } from '../verify/context/timeout-scale.ts';
 import type { Client, Engine, Plan, Verified } from '../verify/engine.ts';
 import type { BrokenProperty, Outcome } from '../verify/outcome.ts';
 import type { JobResult } from '../verify/pool/jobs.ts';
@@ -88,7 +87,7 @@ export async function verifyIncident(engine: Engine, plan: Plan, client: Client)
     });
     const result = await judgeInOrder(
       [reproduced, { ...theirs, ...NARROWED }, ...checks],
-      { runtime: 'simulated', timeoutScale: VIRTUAL_TIMEOUT_SCALE, judge },
+      { runtime: 'simulated', judge },
       { ...plan, ...target, all: false, signal: client.signal, onEvent() {} },
     );
     result.incident = { id: incident.id, folder, phase, played: reproduction.run.played ?? [], text };

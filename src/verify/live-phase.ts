@@ -5,7 +5,7 @@ import type { Check } from './check.ts';
 import { attemptCheck } from './context/attempt.ts';
 import { CheckEnded, CheckInconclusive, PropertyBroken } from './context/endings.ts';
 import { PORT_TAKEN } from './context/other-causes.ts';
-import { MeasuredTimeoutScale, VIRTUAL_TIMEOUT_SCALE } from './context/timeout-scale.ts';
+import { MeasuredTimeoutScale } from './context/timeout-scale.ts';
 import { canBeLive } from './decide.ts';
 import { verdictOf } from './outcome.ts';
 import { explainStart } from './report/explain.ts';
@@ -77,11 +77,7 @@ async function runBadDays(check: Check, run: Run, { search }: Track): Promise<Ju
 /** The result for code that doesn't build. The first check fails, as it does when a node exits on startup. */
 export function notBuilt(error: NodeDidNotStart, options: RunOptions): Promise<VerifyResult> {
   const judge = async () => explainStart(error);
-  return judgeInOrder(
-    options.checks,
-    { runtime: 'build', timeoutScale: VIRTUAL_TIMEOUT_SCALE, judge },
-    options,
-  );
+  return judgeInOrder(options.checks, { runtime: 'build', judge }, options);
 }
 
 /**

@@ -81,7 +81,8 @@ export type Judgment = Attempt & Partial<Pick<CheckResult, 'ms' | 'attempts'>>;
 /** What differs between virtual time and live nodes. */
 export interface Judge<Judged extends CheckInfo> {
   runtime: string;
-  timeoutScale: TimeoutScale;
+  /** Only live nodes have one. */
+  timeoutScale?: TimeoutScale;
   /** Whether a check has to wait for a later run, given this run's results so far. */
   waits?(check: Judged, earlier: readonly CheckResult[]): boolean;
   /** @param earlier the run's results so far */
@@ -128,7 +129,7 @@ export async function judgeInOrder<Judged extends CheckInfo>(
     verdict: overallVerdict(results),
     passed: false,
     ms,
-    timeoutScale: timeoutScale.factor,
+    timeoutScale: timeoutScale?.factor ?? 1,
     results,
     phases: [{ runtime, checks: judged.length, ms }],
     needLive: [],

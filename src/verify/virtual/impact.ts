@@ -5,7 +5,6 @@ import { nameIn } from '../../course/derive/our-versions.ts';
 import { GUIDED } from '../../course/workspace/track.ts';
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import type { Check } from '../check.ts';
-import { VIRTUAL_TIMEOUT_SCALE } from '../context/timeout-scale.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { sameName } from '../functions/names.ts';
@@ -169,11 +168,7 @@ async function impactOf(
     const outcome = { ...(failed.outcome as BrokenProperty), blame, hints: undefined };
     const result = await judgeInOrder(
       [check],
-      {
-        runtime: 'simulated',
-        timeoutScale: VIRTUAL_TIMEOUT_SCALE,
-        judge: async () => ({ outcome, ms: failed.ms }),
-      },
+      { runtime: 'simulated', judge: async () => ({ outcome, ms: failed.ms }) },
       { ...search, track: GUIDED, checks: [check], all: false, onEvent() {} },
     );
     const property = check.property.replace(/^.(?![A-Z])/, (first) => first.toLowerCase());

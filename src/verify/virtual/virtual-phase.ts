@@ -1,6 +1,5 @@
 import { UserError } from '../../machine/user-error.ts';
 import type { Check } from '../check.ts';
-import { VIRTUAL_TIMEOUT_SCALE } from '../context/timeout-scale.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import type { Inconclusive, NotJudged } from '../outcome.ts';
 import { causeOf, isFailure, NOT_REACHED } from '../outcome.ts';
@@ -56,7 +55,7 @@ export async function unlessSimulated(
   const judge = async () => ({ outcome });
   const result = await judgeInOrder(
     [...(options.functions ?? []), ...options.checks],
-    { runtime: 'simulated', timeoutScale: VIRTUAL_TIMEOUT_SCALE, judge },
+    { runtime: 'simulated', judge },
     { ...options, onEvent() {} },
   );
   return { ...result, phases: [] };
@@ -79,7 +78,6 @@ function virtualJudge(
     !all && checks.length > 0 && earlier.some(({ outcome }) => outcome.kind === 'to-write');
   return {
     runtime: 'simulated',
-    timeoutScale: VIRTUAL_TIMEOUT_SCALE,
     // The session's other functions are still judged, because learners can write them in any order. The first
     // check shows whether the nodes start.
     waits: (check, earlier) =>

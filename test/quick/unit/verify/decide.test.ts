@@ -6,7 +6,6 @@ import { loadLesson } from '../../../../src/course/lessons/sessions.ts';
 import { GUIDED, trackOf } from '../../../../src/course/workspace/track.ts';
 import { ClusterModel } from '../../../../src/observe/model/cluster-model.ts';
 import type { Check, CheckInfo } from '../../../../src/verify/check.ts';
-import { VIRTUAL_TIMEOUT_SCALE } from '../../../../src/verify/context/timeout-scale.ts';
 import { conclude, decideLivePhase, type VerifyRequest } from '../../../../src/verify/decide.ts';
 import type { NotJudged, Outcome, Verdict } from '../../../../src/verify/outcome.ts';
 import { isFailure, statusOf } from '../../../../src/verify/outcome.ts';
@@ -64,11 +63,7 @@ function phaseOf(runtime: string, says: Says, all = true): Promise<VerifyResult>
   const { signal } = new AbortController();
   return judgeInOrder(
     Object.keys(says).map(infoOf),
-    {
-      runtime,
-      timeoutScale: VIRTUAL_TIMEOUT_SCALE,
-      judge: async ({ id }) => ({ outcome: outcomeOf(says[id]!) }),
-    },
+    { runtime, judge: async ({ id }) => ({ outcome: outcomeOf(says[id]!) }) },
     { lesson, checks: [], ...SESSION.target, code, seed: 1, all, onEvent: () => {}, signal },
   );
 }
