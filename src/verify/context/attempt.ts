@@ -20,18 +20,10 @@ const DEADLINE_MS = 60_000;
  * they start with empty data, so nothing that an earlier check left behind can affect it.
  */
 export async function attemptCheck(check: Check, run: Run): Promise<Attempt> {
-  const { stack, timeoutScale, seed, simulation, signal } = run;
+  const { timeoutScale, simulation, signal } = run;
   const deadlineMs = (check.deepSeeds ? 3 : 1) * DEADLINE_MS;
   const deadline = AbortSignal.timeout(Math.round(timeoutScale.factor * deadlineMs));
-  const context = new StackContext({
-    check,
-    stack,
-    timeoutScale,
-    seed,
-    simulation,
-    onEvent: run.onEvent,
-    signal: AbortSignal.any([signal, deadline]),
-  });
+  const context = new StackContext(check, run, AbortSignal.any([signal, deadline]));
   const pauses = simulation ? undefined : new PauseMonitor();
   try {
     const attempt = await play(context, run).catch((error: unknown) => {

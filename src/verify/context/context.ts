@@ -3,7 +3,6 @@ import { isDeepStrictEqual } from 'node:util';
 import type { BareStack } from '../../stack/bare-stack.ts';
 import { seededRandom } from '../../stack/proxy/random.ts';
 import type { Output } from '../../stack/runtime.ts';
-import type { NoteEvent } from '../../systems/events.ts';
 import type {
   Check,
   CheckContext,
@@ -18,6 +17,7 @@ import type {
   VirtualFaults,
 } from '../check.ts';
 import { NOT_IMPLEMENTED } from '../report/not-implemented.ts';
+import type { Run } from '../run.ts';
 import { FIRST_DEEP_SEED } from '../seeds.ts';
 import { CheckProxy } from './check-proxy.ts';
 import { CheckRecord } from './check-record.ts';
@@ -35,19 +35,6 @@ const MAX_EXTENSIONS = 8;
 const TERMINATE_WITHIN_MS = 10_000;
 const MAX_EVIDENCE = 12;
 
-export interface ContextOptions {
-  check: Check;
-  stack: BareStack;
-  timeoutScale: TimeoutScale;
-  /** The seed of the whole run. The check's random numbers depend only on this and its id. */
-  seed: number;
-  simulation?: Simulation | undefined;
-  /** Called with each fault and note as it happens. */
-  onEvent: (event: NoteEvent) => void;
-  /** Aborts anything that's still waiting. */
-  signal: AbortSignal;
-}
-
 /** A check context on live or simulated nodes. `end` undoes its faults, but keeps `record` for explaining a failure. */
 export class StackContext implements CheckContext {
   readonly check: Check;
@@ -62,6 +49,7 @@ export class StackContext implements CheckContext {
   /** When the nodes had started and the check itself began, in epoch ms; undefined before that. */
   begunAt: number | undefined;
   readonly #timeoutScale: TimeoutScale;
+  /** The seed of the whole run. The check's random numbers depend only on this and its id. */
   readonly #seed: number;
   readonly #streams = new Map<string, () => number>();
   readonly #features = new Map<string, boolean>();
@@ -72,7 +60,8 @@ export class StackContext implements CheckContext {
   #movesBefore = Number.POSITIVE_INFINITY;
   #count = 0;
 
-  constructor({ check, stack, timeoutScale, seed, simulation, onEvent, signal }: ContextOptions) {
+  /** @param signal aborts anything that's still waiting */
+  constructor(check: Check, { stack, timeoutScale, seed, simulation, onEvent }: Run, signal: AbortSignal) {
     this.check = check;
     this.stack = stack;
     this.services = check.services;
