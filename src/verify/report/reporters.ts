@@ -1,7 +1,7 @@
 /** Machine-readable reports: JSON and JUnit XML. */
 
 import type { Outcome } from '../outcome.ts';
-import { isFailure, isNotJudged, statusOf } from '../outcome.ts';
+import { isFailure, isNotJudged, statusOf, verdictOf } from '../outcome.ts';
 import type { CheckResult, VerifyResult } from '../result.ts';
 import { evidenceOf, outcomeWords } from './wording.ts';
 
@@ -24,21 +24,11 @@ export function junit({ session, results, ms }: VerifyResult): string {
   ].join('\n');
 }
 
+const TAGS = { pass: 'passed', fail: 'failure', inconclusive: 'error', environment: 'error' } as const;
+
 function junitTag(outcome: Outcome): 'passed' | 'failure' | 'error' | 'skipped' {
-  switch (outcome.kind) {
-    case 'passed':
-      return 'passed';
-    case 'to-write':
-    case 'to-build':
-    case 'not-started':
-    case 'wrong-function':
-    case 'broken':
-      return 'failure';
-    case 'inconclusive':
-      return 'error';
-    case 'not-judged':
-      return isNotJudged(outcome, 'not-simulated', 'not-callable') ? 'error' : 'skipped';
-  }
+  const verdict = verdictOf(outcome);
+  return verdict === undefined || isNotJudged(outcome, 'not-reached') ? 'skipped' : TAGS[verdict];
 }
 
 function testCase({ property, ms, outcome, stage }: CheckResult, session: number): string {
