@@ -1,5 +1,6 @@
 /** Carries out a scenario's steps, and remembers what clients have seen. Pages, virtual time, and live nodes all use it. */
 import type { ChatUser, ClientCall, ClientHistory } from '../course/incidents/incident.ts';
+import { parseBody } from '../machine/parse-body.ts';
 import type { Fault } from '../stack/faults/fault.ts';
 import type { Interceptor } from '../stack/proxy/protocol.ts';
 import type { Screen } from './chat-screen.ts';
@@ -125,7 +126,7 @@ export class Runner {
       method: request.method,
       path,
       headers,
-      body: jsonOf(request.body),
+      body: parseBody(request.body ?? ''),
       sentAt: this.#driver.now(),
       isDuringOutage: this.#faults.some(({ fault }) => fault.kind === 'partition' || silencedBy(fault)),
     };
@@ -150,13 +151,4 @@ export function interceptorFor({ from, to, path }: Action & { kind: 'lose-reply'
 function silencedBy(fault: Fault): string | undefined {
   if (fault.kind === 'cut') return fault.from;
   return fault.kind === 'kill' || fault.kind === 'pause' || fault.kind === 'isolate' ? fault.node : undefined;
-}
-
-/** @returns the text itself if it isn't JSON */
-export function jsonOf(text = ''): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return text;
-  }
 }

@@ -1,5 +1,5 @@
 /** Reads and shortens the bodies of messages, whatever their system. */
-import { parseBody } from './message.ts';
+import { parseBody } from '../machine/parse-body.ts';
 
 const LONGEST_VALUE = 40;
 
@@ -34,7 +34,7 @@ function pairWords(fields: readonly [name: string, value: unknown][]): string[] 
   return fields.map(([name, value]) => `${name}=${briefValue(value)}`);
 }
 
-function isObject(value: unknown): value is Record<string, unknown> {
+export function isObject(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 

@@ -1,4 +1,5 @@
 import type { UncheckedJson } from '../machine/json.ts';
+import { parseBody } from '../machine/parse-body.ts';
 import type { ProxyMessage } from '../stack/proxy/protocol.ts';
 
 /** What a request and its response say, without when they were sent, and between whom. */
@@ -16,15 +17,6 @@ export interface ParsedMessage extends Pick<Message, 'method' | 'path' | 'status
 export interface Summary {
   request: string;
   response: string;
-}
-
-/** A body's JSON value, or the text itself if it isn't JSON. */
-export function parseBody(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return text;
-  }
 }
 
 export function parseMessage({ method, path, status, body, response }: Message): ParsedMessage {

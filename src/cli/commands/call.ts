@@ -1,11 +1,11 @@
 import { setMaxListeners } from 'node:events';
+import { parseBody } from '../../machine/parse-body.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
 import { buildRequest, misusedCall, type Request } from '../../scenario/request-items.ts';
 import { requireStack } from '../../session/session-target.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
 import { httpRequest, NoResponse } from '../../stack/http.ts';
-import { parseBody } from '../../systems/message.ts';
 import type { Context } from '../context.ts';
 import { exitCodeOf, showError } from '../output/error.ts';
 import { paragraph } from '../output/paragraph.ts';

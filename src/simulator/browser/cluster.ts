@@ -1,8 +1,9 @@
 import type { ClientHistory } from '../../course/incidents/incident.ts';
+import { parseBody } from '../../machine/parse-body.ts';
 import { Queue } from '../../machine/queue.ts';
 import type { Screen } from '../../scenario/chat-screen.ts';
 import type { Request } from '../../scenario/request-items.ts';
-import { type Driver, jsonOf, Runner } from '../../scenario/runner.ts';
+import { type Driver, Runner } from '../../scenario/runner.ts';
 import { type Action, badStep, CLIENT, parseStep } from '../../scenario/step.ts';
 import { definitionOf } from '../../stack/faults/fault.ts';
 import { Faults, type LinkFaults } from '../../stack/faults/faults.ts';
@@ -242,7 +243,7 @@ export class PageCluster {
       request.on('response', async (response) => {
         let text = '';
         for await (const chunk of response) text += chunk;
-        resolve({ status: response.statusCode, headers: response.headers, body: jsonOf(text) });
+        resolve({ status: response.statusCode, headers: response.headers, body: parseBody(text) });
       });
       request.end(body);
     });

@@ -1,10 +1,10 @@
+import { parseBody } from '../../machine/parse-body.ts';
 import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { Note } from '../display.ts';
 import {
   type Fields,
   type Message,
   type ParsedMessage,
-  parseBody,
   parseMessage,
   plainSummary,
   type Summary,

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { connect, type NetConnectOpts, type Socket } from 'node:net';
 import WebSocket from 'ws';
+import { parseBody } from '../../machine/parse-body.ts';
 import { now } from '../../stack/proxy/clock.ts';
 import { FRAME } from '../../systems/events.ts';
-import { parseBody } from '../../systems/message.ts';
 import type { ClientSocket, Ending, Frame } from '../check.ts';
 import type { CheckRecord } from './check-record.ts';
 import { PropertyBroken } from './endings.ts';

@@ -1,8 +1,8 @@
+import { parseBody } from '../../machine/parse-body.ts';
 import { httpRequest, NoResponse } from '../../stack/http.ts';
 import { now } from '../../stack/proxy/clock.ts';
 import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import { CLIENT, responseWords } from '../../systems/events.ts';
-import { parseBody } from '../../systems/message.ts';
 import type { CallOptions, NodeClient, NodeResponse } from '../check.ts';
 import type { CheckRecord } from './check-record.ts';
 import { PropertyBroken, TooLate } from './endings.ts';

@@ -4,6 +4,7 @@ import { exerciseFile } from '../../../course/lessons/languages.ts';
 import type { Statement } from '../../../course/source/statement.ts';
 import { rethrowIfBug } from '../../../machine/bugs.ts';
 import type { Place } from '../../../simulator/index.ts';
+import { isObject } from '../../../systems/bodies.ts';
 import type { Fact } from '../../outcome.ts';
 import { findDifference } from '../comparing/difference.ts';
 import { formatName } from '../names.ts';
@@ -107,7 +108,7 @@ function callRows(name: string, args: readonly unknown[] | undefined, found: Cou
   const texts = args?.map((arg) => {
     if (typeof arg === 'string' && Object.hasOwn(testCase.given ?? {}, arg))
       return formatValue(given(arg), context);
-    const n = isRecord(arg) ? outcome.calls[call]!.args.findIndex((each) => isSame(each, arg)) : -1;
+    const n = isObject(arg) ? outcome.calls[call]!.args.findIndex((each) => isSame(each, arg)) : -1;
     if (n < 0) return formatBriefly(arg, context);
     const parameter = parameterName(call, n, context);
     const before = plain(testCase.calls[call]!.args[n]) as Record<string, unknown>;
@@ -121,10 +122,6 @@ function callRows(name: string, args: readonly unknown[] | undefined, found: Cou
   const row = { label: 'Your call', text: `${name}(${texts?.join(', ') ?? '...'})` };
   if (changes.length === 0) return [row];
   return [row, { label: 'By then', text: changes.join(', and ') }];
-}
-
-function isRecord(value: unknown): boolean {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 /** A test case's sets can have any order, and those of an outcome are sorted. */
