@@ -21,16 +21,11 @@ export function fetchOf(network: Network, process: SimulatedProcess): typeof fet
     const headers = ['host', host, ...[...request.headers].flat(), ...length];
     signal.throwIfAborted();
     const { promise, resolve, reject } = Promise.withResolvers<WholeResponse>();
-    const exchange = new DirectRequest(
-      network,
-      process,
-      { method, url: pathname + search, headers, body },
-      {
-        connected: () => {},
-        responded: resolve,
-        failed: (cause) => reject(new TypeError('fetch failed', { cause })),
-      },
-    );
+    const outgoing = { method, url: pathname + search, headers, body };
+    const exchange = new DirectRequest(network, process, outgoing, {
+      responded: resolve,
+      failed: (cause) => reject(new TypeError('fetch failed', { cause })),
+    });
     const abort = () => {
       exchange.abandon();
       reject(signal.reason);

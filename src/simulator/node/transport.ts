@@ -22,7 +22,6 @@ export function transportOf({ network }: World, host: SimulatedProcess): Transpo
         body: typeof body === 'string' ? Buffer.from(body) : body,
       };
       const exchange = new DirectRequest(network, host, request, {
-        connected() {},
         failed: reject,
         responded({ status, headers, body, isStalled }) {
           if (!isStalled) resolve({ status, headers: byName(headers), body });

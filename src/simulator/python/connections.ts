@@ -147,7 +147,6 @@ export class ClientConnection implements Connection {
       return void this.#socket.send(sent);
     }
     this.#exchange = new DirectRequest(this.#network, this.#process, request, {
-      connected: () => {},
       responded: (response) => this.#emit('received', responseText(response)),
       failed: () => this.#emit('closed', 'ECONNRESET'),
     });

@@ -37,20 +37,11 @@ export function httpOf(network: Network, process: SimulatedProcess, bytes?: Byte
   // Programs can also call it with `new`.
   function createServer(...args: unknown[]) {
     const onRequest = args.find((arg) => typeof arg === 'function') as OnRequest | undefined;
-    return new HttpServer(
-      network,
-      process,
-      onRequest,
-      bytes && ((socket, server) => bytes.serve(socket, server)),
-    );
+    return new HttpServer(network, process, onRequest, bytes?.serve);
   }
   return {
     request,
-    get: (...args: unknown[]) => {
-      const sent = request(...args);
-      sent.end();
-      return sent;
-    },
+    get: (...args: unknown[]) => request(...args).end(),
     createServer,
     Server: createServer,
     IncomingMessage,

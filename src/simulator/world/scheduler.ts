@@ -150,11 +150,10 @@ export class Scheduler {
     heap[place] = event;
   }
 
-  #pop(): Scheduled | undefined {
+  #pop(): void {
     const heap = this.#heap;
-    const first = heap[0];
     const last = heap.pop();
-    if (last === undefined || heap.length === 0) return first;
+    if (last === undefined || heap.length === 0) return;
     let place = 0;
     for (;;) {
       let child = 2 * place + 1;
@@ -164,7 +163,6 @@ export class Scheduler {
       place = child;
     }
     heap[place] = last;
-    return first;
   }
 }
 
