@@ -1,7 +1,7 @@
 import type { MeasuredAnswer, PredictionQuestion } from '../../verify/predictions/prediction.ts';
 import { button, element, partOf, write } from '../widgets/dom.ts';
 import type { PredictedAction } from './backend.ts';
-import type { Connection } from './connection.ts';
+import { predict } from './connection.ts';
 
 /** A word of a command, which can be in double quotes. */
 const WORD = /"([^"]*)"|\S+/g;
@@ -10,12 +10,12 @@ const WORD = /"([^"]*)"|\S+/g;
  * Turns the page's "Predict, break, compare" boxes into forms that try the fault on the cluster beside the
  * text.
  */
-export function enablePredictions(connection: Connection): void {
+export function enablePredictions(): void {
   for (const box of document.querySelectorAll<HTMLElement>('aside.callout.predict')) {
     for (const code of box.querySelectorAll('code')) {
       const action = predictedIn(code.textContent);
       if (!action) continue;
-      code.parentElement!.after(new PredictionForm(connection, action).body);
+      code.parentElement!.after(new PredictionForm(action).body);
     }
   }
 }
@@ -36,15 +36,13 @@ function predictedIn(command: string): PredictedAction | undefined {
 /** Asks the questions, injects the fault, and compares the answers with what happened. */
 class PredictionForm {
   readonly body: HTMLElement;
-  readonly #connection: Connection;
   readonly #action: PredictedAction;
   /** Styled like a quiz. */
   readonly #form = element('form', { class: 'quiz', onsubmit: (event: Event) => this.#submit(event) });
   readonly #begin = button('Predict it here', () => void this.#ask());
   readonly #state = element('p', { role: 'status' });
 
-  constructor(connection: Connection, action: PredictedAction) {
-    this.#connection = connection;
+  constructor(action: PredictedAction) {
     this.#action = action;
     this.#form.append(this.#begin);
     this.body = element('div', {}, this.#form, this.#state);
@@ -52,7 +50,7 @@ class PredictionForm {
 
   async #ask(): Promise<void> {
     await this.#request('Looking at your nodes ...', async () => {
-      const { questions } = await this.#connection.predict({ ...this.#action, measure: false });
+      const { questions } = await predict({ ...this.#action, measure: false });
       this.#form.replaceChildren(
         ...questions.map(fieldset),
         element('button', { type: 'submit' }, 'Break it, and measure'),
@@ -65,7 +63,7 @@ class PredictionForm {
   #submit(event: Event): void {
     event.preventDefault();
     void this.#request('The fault is active. Watch your nodes ...', async () => {
-      const { answers = [] } = await this.#connection.predict({ ...this.#action, measure: true });
+      const { answers = [] } = await predict({ ...this.#action, measure: true });
       const questions = this.#form.querySelectorAll('fieldset');
       const right = [...questions].filter((question, index) => mark(question, answers[index]!)).length;
       write(this.#begin, 'Again');
