@@ -14,6 +14,7 @@ import {
   MARGIN,
   nodeSvg,
   type Point,
+  type RingOptions,
   round,
   text,
   wires,
@@ -28,15 +29,9 @@ const BETWEEN_PEOPLE = 2 * CLIENT_RADIUS + 10;
 /** Messages on the same line are drawn as one if they're closer than this, 0..1. */
 const TOGETHER = 0.02;
 
-interface PeopleOptions {
-  /** Epoch ms. */
-  now: number;
+export interface PeopleOptions extends RingOptions {
   /** The node that each person is connected to. */
   people: Readonly<Record<string, string>>;
-  /** How much room there is, px. */
-  width?: number;
-  /** See `RingOptions`. */
-  legs?: readonly Leg[];
 }
 
 /** What has been done to a person's program. It isn't a node, so the model doesn't know its status. */

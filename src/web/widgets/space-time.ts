@@ -3,7 +3,7 @@ import { signOf } from '../../observe/model/node-sign.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
 import { isLost, type MessageEvent } from '../../systems/events.ts';
 import { Streaks } from '../../systems/streaks.ts';
-import { drawCross, drawSign, SIGN_RADIUS } from './sign-drawing.ts';
+import { drawCross, drawSign, SIGN_RADIUS, type SignColors } from './sign-drawing.ts';
 
 /** How much of the past the diagram shows by default, ms. */
 export const WINDOW_MS = 6_000;
@@ -47,17 +47,7 @@ export class SpaceTime {
   readonly #context: CanvasRenderingContext2D;
   readonly #windowMs: number;
   readonly #clients: readonly string[];
-  #colors = {
-    text: '',
-    faint: '',
-    line: '',
-    wrong: '',
-    leader: '',
-    outline: '',
-    follower: '',
-    dead: '',
-    cut: '',
-  };
+  #colors!: SignColors & Record<'text' | 'faint' | 'line' | 'wrong', string>;
   #font = '';
 
   /**
