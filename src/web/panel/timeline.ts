@@ -43,7 +43,7 @@ export function timelineView(
             { type: 'button', onclick: () => choose(index), 'aria-label': `Go to ${time} ms` },
             time,
           )
-        : element('span', { class: 'ui-number' }, time),
+        : element('span', {}, time),
       lanes(row, participants),
       element(
         'span',
