@@ -647,6 +647,7 @@ export const typescript: Mutant[] = [
   {
     id: 'timeout-ends-at-headers',
     mistake: "stops the attempt's timer when the headers arrive, so the body has no time limit",
+    chapter: 'promises/messaging.md#retry',
     file: 'shared/rpc-client.ts',
     replace: [
       [
@@ -1119,6 +1120,7 @@ export const python: Mutant[] = [
   {
     id: 'shared-session-default-pool',
     mistake: 'shares a pool of 100 connections among all peers',
+    chapter: 'promises/messaging.md#many',
     file: 'shared/connections.py',
     replace: [['limit=0, ', '']],
   },
