@@ -83,7 +83,7 @@ test('the course is a wire with a node for each chapter', () => {
 
 test('a picture has one file for each kind of theme, and a description', () => {
   const { html, text } = figure(picture, 'The panel.\npanel | Three "nodes".');
-  expect(html).toContain('src="pictures/panel-dark.png" alt="Three &quot;nodes&quot;."');
+  expect(html).toContain('src="../pictures/panel-dark.png" alt="Three &quot;nodes&quot;."');
   expect(text).toContain('Three "nodes".');
   expect(figure(picture, 'panel').problems).toHaveLength(1);
 });
