@@ -14,6 +14,8 @@ const ONLY_TYPESCRIPT = new Set([
   'BATCH',
   // In Python, the WebSocket library does this.
   'refuseUpgrade',
+  // In Python, a record in the journal is a plain dict.
+  'JournalRecord',
 ]);
 const ONLY_PYTHON = new Set([
   // In TypeScript, a leftover `debugger` does nothing.
