@@ -811,7 +811,7 @@ ${SEQUENCING}`,
   {
     id: 'forgets-a-silent-version',
     mistake: "forgets a silent server's version, so a list that arrives late brings its users back",
-    chapter: 'promises/chat.md#remote-presence',
+    chapter: 'promises/chat.md#share-presence',
     file: 'chat/elsewhere.ts',
     replace: [
       [
@@ -1353,7 +1353,7 @@ export const python: Mutant[] = [
   {
     id: 'forgets-a-silent-version',
     mistake: "forgets a silent server's version, so a list that arrives late brings its users back",
-    chapter: 'promises/chat.md#remote-presence',
+    chapter: 'promises/chat.md#share-presence',
     file: 'chat/elsewhere.py',
     replace: [['0.5, [])\n', '0.5, [])\n                del self._words[server]\n']],
   },
