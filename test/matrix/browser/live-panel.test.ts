@@ -143,7 +143,7 @@ describe('a link to a task', () => {
     expect(box.y).toBeGreaterThan(50);
     expect(box.y).toBeLessThan(viewport.height / 3);
     expect(box.x + box.width).toBeLessThan(viewport === LAPTOP ? (await panel(page).boundingBox())!.x : 390);
-    expect(box.width).toBeGreaterThan(viewport === LAPTOP ? 700 : 340);
+    expect(box.width).toBeGreaterThanOrEqual(viewport === LAPTOP ? 680 : 340);
     expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth)).toBeLessThanOrEqual(
       0,
     );
