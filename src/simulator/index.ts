@@ -56,6 +56,7 @@ export {
   afterMessages,
   drive,
   realNow,
+  realTurn,
   replaceBuiltIns,
   runningNode,
   stopClockForFiles,

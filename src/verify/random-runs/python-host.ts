@@ -1,4 +1,4 @@
-import { type Caller, LeftSimulation, type PythonProgram } from '../../simulator/index.ts';
+import { type Caller, LeftSimulation, type PythonProgram, realTurn } from '../../simulator/index.ts';
 import { leftFrom, type Response } from '../functions/calling/python-library.ts';
 import type { RandomRuns, RuleViolation, RunLimits } from './random-runs.ts';
 
@@ -15,6 +15,8 @@ export class PythonHost {
 
   /** After an endless loop, no more runs are possible. @throws LeftSimulation */
   async play({ adapter, topic }: RandomRuns, limits: RunLimits): Promise<RuleViolation | undefined> {
+    // An exchange blocks this thread, and on a slow machine, all runs together can take over a minute.
+    await realTurn();
     const run = { adapter, topic, seed: `${this.#seed} ${++this.#runs}`, ...limits };
     const response = this.#caller.exchange([{ randomRun: run }]) as
       | Response<RuleViolation | null>
