@@ -118,5 +118,13 @@ export const COMMON_MISTAKES: Record<Language, CommonMistake[]> = {
       undefined,
     ],
     [8, 'becomeFollower', 'node.votedFor = null', 'const voted_for = node.votedFor', undefined],
+    // V8 says: "get is not a function or its return value is not iterable".
+    [
+      6,
+      'join',
+      'this.#members.get(roomId) ?? new Set()',
+      'new Set([...this.#members.get(roomId)])',
+      undefined,
+    ],
   ],
 };

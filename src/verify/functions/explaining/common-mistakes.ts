@@ -73,7 +73,7 @@ const OTHER_ERRORS: MistakePattern[] = [
   ['#dict-field', /^AttributeError: 'dict' object has no attribute '(?<name>\w+)/],
   ['#unknown-field', /^AttributeError: '(?<type>\w+)' object has no attribute '(?<name>\w+)/],
   ['#not-a-dict', /^TypeError: '(?<type>[A-Z]\w+)' object (is not subscriptable|does not support item)/],
-  ['#not-a-function', /^TypeError: .* is not (a function|callable)/],
+  ['#not-a-function', /^TypeError: .* is not (a function|callable)$/],
   ['#wrong-types', /^TypeError: .*(not supported between|unsupported operand|can only concatenate)/],
   ['#whole-number', /^TypeError: .*(indices must be integers.* float|'float' object cannot be interpreted)/],
   ['#missing-key', /^KeyError/],
