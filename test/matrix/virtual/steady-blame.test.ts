@@ -77,8 +77,11 @@ const SEEN_BY_LEARNERS = [
   ]),
 ];
 
-/** Its mistake is in two of the learner's functions and in a provided one, so no single swap repairs it. */
-const SPREAD_OUT = mutants.filter((each) => nameOf(each) === '6 typescript rooms-in-lower-case');
+/** Their mistakes are both in the learner's functions and in a provided one, so no single swap repairs them. */
+const SPREAD_OUT = mutants.filter(
+  ({ id, language }) =>
+    language === 'typescript' && /^(rooms-in-lower-case|no-presence-of-unknown-room)$/.test(id),
+);
 
 /** Two of its functions are wrong by themselves, so the one that was saved last rightly comes first. */
 const TWO_MISTAKES = 'quorum-of-the-setting';

@@ -94,10 +94,10 @@ async function failsWithOurVersion(
 
 /**
  * For a mistake that's spread over several places, so that no single swap repairs it. Of the functions that differ
- * from ours, finds the first one that fails, in the session's order.
+ * from ours in more than their prints, finds the first one that fails, in the session's order.
  */
 async function firstToFail(failed: FunctionCheck, found: Counterexample, inquiry: DiagnosisContext) {
-  const differing = inquiry.versions.differing();
+  const differing = inquiry.versions.differing('print');
   for (const check of inquiry.functions.filter((each) => differing.includes(each))) {
     const own = check === failed ? found : await ownFailure(check, inquiry);
     if (own) return { check, found: own };

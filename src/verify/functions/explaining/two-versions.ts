@@ -54,18 +54,22 @@ export class TwoVersions {
     return this.fileOf(named, whose).filter(({ offset }) => from <= offset && offset < to);
   }
 
-  /** The functions that are in their files, and that differ from ours, in the session's order. */
-  differing(): Named[] {
+  /**
+   * The functions that are in their files, and that differ from ours, in the session's order.
+   * @param ignored a kind of statement that doesn't count as a difference
+   */
+  differing(ignored?: Statement['kind']): Named[] {
     const inChangedFiles = this.functions.filter(
       (each) => this.#textOf(each, 'theirs') !== this.#textOf(each, 'ours'),
     );
-    return inChangedFiles.filter((each) => this.definitionOf(each, 'theirs') && this.#differs(each));
+    return inChangedFiles.filter((each) => this.definitionOf(each, 'theirs') && this.#differs(each, ignored));
   }
 
   /** Whether the learner's function differs from ours in more than formatting and comments. */
-  #differs(named: Named): boolean {
+  #differs(named: Named, ignored: Statement['kind'] | undefined): boolean {
     const keyOf = (whose: 'theirs' | 'ours') =>
       this.statementsOf(named, whose)
+        .filter(({ kind }) => kind !== ignored)
         .map(({ depth, key }) => depth + key)
         .join();
     return keyOf('theirs') !== keyOf('ours');
