@@ -2,7 +2,6 @@ import { mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { READY_WITHIN_MS } from '../../../src/stack/startup/wait-until-ready.ts';
 import { dsc } from '../../support/dsc.ts';
 import { foreignProgram } from '../../support/foreign-program.ts';
 
@@ -174,6 +173,8 @@ describe.each(['ts', 'py'] as const)('start and verify report a mistake in %s im
       expect(code.slice(carets.indexOf('^'))).toContain(underlined);
       expect(output).toContain(fix);
       expect(output).not.toMatch(/node:internal|<frozen|Timeline|Hint/);
+      // It would say this if it had waited for the node's time limit.
+      expect(output).not.toContain("isn't responding");
     };
     const started = await dsc(start, workspace);
     expect(started.exitCode).toBe(1);
@@ -181,9 +182,5 @@ describe.each(['ts', 'py'] as const)('start and verify report a mistake in %s im
     const { exitCode, stdout } = await dsc(['verify'], workspace);
     expect(exitCode).toBe(1);
     expectToldIn(stdout);
-    const [, seconds] = /· ([\d.]+) s · seed/.exec(stdout)!;
-    expect(1_000 * Number(seconds), "dsc didn't wait for the node's time limit").toBeLessThan(
-      READY_WITHIN_MS,
-    );
   });
 });
