@@ -23,18 +23,33 @@ const HolderSchema = v.object({
   /** Identity of the locked folder. If the folder is copied, the copy isn't locked. */
   folder: v.optional(v.string()),
   command: v.string(),
+  /** See `LockOptions.notice`. */
+  notice: v.optional(v.string()),
   /** ISO 8601. */
   since: v.string(),
 });
 
+const USUAL_NAME = '.dsc.lock';
+
+/** The pause between two looks at a lock, ms. */
+const RETRY_MS = 20;
+
 /** Removing a stale lock takes at most this many ms, even on a busy machine. */
 const REMOVAL_WITHIN_MS = 5_000;
 
-export interface LockOptions {
-  /** How long to wait for the lock, ms. Default: 0. */
-  waitMs?: number;
+/** How a command waits for a holder that has a `notice`. */
+export interface Waiting {
+  /** Called once, with that notice. Without it, the command waits no longer than for any other holder. */
+  onWait?: ((notice: string) => void) | undefined;
   /** Stops waiting. */
   signal?: AbortSignal | undefined;
+}
+
+export interface LockOptions extends Waiting {
+  /** How long to wait for the lock, ms. Default: 0. */
+  waitMs?: number;
+  /** A sentence about work that ends on its own. Other commands then wait for it, however long it takes. */
+  notice?: string | undefined;
   /** Name of the lock file. */
   name?: string;
   /** If the lock can't be written, do the work without it. Even a full disk shouldn't keep nodes from being stopped. */
@@ -53,12 +68,12 @@ export async function withLock<T>(
   work: () => Promise<T>,
   options: LockOptions = {},
 ): Promise<T> {
-  const file = join(directory, options.name ?? '.dsc.lock');
+  const file = join(directory, options.name ?? USUAL_NAME);
   try {
     await mkdir(directory, { recursive: true });
     await acquire(file, command, options);
   } catch (error) {
-    if (!options.optional || error instanceof UserError) throw error;
+    if (!options.optional || error instanceof UserError || options.signal?.aborted) throw error;
     return work();
   }
   const release = () => rmSync(file, { force: true });
@@ -71,10 +86,34 @@ export async function withLock<T>(
   }
 }
 
-async function acquire(file: string, command: string, { waitMs = 0, signal }: LockOptions): Promise<void> {
-  const deadline = performance.now() + waitMs;
+/** Whether a running process holds the directory's lock. */
+export async function isLocked(directory: string, name = USUAL_NAME): Promise<boolean> {
+  return (await liveHolder(join(directory, name))) !== undefined;
+}
+
+/**
+ * Waits as long as the lock's holder has a `notice`, without taking the lock.
+ * @throws UserError `workspace-busy` if that holder is suspended, or on another machine
+ */
+export async function waitForHolder(
+  directory: string,
+  { name = USUAL_NAME, onWait, signal }: Waiting & Pick<LockOptions, 'name'>,
+): Promise<void> {
+  const file = join(directory, name);
+  let holder = await liveHolder(file);
+  if (holder?.notice) onWait?.(holder.notice);
+  while (holder?.notice) {
+    if (holder.host !== hostname() || isSuspended(holder)) throw busy(file, holder);
+    await pause(RETRY_MS, undefined, { signal });
+    holder = await liveHolder(file);
+  }
+}
+
+async function acquire(file: string, command: string, options: LockOptions): Promise<void> {
+  const { waitMs = 0, notice, onWait, signal } = options;
+  let deadline = performance.now() + waitMs;
   for (;;) {
-    if (await create(file, command)) return;
+    if (await create(file, command, notice)) return;
     let holder = await readHolder(file);
     if (holder === 'damaged') {
       // On a file system without links, it might still be half written.
@@ -84,10 +123,13 @@ async function acquire(file: string, command: string, { waitMs = 0, signal }: Lo
     if (holder === 'gone') continue;
     if (holder === 'damaged' || isCopied(file, holder) || !isAlive(holder)) {
       await removeDead(file, holder, command);
+    } else if (holder.notice && onWait) {
+      await waitForHolder(dirname(file), options);
+      deadline = performance.now() + waitMs;
     } else if (performance.now() >= deadline) {
       throw busy(file, holder);
     } else {
-      await pause(20, undefined, { signal });
+      await pause(RETRY_MS, undefined, { signal });
     }
   }
 }
@@ -96,7 +138,7 @@ async function acquire(file: string, command: string, { waitMs = 0, signal }: Lo
  * Creates the lock with its whole content in one step. Linking fails if the lock exists, and no one can read a
  * half-written file.
  */
-async function create(file: string, command: string): Promise<boolean> {
+async function create(file: string, command: string, notice: string | undefined): Promise<boolean> {
   const aside = join(file, '..', temporaryName(basename(file)));
   const holder: Holder = {
     pid: process.pid,
@@ -104,6 +146,7 @@ async function create(file: string, command: string): Promise<boolean> {
     processStart: startOf(process.pid) ?? '',
     folder: folderIdentity(dirname(file)),
     command,
+    notice,
     since: new Date().toISOString(),
   };
   try {
@@ -138,6 +181,11 @@ async function readHolder(file: string): Promise<Holder | 'gone' | 'damaged'> {
   return parseJson(text, HolderSchema).value ?? 'damaged';
 }
 
+async function liveHolder(file: string): Promise<Holder | undefined> {
+  const holder = await readHolder(file);
+  return typeof holder === 'object' && !isCopied(file, holder) && isAlive(holder) ? holder : undefined;
+}
+
 /**
  * If two processes find the same stale lock, the slower one must not remove the faster one's new lock. So
  * removal has its own lock, and checks the stale lock again while holding it.
@@ -168,6 +216,10 @@ function isAlive(holder: Holder): boolean {
   return start === undefined || holder.processStart === '' || start === holder.processStart;
 }
 
+function isSuspended({ pid }: Pick<Holder, 'pid'>): boolean {
+  return !isWindows && processState({ pid, startedAt: startOf(pid) ?? '' }) === 'paused';
+}
+
 /** When a process started. If that's unknown, the lock relies on the pid alone. */
 function startOf(pid: number): string | undefined {
   try {
@@ -180,21 +232,22 @@ function startOf(pid: number): string | undefined {
 function busy(file: string, holder: Holder): UserError {
   const since = new Date(holder.since).toTimeString().slice(0, 8);
   return new UserError(
-    `dsc ${holder.command} (process ${holder.pid}) has been working in this course folder since ${since}.`,
+    holder.notice ??
+      `dsc ${holder.command} (process ${holder.pid}) has been working in this course folder since ${since}.`,
     {
       code: 'workspace-busy',
-      why: 'Only one dsc can change it at a time.',
+      why: 'Only one dsc can change a course folder or its nodes at a time.',
       fix: wayOut(file, holder),
     },
   );
 }
 
-function wayOut(file: string, { pid, host }: Holder): string {
+function wayOut(file: string, { pid, host, notice }: Holder): string {
   if (host !== hostname())
     return `It's running on ${host}. Wait until it's done, or if it no longer exists: ${isWindows ? 'del' : 'rm'} ${shellWord(file)}`;
-  if (isWindows) return `Wait until it's done, or stop it: taskkill /f /pid ${pid}`;
   // A suspended process doesn't notice a SIGTERM until it continues.
-  if (processState({ pid, startedAt: startOf(pid) ?? '' }) === 'paused')
+  if (isSuspended({ pid }))
     return `It's suspended. Type fg in its terminal, or kill it: kill ${pid}; kill -CONT ${pid}`;
-  return `Wait until it's done, or stop it: kill ${pid}`;
+  if (notice) return 'Try again in a moment.';
+  return `Wait until it's done, or stop it: ${isWindows ? 'taskkill /f /pid' : 'kill'} ${pid}`;
 }
