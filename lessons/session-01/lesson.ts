@@ -44,6 +44,7 @@ export const lesson: Lesson = {
     text: 'node2 freezes while node1 is sending it messages.',
     commands: ['dsc chaos pause node2 --predict'],
   },
+  inMemory: { what: 'its inbox and its counter', listedAt: '/inbox' },
   withoutLeader: {
     tryNow:
       'Now run dsc status. Once your code works, send the dead node a message from another one, and count the attempts.',

@@ -2,20 +2,25 @@ import { folderOfNode } from '../course/lessons/languages.ts';
 import { composeFile, type IgnoredLine } from '../course/workspace/compose-folder.ts';
 import { completeWorkspace } from '../course/workspace/scaffold.ts';
 import { stateFolder } from '../course/workspace/workspace.ts';
+import { rethrowIfBug } from '../machine/bugs.ts';
 import { removeFolder } from '../machine/files/files.ts';
 import { packagePath } from '../machine/package-root.ts';
+import { parseBody } from '../machine/parse-body.ts';
+import type { Environments } from '../stack/bare-stack.ts';
 import { describeUnusedChange, imageMightDiffer } from '../stack/changed-image.ts';
 import { isCurrent, whyNotStartable } from '../stack/compose/read-compose.ts';
 import { DockerProblem, unlessDockerFails } from '../stack/docker/errors.ts';
+import { httpRequest } from '../stack/http.ts';
 import type { Report, RuntimeName } from '../stack/runtime.ts';
 import { createSessionStack, type SessionStackOptions } from '../stack/session-stack.ts';
 import type { Stack } from '../stack/stack.ts';
-import { ImageProblem } from '../stack/startup/image-problem.ts';
-import { NodeDidNotStart } from '../stack/startup/node-did-not-start.ts';
 import { readServices } from '../verify/pool/launch.ts';
 import { chosenRuntime } from './chosen-runtime.ts';
-import { useCourseSettings } from './learners-compose.ts';
+import { courseSettings } from './learners-compose.ts';
 import { findStack, openStack, type SessionTarget } from './session-target.ts';
+
+/** How long a node may take to list its data, ms. */
+const LIST_WITHIN_MS = 5_000;
 
 /** Hears about long work. */
 export interface Reporter {
@@ -28,17 +33,18 @@ export interface Reporter {
 /** The nodes that `dsc verify` checks, and what happens to them afterward. */
 export interface CheckedNodes {
   stack: Stack;
-  /** `restart` if they belong to the learner or to the loop, `remove` if they were started for this run. */
-  afterward: 'restart' | 'remove';
+  /** `restore` if they belong to the learner, `remove` if they were started for this run. */
+  afterward: 'restore' | 'remove';
+  /** What the checks need in place of the learner's settings. */
+  settings?: Environments;
   /** The home folder of nodes that run alongside the learner's. It's removed with them. */
   aside?: string;
 }
 
 /**
  * The session's running nodes, with the current code and Compose file. If none are running, starts nodes just
- * for this run. Nodes of another session, in other languages, or on another runtime keep running alongside
- * them. The nodes start with the settings that the checks are written for. If dsc can't start the learner's
- * Compose file, they come from the course's.
+ * for this run. Nodes of another session, in other languages, on another runtime, or with data that a restart would
+ * lose keep running alongside them. If dsc can't start the learner's Compose file, the nodes come from the course's.
  * @param runtime undefined for the running nodes' runtime, or the last one requested
  * @returns the nodes, and the lines of the learner's Compose file that the checks ignore
  */
@@ -52,9 +58,10 @@ export async function prepareNodes(
   const changed = await completeWorkspace(workspace, lesson);
   const nodes = await findNodes(target, runtime, progress, signal);
   try {
-    return { nodes, ignored: [...changed, ...(await useCourseSettings(nodes.stack, workspace, lesson))] };
+    const { settings, ignored } = await courseSettings(nodes.stack, workspace, lesson);
+    return { nodes: { ...nodes, settings }, ignored: [...changed, ...ignored] };
   } catch (error) {
-    await putBack(nodes);
+    await (nodes.afterward === 'remove' ? removeNodes(nodes) : nodes.stack.restore());
     throw error;
   }
 }
@@ -101,30 +108,52 @@ async function findNodes(
     return { stack, afterward: 'remove', aside };
   };
   if (await whyNotStartable(target.composeFile)) return startAside(composeFile(packagePath(), target.lesson));
-  let running: Stack | undefined;
   try {
-    running = await findStack(target);
-    if (running && !running.isByHand && !(await running.proxyResponds())) running = undefined;
-    if (running && (running.isByHand || !fits(running, target, runtime))) return startAside();
-    if (running && (await isCurrent(running.model))) {
-      for (const text of await describeUnusedChange(running.model.services, running.runtimeName))
-        progress.warn(text);
-      progress.step('preparing your code');
-      await running.prepare(progress.step, signal);
-      return { stack: running, afterward: 'restart' };
-    }
+    const own = await findStack(target);
+    if (own && (own.isByHand || !fits(own, target, runtime) || (await hasDataInMemory(own, target))))
+      return startAside();
+    if (own) return { stack: await bringUpToDate(own, target, progress, signal), afterward: 'restore' };
   } catch (error) {
     if (!(error instanceof DockerProblem)) throw error;
     // Their engine has stopped, or can't rebuild them. New nodes get new base images, or else run as processes.
     progress.warn(`${error.message} This run uses separate nodes.`);
     return startAside();
   }
-  const same = running?.runtimeName === 'process' ? 'process' : wanted;
-  const stack = await createStack(
-    { ...target, runtime: same, settings: running?.settings ?? {}, signal },
-    progress,
-  );
-  return { stack, afterward: running ? 'restart' : 'remove' };
+  return { stack: await createStack({ ...target, runtime: wanted, signal }, progress), afterward: 'remove' };
+}
+
+/**
+ * Gets a stack ready to start nodes with the current code and Compose file, and keeps their data and settings.
+ * @returns the same stack, or one without running nodes if the Compose file has changed or the proxy is gone
+ */
+export async function bringUpToDate(
+  stack: Stack,
+  target: SessionTarget,
+  progress: Reporter,
+  signal: AbortSignal | undefined,
+): Promise<Stack> {
+  const { model, project, settings, runtimeName: runtime } = stack;
+  if (!(await stack.proxyResponds()) || !(await isCurrent(model)))
+    return createStack({ ...target, project, runtime, settings, keepData: true, signal }, progress);
+  for (const text of await describeUnusedChange(model.services, runtime)) progress.warn(text);
+  progress.step('preparing your code');
+  await stack.prepare(progress.step, signal);
+  return stack;
+}
+
+/** Whether a node has something that it would forget if it were restarted. */
+async function hasDataInMemory(stack: Stack, { lesson: { inMemory } }: SessionTarget): Promise<boolean> {
+  if (!inMemory) return false;
+  const hasData = async (node: string) => {
+    const { status } = await stack.state(node);
+    // A paused node can't be asked.
+    if (status !== 'running') return status === 'paused';
+    const asking = httpRequest('GET', stack.url(node) + inMemory.listedAt, { timeoutMs: LIST_WITHIN_MS });
+    const response = await asking.catch(rethrowIfBug);
+    const list = parseBody(response?.body.toString('utf8') ?? '');
+    return Array.isArray(list) && list.length > 0;
+  };
+  return (await Promise.all(stack.services.map(hasData))).includes(true);
 }
 
 function createStack(options: Omit<SessionStackOptions, 'report'>, progress: Reporter): Promise<Stack> {
@@ -137,27 +166,10 @@ function createStack(options: Omit<SessionStackOptions, 'report'>, progress: Rep
   });
 }
 
-/**
- * Leaves the machine as it was: restarts nodes that were running, with their own settings and no data, and
- * removes any others.
- * @param options.wait whether to wait until the nodes respond, rather than only until they've started
- */
-export async function putBack(
-  { stack, afterward, aside }: CheckedNodes,
-  { wait = true }: { wait?: boolean } = {},
-): Promise<void> {
-  if (afterward === 'remove') {
-    await stack.remove();
-    if (aside) await removeFolder(aside);
-    return;
-  }
-  stack.override({});
-  try {
-    await stack.run(stack.services, {}, { fresh: true, wait });
-  } catch (error) {
-    // If the code doesn't start, a check has already reported it. The nodes are left as they are.
-    if (!(error instanceof NodeDidNotStart || error instanceof ImageProblem)) throw error;
-  }
+/** Removes nodes that were started for one run. */
+export async function removeNodes({ stack, aside }: CheckedNodes): Promise<void> {
+  await stack.remove();
+  if (aside) await removeFolder(aside);
 }
 
 /** Whether these are the nodes of this session, built from the code in these folders. */

@@ -5,6 +5,7 @@ import { composeFile, type IgnoredLine } from '../course/workspace/compose-folde
 import { ifMissing } from '../machine/files/if-missing.ts';
 import { packagePath } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
+import type { Environments } from '../stack/bare-stack.ts';
 import { variablesIn } from '../stack/compose/interpolation.ts';
 import { readCompose } from '../stack/compose/read-compose.ts';
 import { servicesByLine } from '../stack/compose/yaml.ts';
@@ -76,16 +77,16 @@ export async function ignoredByStart(
 }
 
 /**
- * Makes nodes start with the course's settings, because the checks rely on them, even if the learner's
- * Compose file has different ones. Variables that the course doesn't set aren't changed.
- * @returns the learner's lines that the checks ignore
+ * The checks rely on the course's settings, even if the learner has chosen different ones. Variables that the course
+ * doesn't set stay as they are.
+ * @returns the variables that the checks need to be different, and the learner's lines that they ignore
  * @throws UserError `compose-incomplete` if a node or link that the checks need is missing
  */
-export async function useCourseSettings(
+export async function courseSettings(
   stack: Stack,
   workspace: string,
   lesson: Lesson,
-): Promise<IgnoredLine[]> {
+): Promise<{ settings: Environments; ignored: IgnoredLine[] }> {
   // The checks don't need services that have a profile.
   const environment = { ...process.env, COMPOSE_PROJECT_NAME: stack.project, COMPOSE_PROFILES: '' };
   const course = await readCompose(composeFile(packagePath(), lesson), { environment });
@@ -101,8 +102,7 @@ export async function useCourseSettings(
     const differing = Object.entries(ours).filter(([variable, value]) => theirs[variable] !== value);
     settings[name] = Object.fromEntries(differing);
   }
-  stack.override(settings);
-  return (await learnersLines(workspace, lesson)).flatMap(({ place, text, sets, service }) => {
+  const ignored = (await learnersLines(workspace, lesson)).flatMap(({ place, text, sets, service }) => {
     const affected = service ? [settings[service] ?? {}] : Object.values(settings);
     const variable = sets.find((name) => affected.some((changed) => Object.hasOwn(changed, name)));
     if (!variable) return [];
@@ -110,6 +110,7 @@ export async function useCourseSettings(
     const needed = others.length === 0 ? `${variable}=${value}` : `each node's original ${variable}`;
     return [{ place, text, why: `the checks need ${needed}` }];
   });
+  return { settings, ignored };
 }
 
 /** The lines that aren't in the course's Compose file, and everything in `.env`. */

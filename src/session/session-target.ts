@@ -95,11 +95,18 @@ export function openStack(home: string): Promise<Stack | undefined> {
   return Stack.open(home, (name, project) => reopenRuntime(name, project, home));
 }
 
+/** The same, with the learner's data again if dsc was killed while the checks had the nodes. */
+export async function ownStack(home: string): Promise<Stack | undefined> {
+  const stack = await openStack(home);
+  await stack?.recover();
+  return stack;
+}
+
 /**
  * The running stack, started with `dsc start` or by hand with `docker compose`. Undefined if there's none.
  */
 export async function findStack(target: SessionTarget): Promise<Stack | undefined> {
-  return (await openStack(target.home)) ?? (await adoptStack(target));
+  return (await ownStack(target.home)) ?? (await adoptStack(target));
 }
 
 /** What's running in a workspace, for an observer. Undefined if nothing is. */
@@ -125,7 +132,9 @@ export async function requireStack(cwd: string): Promise<{ target: SessionTarget
   const fix = isEmpty
     ? `Your program is empty. Run npx dsc to begin, or try ours: ${start} --solution`
     : start;
-  throw new UserError('No nodes are running here.', { code: 'no-stack', fix });
+  const why =
+    stack && 'They have stopped, as they do when the machine restarts. New ones begin with empty data.';
+  throw new UserError('No nodes are running here.', { code: 'no-stack', ...(why && { why }), fix });
 }
 
 /** The workspace's stack if it was started with `docker compose up`. */

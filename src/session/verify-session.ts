@@ -17,18 +17,21 @@ import { keepRun, RunRecorder } from '../observe/recording/recorder.ts';
 import { eventsOf } from '../observe/recording/simulated-run.ts';
 import { whyNotStartable } from '../stack/compose/read-compose.ts';
 import { unlessDockerFails } from '../stack/docker/errors.ts';
-import type { Stack } from '../stack/stack.ts';
+import { CHECKS_USE_NODES, type Stack } from '../stack/stack.ts';
 import type { Client, Engine, Verified } from '../verify/engine.ts';
 import { causeOf } from '../verify/outcome.ts';
 import type { VerifyResult } from '../verify/result.ts';
 import type { VerifyEvent } from '../verify/run.ts';
 import type { CheckedNodes, Reporter } from './checked-nodes.ts';
-import { prepareNodes, putBack, solutionNodes, usesOwnImage } from './checked-nodes.ts';
+import { prepareNodes, removeNodes, solutionNodes, usesOwnImage } from './checked-nodes.ts';
 import { installPackages } from './packages.ts';
 import type { SessionPlan } from './plan.ts';
 import { keepResults } from './saved-results.ts';
-import { openStack, type SessionTarget } from './session-target.ts';
+import { ownStack, type SessionTarget } from './session-target.ts';
 import { requireUsableCode } from './usable-code.ts';
+
+/** After Ctrl-C, dsc waits at most this long for the learner's nodes to respond again, ms. */
+const RESTORED_WITHIN_MS = 3_000;
 
 /** A run's result, and what became of the learner's nodes. */
 export interface SessionResult {
@@ -57,8 +60,8 @@ export interface SessionClient {
   onResult(result: SessionResult): Promise<void> | void;
   /** How long to wait between a pass in virtual time and the live phase, ms. Default: 0. */
   liveDelayMs?: number;
-  /** If it's set, nodes that this run starts are left running, and the client has to remove them. */
-  adoptNodes?(stack: Stack): void;
+  /** Whether more runs follow, as in the loop. Nodes that this one starts then become the learner's. */
+  isWatching?: boolean;
 }
 
 /**
@@ -146,7 +149,9 @@ class SessionRun {
         if (canWait && liveDelayMs) await sleep(liveDelayMs, signal);
         signal.throwIfAborted();
         const nodes = await this.#startNodes();
-        return nodes.stack.undisturbed('verify', () => this.#onLiveNodes(nodes, judge));
+        const onWait = (notice: string) => onEvent({ type: 'preparing', text: `${notice} Waiting` });
+        const lock = { notice: CHECKS_USE_NODES, onWait, signal };
+        return nodes.stack.undisturbed('verify', () => this.#onLiveNodes(nodes, judge), lock);
       },
     };
     const verified = await (this.#plan.verify?.(engine, this.#plan, client) ??
@@ -157,7 +162,7 @@ class SessionRun {
 
   async #startNodes(): Promise<CheckedNodes> {
     const { target, runtime, solution } = this.#plan;
-    const { signal, onEvent, adoptNodes } = this.#client;
+    const { signal, onEvent, isWatching } = this.#client;
     const reporter: Reporter = {
       step: (text) => onEvent({ type: 'preparing', text }),
       warn: (text) => onEvent({ type: 'warning', text }),
@@ -165,9 +170,7 @@ class SessionRun {
     if (solution) return solutionNodes(target, runtime, reporter, signal);
     const { nodes, ignored } = await prepareNodes(target, runtime, reporter, signal);
     for (const line of ignored) onEvent({ type: 'ignored-line', line });
-    if (!adoptNodes || nodes.afterward === 'restart' || nodes.aside) return nodes;
-    adoptNodes(nodes.stack);
-    return { ...nodes, afterward: 'restart' };
+    return isWatching && !nodes.aside ? { ...nodes, afterward: 'restore' } : nodes;
   }
 
   async #onLiveNodes(
@@ -180,6 +183,7 @@ class SessionRun {
     try {
       const faults = await stack.faults.ledger();
       const healed = [...new Set(faults.map(({ what }) => what))];
+      await stack.lend(nodes.settings ?? {});
       if (!solution) {
         // A full disk prevents the recording, but not the verdict.
         this.#recorder = await RunRecorder.begin(target.workspace, { ...target, stack }).catch(rethrowIfBug);
@@ -187,24 +191,36 @@ class SessionRun {
       result = await judge(stack).finally(() => this.#recorder?.end());
       // If live nodes have added nothing, the run to replay is the one in virtual time.
       if (result.unconfirmed) return result;
-      await this.#deliver({ result, run: this.#recorder?.id, nodesRun: afterward === 'restart', healed });
+      await this.#deliver({ result, run: this.#recorder?.id, nodesRun: afterward === 'restore', healed });
       return result;
     } finally {
-      await this.#restore(nodes, result);
+      await this.#cleanUp(nodes, result);
     }
   }
 
   /** @param result undefined if the run was interrupted */
-  async #restore(nodes: CheckedNodes, result: VerifyResult | undefined): Promise<void> {
-    const text = nodes.afterward === 'restart' ? 'starting your nodes again' : "removing this run's nodes";
+  async #cleanUp(nodes: CheckedNodes, result: VerifyResult | undefined): Promise<void> {
+    const text = nodes.afterward === 'restore' ? 'starting your nodes again' : "removing this run's nodes";
     this.#client.onEvent({ type: 'step', text });
-    // Don't wait for nodes after Ctrl-C, or if they've already failed to start.
-    const wait = result?.results.every(({ outcome }) => causeOf(outcome).kind !== 'not-started') ?? false;
     try {
-      await putBack(nodes, { wait });
+      await (nodes.afterward === 'restore' ? this.#restore(nodes.stack, result) : removeNodes(nodes));
     } catch (error) {
       // If the machine was at fault, the report is all that the learner needs.
       if (result?.verdict !== 'environment' && !result?.unconfirmed) throw error;
+    }
+  }
+
+  async #restore(stack: Stack, result: VerifyResult | undefined): Promise<void> {
+    const { isWatching, onEvent } = this.#client;
+    if (!result) {
+      // In the loop, the run for the next save is waiting.
+      await stack.restore(isWatching ? 0 : RESTORED_WITHIN_MS);
+    } else if (result.results.some(({ outcome }) => causeOf(outcome).kind === 'not-started')) {
+      // The report already says that the code doesn't start.
+      await stack.restore(0);
+    } else {
+      const problem = await stack.restore();
+      if (problem) onEvent({ type: 'warning', text: notRestoredWords(problem, result.session) });
     }
   }
 
@@ -212,7 +228,7 @@ class SessionRun {
     const { target, solution } = this.#plan;
     const { result } = verified;
     if (solution) return this.#deliver({ result, run: undefined, nodesRun: false, healed: [] });
-    const stack = await unlessDockerFails(openStack(target.home));
+    const stack = await unlessDockerFails(ownStack(target.home));
     const run = result.phases.length > 0 ? await recordVirtual(verified, target) : undefined;
     return this.#deliver({ result, run, nodesRun: stack !== undefined, healed: [] });
   }
@@ -229,6 +245,14 @@ class SessionRun {
       this.#client.onEvent({ type: 'not-saved', error });
     }
   }
+}
+
+function notRestoredWords({ message, why }: UserError, session: number): string {
+  return [
+    "Your code doesn't start with the data and settings that your nodes have. That doesn't change the verdict.",
+    [message, why].filter(Boolean).join(' '),
+    `To start empty, with the default settings: npx dsc start session-${session}`,
+  ].join('\n');
 }
 
 async function noteFinishedProject(

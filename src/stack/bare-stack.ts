@@ -5,7 +5,7 @@ import { type Ledger, PassingLedger } from './faults/ledger.ts';
 import { askHealth } from './health.ts';
 import { instrumented } from './links.ts';
 import { ProxyClient } from './proxy/client.ts';
-import type { LogLine, LogOptions, NodeState, Placement, Runtime, RuntimeName } from './runtime.ts';
+import type { Disk, LogLine, LogOptions, NodeState, Placement, Runtime, RuntimeName } from './runtime.ts';
 import { NO_PORT, type Output, outputFromNow } from './runtime.ts';
 import { type CodeError, findCodeError } from './startup/code-error.ts';
 import type { StartingNode } from './startup/explain-failure.ts';
@@ -24,6 +24,9 @@ export interface NodeStatus {
   health?: Record<string, unknown>;
 }
 
+/** Environment variables, by service. */
+export type Environments = Readonly<Record<string, Service['environment']>>;
+
 /** Nodes on any runtime, with the proxy between them. That's all a check needs, and it leaves no records on the machine. */
 export class BareStack {
   readonly model: ComposeModel;
@@ -32,10 +35,13 @@ export class BareStack {
   protected readonly runtime: Runtime;
   /** The settings that each node was started with. */
   protected readonly started: Record<string, Record<string, string>> = {};
+  /** The disks that this dsc command starts nodes on, reads, and wipes. */
+  protected disk: Disk = 'own';
+  /** For each service, variables that take the place of the Compose file's in this dsc command. */
+  protected overrides: Environments = {};
   readonly #proxy: ProxyClient | undefined;
   /** What each node has printed since it started. */
   readonly #outputs = new Map<string, Output>();
-  #overrides: Readonly<Record<string, Readonly<Record<string, string>>>> = {};
 
   /** Doesn't start anything, not even the proxy. */
   constructor(
@@ -86,23 +92,14 @@ export class BareStack {
   }
 
   /**
-   * Overrides variables of the Compose file in nodes that this dsc command starts from now on.
-   * @param environment by service; `{}` removes all overrides
-   */
-  override(environment: Readonly<Record<string, Readonly<Record<string, string>>>>): void {
-    this.#overrides = environment;
-  }
-
-  /**
    * Makes exactly these services run with exactly these settings, and waits until each responds to /health. A service
-   * that already runs that way is left alone, unless `fresh` restarts all of them with empty data. With
-   * `wait: false`, this returns as soon as they have started.
+   * that already runs that way is left alone, unless `fresh` restarts all of them with empty data.
    * @throws NodeDidNotStart if a node exits or doesn't respond
    */
   async run(
     services: readonly string[],
     settings: Readonly<Record<string, string>> = {},
-    options: { fresh?: boolean; wait?: boolean; signal?: AbortSignal } = {},
+    options: { fresh?: boolean; signal?: AbortSignal | undefined } = {},
   ): Promise<void> {
     const states = await this.runtime.states();
     const needsStart = (name: string) =>
@@ -113,7 +110,7 @@ export class BareStack {
       const wanted = services.includes(name);
       if (wanted && !needsStart(name)) return;
       await this.runtime.kill(name);
-      if (options.fresh) await this.runtime.wipeData(name);
+      if (options.fresh) await this.runtime.wipeData(name, this.disk);
       if (wanted) await this.#start(name, settings);
       else delete this.started[name];
     });
@@ -121,7 +118,6 @@ export class BareStack {
     await Promise.allSettled(changing);
     await Promise.all(changing);
     await this.save();
-    if (options.wait === false) return;
     try {
       await this.#ready(services, options.signal);
     } catch (error) {
@@ -148,7 +144,7 @@ export class BareStack {
   ): Promise<void> {
     this.url(name);
     await this.runtime.kill(name);
-    if (options.wipe) await this.runtime.wipeData(name);
+    if (options.wipe) await this.runtime.wipeData(name, this.disk);
     await this.start(name, options.settings);
   }
 
@@ -218,11 +214,11 @@ export class BareStack {
   }
 
   readData(name: string): Promise<Map<string, Buffer>> {
-    return this.runtime.readData(name);
+    return this.runtime.readData(name, this.disk);
   }
 
   writeData(name: string, path: string, content: Buffer): Promise<void> {
-    return this.runtime.writeData(name, path, content);
+    return this.runtime.writeData(name, path, content, this.disk);
   }
 
   protected async beforeStart(_service: Service): Promise<void> {}
@@ -234,14 +230,14 @@ export class BareStack {
     const definition = this.#definition(this.#service(name), settings);
     this.#outputs.set(name, await this.outputFromNow(name));
     await this.beforeStart(definition);
-    await this.runtime.start(this.model, definition, this.placement);
+    await this.runtime.start(this.model, definition, this.placement, this.disk);
     this.started[name] = { ...settings };
     await this.faults.forget(name);
   }
 
   #service(name: string): Service {
     const service = this.model.services.find((candidate) => candidate.name === name)!;
-    return { ...service, environment: { ...service.environment, ...this.#overrides[name] } };
+    return { ...service, environment: { ...service.environment, ...this.overrides[name] } };
   }
 
   #definition(service: Service, settings: Readonly<Record<string, string>>): Service {

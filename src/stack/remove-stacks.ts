@@ -47,6 +47,8 @@ export async function removeAllStacks(report: Report): Promise<string[]> {
 interface RemoveOptions {
   /** A project whose images were just built for its next start. */
   keepImagesOf?: string;
+  /** Whether the nodes' disks stay for that start. */
+  keepData?: boolean;
 }
 
 /**
@@ -66,7 +68,7 @@ export async function removeRemains(home: string, options: RemoveOptions = {}): 
   const processes = new ProcessRuntime(home);
   const states = Object.values(await processes.states());
   if (states.some(({ status }) => status !== 'exited')) removed.push('your nodes');
-  await processes.remove();
+  await processes.remove(options);
   await removeRecords(home);
   return removed;
 }
@@ -80,7 +82,7 @@ async function removeStack(
   const { project, home, runtime } = stack;
   if (runtime === 'process') {
     const { ProcessRuntime } = await import('./process/runtime.ts');
-    await new ProcessRuntime(home).remove();
+    await new ProcessRuntime(home).remove(options);
   } else if (!(await removeContainers(project, engine ?? (await anEngine()), options))) return false;
   if (isInPlace(stack)) await removeRecords(home);
   await unregisterStack(project);
@@ -113,13 +115,13 @@ export async function labeledProjects(known?: Engine): Promise<string[]> {
 async function removeContainers(
   project: string,
   engine: Engine | NoEngine,
-  { keepImagesOf }: RemoveOptions = {},
+  options: RemoveOptions = {},
 ): Promise<boolean> {
   if (!engine.found) return false;
   const { removeProject, removeProjectImages } = await import('./docker/remove.ts');
   await onEngine('removing the nodes', async () => {
-    await removeProject(engine, project);
-    if (project !== keepImagesOf) await removeProjectImages(engine, project);
+    await removeProject(engine, project, options);
+    if (project !== options.keepImagesOf) await removeProjectImages(engine, project);
   });
   return true;
 }

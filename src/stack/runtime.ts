@@ -87,6 +87,9 @@ export interface NodeContainer extends Pick<Service, 'name' | 'environment'> {
   url: string;
 }
 
+/** Each live node has two DATA_DIRs: one for the learner's own data, which is the default, and one for the checks. */
+export type Disk = 'own' | 'scratch';
+
 /** A position in a node's output. Only the runtime that returned it can interpret it. */
 export type LogMark = number | string;
 
@@ -126,7 +129,7 @@ export interface Runtime {
    * process with the same name. The data volume is kept. Returns as soon as the process has started, before
    * it responds.
    */
-  start(model: ComposeModel, service: Service, placement: Placement): Promise<void>;
+  start(model: ComposeModel, service: Service, placement: Placement, disk?: Disk): Promise<void>;
 
   /** Where a node with this definition is told to listen. */
   toldToListen(service: Service, placement: Placement): ListenAddress;
@@ -172,11 +175,11 @@ export interface Runtime {
   printedSince(service: string, mark: LogMark): Promise<string[]>;
 
   /** The files in the node's DATA_DIR, by relative path. The node must not be running. */
-  readData(service: string): Promise<Map<string, Buffer>>;
+  readData(service: string, disk?: Disk): Promise<Map<string, Buffer>>;
   /** Overwrites one file of DATA_DIR. The node must not be running. */
-  writeData(service: string, path: string, content: Buffer): Promise<void>;
+  writeData(service: string, path: string, content: Buffer, disk?: Disk): Promise<void>;
   /** Empties DATA_DIR. The node must not be running. */
-  wipeData(service: string): Promise<void>;
+  wipeData(service: string, disk?: Disk): Promise<void>;
 
   /** Removes this stack's nodes, proxy, networks, and volumes. */
   remove(): Promise<void>;

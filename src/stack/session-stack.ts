@@ -16,6 +16,8 @@ export interface SessionStackOptions extends NodeCode {
   composeFile?: string;
   /** See `Stack.settings`. */
   settings?: Record<string, string>;
+  /** See `StackOptions.keepData`. */
+  keepData?: boolean;
   home: string;
   project: string;
   runtime: RuntimeName | undefined;
@@ -54,6 +56,7 @@ export async function createSessionStack(options: SessionStackOptions): Promise<
       composeFile: file,
       variables: { ...variables, ...choice.variables },
       settings,
+      keepData: options.keepData,
       runtime: choice.make,
       report,
       signal,

@@ -10,19 +10,25 @@ import { PlacementSchema, RuntimeNameSchema } from './runtime.ts';
 /** What a later dsc command needs to find a stack again. */
 export type StackRecord = v.InferOutput<typeof StackRecordSchema>;
 
+const StringsSchema = v.record(v.string(), v.string());
+
 const StackRecordSchema = v.object({
   runtime: RuntimeNameSchema,
-  /** The Compose file that the nodes were started with. */
+  /** The Compose file that the nodes were started with, with each node's settings filled in. */
   model: ComposeModelSchema,
   placement: PlacementSchema,
   /** See `Stack.settings`. */
-  settings: v.exactOptional(v.record(v.string(), v.string())),
-  /** For each started service, the variables that differ from the Compose file. */
-  started: v.record(v.string(), v.record(v.string(), v.string())),
-  /** See `Stack.environmentOf`. */
-  environments: v.exactOptional(v.record(v.string(), v.record(v.string(), v.string()))),
+  settings: v.exactOptional(StringsSchema),
+  /** For each service, the settings that a restart has changed since. */
+  nodeSettings: v.exactOptional(v.record(v.string(), StringsSchema)),
+  /** For each started service, the variables that a check or an incident has added to the model's. */
+  started: v.record(v.string(), StringsSchema),
+  /** For each service, the `codeVersion` of its last build. */
+  built: v.exactOptional(StringsSchema),
   /** For each service, the `codeVersion` of the code that it was started with. */
-  code: v.exactOptional(v.record(v.string(), v.string())),
+  code: v.exactOptional(StringsSchema),
+  /** See `Stack.isLent`. */
+  isLent: v.exactOptional(v.boolean()),
 });
 
 /**
@@ -36,12 +42,17 @@ const RecordFileSchema = v.object({
   folder: v.string(),
 });
 
+/** Where a stack's record is. It changes whenever nodes are started. */
+export function recordFile(home: string): string {
+  return join(home, 'stack.json');
+}
+
 /**
  * @returns undefined if there's no record, if it's damaged, or if the home folder is a copy of the one it was
  *   written for
  */
 export async function readStackRecord(home: string): Promise<StackRecord | undefined> {
-  const record = await readCache(join(home, 'stack.json'), RecordFileSchema);
+  const record = await readCache(recordFile(home), RecordFileSchema);
   if (!record || record.folder !== folderIdentity(home)) return undefined;
   return { ...record, model: withPaths(record.model, (path) => resolve(home, path)) };
 }
@@ -51,7 +62,7 @@ export async function readStackRecord(home: string): Promise<StackRecord | undef
  * @throws UserError `stack-damaged`, or the system's error if the file can't be opened
  */
 export async function throwLostRecord(home: string, fix: string): Promise<never> {
-  const file = join(home, 'stack.json');
+  const file = recordFile(home);
   const advice = { code: 'stack-damaged', fix };
   const found = await readRecord(file, RecordFileSchema, advice);
   const why = `Their record, ${file}, is ${found ? 'from another folder' : 'missing'}.`;
@@ -65,7 +76,7 @@ export async function writeStackRecord(home: string, record: StackRecord): Promi
     ...record,
     model: withPaths(record.model, (path) => relative(home, path)),
   };
-  await atomicWrite(join(home, 'stack.json'), `${JSON.stringify(file, null, 2)}\n`, PRIVATE);
+  await atomicWrite(recordFile(home), `${JSON.stringify(file, null, 2)}\n`, PRIVATE);
 }
 
 function withPaths(model: ComposeModel, change: (path: string) => string): ComposeModel {

@@ -1,11 +1,12 @@
 import { mkdir } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { serviceNames } from '../course/workspace/compose-folder.ts';
 import { cacheFolder } from '../machine/files/cache-folder.ts';
 import { ifMissing } from '../machine/files/if-missing.ts';
-import { withLock } from '../machine/files/lock.ts';
+import { isLocked, type LockOptions, type Waiting, waitForHolder, withLock } from '../machine/files/lock.ts';
 import { UserError } from '../machine/user-error.ts';
-import { BareStack } from './bare-stack.ts';
+import { BareStack, type Environments } from './bare-stack.ts';
 import { codeVersion } from './code-version.ts';
 import { type ComposeModel, defaultService, type Service } from './compose/model.ts';
 import { LedgerFile } from './faults/ledger-file.ts';
@@ -15,6 +16,8 @@ import { registerStack, unregisterStack } from './registry.ts';
 import { removeRecords, removeRemains } from './remove-stacks.ts';
 import { NO_PORT, type NodeContainer, type Report, type Runtime, type RuntimeName } from './runtime.ts';
 import { readStackRecord, type StackRecord, writeStackRecord } from './stack-record.ts';
+import { ImageProblem } from './startup/image-problem.ts';
+import { NodeDidNotStart } from './startup/node-did-not-start.ts';
 
 export interface StackOptions {
   /** Where the stack keeps its record, its ledger of faults and, for processes, logs and data. */
@@ -23,6 +26,8 @@ export interface StackOptions {
   variables: Record<string, string>;
   /** See `Stack.settings`. */
   settings?: Record<string, string>;
+  /** Whether the nodes take over the data and the settings of the earlier stack, which has the same runtime. */
+  keepData?: boolean | undefined;
   /** Creates the runtime once the project's name is known. */
   runtime: (project: string) => Runtime | Promise<Runtime>;
   report: Report;
@@ -36,32 +41,26 @@ const PLACING = { name: 'ports.lock', waitMs: 30_000 };
 /** Held while the nodes are checked, and while a learner breaks something. A single fault takes only a moment. */
 const BREAKING = { name: '.breaking.lock', waitMs: 1_000 };
 
+export const CHECKS_USE_NODES = 'The checks are using your nodes right now.';
+
+/** The part of the record that only `Stack` uses. */
+type State = Required<Pick<StackRecord, 'settings' | 'nodeSettings' | 'built' | 'code' | 'isLent'>>;
+
 /** The live cluster described by a Compose file. It has a home folder, where later commands find it. */
 export class Stack extends BareStack {
-  /** The variables of the Compose file that the learner chose with `dsc start --set`. */
-  readonly settings: Record<string, string>;
   readonly #home: string;
-  readonly #code: Record<string, string>;
-  readonly #environments: Record<string, Service['environment']>;
+  #state: State;
 
   private constructor(
     home: string,
     model: ComposeModel,
-    {
-      placement,
-      started,
-      settings = {},
-      code = {},
-      environments = {},
-    }: Omit<StackRecord, 'runtime' | 'model'>,
+    record: Omit<StackRecord, 'runtime' | 'model'>,
     runtime: Runtime,
   ) {
-    super(model, placement, runtime, new LedgerFile(home));
-    Object.assign(this.started, started);
+    super(model, record.placement, runtime, new LedgerFile(home));
+    Object.assign(this.started, record.started);
     this.#home = home;
-    this.#code = code;
-    this.#environments = environments;
-    this.settings = settings;
+    this.#state = stateOf(record);
   }
 
   /**
@@ -70,43 +69,55 @@ export class Stack extends BareStack {
    * @throws UserError if the Compose file, the code, or the machine doesn't allow it
    */
   static async create(options: StackOptions): Promise<Stack> {
-    const { home, composeFile, variables, settings = {}, report } = options;
+    const { home, composeFile, variables, settings = {}, keepData = false, report } = options;
     await mkdir(home, { recursive: true });
     const { readCompose } = await import('./compose/read-compose.ts');
     const model = await readCompose(composeFile, {
       environment: { ...process.env, ...settings, ...variables },
     });
     const runtime = await options.runtime(model.project);
-    const code = await versionsOf(model.services);
-    const hasEarlier = (await readStackRecord(home)) !== undefined;
+    const built = await versionsOf(model.services);
+    const earlier = await readStackRecord(home);
+    const nodeSettings = keepData ? (earlier?.nodeSettings ?? {}) : {};
+    for (const [node, own] of Object.entries(nodeSettings))
+      await fillIn(model, node, { ...settings, ...own });
     try {
       await runtime.prepare(model, report, options.signal);
       options.signal?.throwIfAborted();
     } catch (error) {
       // Some of the images might have been built.
-      if (!hasEarlier && Object.keys(await runtime.states()).length === 0) await runtime.remove();
+      if (!earlier && Object.keys(await runtime.states()).length === 0) await runtime.remove();
       throw error;
     }
-    if (hasEarlier) report('stopping the earlier nodes');
+    if (earlier) report('stopping the earlier nodes');
     const registered = { project: model.project, home, runtime: runtime.name };
     // Nodes that were started by hand have no record, and might include some that the model doesn't.
     if ((await runtime.containers?.())?.length) await registerStack(registered);
-    await removeRemains(home, runtime.name === 'docker' ? { keepImagesOf: model.project } : {});
+    await removeRemains(home, {
+      keepData,
+      ...(runtime.name === 'docker' && { keepImagesOf: model.project }),
+    });
     await registerStack(registered);
     try {
       const place = async () => {
         const placement = await runtime.place(model, findLinks(model));
-        await new Stack(home, model, { placement, started: {} }, runtime).save();
-        return placement;
+        const stack = new Stack(
+          home,
+          model,
+          { placement, started: {}, settings, nodeSettings, built },
+          runtime,
+        );
+        await stack.save();
+        return stack;
       };
       // Each dsc command records its choice before the next one looks for free ports.
-      const placement = await withLock(cacheFolder(), 'start', place, PLACING);
+      const stack = await withLock(cacheFolder(), 'start', place, PLACING);
       report('starting the proxy between the nodes');
-      await runtime.startProxy(model, placement);
-      const stack = new Stack(home, model, { placement, started: {}, settings, code }, runtime);
+      await runtime.startProxy(model, stack.placement);
       await stack.save();
       return stack;
     } catch (error) {
+      if (keepData) throw error;
       await runtime.remove();
       await removeRecords(home);
       await unregisterStack(model.project);
@@ -168,6 +179,16 @@ export class Stack extends BareStack {
     return this.model.project;
   }
 
+  /** The variables of the Compose file that the learner chose for all nodes, at `dsc start`. */
+  get settings(): Record<string, string> {
+    return this.#state.settings;
+  }
+
+  /** Whether the checks had the nodes when the record was read: true from `lend` until `restore` has ended. */
+  get isLent(): boolean {
+    return this.#state.isLent;
+  }
+
   /** Whether only its record is left, as after a reboot. If its proxy still runs, killed nodes can be restarted. */
   async isGone(): Promise<boolean> {
     const states = Object.values(await this.runtime.states());
@@ -178,16 +199,27 @@ export class Stack extends BareStack {
 
   /** Rebuilds the code after a change. Running nodes keep the old code until they're restarted. */
   async prepare(report: Report, signal?: AbortSignal): Promise<void> {
-    const code = await versionsOf(this.model.services);
+    const built = await versionsOf(this.model.services);
     await this.runtime.prepare(this.model, report, signal);
-    Object.assign(this.#code, code);
+    // A build can take minutes.
+    await this.reload();
+    this.#state.built = built;
+    await this.save();
   }
 
-  /** The nodes whose files have changed since they were started. Empty for nodes that were started by hand. */
+  /** Whether the code has changed since it was last built. */
+  async needsBuild(): Promise<boolean> {
+    return !isDeepStrictEqual(this.#state.built, await versionsOf(this.model.services));
+  }
+
+  /** The running or paused nodes whose files have changed since they started. Empty if they were started by hand. */
   async withOldCode(): Promise<string[]> {
     if (this.isByHand) return [];
     const now = await versionsOf(this.model.services);
-    return this.services.filter((name) => name in this.#code && this.#code[name] !== now[name]);
+    const { code } = this.#state;
+    const changed = this.services.filter((name) => name in code && code[name] !== now[name]);
+    const states = changed.length > 0 ? await this.runtime.states() : {};
+    return changed.filter((name) => states[name]?.status === 'running' || states[name]?.status === 'paused');
   }
 
   override async hasLostPort(name: string): Promise<boolean> {
@@ -215,17 +247,105 @@ export class Stack extends BareStack {
   }
 
   /**
-   * Does something that other dsc commands mustn't disturb by breaking or healing nodes.
+   * Does something that other dsc commands mustn't disturb by breaking or healing nodes. If dsc was killed while the
+   * checks had the nodes, they're restored first.
    * @param command see `withLock`
    * @throws UserError `workspace-busy` if another command is doing such a thing, and isn't done within a moment
    */
-  undisturbed<T>(command: string, work: () => Promise<T>): Promise<T> {
-    return withLock(this.#home, command, work, BREAKING);
+  undisturbed<T>(command: string, work: () => Promise<T>, options: LockOptions = {}): Promise<T> {
+    const locked = async () => {
+      await this.reload();
+      if (this.isLent) await this.restore();
+      return work();
+    };
+    return withLock(this.#home, command, locked, { ...BREAKING, ...options });
   }
 
-  /** The variables that a node was last started with; undefined if dsc didn't start it. */
-  environmentOf(node: string): Service['environment'] | undefined {
-    return this.isByHand ? undefined : this.#environments[node];
+  /** Restores the nodes if dsc was killed while the checks had them. */
+  async recover(): Promise<void> {
+    if (!this.isLent || (await isLocked(this.#home, BREAKING.name))) return;
+    const options = { notice: 'dsc is starting your nodes again.', onWait() {} };
+    await this.undisturbed('verify', async () => {}, options);
+  }
+
+  /** Returns once the nodes have the learner's data, which is at once unless the checks are using them. */
+  async waitForChecks(waiting: Waiting): Promise<void> {
+    await this.reload();
+    if (!this.isLent) return;
+    await waitForHolder(this.#home, { ...waiting, name: BREAKING.name });
+    await this.reload();
+    await this.recover();
+  }
+
+  /** Takes over what other commands have changed since this one read the record, unless they've replaced the stack. */
+  async reload(): Promise<void> {
+    const record = await readStackRecord(this.#home);
+    if (!record || record.placement.control?.token !== this.placement.control?.token) return;
+    Object.assign(this.model, record.model);
+    Object.assign(this.placement, record.placement);
+    Object.assign(this.started, record.started);
+    this.#state = stateOf(record);
+  }
+
+  /**
+   * Stops the nodes, and hands them to the checks: until `restore`, they start on scratch disks. Call both within
+   * one `undisturbed`.
+   * @param overrides what the checks need in place of the learner's settings
+   */
+  async lend(overrides: Environments): Promise<void> {
+    this.#state.isLent = true;
+    await this.save();
+    this.disk = 'scratch';
+    this.overrides = overrides;
+    await this.#stopAll();
+  }
+
+  /**
+   * Deletes the scratch disks, and starts all nodes with the learner's data and settings.
+   * @param withinMs how long to wait for them to respond. By default, as long as any start may take.
+   * @returns why they didn't start, if they didn't
+   */
+  async restore(withinMs?: number): Promise<NodeDidNotStart | ImageProblem | undefined> {
+    await this.#stopAll();
+    await Promise.all(this.services.map((name) => this.runtime.wipeData(name, 'scratch')));
+    this.disk = 'own';
+    this.overrides = {};
+    const signal = withinMs === undefined ? undefined : AbortSignal.timeout(withinMs);
+    let problem: NodeDidNotStart | ImageProblem | undefined;
+    try {
+      // Without the proxy, as after a reboot, they couldn't reach each other.
+      if (await this.proxy.alive()) await this.run(this.services, {}, { signal });
+    } catch (error) {
+      if (error instanceof NodeDidNotStart || error instanceof ImageProblem) problem = error;
+      else if (error !== signal?.reason) throw error;
+    }
+    this.#state.isLent = false;
+    await this.save();
+    return problem;
+  }
+
+  /** No node and no delayed message may be left when the disks change, or it would copy data from one to the other. */
+  async #stopAll(): Promise<void> {
+    await this.run([]);
+    for (const name of this.services) await this.faults.forget(name);
+    if (await this.proxy.alive()) await this.faults.heal();
+  }
+
+  /**
+   * Adds to a node's settings, and reads its environment from the Compose file again. Both take effect at its next
+   * start, and last until `dsc start`.
+   */
+  async configure(node: string, settings: Readonly<Record<string, string>>): Promise<void> {
+    const own = { ...this.#state.nodeSettings[node], ...settings };
+    await fillIn(this.model, node, { ...this.settings, ...own });
+    this.#state.nodeSettings[node] = own;
+    for (const name of Object.keys(settings)) delete this.started[node]?.[name];
+  }
+
+  /** The variables that a node has, unless the checks are using it. */
+  environmentOf(node: string): Service['environment'] {
+    const service = this.model.services.find(({ name }) => name === node);
+    return { ...service?.environment, ...(!this.isLent && this.started[node]) };
   }
 
   /** Removes the stack and everything that it created. */
@@ -236,26 +356,39 @@ export class Stack extends BareStack {
   }
 
   protected override async beforeStart(service: Service): Promise<void> {
-    this.#environments[service.name] = service.environment;
     // A process reads its files when it starts, but a container gets those of the last build.
-    if (this.runtimeName === 'process') Object.assign(this.#code, await versionsOf([service]));
+    const versions = this.runtimeName === 'process' ? await versionsOf([service]) : this.#state.built;
+    const version = versions[service.name];
+    if (version) this.#state.code[service.name] = version;
   }
 
   /** Skips stacks that were started by hand: they're the learner's, and dsc finds them in the engine. */
   protected override async save(): Promise<void> {
     const { name: runtime } = this.runtime;
     if (this.isByHand) return;
-    const { model, placement, settings } = this;
-    await writeStackRecord(this.#home, {
-      runtime,
-      model,
-      placement,
-      settings,
-      started: this.started,
-      code: this.#code,
-      environments: this.#environments,
-    });
+    const { model, placement, started } = this;
+    await writeStackRecord(this.#home, { runtime, model, placement, started, ...this.#state });
   }
+}
+
+function stateOf({
+  settings = {},
+  nodeSettings = {},
+  built = {},
+  code = {},
+  isLent = false,
+}: Partial<State>): State {
+  return { settings, nodeSettings, built, code, isLent };
+}
+
+/** Gives one node of the model the environment that the Compose file has with these settings. */
+async function fillIn(model: ComposeModel, node: string, settings: Record<string, string>): Promise<void> {
+  const { readCompose } = await import('./compose/read-compose.ts');
+  const environment = { ...process.env, ...settings, COMPOSE_PROJECT_NAME: model.project };
+  const { services } = await readCompose(model.file, { environment });
+  const inFile = services.find(({ name }) => name === node);
+  const inModel = model.services.find(({ name }) => name === node);
+  if (inFile && inModel) inModel.environment = inFile.environment;
 }
 
 /** The `codeVersion` of each service that's built from a folder, by name. */

@@ -5,6 +5,7 @@ import type { ListedCheck } from '../../src/cli/session/session-details.ts';
 import type { Progress } from '../../src/course/workspace/progress.ts';
 import type { withTotals } from '../../src/grade/reports.ts';
 import type { UncheckedJson } from '../../src/machine/json.ts';
+import type { RunningCode } from '../../src/observe/model/events.ts';
 import type { listRuns } from '../../src/observe/recording/runs.ts';
 import type { Election } from '../../src/session/faults/election.ts';
 import type { NodeStatus } from '../../src/stack/bare-stack.ts';
@@ -30,6 +31,8 @@ export interface StatusOutput {
   proxied: boolean;
   nodes: NodeStatus[];
   faults: InjectedFault[];
+  settings: Record<string, Record<string, string>>;
+  code: RunningCode['kind'];
   oldCode: string[];
 }
 

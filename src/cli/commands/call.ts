@@ -3,14 +3,13 @@ import { parseBody } from '../../machine/parse-body.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
 import { buildRequest, misusedCall, type Request } from '../../scenario/request-items.ts';
-import { requireStack } from '../../session/session-target.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
 import { httpRequest, NoResponse } from '../../stack/http.ts';
 import type { Context } from '../context.ts';
 import { exitCodeOf, showError } from '../output/error.ts';
-import { paragraph } from '../output/paragraph.ts';
+import { waiting } from '../output/notices.ts';
 import type { OptionsOf } from '../program/program.ts';
-import { oldCodeNote } from '../session/old-code.ts';
+import { requireOwnNodes, warnAboutCode } from '../session/own-nodes.ts';
 
 /** Longer than any deadline or long poll of the course's nodes, ms. */
 const TIMEOUT_MS = 60_000;
@@ -27,15 +26,9 @@ export async function run(options: OptionsOf<'call'>, context: Context): Promise
     throw misusedCall('--every needs --repeat.', 'Add --repeat 100.');
   const everyMs = options.every === undefined ? undefined : parseDuration(options.every);
   const first = requestOf(options, 1);
-  const { stack, target } = await requireStack(context.cwd);
+  const { stack, target } = await requireOwnNodes(context);
   const origin = await stack.ownUrl(options.node);
-  if (
-    (await stack.withOldCode()).includes(options.node) &&
-    (await stack.state(options.node)).status === 'running'
-  ) {
-    const note = paragraph('', oldCodeNote([options.node], stack, target), context.widthOfErrors);
-    context.stderr.write(`${context.paintError.yellow(note)}\n`);
-  }
+  await warnAboutCode({ stack, target }, context, options.node);
   await import('undici'); // Loading it mustn't count as the first response's time.
   const { signal } = context;
   setMaxListeners(0, signal);
@@ -43,6 +36,7 @@ export async function run(options: OptionsOf<'call'>, context: Context): Promise
   const calls: Promise<void>[] = [];
   for (let n = 1; n <= (options.repeat ?? 1) && !signal.aborted; n++) {
     if (n > 1) await (everyMs === undefined ? calls.at(-1) : sleep(everyMs, signal));
+    await stack.waitForChecks(waiting(context, signal));
     const call = send(origin, n === 1 ? first : requestOf(options, n), options, context).catch((error) => {
       if (signal.aborted) return;
       showError(error, context, options.json === true);

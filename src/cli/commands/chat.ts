@@ -2,10 +2,12 @@ import { clearLine, createInterface, cursorTo, type Interface } from 'node:readl
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { ChatClient } from '../../scenario/chat-person.ts';
 import type { ChatEvents } from '../../scenario/chat-screen.ts';
-import { requireStack } from '../../session/session-target.ts';
+import { NO_PORT } from '../../stack/runtime.ts';
+import type { Stack } from '../../stack/stack.ts';
 import { chatClient } from '../../systems/chat/client.ts';
 import type { Context } from '../context.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { requireOwnNodes, warnAboutCode } from '../session/own-nodes.ts';
 
 type Person = ChatEvents['presence'][number];
 
@@ -15,7 +17,7 @@ type Person = ChatEvents['presence'][number];
  * been acknowledged.
  */
 export async function run(options: OptionsOf<'chat'>, context: Context): Promise<ExitCode> {
-  const { target, stack } = await requireStack(context.cwd);
+  const { target, stack } = await requireOwnNodes(context);
   if (target.lesson.system !== 'chat') {
     throw new UserError('This session has no chat.', {
       code: 'no-chat',
@@ -25,13 +27,16 @@ export async function run(options: OptionsOf<'chat'>, context: Context): Promise
     });
   }
   const { user: userId, room: roomId, node = stack.services[0]! } = options;
-  const client = await chatClient(stack, { node, userId, roomId });
+  await warnAboutCode({ stack, target }, context);
+  // What's said to the checks' servers would be lost with their disks, so meanwhile, every attempt to connect fails.
+  const open = (url: string) => new WebSocket(stack.isLent ? NO_PORT : url);
+  const client = await chatClient(stack, { node, userId, roomId }, open);
   const lines = createInterface({
     input: context.stdin,
     ...(context.isTTY && { output: context.stdout, prompt: `${options.user}> ` }),
   });
   const screen = new Screen(options, context, lines);
-  const ended = talk(client, lines, screen, context.signal);
+  const ended = talk(client, lines, screen, stack, context.signal);
   client.start();
   try {
     await ended;
@@ -45,7 +50,13 @@ export async function run(options: OptionsOf<'chat'>, context: Context): Promise
 /**
  * Resolves when there's nothing left to send, or at Ctrl-C. Rejects if the server doesn't accept this user.
  */
-function talk(client: ChatClient, lines: Interface, screen: Screen, signal: AbortSignal): Promise<void> {
+function talk(
+  client: ChatClient,
+  lines: Interface,
+  screen: Screen,
+  stack: Stack,
+  signal: AbortSignal,
+): Promise<void> {
   return new Promise((resolve, reject) => {
     let inputEnded = false;
     const endWhenSettled = () => {
@@ -56,6 +67,14 @@ function talk(client: ChatClient, lines: Interface, screen: Screen, signal: Abor
         show((event as CustomEvent).detail);
         endWhenSettled();
       });
+    const onDisconnect = async (status: ChatEvents['status']) => {
+      const wasLent = stack.isLent;
+      await stack.reload();
+      await stack.recover();
+      if (!stack.isLent) screen.status(status);
+      else if (!wasLent)
+        screen.note('checks', {}, "the checks are using your nodes; you'll be back when they end");
+    };
     on('message', (message) => screen.message(message));
     on('presence', (people) => screen.presence(people));
     on('missed', (count) =>
@@ -70,7 +89,8 @@ function talk(client: ChatClient, lines: Interface, screen: Screen, signal: Abor
     on('outbox', () => {});
     on('status', (status) => {
       if (status.state === 'ended') reject(refused(status.reason));
-      else screen.status(status);
+      else if (status.state === 'waiting') onDisconnect(status).catch(reject);
+      else if (!stack.isLent) screen.status(status);
     });
     lines.on('line', (line) => {
       if (line.trim() !== '') client.send(line);

@@ -5,6 +5,7 @@ import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
+import { waiting } from '../output/notices.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { describeChangedFiles, someOf } from '../session/changed-files.ts';
 import { mayWriteFiles } from '../session/upgrade.ts';
@@ -29,7 +30,7 @@ export async function run(options: OptionsOf<'reset'>, context: Context): Promis
     return ExitCode.ok;
   }
   const { editedProvidedFiles, reset } = await import('../../course/workspace/scaffold.ts');
-  const written = await withLock(workspace, 'reset', () => reset(workspace, lesson));
+  const written = await withLock(workspace, 'reset', () => reset(workspace, lesson), waiting(context));
   context.say(
     ...describeChangedFiles(written, workspace),
     isWholeProgram

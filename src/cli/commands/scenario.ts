@@ -9,8 +9,10 @@ import { type Outcome, verdictOf } from '../../verify/outcome.ts';
 import { outcomeWords } from '../../verify/report/wording.ts';
 import type { Context } from '../context.ts';
 import { playedLines } from '../on-call/played-lines.ts';
+import { waiting } from '../output/notices.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { requireOwnNodes, warnAboutCode } from '../session/own-nodes.ts';
 import { EXIT_CODES } from '../verify/present.ts';
 
 /** Plays a scenario on the learner's own nodes, and shows the result of each step. */
@@ -29,12 +31,13 @@ export async function run(
   }
   const scenario = await (target.track.kind === 'on-call' ? planScenario : usualPlan)(target, source);
   const progress = await ProgressLine.create(context, json);
-  progress.step(`playing ${file} ${live ? 'on your running nodes' : 'in virtual time'}`);
-  const play = () =>
-    (live ? playLive : playSimulated)({ target, file, scenario, seed, signal: context.signal });
-  const { played, outcome } = await withLock(target.workspace, 'scenario', play).finally(() =>
-    progress.stop(),
-  );
+  const play = () => {
+    progress.step(`playing ${file} ${live ? 'on your running nodes' : 'in virtual time'}`);
+    return (live ? playLive : playSimulated)({ target, file, scenario, seed, signal: context.signal });
+  };
+  if (live) await warnAboutCode(await requireOwnNodes(context), context);
+  const playing = withLock(target.workspace, 'scenario', play, waiting(context));
+  const { played, outcome } = await playing.finally(() => progress.stop());
   const problems = played.flatMap(({ problem }) => problem ?? []);
   if (json) context.print(JSON.stringify({ steps: played, outcome }));
   else {

@@ -1,8 +1,10 @@
 import { titleOf } from '../../course/workspace/track.ts';
 import { ExitCode } from '../../machine/user-error.ts';
+import { codeNotes, runningCode } from '../../observe/live/running-code.ts';
 import { checkDeployment, type Deployment } from '../../session/deployment.ts';
 import { requireStack, type SessionTarget } from '../../session/session-target.ts';
-import type { NodeStatus } from '../../stack/bare-stack.ts';
+import { changedSettings } from '../../session/settings.ts';
+import type { Environments, NodeStatus } from '../../stack/bare-stack.ts';
 import type { InjectedFault } from '../../stack/faults/ledger.ts';
 import { NO_PORT, type NodeState } from '../../stack/runtime.ts';
 import type { Stack } from '../../stack/stack.ts';
@@ -14,7 +16,6 @@ import { asTyped } from '../output/as-typed.ts';
 import { paragraph, wrapProse } from '../output/paragraph.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { obstacleTexts } from '../session/deployment-text.ts';
-import { oldCodeNote } from '../session/old-code.ts';
 
 /** Enough for an exception with its stack trace. */
 const LAST_LINES = 50;
@@ -22,16 +23,15 @@ const LAST_LINES = 50;
 /** `dsc status`: shows the state of each node, and the faults in force. */
 export async function run(options: OptionsOf<'status'>, context: Context): Promise<ExitCode> {
   const { target, stack } = await requireStack(context.cwd);
-  const [nodes, faults, proxied, changed] = await Promise.all([
+  const [nodes, faults, proxied, code, settings] = await Promise.all([
     stack.status(),
     stack.faults.ledger(),
     // Whatever is wrong with the proxy, this command has to show the nodes.
     stack.proxyResponds().catch(() => false),
-    stack.withOldCode(),
+    runningCode(stack, target),
+    changedSettings(stack, target.lesson),
   ]);
-  const oldCode = nodes
-    .filter(({ name, state }) => changed.includes(name) && ['running', 'paused'].includes(state.status))
-    .map(({ name }) => name);
+  const isChecked = code.kind === 'checks';
   const { deployIt } = target.lesson;
   const deployment = deployIt && stack.isByHand ? await checkDeployment(target) : undefined;
   if (options.json) {
@@ -44,7 +44,9 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
         proxied,
         nodes,
         faults,
-        oldCode,
+        settings,
+        code: code.kind,
+        oldCode: code.kind === 'old' ? code.nodes : [],
         deployment,
       }),
     );
@@ -60,18 +62,29 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
   );
   for (const node of nodes) {
     context.print(nodeLine(node, context));
-    const why = await whyItExited(node, stack, faults);
+    const why = !isChecked && (await whyItExited(node, stack, faults));
     if (why) context.print(paragraph('    ', why, context.width));
   }
   for (const fault of new Set(faults.map(describe))) {
     context.print(paint.yellow(paragraph('  ⚡ ', fault, context.width)));
   }
-  if (faults.length > 0)
+  if (!isChecked) context.say(...settingsTexts(settings, nodes.length));
+  if (faults.length > 0 && !isChecked)
     context.say('', 'Undo: dsc chaos heal (and dsc chaos restart <node> for a killed node)');
-  if (oldCode.length > 0)
-    context.print('', paint.yellow(paragraph('', oldCodeNote(oldCode, stack, target), context.width)));
+  for (const note of codeNotes(code)) context.print('', paint.yellow(paragraph('', note, context.width)));
   if (deployment) context.print(...wrapProse(deploymentTexts(deployment, target), context.width));
   return ExitCode.ok;
+}
+
+/** A line for each group of nodes with the same settings. @param count how many nodes the cluster has */
+function settingsTexts(settings: Environments, count: number): string[] {
+  const wordsOf = (node: string) =>
+    Object.entries(settings[node]!).map(([name, value]) => `${name}=${value}`);
+  const groups = Map.groupBy(Object.keys(settings), (node) => wordsOf(node).join(' '));
+  const texts = [...groups].map(
+    ([words, nodes]) => `Settings of ${nodes.length === count ? 'all nodes' : nodes.join(', ')}: ${words}`,
+  );
+  return texts.length > 0 ? ['', ...texts] : [];
 }
 
 function deploymentTexts(deployment: Deployment, target: SessionTarget): string[] {

@@ -9,12 +9,13 @@ import { findContainers, findTarget, openStack } from '../../session/session-tar
 import { registeredStacks } from '../../stack/registry.ts';
 import { removeAllStacks, removeRemains } from '../../stack/remove-stacks.ts';
 import type { Context } from '../context.ts';
+import { waiting } from '../output/notices.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
 
 /**
  * `dsc stop`: removes the running nodes, or with `--all`, everything that dsc left running on this machine.
- * Keeps all files.
+ * The nodes' data goes with them.
  */
 export async function run(options: OptionsOf<'stop'>, context: Context): Promise<ExitCode> {
   const workspace = await findWorkspace(context.cwd);
@@ -25,8 +26,8 @@ export async function run(options: OptionsOf<'stop'>, context: Context): Promise
   if (options.json) context.print(JSON.stringify({ stopped }));
   else if (stopped.length === 0)
     context.print(book ? 'Stopped the book. No nodes were running.' : 'Nothing was running.');
-  else if (options.all) context.say(`Stopped ${stopped.join(', ')}.`);
-  else context.say('Stopped your nodes. Your files are still there.');
+  else if (options.all) context.say(`Stopped ${stopped.join(', ')}, and deleted the nodes' data.`);
+  else context.say('Stopped your nodes, and deleted their data. Your code is still there.');
   return ExitCode.ok;
 }
 
@@ -37,7 +38,8 @@ async function stopAll(progress: ProgressLine): Promise<string[]> {
 }
 
 /** Stops the nodes even if their records are damaged. */
-async function stopHere({ cwd }: Context, progress: ProgressLine): Promise<string[]> {
+async function stopHere(context: Context, progress: ProgressLine): Promise<string[]> {
+  const { cwd } = context;
   const workspace = await requireWorkspace(cwd);
   const stopNodes = async () => {
     const home = stateFolder(workspace);
@@ -62,7 +64,7 @@ async function stopHere({ cwd }: Context, progress: ProgressLine): Promise<strin
       await forgetServer(workspace);
     }
   };
-  return withLock(workspace, 'stop', work, { optional: true });
+  return withLock(workspace, 'stop', work, { ...waiting(context), optional: true });
 }
 
 /** Removes the temporary nodes that a killed `dsc verify` left behind. */

@@ -7,8 +7,9 @@ import { stateFolder } from '../../course/workspace/workspace.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode } from '../../machine/user-error.ts';
+import { runningCode } from '../../observe/live/running-code.ts';
 import { solvedIncidents } from '../../on-call/incident-progress.ts';
-import { fits } from '../../session/checked-nodes.ts';
+import { bringUpToDate, fits } from '../../session/checked-nodes.ts';
 import { checkDeployment, type Deployment } from '../../session/deployment.ts';
 import { findLeader } from '../../session/faults/choose-victim.ts';
 import { findStack, requireStack, type SessionTarget } from '../../session/session-target.ts';
@@ -93,22 +94,28 @@ type Done = () => Promise<void>;
 async function useIt(target: SessionTarget, done: Done): Promise<Content> {
   const { text, commands } = target.lesson.useIt;
   const title = 'Use what you built';
+  const nodes = await findNodes(target);
+  const first = preparationWords(nodes, target);
   if (!text.match(ADDRESS)) {
-    return { title, lines: linesOf(text), enter: running('send the requests', commands, done, target) };
+    return {
+      title,
+      lines: linesOf(text, ...first),
+      enter: running('send the requests', commands, done, target),
+    };
   }
-  const stack = await readyNodes(target);
-  if (!stack) {
+  if (nodes.state !== 'ready') {
     const enter = running('start your nodes', [], async () => {}, target);
-    return { title, lines: linesOf('First, your nodes have to be running your latest code.'), enter };
+    return { title, lines: linesOf('Your nodes have to be running your latest code.', ...first), enter };
   }
-  const lines = linesOf(text.replace(ADDRESS, (_, node) => stack.url(node)));
+  const lines = linesOf(text.replace(ADDRESS, (_, node) => nodes.stack.url(node)));
   return { title, lines, enter: running('join from here', commands, done, target) };
 }
 
-function breakIt(target: SessionTarget, done: Done): Content {
+async function breakIt(target: SessionTarget, done: Done): Promise<Content> {
   const { text, commands } = target.lesson.breakIt;
   const lines = linesOf(
     `${text} Predict what will happen, and then try it on your nodes. They're healed afterward.`,
+    ...preparationWords(await findNodes(target), target),
   );
   return { title: 'Break it', lines, enter: running('predict', commands, done, target) };
 }
@@ -119,7 +126,7 @@ async function deployIt(target: SessionTarget): Promise<Content> {
   const found = await checkDeployment(target);
   const showing = (...texts: string[]): Content => ({
     title: found.state === 'done' ? 'Deploy it: done' : 'Deploy it',
-    lines: linesOf(texts.join('\n')),
+    lines: linesOf(...texts),
     place: `${lesson.chapters.at(-1)}#deploy-it`,
     deployment: found.state,
   });
@@ -136,7 +143,7 @@ async function deployIt(target: SessionTarget): Promise<Content> {
     case 'ports-in-use': {
       const text = `You'll ${edit}, and run your code with Docker Compose. Allow 10 minutes.`;
       return {
-        ...showing(text, ...obstacleTexts(found, target)),
+        ...showing(text, ...obstacleTexts(found, target), 'Stopping them deletes their data.'),
         enter: { label: 'stop them', run: (context) => stopNodes(found.folders, context) },
       };
     }
@@ -165,7 +172,7 @@ async function stopNodes(workspaces: readonly string[], context: Context): Promi
   } finally {
     progress.stop();
   }
-  context.say('Stopped the nodes. Your files are still there.');
+  context.say('Stopped the nodes, and deleted their data. Your code is still there.');
 }
 
 function quiz({ lesson }: SessionTarget, done: Done): Content {
@@ -209,13 +216,13 @@ async function nextSession(target: SessionTarget, context: Context): Promise<Con
   const start = commandLine('start', { session: `session-${next.number}` });
   const enter = running(`start session ${next.number}`, [start], async () => {});
   const title = `Session ${next.number}: ${next.title}`;
-  const kept = "Its nodes replace the ones that are running now, and you keep all the code you've written.";
+  const kept = "Empty nodes replace the ones that are running now, and you keep all the code you've written.";
   const { project, readBeforehand } = await loadLesson(next.number);
   if (!next.program?.isNew) {
     const reading = readBeforehand ? [READ_BEFOREHAND] : [];
     return {
       title,
-      lines: linesOf([...reading, kept].join('\n')),
+      lines: linesOf(...reading, kept),
       enter,
       ...(readBeforehand && { place: readBeforehand }),
     };
@@ -225,14 +232,15 @@ async function nextSession(target: SessionTarget, context: Context): Promise<Con
   const back = guided ? [`To go back to the guided course instead, press q, ${guided}.`] : [];
   if (!project || next.program.kind === 'empty') {
     const empty = 'It begins with an empty program, so you write the server and the files on disk, too.';
-    return { title, lines: linesOf([`${empty} ${kept}`, ...back].join('\n')), enter };
+    return { title, lines: linesOf(`${empty} ${kept}`, ...back), enter };
   }
   const offer = `You write ${project.task}. ${kept}`;
-  return { title: `Next project: ${project.title}`, lines: linesOf([offer, ...back].join('\n')), enter };
+  return { title: `Next project: ${project.title}`, lines: linesOf(offer, ...back), enter };
 }
 
-function linesOf(text: string): Activity['lines'] {
-  return ({ width }) => wrapProse(text.split('\n'), width);
+function linesOf(...texts: string[]): Activity['lines'] {
+  const paragraphs = texts.flatMap((text) => text.split('\n'));
+  return ({ width }) => wrapProse(paragraphs, width);
 }
 
 /**
@@ -242,7 +250,7 @@ function linesOf(text: string): Activity['lines'] {
  */
 function running(label: string, commands: readonly string[], done: Done, nodes?: SessionTarget) {
   const run = async (context: Context) => {
-    if (nodes) await startNodes(nodes, context);
+    if (nodes) await prepareNodes(nodes, context);
     for (const [index, command] of commands.entries()) {
       if (index > 0) context.print('');
       const words = command.split(' ');
@@ -254,26 +262,61 @@ function running(label: string, commands: readonly string[], done: Done, nodes?:
   return { label, run };
 }
 
-/** The session's nodes, if all of them run the learner's current code, without a fault. */
-async function readyNodes(target: SessionTarget): Promise<Stack | undefined> {
+/** What a step finds, if it needs all nodes to run the learner's latest code without a fault. */
+type FoundNodes =
+  | { state: 'ready' | 'faulty' | 'old'; stack: Stack }
+  /** `other` nodes run our solution, or the code in another language. */
+  | { state: 'none' | 'other' };
+
+async function findNodes(target: SessionTarget): Promise<FoundNodes> {
   const stack = await unlessDockerFails(findStack(target));
+  if (!stack) return { state: 'none' };
   // Nodes from `docker compose up` are the learner's to restart.
-  if (!stack || stack.isByHand) return stack;
-  const isReady =
-    fits(stack, target, undefined) &&
+  if (stack.isByHand) return { state: 'ready', stack };
+  if (!fits(stack, target, undefined)) return { state: 'other' };
+  const { kind } = await runningCode(stack, target);
+  if (kind === 'old' || (await stack.isGone())) return { state: 'old', stack };
+  // The step's commands wait for the checks, which leave the nodes ready.
+  if (kind === 'checks') return { state: 'ready', stack };
+  const isHealthy =
     (await stack.faults.ledger()).length === 0 &&
-    (await stack.withOldCode()).length === 0 &&
     (await stack.status()).every(({ state }) => state.status === 'running');
-  return isReady ? stack : undefined;
+  return { state: isHealthy ? 'ready' : 'faulty', stack };
 }
 
-/** Starts the nodes unless they're ready, and waits for a leader if they elect one. */
-async function startNodes(target: SessionTarget, context: Context): Promise<void> {
+/** What `prepareNodes` is going to do, unless that's nothing, or can't lose anything. */
+function preparationWords({ state }: FoundNodes, { lesson: { inMemory } }: SessionTarget): string[] {
+  const effect = inMemory ? `Each forgets ${inMemory.what}.` : 'They keep their data.';
+  return {
+    ready: [],
+    none: [],
+    faulty: [],
+    old: [`Enter first restarts your nodes with your latest code. ${effect}`],
+    other: ['Enter first replaces the running nodes with empty ones that run your code.'],
+  }[state];
+}
+
+/** Gets the nodes ready, and waits for a leader if they elect one. */
+async function prepareNodes(target: SessionTarget, context: Context): Promise<void> {
   const { lesson, workspace } = target;
-  if (!(await readyNodes(target))) {
+  const found = await findNodes(target);
+  if (!('stack' in found)) {
     const { run: start } = await import('../commands/start.ts');
     await start({ session: String(lesson.number), book: false }, changed(context, { print: () => {} }));
     context.say('Your nodes are running your latest code, with empty data.', '');
+  } else if (found.state !== 'ready') {
+    const progress = await ProgressLine.create(context);
+    const repair = async () => {
+      const stack = await bringUpToDate(found.stack, target, progress, context.signal);
+      progress.step('getting your nodes ready');
+      await stack.undisturbed('chaos heal', async () => {
+        await stack.faults.heal();
+        if (found.state === 'old') await stack.run([]);
+        await stack.run(stack.services);
+      });
+    };
+    await withLock(workspace, 'start', repair).finally(() => progress.stop());
+    context.say('Your nodes are all running your latest code, and any faults are undone.', '');
   }
   if (!lesson.withoutLeader) await findLeader((await requireStack(workspace)).stack, lesson.number);
 }

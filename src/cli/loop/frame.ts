@@ -36,6 +36,7 @@ export function frameOf(state: LoopState, context: Context): Frame {
     fromEnd: page ? page.content.name === 'impact' : Boolean(error || link || activity || endsWithTimeline),
     busy,
     notice: impact && !page ? impactNotice(impact, context) : undefined,
+    aboutNodes: busy || !state.code || state.code.kind === 'yours' ? undefined : state.code.what,
     keys: keysOf(state).map(({ name, does }) => [name, does]),
   };
 }

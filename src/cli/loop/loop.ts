@@ -3,7 +3,7 @@
  * the effects that `step` returns.
  */
 
-import { existsSync } from 'node:fs';
+import { existsSync, unwatchFile, watchFile } from 'node:fs';
 import { basename, join, sep } from 'node:path';
 import { findServer, pageAddress } from '../../book/server/served-book.ts';
 import { SETTINGS_FILE } from '../../course/incidents/deployment.ts';
@@ -19,11 +19,11 @@ import { Queue } from '../../machine/queue.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
+import { runningCode } from '../../observe/live/running-code.ts';
 import type { SessionPlan } from '../../session/plan.ts';
-import { findTarget, openStack } from '../../session/session-target.ts';
+import { findTarget, ownStack } from '../../session/session-target.ts';
 import { type SessionClient, verifySession } from '../../session/verify-session.ts';
-import { unlessDockerFails } from '../../stack/docker/errors.ts';
-import type { Stack } from '../../stack/stack.ts';
+import { recordFile } from '../../stack/stack-record.ts';
 import type { Engine } from '../../verify/engine.ts';
 import { takeHint } from '../commands/hint.ts';
 import { type Context, changed } from '../context.ts';
@@ -49,8 +49,11 @@ import { type FolderListener, watchFolders } from './watch-folders.ts';
 /** How long to wait for the folder's lock, ms. `dsc next` still holds it when its first new file triggers a run. */
 const WAIT_FOR_OTHERS_MS = 120_000;
 
-/** The pause between two looks at a step that the learner does outside the loop, ms. */
+/** The pause between two looks at what the learner does outside the loop, ms. */
 const POLL_MS = 2_000;
+
+/** What other commands say while they wait for a run. */
+const NOTICE = 'In another terminal, dsc is checking your code.';
 
 const KEY_NAMES: Readonly<Record<string, string>> = { return: 'Enter', escape: 'b', left: '←', right: '→' };
 
@@ -88,8 +91,6 @@ class Loop {
   readonly #runs = new Queue();
   #screen: { terminal: Terminal; close: AbortController } | undefined;
   #leavingTo: Foreground | 'quit' | undefined;
-  /** Nodes that a run started. They're kept for the next one, because starting them takes time. */
-  #ownNodes: Stack | undefined;
   #isOver = false;
 
   constructor(state: LoopState, firstSession: number, engine: Engine, context: Context) {
@@ -104,6 +105,10 @@ class Loop {
     const files = await this.#watchFiles();
     const onResize = () => this.#send({ type: 'resized' });
     context.stdout.on('resize', onResize);
+    const record = recordFile(this.#state.target.home);
+    const onRecord = () => this.#send({ type: 'nodes-changed' });
+    watchFile(record, { interval: POLL_MS }, onRecord);
+    void this.#try(() => this.#readCode());
     try {
       await this.#show();
       while (typeof this.#leavingTo === 'object') {
@@ -112,10 +117,12 @@ class Loop {
       }
     } finally {
       context.stdout.off('resize', onResize);
+      unwatchFile(record, onRecord);
       this.#isOver = true;
       this.#cancel.abort();
       await files.close();
-      await this.#runs.run(() => this.#removeOwnNodes());
+      // A canceled run still has to restore the nodes.
+      await this.#runs.run(async () => {});
     }
     this.#crash.signal.throwIfAborted();
     context.say(frameOf(this.#state, context).title, ...(await exitMessage(this.#state.target, context)));
@@ -154,6 +161,8 @@ class Loop {
         return this.#findImpact(effect, AbortSignal.any([signal, this.#cancelSearch.signal]));
       case 'read-session':
         return this.#send({ type: 'session-read', target: (await this.#plan()).target });
+      case 'read-code':
+        return this.#readCode();
       case 'load-activity':
         return this.#send({
           type: 'activity-loaded',
@@ -325,15 +334,13 @@ class Loop {
         const task = await loadTaskDetails(delivered.result, plan.target);
         this.#send({ type: 'result', delivered: { ...delivered, book: server?.url, task } });
       },
-      adoptNodes: (stack) => {
-        this.#ownNodes = stack;
-      },
+      isWatching: true,
     };
     const verify = () => verifySession(this.#engine, plan, client);
     // In an incident's folder, no live nodes run that could write files, so every change is the learner's.
     if (plan.target.track.kind !== 'on-call') this.#saves.beginRun();
     const result = await this.#try(
-      () => withLock(workspace, 'verify', verify, { waitMs: WAIT_FOR_OTHERS_MS, signal }),
+      () => withLock(workspace, 'verify', verify, { waitMs: WAIT_FOR_OTHERS_MS, notice: NOTICE, signal }),
       signal,
     );
     const [ignored] = this.#saves.endRun();
@@ -341,6 +348,7 @@ class Loop {
       const text = `${basename(ignored)} changed during this run, so dsc takes it for your nodes' data. If you edit it, press c to check again.`;
       client.onEvent({ type: 'warning', text });
     }
+    if (!signal.aborted) await this.#readCode();
     this.#send({ type: 'run-ended', result });
   }
 
@@ -375,11 +383,11 @@ class Loop {
     await openInBrowser(url, stateFolder(workspace)).catch(rethrowIfBug);
   }
 
-  /** Removes the nodes that a run started, unless another command has replaced them with its own. */
-  async #removeOwnNodes(): Promise<void> {
-    if (!this.#ownNodes) return;
-    const present = await unlessDockerFails(openStack(this.#state.target.home));
-    if (present?.placement.control?.token === this.#ownNodes.placement.control?.token)
-      await present?.remove();
+  async #readCode(): Promise<void> {
+    const { target } = this.#state;
+    // If the nodes' engine doesn't respond, there's nothing to say about them.
+    const stack = await ownStack(target.home).catch(rethrowIfBug);
+    const code = stack && (await runningCode(stack, target).catch(rethrowIfBug));
+    this.#send({ type: 'code-read', code });
   }
 }

@@ -1,6 +1,7 @@
 /** The state, events, and effects of the loop (dsc's watch mode). `step.ts` has the transitions. */
 
 import type { Named } from '../../course/derive/our-versions.ts';
+import type { RunningCode } from '../../observe/model/events.ts';
 import type { IncidentHints } from '../../on-call/incident-hints.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
@@ -31,6 +32,8 @@ export interface LoopState {
   stuckAt: { id: string; isLiveOnly: boolean } | undefined;
   /** The files as the last run found them. */
   files: SavedFiles;
+  /** Whose code the nodes run. Undefined if there are none. */
+  code?: RunningCode | undefined;
   /** Warnings that apply to every run. */
   lastingNotes: string[];
   view: View;
@@ -117,6 +120,9 @@ export type LoopEvent =
   | { type: 'saved' | 'compose-saved'; names: string[] }
   | { type: 'progress-changed' }
   | { type: 'session-read'; target: SessionTarget }
+  /** Some command has started, restarted, or removed nodes. */
+  | { type: 'nodes-changed' }
+  | { type: 'code-read'; code: RunningCode | undefined }
   | { type: 'polling'; why: string }
   | { type: 'planned'; snapshot: Snapshot }
   | { type: 'run-event'; event: SessionEvent }
@@ -144,6 +150,7 @@ export type Effect =
   | { type: 'save-last-run'; run: LastRun }
   | { type: 'find-impact'; name: string; seed: number; runs: 'recorded' | 'all' }
   | { type: 'read-session' }
+  | { type: 'read-code' }
   | { type: 'load-activity'; stepsBack: number }
   /** Loads it again after a pause, unless the learner has left it by then. */
   | { type: 'poll-activity'; activity: Activity }

@@ -45,6 +45,11 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
       return [{ type: 'read-session' }, ...(view.error ? requestRun(state, 'arrived') : [])];
     case 'session-read':
       return onSessionRead(state, event.target);
+    case 'nodes-changed':
+      return state.run.phase === 'idle' ? [{ type: 'read-code' }, ...reloadActivity(state)] : [];
+    case 'code-read':
+      state.code = event.code;
+      return [];
     case 'polling':
       state.lastingNotes.push(`Your files are polled instead of watched: ${event.why}.`);
       return [];
@@ -93,12 +98,15 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
   }
 }
 
+function reloadActivity({ view: { activity } }: LoopState): Effect[] {
+  return activity ? [{ type: 'load-activity', stepsBack: activity.stepsBack }] : [];
+}
+
 /** Handles changes that other commands made to the learner's progress, such as starting another session. */
 function onSessionRead(state: LoopState, target: SessionTarget): Effect[] {
   const isSame =
     target.lesson.number === state.target.lesson.number && formatTrack(target) === formatTrack(state.target);
-  const { activity } = state.view;
-  if (isSame) return activity ? [{ type: 'load-activity', stepsBack: activity.stepsBack }] : [];
+  if (isSame) return reloadActivity(state);
   state.target = target;
   state.view = emptyView();
   return requestRun(state, 'arrived');

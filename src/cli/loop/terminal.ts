@@ -21,6 +21,8 @@ export interface Frame {
   busy?: string | undefined;
   /** A sentence that stays in view, above the keys. */
   notice?: string | undefined;
+  /** A short sentence before it, if the nodes don't run the learner's latest code. */
+  aboutNodes?: string | undefined;
   /** Each key's name, and what it does. */
   keys: [string, string][];
 }
@@ -46,9 +48,15 @@ function keysLine({ keys }: Frame, { paint, width }: Context): string {
 }
 
 /** On a tall screen, it takes at least two lines, so that the body doesn't move when a long text follows a short one. */
-function statusLines({ busy, notice }: Frame, { width, height }: Size, { paint }: Context): string[] {
+function statusLines(
+  { busy, notice, aboutNodes }: Frame,
+  { width, height }: Size,
+  { paint }: Context,
+): string[] {
   if (height < TALL && busy) return [paint.dim(cut(busy, width))];
-  const lines = wrap(notice ?? paint.dim(busy ?? WAITING), width, { hard: true }).split('\n');
+  const status = notice ?? paint.dim(busy ?? WAITING);
+  const text = aboutNodes ? `${paint.yellow(aboutNodes)} ${status}` : status;
+  const lines = wrap(text, width, { hard: true }).split('\n');
   return height < TALL || lines.length > 1 ? lines : ['', ...lines];
 }
 
@@ -141,6 +149,7 @@ export function appendedLines(context: Context, current: () => Frame): Terminal 
     const frame = current();
     const lines = frame.body(Infinity).map((line) => line.replace(FOLD, ''));
     if (frame.notice) lines.push('', paragraph('', frame.notice, context.width));
+    if (frame.aboutNodes) lines.push('', frame.aboutNodes);
     const firstNew = lines.findIndex((line, index) => line !== printed[index]);
     const title = frame.title === lastTitle ? [] : ['', frame.title];
     const added = [...title, ...(firstNew < 0 ? [] : lines.slice(firstNew))];

@@ -19,7 +19,7 @@ export async function mayReplaceNodes(
   const message =
     running.lesson.number === number
       ? `Restart the nodes for session ${number}? They'll lose their data.`
-      : `Stop your session ${running.lesson.number} nodes and start session ${number}, ${title}?`;
+      : `Stop your session ${running.lesson.number} nodes, delete their data, and start session ${number}, ${title}?`;
   const { yes } = await inquirer.prompt<{ yes: boolean }>([{ type: 'confirm', name: 'yes', message }]);
   return yes;
 }

@@ -71,7 +71,7 @@ export async function welcome(started: Started, page: Page): Promise<string[]> {
 function nodeLines(stack: Stack, started: Started, { paint, width }: Page): string[] {
   const { lesson, solution } = started;
   const languages = solution ? courseLanguages(started.languages) : started.languages;
-  const lines = [paint.bold('Your nodes')];
+  const lines = [`${paint.bold('Your nodes')}, started with empty data`];
   for (const [index, name] of stack.services.entries()) {
     lines.push(`  ${name.padEnd(10)} ${stack.url(name)}   ${paint.dim(languageOf(languages, index))}`);
   }

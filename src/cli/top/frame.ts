@@ -36,14 +36,15 @@ const MAX_FAULTS = 3;
 /** Renders the cluster as lines that fit the screen. */
 export function renderFrame(model: ClusterModel, options: FrameOptions): string[] {
   const { width, height, paint, keys, notice } = options;
-  const { cluster } = model;
+  const { cluster, code } = model;
   if (!cluster) {
     const words =
       cluster === null ? asTyped('No nodes are running here: dsc start session-1') : 'Looking ...';
     return [paint.bold('dsc top'), '', cut(words, width), '', cut('q quit', width)];
   }
   const title = cut(`Session ${cluster.session}: ${cluster.title} · ${cluster.runtime}`, width);
-  const head = [paint.bold(title), '', ...nodeLines(model, options), ...faultLines(model, options)];
+  const aboutCode = code.kind === 'yours' ? '' : paint.yellow(cut(code.what, width));
+  const head = [paint.bold(title), aboutCode, ...nodeLines(model, options), ...faultLines(model, options)];
   const foot = [
     cut(notice ?? '', width),
     paint.dim(cut(keys.map(({ key, does }) => `${key} ${does}`).join('   '), width)),

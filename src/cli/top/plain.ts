@@ -1,3 +1,4 @@
+import { codeNotes } from '../../observe/live/running-code.ts';
 import { isNoteworthy, markWords, stateWords } from '../../observe/model/cluster-model.ts';
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
@@ -5,6 +6,7 @@ import type { LogEvent, MessageEvent } from '../../systems/events.ts';
 import { type Streak, Streaks } from '../../systems/streaks.ts';
 import { statusOf } from '../../verify/outcome.ts';
 import { STATUSES } from '../../verify/report/wording.ts';
+import { asTyped } from '../output/as-typed.ts';
 import { inline } from '../output/inline.ts';
 import { clock, happeningWords } from './frame.ts';
 import { systemSummary } from './system-lines.ts';
@@ -53,6 +55,8 @@ export class PlainLines {
         return [
           `Session ${event.cluster.session}: ${event.cluster.title} · runtime ${event.cluster.runtime}`,
         ];
+      case 'code':
+        return codeNotes(event.code).map((note) => asTyped(note));
       case 'nodes':
         return event.nodes.flatMap((node) => this.#node(node));
       case 'faults':

@@ -3,7 +3,9 @@ import { describeIgnored } from '../../course/workspace/compose-folder.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import type { ExitCode } from '../../machine/user-error.ts';
 import type { SessionPlan } from '../../session/plan.ts';
+import { findTarget, openStack } from '../../session/session-target.ts';
 import { type SessionEvent, verifySession } from '../../session/verify-session.ts';
+import { unlessDockerFails } from '../../stack/docker/errors.ts';
 import type { Engine } from '../../verify/engine.ts';
 import { junit } from '../../verify/report/reporters.ts';
 import type { VerifyResult } from '../../verify/result.ts';
@@ -11,9 +13,11 @@ import { type Tried, trySeeds } from '../../verify/seeds.ts';
 import { allChecksOf } from '../../verify/suite.ts';
 import type { Context } from '../context.ts';
 import { showError } from '../output/error.ts';
+import { waiting } from '../output/notices.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { warnAboutCode } from '../session/own-nodes.ts';
 import { Checklist } from './checklist.ts';
 import { printImpact } from './impact-summary.ts';
 import { EXIT_CODES, isForPeople, prepareReport, present, writeReport } from './present.ts';
@@ -31,11 +35,26 @@ export async function verifyInMode(
   const { workspace, lesson } = plan.target;
   const seeds = { first: plan.seed, count: options.repeat ?? 1, all: true };
   const once = (seed: number) => verifyAndPrint(engine, { ...plan, seed }, options, context);
-  const tried = await withLock(workspace, `verify session-${lesson.number}`, () => trySeeds(seeds, once));
+  const command = `verify session-${lesson.number}`;
+  const tried = await withLock(
+    workspace,
+    command,
+    () => trySeeds(seeds, once),
+    waiting(context, context.signal),
+  );
   if (tried.runs > 1) printPassRate(tried, plan, typedCommand(options, lesson.number), context);
   await printImpact(tried.worst, plan, options, context);
+  if (tried.worst.passed && !plan.solution && isForPeople(options))
+    await warnAboutOtherCode(workspace, context);
   await context.written(); // A verdict that no one could read isn't a success.
   return EXIT_CODES[tried.worst.verdict];
+}
+
+/** After a pass, the learner expects their nodes to run the code that has passed. */
+async function warnAboutOtherCode(workspace: string, context: Context): Promise<void> {
+  const target = await findTarget(workspace);
+  const stack = await unlessDockerFails(openStack(target.home));
+  if (stack) await warnAboutCode({ stack, target }, context);
 }
 
 async function verifyAndPrint(

@@ -79,7 +79,7 @@ async function summarize(
 
 /** Says that dsc has healed the faults that the learner had injected. Empty if there were none. */
 export function healedNote(healed: readonly string[], { width }: Context): string[] {
-  const note = `Your nodes are running again, without the faults you had injected: ${healed.join('; ')}.`;
+  const note = `Your nodes start again without the faults you had injected: ${healed.join('; ')}.`;
   return healed.length === 0 ? [] : ['', paragraph('', note, width)];
 }
 

@@ -26,6 +26,8 @@ export interface Lesson {
   breakIt: ToTry;
   /** After that, in a system's last session. The last chapter has the instructions, under `#deploy-it`. */
   deployIt?: ToDeploy;
+  /** Set if the nodes keep their data only in memory: what it is, and the path at which a node lists it. */
+  inMemory?: { what: string; listedAt: string };
   /** For `dsc chaos kill-leader` in a session without elections. Absent if the nodes elect a leader. */
   withoutLeader?: {
     /** The node that matters most. By default, it's the first one that's running. */

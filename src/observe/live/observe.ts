@@ -1,11 +1,12 @@
 import { readFile, stat } from 'node:fs/promises';
-import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { rethrowIfBug } from '../../machine/bugs.ts';
-import { Queue } from '../../machine/queue.ts';
 import { sleep } from '../../machine/wait.ts';
-import type { ClusterEvent } from '../model/events.ts';
+import { recordFile } from '../../stack/stack-record.ts';
+import type { Cluster, ClusterEvent, RunningCode } from '../model/events.ts';
 import { GrowingRun, readRunFile, runFile, runIds } from '../recording/run-file.ts';
+import { runningCode } from './running-code.ts';
 import { type Observed, POLL_EVERY_MS, StackObserver } from './stack-observer.ts';
 
 /**
@@ -40,11 +41,12 @@ export async function observe(
   const crash = new AbortController();
   const ended = AbortSignal.any([signal, crash.signal]);
   const onBug = (error: unknown) => crash.abort(error);
-  const runs = new RunWatch(options, emit);
-  const stacks = new StackWatch(options, { verifying: () => runs.goesOn(), emit, onBug }, ended);
+  const stacks = new StackWatch(options, { emit, onBug }, ended);
+  const runs = new RunWatch(options, emit, () => stacks.project);
   while (!ended.aborted) {
     // If a file is being written, or the engine is busy, the next poll will succeed.
-    await Promise.all([stacks.poll().catch(rethrowIfBug), runs.poll().catch(rethrowIfBug)]).catch(onBug);
+    await stacks.poll().catch(rethrowIfBug).catch(onBug);
+    await runs.poll().catch(rethrowIfBug).catch(onBug);
     await sleep(POLL_EVERY_MS, ended);
   }
   await stacks.end();
@@ -52,14 +54,14 @@ export async function observe(
 }
 
 interface StackListener {
-  /** Whether `dsc verify` is running right now. */
-  verifying(): Promise<boolean>;
   emit(event: ClusterEvent): void;
   onBug(error: unknown): void;
 }
 
-/** Notices when a stack starts, stops, or is replaced. */
+/** Notices when a stack starts, stops, or is replaced, and whose code it runs. */
 class StackWatch {
+  /** The observed stack's Compose project. */
+  project: string | undefined;
   readonly #options: ObserveWorkspaceOptions;
   readonly #listener: StackListener;
   readonly #signal: AbortSignal;
@@ -67,6 +69,7 @@ class StackWatch {
   #askedEngineAt = Number.NEGATIVE_INFINITY;
   /** Identifies the observed stack; undefined before the first poll. */
   #identity: string | undefined;
+  #code: RunningCode | undefined;
   #observing: { stop: AbortController; ended: Promise<void> } | undefined;
 
   constructor(options: ObserveWorkspaceOptions, listener: StackListener, signal: AbortSignal) {
@@ -78,18 +81,31 @@ class StackWatch {
   async poll(): Promise<void> {
     if (!(await this.#mayHaveChanged())) return;
     const found = await this.#options.find();
+    await this.#observe(found);
+    if (!found) return;
+    const code = await runningCode(found.stack, { ...found, workspace: this.#options.workspace });
+    if (!isDeepStrictEqual(code, this.#code)) this.#listener.emit({ type: 'code', at: Date.now(), code });
+    this.#code = code;
+  }
+
+  async #observe(found: Observed | undefined): Promise<void> {
     const identity = found ? identityOf(found) : 'nothing';
     if (identity === this.#identity) return;
     await this.end();
     this.#identity = identity;
-    const { verifying, emit, onBug } = this.#listener;
+    this.#code = undefined;
+    this.project = found?.stack.project;
+    const { emit, onBug } = this.#listener;
     if (!found) return emit({ type: 'cluster', at: Date.now(), cluster: null });
     const stop = new AbortController();
     const signal = AbortSignal.any([stop.signal, this.#signal]);
     const { maxMessages } = this.#options;
     const observer = new StackObserver(found, emit, signal, {
       ...(maxMessages !== undefined && { maxMessages }),
-      verifying,
+      async verifying() {
+        await found.stack.reload();
+        return found.stack.isLent;
+      },
     });
     this.#observing = { stop, ended: observer.run().catch(onBug) };
   }
@@ -102,10 +118,10 @@ class StackWatch {
 
   /**
    * Checks whether the stack's record has changed. Now and then, it also has to ask the engine, because
-   * `docker compose` can start or replace nodes at any time.
+   * `docker compose` can start or replace nodes at any time, and the learner can edit the code.
    */
   async #mayHaveChanged(): Promise<boolean> {
-    const file = join(stateFolder(this.#options.workspace), 'stack.json');
+    const file = recordFile(stateFolder(this.#options.workspace));
     // Another command might be replacing it, which the next call will see.
     const record = await readFile(file, 'utf8').catch(() => undefined);
     if (record !== this.#record) {
@@ -131,31 +147,24 @@ class RunWatch {
   /** The newest run at the last poll; undefined before the first one. */
   #newest: string | null | undefined;
   #run: GrowingRun | undefined;
-  /**
-   * Whether the run is using live nodes right now, so that its notes are reported with the cluster's events.
-   */
+  /** Whether the run is using the observed nodes right now, so that its notes are reported with their events. */
   #isLive = false;
   #heardAt = 0;
-  readonly #polls = new Queue();
+  readonly #project: () => string | undefined;
 
-  constructor({ workspace, lastRun = false }: ObserveWorkspaceOptions, emit: (event: ClusterEvent) => void) {
+  /** @param project returns the observed stack's Compose project */
+  constructor(
+    { workspace, lastRun = false }: ObserveWorkspaceOptions,
+    emit: (event: ClusterEvent) => void,
+    project: () => string | undefined,
+  ) {
+    this.#project = project;
     this.#workspace = workspace;
     this.#lastRun = lastRun;
     this.#emit = emit;
   }
 
-  /** Whether `dsc verify` is running right now. */
-  async goesOn(): Promise<boolean> {
-    await this.poll().catch(rethrowIfBug);
-    return this.#run !== undefined;
-  }
-
-  /** Runs one poll at a time, so that nothing is reported twice. */
-  poll(): Promise<void> {
-    return this.#polls.run(() => this.#poll());
-  }
-
-  async #poll(): Promise<void> {
+  async poll(): Promise<void> {
     await this.#emitNewEvents();
     const newest = (await runIds(this.#workspace))[0] ?? null;
     if (newest === this.#newest) return;
@@ -174,10 +183,14 @@ class RunWatch {
     if (events.length > 0) this.#heardAt = performance.now();
     else if (this.#run && performance.now() - this.#heardAt > RUN_SILENT_MS) this.#run = undefined;
     for (const event of events) {
-      if (event.type === 'cluster' && event.cluster?.runtime === 'simulated') this.#isLive = false;
+      if (event.type === 'cluster' && !this.#isObserved(event.cluster)) this.#isLive = false;
       if (event.type === 'verify' || (event.type === 'note' && this.#isLive)) this.#emit(event);
       if (endsRun(event)) this.#run = undefined;
     }
+  }
+
+  #isObserved(cluster: Cluster | null): boolean {
+    return cluster?.runtime !== 'simulated' && cluster?.project === this.#project();
   }
 
   async #isUnfinished(id: string): Promise<boolean> {
@@ -192,7 +205,7 @@ function endsRun(event: ClusterEvent): boolean {
   return event.type === 'verify' && ['finished', 'ended'].includes(event.event.type);
 }
 
-const STATES = ['cluster', 'nodes', 'faults', 'system'] as const;
+const STATES = ['cluster', 'code', 'nodes', 'faults', 'system'] as const;
 
 /** The latest state of each type, and the events of the last `dsc verify`. A new client gets these first. */
 export class Latest {

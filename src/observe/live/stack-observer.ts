@@ -30,7 +30,7 @@ export interface Observed {
 export interface ObserveOptions {
   /** How many messages to look at each time. If there are more, only their number is reported. */
   maxMessages?: number;
-  /** Whether any dsc verify is running. */
+  /** Whether the checks are using the nodes. */
   verifying?: () => Promise<boolean>;
 }
 

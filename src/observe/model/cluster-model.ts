@@ -6,7 +6,7 @@ import type { SystemView } from '../../systems/systems.ts';
 import { type CheckStatus, isFailure, statusOf } from '../../verify/outcome.ts';
 import { passedWords } from '../../verify/report/wording.ts';
 import { type CheckResult, statusOfRun } from '../../verify/result.ts';
-import type { Cluster, ClusterEvent, FaultView, RunEvent } from './events.ts';
+import type { Cluster, ClusterEvent, FaultView, RunEvent, RunningCode } from './events.ts';
 import { isIsolated } from './node-sign.ts';
 import type { NodeView } from './node-view.ts';
 
@@ -55,6 +55,7 @@ export interface RunState {
 export class ClusterModel {
   /** Null if nothing is running; undefined before the first event. */
   cluster: Cluster | null | undefined;
+  code: RunningCode = { kind: 'yours' };
   /** In the order of the Compose file. */
   nodes: NodeView[] = [];
   faults: FaultView[] = [];
@@ -83,6 +84,9 @@ export class ClusterModel {
     switch (event.type) {
       case 'cluster':
         this.#takeCluster(event.cluster, event.at);
+        break;
+      case 'code':
+        this.code = event.code;
         break;
       case 'nodes':
         this.#takeNodes(event.nodes, event.at);
@@ -118,6 +122,7 @@ export class ClusterModel {
   #takeCluster(cluster: Cluster | null, at: number): void {
     const before = this.cluster;
     this.cluster = cluster;
+    this.code = { kind: 'yours' };
     if (before?.session !== cluster?.session || before?.project !== cluster?.project) {
       this.nodes = [];
       this.faults = [];

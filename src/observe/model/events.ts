@@ -14,6 +14,8 @@ export type ClusterEvent =
   /** State: what's running in this workspace; null if nothing is. */
   | (Moment & { type: 'cluster'; cluster: Cluster | null })
   | NodesEvent
+  /** State: whose code the nodes run. */
+  | (Moment & { type: 'code'; code: RunningCode })
   /** State: the ledger of faults, oldest first. */
   | (Moment & { type: 'faults'; faults: FaultView[] })
   /** State: what matters in this system. */
@@ -47,6 +49,22 @@ export interface Cluster {
   /** Whether messages can be observed and links broken: false for nodes that were started by hand. */
   proxied: boolean;
 }
+
+/** Whose code the nodes run. In the ordinary case, there's nothing to say about it. */
+export type RunningCode =
+  | { kind: 'yours' }
+  | {
+      /** `old` is the learner's from before their last edit. With `checks`, the data and the faults are the checks'. */
+      kind: 'old' | 'solution' | 'checks';
+      /** The nodes that this is about. */
+      nodes: string[];
+      /** A few words for a title: "Our solution". */
+      title: string;
+      /** A short sentence that says so. */
+      what: string;
+      /** A sentence about getting the nodes back, with the current code. */
+      next: string;
+    };
 
 /** State: all nodes, in the order of the Compose file. */
 export interface NodesEvent extends Moment {

@@ -58,7 +58,7 @@ export class ElectionWatch {
     const voters = await votersByNode(this.#stack);
     const timeouts = [...voters.keys()]
       .filter((node) => node !== this.#oldLeader.node)
-      .map((node) => Number(this.#stack.environmentOf(node)?.ELECTION_MIN_MS) || 0);
+      .map((node) => Number(this.#stack.environmentOf(node).ELECTION_MIN_MS) || 0);
     const electionMinMs = Math.min(...timeouts);
     const waitMs = electionMinMs < LONG_TIMEOUT_MS ? electionMinMs + WATCH_MS : 0;
     const deadline = this.#elapsedMs + Math.min(waitMs, withinMs);

@@ -1,10 +1,10 @@
 import type { Lesson } from '../../course/lessons/lesson.ts';
+import type { Waiting } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { interceptorFor } from '../../scenario/runner.ts';
 import type { NodeStatus } from '../../stack/bare-stack.ts';
-import { readCompose } from '../../stack/compose/read-compose.ts';
 import { definitionOf, type Fault } from '../../stack/faults/fault.ts';
-import { NO_PORT } from '../../stack/runtime.ts';
+import { NO_PORT, type Report } from '../../stack/runtime.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { parseSettings } from '../settings.ts';
 import { type ChaosStep, readChaosStep } from './chaos-step.ts';
@@ -26,9 +26,11 @@ interface RestartOptions {
   wipe?: boolean | undefined;
   /** Settings as the learner typed them: `LEASE_MS=300`. */
   set?: string[] | undefined;
+  /** Hears about the build, if the code has changed. */
+  report?: Report;
 }
 
-export interface InjectOptions extends RestartOptions {
+export interface InjectOptions extends RestartOptions, Waiting {
   /** Called right before a fault that takes the leader away from the majority. */
   beforeDeposing?: (leader: Leader, nodes: readonly NodeStatus[]) => void;
 }
@@ -53,10 +55,11 @@ export function injectFault(
       exitCode: ExitCode.usage,
     });
   }
-  return stack.undisturbed(`chaos ${name}`, async () => {
+  const inject = async () => {
     const { step, choice } = await readChaosStep(stack, lesson, name, args);
     return { ...(await perform(stack, step, options)), ...choice };
-  });
+  };
+  return stack.undisturbed(`chaos ${name}`, inject, { onWait: options.onWait, signal: options.signal });
 }
 
 /** The current leader, if this fault would stop it, or cut it off from the majority. */
@@ -99,7 +102,11 @@ async function perform(stack: Stack, step: ChaosStep['step'], options: InjectOpt
 }
 
 /** Kills all of these nodes before it starts any. @returns a sentence for each */
-async function restart(stack: Stack, nodes: readonly string[], { wipe, set = [] }: RestartOptions) {
+async function restart(
+  stack: Stack,
+  nodes: readonly string[],
+  { wipe, set = [], report = () => {} }: RestartOptions,
+) {
   if (stack.isByHand && (wipe || set.length > 0)) {
     throw new UserError("These nodes were started by hand, so dsc can't change their data or settings.", {
       code: 'started-by-hand',
@@ -107,8 +114,11 @@ async function restart(stack: Stack, nodes: readonly string[], { wipe, set = [] 
       fix: 'docker compose down, then dsc start. (A plain restart works without that.)',
     });
   }
-  if (!stack.isByHand)
-    stack.override(await currentEnvironments(stack, await parseSettings(set, stack.model.file)));
+  if (!stack.isByHand) {
+    const settings = await parseSettings(set, stack.model.file);
+    if (await stack.needsBuild()) await stack.prepare(report);
+    for (const node of nodes) await stack.configure(node, settings);
+  }
   // Restarting the first one kills it.
   await Promise.all(nodes.slice(1).map((node) => stack.faults.inject({ kind: 'kill', node })));
   const sentences: string[] = [];
@@ -146,17 +156,4 @@ export async function expectAlive(stack: Stack, fault: Fault): Promise<void> {
     fix: `dsc chaos restart ${node}`,
     exitCode: ExitCode.usage,
   });
-}
-
-/**
- * Each node's environment, according to the Compose file as it is now. This command's settings come
- * first, then those of `dsc start`, and then the variables of the shell.
- */
-async function currentEnvironments(
-  stack: Stack,
-  settings: Record<string, string>,
-): Promise<Record<string, Record<string, string>>> {
-  const environment = { ...process.env, ...stack.settings, ...settings, COMPOSE_PROJECT_NAME: stack.project };
-  const { services } = await readCompose(stack.model.file, { environment });
-  return Object.fromEntries(services.map((service) => [service.name, service.environment]));
 }

@@ -12,16 +12,20 @@ const ROUNDS = 5;
 
 /**
  * Removes the containers, networks, and volumes with dsc's or Compose's labels for a project, including what earlier
- * or interrupted commands left behind.
+ * or interrupted commands left behind. With `keepData`, the volumes stay.
  */
-export async function removeProject(engine: Engine, project: string): Promise<void> {
+export async function removeProject(
+  engine: Engine,
+  project: string,
+  { keepData = false } = {},
+): Promise<void> {
   const { docker } = engine;
   const labels = [`dsc.project=${project}`, `${PROJECT_LABEL}=${project}`];
   for (let round = 1; ; round++) {
     const containers = await found(labels, (label) => listContainers(engine, label));
     await Promise.all(containers.map(({ Id }) => removeContainer(engine, Id)));
     const networks = await found(labels, (label) => listNetworks(engine, label));
-    const volumes = await found(labels, (label) => listVolumes(engine, label));
+    const volumes = keepData ? [] : await found(labels, (label) => listVolumes(engine, label));
     const removals = await Promise.allSettled([
       ...networks.map(({ Id }) => removeNetwork(engine, Id)),
       ...volumes.map(({ Name }) => unless([404], docker.getVolume(Name).remove({}))),

@@ -7,6 +7,7 @@ import type { ComposeModel, Service } from '../compose/model.ts';
 import type { NamedLink } from '../links.ts';
 import { ProxyClient } from '../proxy/client.ts';
 import type {
+  Disk,
   ListenAddress,
   LogLine,
   LogMark,
@@ -38,6 +39,9 @@ const FOLLOW_EVERY_MS = 150;
 
 /** How much of the archived output to read to find its last line, bytes. */
 const LAST_LINE_BYTES = 128 * 1024;
+
+/** Ends the name of a volume that the checks use in place of the learner's. */
+const SCRATCH = '-dsc-scratch';
 
 /**
  * Runs each service as a container, like `docker compose up`. It uses Compose's names and labels, so
@@ -106,7 +110,8 @@ export class DockerRuntime implements Runtime {
     });
   }
 
-  start(model: ComposeModel, service: Service, placement: Placement): Promise<void> {
+  start(model: ComposeModel, own: Service, placement: Placement, disk: Disk = 'own'): Promise<void> {
+    const service = disk === 'own' ? own : withScratchVolumes(own);
     return onEngine(`starting ${service.name}`, async () => {
       const { name } = service;
       const present = await this.#containers.find(name);
@@ -282,7 +287,7 @@ export class DockerRuntime implements Runtime {
   }
 
   /** Removes the volume and its container. The next start creates both again, with the right owner. */
-  wipeData(service: string): Promise<void> {
+  wipeData(service: string, disk: Disk = 'own'): Promise<void> {
     return onEngine(`deleting ${service}'s data`, async () => {
       const found = await this.#containers.inspect(service);
       const mounted = (found?.Mounts ?? []).map(({ Name }) => Name);
@@ -290,7 +295,8 @@ export class DockerRuntime implements Runtime {
       // A container that was started by hand can also have volumes that aren't the project's.
       const volumes = (await listVolumes(this.#engine, [`${PROJECT_LABEL}=${this.#project}`]))
         .filter(({ Name, Labels }) => Labels['dsc.service'] === service || mounted.includes(Name))
-        .map(({ Name }) => Name);
+        .map(({ Name }) => Name)
+        .filter((name) => disk === 'own' || name.endsWith(SCRATCH));
       await Promise.all(volumes.map((name) => unless([404], this.#docker.getVolume(name).remove({}))));
     });
   }
@@ -347,6 +353,11 @@ export class DockerRuntime implements Runtime {
     const creating = this.#docker.createVolume({ Name, Labels: { ...this.#labels, ...labels } });
     return unlessPresent(this.#docker.getVolume(Name), creating);
   }
+}
+
+function withScratchVolumes(service: Service): Service {
+  const volumes = service.volumes.map(({ volume, target }) => ({ volume: volume + SCRATCH, target }));
+  return { ...service, volumes };
 }
 
 function notThere(service: string): UserError {

@@ -6,14 +6,16 @@ const DEFAULT_HEARTBEAT_MS = 3000;
 /**
  * The client from the chat's own web page, for use in Node. Once it's started, it joins the room, and reconnects if
  * the connection breaks.
+ * @param open makes each connection
  */
 export async function chatClient(
   stack: Pick<Stack, 'ownUrl' | 'model'>,
   { node, userId, roomId }: { node: string; userId: string; roomId: string },
+  open?: (url: string) => WebSocket,
 ): Promise<ChatClient> {
   const { host } = new URL(await stack.ownUrl(node));
   const service = stack.model.services.find(({ name }) => name === node);
   const heartbeatMs = Number(service?.environment.HEARTBEAT_MS) || DEFAULT_HEARTBEAT_MS;
   const Client = loadChatClient();
-  return new Client({ server: host, userId, roomId, heartbeatMs });
+  return new Client({ server: host, userId, roomId, heartbeatMs }, open);
 }

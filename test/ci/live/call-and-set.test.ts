@@ -62,6 +62,9 @@ test('the settings of dsc start last, and a restart can change them for some nod
   expect((await run('chaos restart node2 node3 --set REPLICAS=2')).stdout).toMatch(
     /^node2 was .*\nnode3 was .*$/,
   );
+  await run('chaos kill node2');
+  await run('chaos restart node2');
+  expect((await run('status')).stdout).toContain('Settings of node2, node3: MODE=ap REPLICAS=2');
   expect([await copies('node1'), await copies('node2'), await copies('node3')]).toEqual([1, 2, 2]);
 
   for (const command of [

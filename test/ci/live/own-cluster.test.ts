@@ -1,0 +1,81 @@
+import { appendFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { stateFolder } from '../../../src/course/workspace/workspace.ts';
+import { ProcessRuntime } from '../../../src/stack/process/runtime.ts';
+import { ownCluster, solvedCourse } from '../../suites/own-cluster.ts';
+import { repeats } from '../../support/repeats.ts';
+
+ownCluster('process');
+
+const SYSTEMS = [
+  {
+    session: 1,
+    set: 'BACKOFF_MAX_MS=1234',
+    write: 'call node1 POST /send to=node2 type=echo data=mine',
+    read: 'call node2 GET /inbox',
+  },
+  {
+    session: 2,
+    set: 'LEASE_MS=1234',
+    write: 'call broker POST /task id=a data=mine',
+    read: 'call broker GET /task/a',
+  },
+  {
+    session: 5,
+    set: 'SESSION_WAIT_MS=1234',
+    write: 'call node1 PUT /a value=mine',
+    read: 'call node2 GET /a',
+  },
+  {
+    session: 7,
+    set: 'CLOCK_SKEW_MS=1234',
+    write: 'chat --user ann --room a',
+    read: 'call chat1 GET /rooms/a/messages',
+  },
+  {
+    session: 10,
+    set: 'REQUEST_TIMEOUT_MS=4321',
+    write: 'call node1 PUT /kv/a value=mine',
+    read: 'call node2 GET /kv/a',
+  },
+];
+
+test.each(repeats(SYSTEMS))(
+  'in session $session, data and settings survive the loop and a save, and other commands wait for its run',
+  async ({ session, set, write, read }) => {
+    const { course, run, spawn } = await solvedCourse(session, `--runtime process --set ${set}`);
+    const data = async () => (await run(read)).stdout;
+    const written = async () => {
+      const client = spawn(write);
+      client.stdin.end('mine\n');
+      await client;
+      return data();
+    };
+    await expect.poll(written).toContain('mine');
+
+    const loop = spawn('verify --watch --live --only stops-politely');
+    const notes = async () => (await run(read)).stderr;
+    await expect.poll(notes).toContain('In another terminal, dsc is checking your code. Waiting');
+    await expect.poll(data).toContain('mine');
+    await appendFile(join(course, 'typescript/main.ts'), '// An edit.\n');
+    await expect.poll(notes).toContain('Waiting');
+    loop.kill('SIGINT');
+    await loop;
+
+    await expect.poll(data).toContain('mine');
+    const { stdout } = await run('status');
+    expect(stdout).toContain(set);
+    // Session 1's nodes would forget their data, so they aren't restarted.
+    expect(stdout.includes("don't have your last edit")).toBe(session === 1);
+  },
+);
+
+test('after a reboot, a verify brings the nodes back with their data', async () => {
+  const { course, run } = await solvedCourse(3, '--runtime process');
+  await expect.poll(async () => (await run('call node1 PUT /a value=mine')).stderr).toContain('-> 200');
+  for (const name of ['node1', 'node2', 'node3', 'dsc-proxy'])
+    await new ProcessRuntime(stateFolder(course)).kill(name);
+  expect(await run('verify --live --only written-anywhere')).toMatchObject({ exitCode: 0 });
+  await expect.poll(async () => (await run('call node2 GET /a')).stdout).toContain('mine');
+});

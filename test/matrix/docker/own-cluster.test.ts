@@ -1,0 +1,3 @@
+import { ownCluster } from '../../suites/own-cluster.ts';
+
+ownCluster('docker');
