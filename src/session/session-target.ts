@@ -10,6 +10,7 @@ import type { Lesson } from '../course/lessons/lesson.ts';
 import { chooseSession, loadLesson } from '../course/lessons/sessions.ts';
 import { composeFile } from '../course/workspace/compose-folder.ts';
 import { type Progress, readProgress } from '../course/workspace/progress.ts';
+import { sessionLanguages } from '../course/workspace/session-languages.ts';
 import { GUIDED, trackOf } from '../course/workspace/track.ts';
 import {
   codeFolder,
@@ -24,6 +25,7 @@ import { ExitCode, UserError } from '../machine/user-error.ts';
 import type { Observed } from '../observe/live/stack-observer.ts';
 import { reopenRuntime } from '../stack/choose-runtime.ts';
 import type { Runtime } from '../stack/runtime.ts';
+import { runningLanguages } from '../stack/session-stack.ts';
 import { Stack } from '../stack/stack.ts';
 import { throwLostRecord } from '../stack/stack-record.ts';
 import type { Target } from '../verify/engine.ts';
@@ -47,9 +49,10 @@ export async function findTarget(cwd: string, session?: string): Promise<Session
   return learnersTarget(workspace, lesson, progress);
 }
 
-function learnersTarget(workspace: string, lesson: Lesson, progress: Progress): SessionTarget {
+async function learnersTarget(workspace: string, lesson: Lesson, progress: Progress): Promise<SessionTarget> {
+  const chosen = await sessionLanguages(workspace, lesson, progress);
   const track = trackOf(progress);
-  return sessionTarget(workspace, lesson, track.languages(workspace, lesson, progress.languages), track);
+  return sessionTarget(workspace, lesson, track.languages(workspace, lesson, chosen), track);
 }
 
 export function sessionTarget(
@@ -113,9 +116,9 @@ export async function findStack(target: SessionTarget): Promise<Stack | undefine
 export async function findObserved(workspace: string): Promise<Observed | undefined> {
   const progress = await readProgress(workspace);
   if (progress.session === 0) return undefined;
-  const target = learnersTarget(workspace, await loadLesson(progress.session), progress);
+  const target = await learnersTarget(workspace, await loadLesson(progress.session), progress);
   const stack = await findStack(target);
-  return stack && { ...target, stack };
+  return stack && { ...target, stack, languages: runningLanguages(stack, target.languages) };
 }
 
 /** @throws UserError if no stack is running */
@@ -168,7 +171,8 @@ export async function solutionTarget(cwd: string, session?: string): Promise<Ses
   const root = workspace ?? createCodeFolder('solution');
   const progress = workspace ? await readProgress(workspace) : undefined;
   const lesson = await loadLesson(chooseSession(session, progress?.session ?? 0));
-  const target = sessionTarget(root, lesson, progress?.languages ?? ['typescript']);
+  const languages = progress && (await sessionLanguages(root, lesson, progress));
+  const target = sessionTarget(root, lesson, languages ?? ['typescript']);
   const home = workspace ? stateFolder(root, 'verify-solution') : root;
   return {
     ...target,

@@ -1,5 +1,6 @@
-import type { NodeCode } from '../course/lessons/languages.ts';
-import { folderOfNode } from '../course/lessons/languages.ts';
+import { basename } from 'node:path';
+import type { AnyLanguage, NodeCode } from '../course/lessons/languages.ts';
+import { folderOfNode, LANGUAGES, languageOf } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import { codeVariable, composeFile, portVariable, serviceNames } from '../course/workspace/compose-folder.ts';
 import { packagePath } from '../machine/package-root.ts';
@@ -61,5 +62,16 @@ export async function createSessionStack(options: SessionStackOptions): Promise<
       report,
       signal,
     });
+  });
+}
+
+/**
+ * The language that each node runs, in order. After `--lang`, that can differ from the session's.
+ * @param usual the session's languages, for nodes whose code isn't in a language's folder
+ */
+export function runningLanguages({ model }: Stack, usual: readonly AnyLanguage[]): AnyLanguage[] {
+  return model.services.map(({ build }, index) => {
+    const folder = build && basename(build.context);
+    return LANGUAGES.find((language) => language === folder) ?? languageOf(usual, index);
   });
 }

@@ -6,6 +6,7 @@ import { exerciseFile, type Language, languageOf } from '../../course/lessons/la
 import { loadLesson, loadLessons } from '../../course/lessons/sessions.ts';
 import { programKind } from '../../course/workspace/programs.ts';
 import { readProgress, sessionProgress, updateProgress } from '../../course/workspace/progress.ts';
+import { sessionLanguages } from '../../course/workspace/session-languages.ts';
 import { trackOf } from '../../course/workspace/track.ts';
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
@@ -75,10 +76,12 @@ export interface Hint {
 /** Finds the next hint for a function or check, and records that it was given. */
 export async function takeHint(workspace: string, wanted: { session: number; id: string }): Promise<Hint> {
   const progress = await readProgress(workspace);
-  const { languages } = progress;
   const kind = programKind(workspace, await loadLesson(wanted.session || 1));
-  const found = await findCheck(wanted.id, wanted.session, languages[0], trackOf(progress), kind);
-  const { session, check } = found;
+  const track = trackOf(progress);
+  // The check's session decides the language, in which its texts are then loaded.
+  const { session } = await findCheck(wanted.id, wanted.session, progress.languages[0], track, kind);
+  const languages = await sessionLanguages(workspace, await loadLesson(session), progress);
+  const { check } = await findCheck(wanted.id, session, languages[0], track, kind);
   const results = await readResults(workspace);
   const shown =
     results?.session === session ? (results.hints?.[wanted.id] ?? results.hints?.[check.id]) : undefined;

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { loadIncident } from '../../course/incidents/incidents.ts';
 import { parseLanguages } from '../../course/lessons/languages.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
+import { sessionLanguages } from '../../course/workspace/session-languages.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { pythonEnvironment } from '../../machine/python.ts';
 import { ExitCode } from '../../machine/user-error.ts';
@@ -28,7 +29,8 @@ export async function run(options: OptionsOf<'oncall'>, context: Context): Promi
     around && course?.incident === incident.id ? around : join(await onCallFolder(context.cwd), incident.id);
   const isNew = !isSetUp(folder);
   const earlier = await readProgress(folder);
-  const usual = (earlier.incident ? earlier : course)?.languages[0] ?? 'typescript';
+  const inCourse = around && course ? await sessionLanguages(around, incident.lesson, course) : [];
+  const usual = (earlier.incident ? earlier.languages : inCourse)[0] ?? 'typescript';
   const language = options.lang === undefined ? usual : parseLanguages(options.lang)[0]!;
   if (earlier.incident && !(await mayWriteFiles(folder, false, context))) return ExitCode.ok;
 

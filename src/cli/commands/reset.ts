@@ -1,5 +1,6 @@
 import { chooseSession, loadLesson } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
+import { sessionLanguages } from '../../course/workspace/session-languages.ts';
 import { exercisePaths, trackOf } from '../../course/workspace/track.ts';
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { withLock } from '../../machine/files/lock.ts';
@@ -14,14 +15,13 @@ import { mayWriteFiles } from '../session/upgrade.ts';
 export async function run(options: OptionsOf<'reset'>, context: Context): Promise<ExitCode> {
   const workspace = await requireWorkspace(context.cwd);
   const progress = await readProgress(workspace);
-  const { session, languages } = progress;
   const isWholeProgram = !trackOf(progress).hasProvidedCode;
-  const number = chooseSession(options.session, session);
+  const number = chooseSession(options.session, progress.session);
   const lesson = await loadLesson(number);
   if (!(await mayWriteFiles(workspace, options.yes, context))) return ExitCode.ok;
   const work = isWholeProgram
     ? `your whole ${lesson.system} program`
-    : someOf(exercisePaths(lesson, languages));
+    : someOf(exercisePaths(lesson, await sessionLanguages(workspace, lesson, progress)));
   if (
     !options.yes &&
     !(await agreed(`Move ${work} to a backup and start session ${number} over?`, context))

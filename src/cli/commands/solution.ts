@@ -6,6 +6,7 @@ import { type Language, parseLanguages } from '../../course/lessons/languages.ts
 import { chooseSession, loadLesson, sessionFolder } from '../../course/lessons/sessions.ts';
 import { Backup } from '../../course/workspace/backup.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
+import { sessionLanguages } from '../../course/workspace/session-languages.ts';
 import { trackOf } from '../../course/workspace/track.ts';
 import { codeFolder, requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { readText, writeTree } from '../../machine/files/files.ts';
@@ -29,7 +30,9 @@ export async function run(options: OptionsOf<'solution'>, context: Context): Pro
       exitCode: ExitCode.usage,
     });
   }
-  const languages = new Set(options.lang ? parseLanguages(options.lang) : progress.languages);
+  const languages = new Set(
+    options.lang ? parseLanguages(options.lang) : await sessionLanguages(workspace, lesson, progress),
+  );
   const folder = options.out
     ? await emptyFolder(resolve(context.cwd, options.out))
     : stateFolder(workspace, 'solution', sessionFolder(lesson.number));

@@ -3,6 +3,7 @@ import { loadTasks } from '../../course/derive/tasks.ts';
 import { loadLesson, parseSession } from '../../course/lessons/sessions.ts';
 import { programKind } from '../../course/workspace/programs.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
+import { sessionLanguages } from '../../course/workspace/session-languages.ts';
 import { trackOf } from '../../course/workspace/track.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode } from '../../machine/user-error.ts';
@@ -97,10 +98,11 @@ async function checksOf(session: number, cwd: string): Promise<ListedCheck[]> {
   const workspace = await findWorkspace(cwd);
   const verdicts = (workspace && (await readResults(workspace))?.sessions[session]) || {};
   const progress = workspace ? await readProgress(workspace) : undefined;
+  const languages = workspace && progress ? await sessionLanguages(workspace, lesson, progress) : [];
   const suite = await loadSuite(
     trackOf(progress),
     session,
-    progress?.languages[0],
+    languages[0],
     workspace ? programKind(workspace, lesson) : 'empty',
   );
   const tasks = suite.functions.length > 0 ? await loadTasks([lesson]) : [];

@@ -14,6 +14,7 @@ import type { Scaffolded } from '../../course/workspace/scaffold.ts';
 import { formatTrack } from '../../course/workspace/track.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
+import { runningLanguages } from '../../stack/session-stack.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { bookCommand } from '../output/book-command.ts';
@@ -70,7 +71,7 @@ export async function welcome(started: Started, page: Page): Promise<string[]> {
 
 function nodeLines(stack: Stack, started: Started, { paint, width }: Page): string[] {
   const { lesson, solution } = started;
-  const languages = solution ? courseLanguages(started.languages) : started.languages;
+  const languages = runningLanguages(stack, started.languages);
   const lines = [`${paint.bold('Your nodes')}, started with empty data`];
   for (const [index, name] of stack.services.entries()) {
     lines.push(`  ${name.padEnd(10)} ${stack.url(name)}   ${paint.dim(languageOf(languages, index))}`);

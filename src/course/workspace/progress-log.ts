@@ -59,6 +59,11 @@ export type ProgressChange = v.InferOutput<typeof ProgressChangeSchema>;
 
 const TABLES = ['sessions', 'quizzes', 'setUpFor', 'shipped'] as const;
 
+/** Sorts the lines by time, because a merge can leave them in any order. */
+export function oldestFirst(log: readonly ProgressChange[]): ProgressChange[] {
+  return log.toSorted((one, other) => Date.parse(one.at) - Date.parse(other.at));
+}
+
 /** Adds up the changes. What was achieved on any machine counts; for everything else, the latest change wins. */
 export function replay(log: readonly ProgressChange[]): LoggedProgress {
   const progress: LoggedProgress = {
@@ -69,7 +74,7 @@ export function replay(log: readonly ProgressChange[]): LoggedProgress {
     setUpFor: {},
     shipped: {},
   };
-  for (const change of log.toSorted((one, other) => Date.parse(one.at) - Date.parse(other.at))) {
+  for (const change of oldestFirst(log)) {
     progress.languages = change.languages ?? progress.languages;
     progress.session = change.session ?? progress.session;
     progress.sessions = combine(progress.sessions, change.sessions, combineSessions);

@@ -133,7 +133,8 @@ async function readManifest(workspace: string): Promise<Manifest | undefined> {
   return parse(text, ManifestSchema, MANIFEST_FILE, RENAME_IT);
 }
 
-async function readLog(workspace: string): Promise<ProgressChange[]> {
+/** The log's lines, in the order of the file. @throws UserError like `readProgress` */
+export async function readLog(workspace: string): Promise<ProgressChange[]> {
   const text = (await readText(join(workspace, LOG_FILE))) ?? '';
   refuseConflictMarkers(LOG_FILE, text, 'Keep both sides');
   return text.split('\n').flatMap((line, index) => {

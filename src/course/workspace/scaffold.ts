@@ -31,6 +31,7 @@ import type { PlumbingFiles } from './plumbing.ts';
 import { type ProgramKind, programKind, programLanguage, projectFiles } from './programs.ts';
 import { type Progress, readProgress, updateProgress } from './progress.ts';
 import { readme } from './readme.ts';
+import { sessionLanguages } from './session-languages.ts';
 import { exercisePaths, type Track, trackOf } from './track.ts';
 import { codeFolder, stateFolder } from './workspace.ts';
 import { type GivenFile, type WrittenFiles, writeFiles } from './write-files.ts';
@@ -148,7 +149,7 @@ export async function completeWorkspace(workspace: string, lesson: Lesson): Prom
   await mkdir(stateFolder(workspace), { recursive: true });
   if (!(await otherVersion(workspace))) await rememberInstallation(workspace);
   if (await hasOwnEnvironment(workspace, lesson)) return [];
-  return writeComposeEnvironment(workspace, lesson, progress.languages);
+  return writeComposeEnvironment(workspace, lesson, await sessionLanguages(workspace, lesson, progress));
 }
 
 /**
@@ -161,7 +162,8 @@ export async function reset(
   options: { source?: string } = {},
 ): Promise<Scaffolded> {
   const progress = await readProgress(workspace);
-  const languages = trackOf(progress).languages(workspace, lesson, progress.languages);
+  const chosen = await sessionLanguages(workspace, lesson, progress);
+  const languages = trackOf(progress).languages(workspace, lesson, chosen);
   const isProject = projectFiles(join(workspace, lesson.system), lesson).length > 0;
   const program = isProject ? 'project' : 'empty';
   return scaffold(workspace, lesson, languages, { ...options, program, fresh: true });

@@ -46,7 +46,7 @@ interface TrackRules {
   codeFolder(lesson: Lesson, language: AnyLanguage): string;
   /** The files or folders that the learner writes in a session, relative to the course folder. */
   workPaths(lesson: Lesson, languages: readonly Language[]): string[];
-  /** What the nodes are written in. @param chosen what the learner chose most recently */
+  /** What the nodes are written in. @param chosen the result of `sessionLanguages` */
   languages(workspace: string, lesson: Lesson, chosen: readonly Language[]): readonly AnyLanguage[];
   /** Whether there's no code to start nodes with yet. */
   isEmpty(workspace: string, lesson: Lesson): boolean;
