@@ -1,10 +1,11 @@
 import { definitionOf } from '../stack/faults/fault.ts';
-import type { InjectedFault } from '../stack/faults/ledger.ts';
+import type { FaultInForce } from '../stack/faults/in-force.ts';
 import type { FaultView } from './model/events.ts';
 
 /** @param services all nodes of the cluster */
-export function faultView(fault: InjectedFault, services: readonly string[]): FaultView {
+export function faultView(fault: FaultInForce, services: readonly string[]): FaultView {
   const { id, at, kind, what } = fault;
+  if (fault.kind === 'lose-reply') return { id, at, kind, nodes: [fault.from, fault.to], what };
   const definition = definitionOf(fault);
   const rules = 'rules' in definition ? definition.rules(fault, services) : [];
   const cuts = rules.flatMap(({ from, to, cut }): [string, string][] => (cut ? [[from, to]] : []));

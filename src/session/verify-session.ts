@@ -181,7 +181,7 @@ class SessionRun {
     const { stack, afterward } = nodes;
     let result: VerifyResult | undefined;
     try {
-      const faults = await stack.faults.ledger();
+      const faults = await stack.faults.inForce();
       const healed = [...new Set(faults.map(({ what }) => what))];
       await stack.lend(nodes.settings ?? {});
       if (!solution) {

@@ -9,7 +9,7 @@ import type { RunningCode } from '../../src/observe/model/events.ts';
 import type { listRuns } from '../../src/observe/recording/runs.ts';
 import type { Election } from '../../src/session/faults/election.ts';
 import type { NodeStatus } from '../../src/stack/bare-stack.ts';
-import type { InjectedFault } from '../../src/stack/faults/ledger.ts';
+import type { FaultInForce } from '../../src/stack/faults/in-force.ts';
 import type { Outcome } from '../../src/verify/outcome.ts';
 import type { toJson } from '../../src/verify/report/reporters.ts';
 import type { CheckResult } from '../../src/verify/result.ts';
@@ -30,7 +30,7 @@ export interface StatusOutput {
   project: string;
   proxied: boolean;
   nodes: NodeStatus[];
-  faults: InjectedFault[];
+  faults: FaultInForce[];
   settings: Record<string, Record<string, string>>;
   code: RunningCode['kind'];
   oldCode: string[];

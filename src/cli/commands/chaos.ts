@@ -2,7 +2,7 @@ import { randomInt } from 'node:crypto';
 import { ExitCode } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
 import { ElectionWatch } from '../../session/faults/election.ts';
-import { type InjectOptions, injectFault } from '../../session/faults/inject-fault.ts';
+import { type InjectOptions, injectFault, refuseUnusedOptions } from '../../session/faults/inject-fault.ts';
 import { randomFaults } from '../../session/faults/random-faults.ts';
 import { requireStack } from '../../session/session-target.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
@@ -17,6 +17,7 @@ import type { OptionsOf } from '../program/program.ts';
  */
 export async function run(options: OptionsOf<'chaos'>, context: Context): Promise<ExitCode> {
   const { fault, args } = options;
+  refuseUnusedOptions(fault, args, options);
   const lasts = options.for ?? (fault === 'random' ? '30s' : undefined);
   const lastsMs = lasts === undefined ? undefined : parseDuration(lasts);
   const { stack, target } = await requireStack(context.cwd);
@@ -45,16 +46,13 @@ export async function run(options: OptionsOf<'chaos'>, context: Context): Promis
   try {
     const how = target.lesson.withoutLeader ? options : { ...options, beforeDeposing };
     const { did, tryNow, undo, revert } = await injectFault(stack, target.lesson, fault, args, how);
-    const advice = lastsMs === undefined ? [tryNow ?? [], undo ?? []].flat() : [];
+    const advice = lastsMs === undefined || !revert ? [tryNow ?? [], undo ?? []].flat() : [];
     const report = async () => {
       if (watch) await reportElection(watch, { ...options, did, advice, lastsMs }, context);
       else say([did, ...advice].join(' '));
     };
     if (lastsMs === undefined || !revert) await report();
-    else {
-      await Promise.all([report(), sleep(lastsMs, signal)]).finally(revert);
-      say('Undone.');
-    }
+    else await Promise.all([report(), sleep(lastsMs, signal)]).finally(async () => say(await revert()));
     return ExitCode.ok;
   } finally {
     await watch?.stop();

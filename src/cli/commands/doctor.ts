@@ -148,17 +148,17 @@ async function course(folder: string): Promise<Finding[]> {
   await requireUsableCode(target);
   const stack = await findStack(target);
   if (!stack) return [good('Course', `${folder}; no nodes running`)];
-  const active = await stack.faults.ledger();
+  const active = await stack.faults.inForce();
   if (active.length === 0) return [good('Course', `${folder}; ${stack.project} on ${stack.runtimeName}`)];
   await stack.faults.heal();
-  const dead = (await stack.faults.ledger()).map((fault) => fault.what);
+  const dead = (await stack.faults.inForce()).map((fault) => fault.what);
   const undone = active.map((fault) => fault.what).filter((what) => !dead.includes(what));
   const text = [
     undone.length > 0 && `undone: ${undone.join('; ')}`,
     dead.length > 0 && `still in force: ${dead.join('; ')}`,
   ];
   const finding: Finding = { subject: 'Faults', state: 'note', text: text.filter(Boolean).join('. ') };
-  return [{ ...finding, ...(dead.length > 0 && { fix: 'dsc chaos restart <node>' }) }];
+  return [{ ...finding, ...(dead.length > 0 && { fix: 'dsc chaos restart' }) }];
 }
 
 /** Lists the stacks of other folders, and containers whose folder was deleted or moved. */

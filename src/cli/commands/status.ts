@@ -5,7 +5,7 @@ import { checkDeployment, type Deployment } from '../../session/deployment.ts';
 import { requireStack, type SessionTarget } from '../../session/session-target.ts';
 import { changedSettings } from '../../session/settings.ts';
 import type { Environments, NodeStatus } from '../../stack/bare-stack.ts';
-import type { InjectedFault } from '../../stack/faults/ledger.ts';
+import type { FaultInForce } from '../../stack/faults/in-force.ts';
 import { NO_PORT, type NodeState } from '../../stack/runtime.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { describeOutOfMemory } from '../../stack/startup/explain-failure.ts';
@@ -25,7 +25,7 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
   const { target, stack } = await requireStack(context.cwd);
   const [nodes, faults, proxied, code, settings] = await Promise.all([
     stack.status(),
-    stack.faults.ledger(),
+    stack.faults.inForce(),
     // Whatever is wrong with the proxy, this command has to show the nodes.
     stack.proxyResponds().catch(() => false),
     runningCode(stack, target),
@@ -65,12 +65,12 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
     const why = !isChecked && (await whyItExited(node, stack, faults));
     if (why) context.print(paragraph('    ', why, context.width));
   }
-  for (const fault of new Set(faults.map(describe))) {
+  for (const fault of faults.map(describe)) {
     context.print(paint.yellow(paragraph('  ⚡ ', fault, context.width)));
   }
   if (!isChecked) context.say(...settingsTexts(settings, nodes.length));
-  if (faults.length > 0 && !isChecked)
-    context.say('', 'Undo: dsc chaos heal (and dsc chaos restart <node> for a killed node)');
+  const remedies = isChecked ? [] : remediesFor(nodes, faults);
+  if (remedies.length > 0) context.say('', ...remedies);
   for (const note of codeNotes(code)) context.print('', paint.yellow(paragraph('', note, context.width)));
   if (deployment) context.print(...wrapProse(deploymentTexts(deployment, target), context.width));
   return ExitCode.ok;
@@ -85,6 +85,13 @@ function settingsTexts(settings: Environments, count: number): string[] {
     ([words, nodes]) => `Settings of ${nodes.length === count ? 'all nodes' : nodes.join(', ')}: ${words}`,
   );
   return texts.length > 0 ? ['', ...texts] : [];
+}
+
+function remediesFor(nodes: readonly NodeStatus[], faults: readonly FaultInForce[]): string[] {
+  const remedies = faults.some(({ kind }) => kind !== 'kill') ? ['Undo: dsc chaos heal'] : [];
+  const dead = nodes.filter(({ state }) => state.status === 'exited').map(({ name }) => name);
+  if (dead.length > 0) remedies.push(`To bring back ${dead.join(', ')}: dsc chaos restart`);
+  return remedies;
 }
 
 function deploymentTexts(deployment: Deployment, target: SessionTarget): string[] {
@@ -114,7 +121,7 @@ function nodeLine({ name, url, state, health }: NodeStatus, { paint, width }: Co
 async function whyItExited(
   { name, state }: NodeStatus,
   stack: Stack,
-  faults: readonly InjectedFault[],
+  faults: readonly FaultInForce[],
 ): Promise<string | undefined> {
   const wasKilled = faults.some((fault) => fault.kind === 'kill' && fault.node === name);
   if (state.status !== 'exited' || state.signal !== null || wasKilled) return undefined;
@@ -132,6 +139,6 @@ function stateWord(state: NodeState): string {
   return state.exitCode === null ? 'dead' : `exit ${state.exitCode}`;
 }
 
-function describe(fault: InjectedFault): string {
+function describe(fault: FaultInForce): string {
   return `${fault.what} since ${new Date(fault.at).toTimeString().slice(0, 8)}`;
 }

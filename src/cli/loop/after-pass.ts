@@ -279,7 +279,7 @@ async function findNodes(target: SessionTarget): Promise<FoundNodes> {
   // The step's commands wait for the checks, which leave the nodes ready.
   if (kind === 'checks') return { state: 'ready', stack };
   const isHealthy =
-    (await stack.faults.ledger()).length === 0 &&
+    (await stack.faults.inForce()).length === 0 &&
     (await stack.status()).every(({ state }) => state.status === 'running');
   return { state: isHealthy ? 'ready' : 'faulty', stack };
 }

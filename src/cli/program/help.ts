@@ -82,7 +82,7 @@ export function itemHelp({ command }: { command: Command }): string {
 export function faultHelp({ command }: { command: Command }): string {
   const faults = Object.entries(CHAOS_USAGE);
   const items = faults.map(([name, { args, does }]) => [`${name} ${args}`, does] as const);
-  const roles = 'Instead of a node, you can name "leader" or "follower".';
+  const roles = 'If the nodes elect a leader, you can name "leader" or "follower" instead of a node.';
   return `\nFaults:\n${helpItems(command, items)}\n\n${new Help().boxWrap(roles, helpWidth())}`;
 }
 

@@ -162,8 +162,8 @@ export class StackObserver {
 
   async #pollFaults(): Promise<void> {
     const { stack } = this.#observed;
-    const ledger = await stack.faults.ledger();
-    this.#emitState('faults', { faults: ledger.map((fault) => faultView(fault, stack.services)) });
+    const faults = await stack.faults.inForce();
+    this.#emitState('faults', { faults: faults.map((fault) => faultView(fault, stack.services)) });
   }
 
   /** @returns how long to leave the nodes alone, ms */

@@ -24,7 +24,7 @@ export interface Mark {
   node: string | undefined;
   kind: NodeView['status'] | 'leader' | 'fault' | 'healed' | 'note';
   text: string;
-  fault: NoteEvent['fault'];
+  fault: Pick<FaultView, 'id' | 'kind'> | undefined;
 }
 
 /** What deserves a line of text. */

@@ -16,7 +16,7 @@ export type ClusterEvent =
   | NodesEvent
   /** State: whose code the nodes run. */
   | (Moment & { type: 'code'; code: RunningCode })
-  /** State: the ledger of faults, oldest first. */
+  /** State: the faults in force, oldest first. */
   | (Moment & { type: 'faults'; faults: FaultView[] })
   /** State: what matters in this system. */
   | (Moment & { type: 'system'; view: SystemView })
@@ -76,7 +76,7 @@ export interface FaultView {
   id: string;
   /** Epoch ms. */
   at: number;
-  kind: FaultKind;
+  kind: FaultKind | 'lose-reply';
   /** The nodes that it names; none if it affects all links. */
   nodes: string[];
   /** In words: "node2 paused". */

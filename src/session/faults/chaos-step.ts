@@ -9,6 +9,7 @@ import { CHAOS_USAGE } from './chaos-usage.ts';
 import { chooseVictim, findFollower, findLeader } from './choose-victim.ts';
 
 export interface ChaosStep {
+  /** A restart without names is for the nodes that are dead. */
   step: Extract<Action, { kind: 'fault' | 'lose-reply' | 'restart' | 'resume' | 'heal' }>;
   /** If dsc has chosen the node to kill: a sentence that says which and why, and what to try next. */
   choice?: { did: string; tryNow?: string };
@@ -30,13 +31,33 @@ export async function readChaosStep(
     const { node, ...choice } = await chooseVictim(stack, lesson);
     return { step: { kind: 'fault', fault: { kind: 'kill', node } }, choice };
   }
+  const hasRoles = !lesson.withoutLeader && Object.hasOwn(LIVE_STEPS, name);
+  const words = hasRoles ? await withNodesForRoles(args, stack, lesson) : args;
+  return { step: parseChaosStep(name, words, stack.services) };
+}
+
+/**
+ * The part of `readChaosStep` that doesn't need running nodes.
+ * @param nodes the names that the words can use
+ * @throws UserError if the words aren't a step for these nodes
+ */
+export function parseChaosStep(
+  name: string,
+  words: readonly string[],
+  nodes: readonly string[],
+): ChaosStep['step'] {
   if (name === 'timeout' || name === 'power-cut') throw needsScenario(`Only virtual time has "${name}".`);
   if (!Object.hasOwn(LIVE_STEPS, name)) throw unknownFault(name);
-  const words = lesson.withoutLeader ? args : await withNodesForRoles(args, stack, lesson);
-  const step = parseWords([name, ...words], { nodes: stack.services, people: [] }) as ChaosStep['step'];
+  if (name === 'restart' && words.length === 0) return { kind: name, names: [], wipe: false };
+  const role = words
+    .join(' ')
+    .match(ROLE)
+    ?.find((word) => !nodes.includes(word));
+  if (role) throw noRoles(role, nodes);
+  const step = parseWords([name, ...words], { nodes, people: [] }) as ChaosStep['step'];
   if (step.kind === 'lose-reply' && step.to === CLIENT)
     throw needsScenario("Your own requests don't go through the proxy, so it can't lose their replies.");
-  return { step };
+  return step;
 }
 
 async function withNodesForRoles(args: readonly string[], stack: Stack, lesson: Lesson): Promise<string[]> {
@@ -47,6 +68,15 @@ async function withNodesForRoles(args: readonly string[], stack: Stack, lesson: 
     nodes.set(role, node);
   }
   return args.map((word) => word.replace(ROLE, (role) => nodes.get(role) ?? role));
+}
+
+function noRoles(role: string, nodes: readonly string[]): UserError {
+  return new UserError(`This session has no ${role}.`, {
+    code: 'no-roles',
+    why: "Its nodes don't hold elections.",
+    fix: `Name a node instead: ${nodes.join(', ')}.`,
+    exitCode: ExitCode.usage,
+  });
 }
 
 function needsScenario(why: string): UserError {

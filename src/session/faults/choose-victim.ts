@@ -2,6 +2,7 @@ import type { Lesson } from '../../course/lessons/lesson.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
 import type { NodeStatus } from '../../stack/bare-stack.ts';
+import { isAlive } from '../../stack/faults/in-force.ts';
 import { httpRequest } from '../../stack/http.ts';
 import type { Stack } from '../../stack/stack.ts';
 
@@ -28,7 +29,7 @@ export interface Victim {
 export async function chooseVictim(stack: Stack, { number, withoutLeader }: Lesson): Promise<Victim> {
   if (!withoutLeader) return findLeader(stack, number);
   const nodes = await stack.status();
-  const alive = nodes.filter(({ state }) => state.status === 'running' || state.status === 'paused');
+  const alive = nodes.filter(({ state }) => isAlive(state));
   const first = alive.find(isRunning) ?? alive[0];
   if (!first) throw noLeader('No node is running.', `dsc chaos restart ${nodes[0]!.name}`);
   const { instead, tryNow } = withoutLeader;
@@ -94,7 +95,7 @@ export async function findLeader(stack: Stack, session: number): Promise<Victim>
     await sleep(ASK_EVERY_MS, undefined);
   }
   const waited = `No node was elected within ${ELECTED_WITHIN_MS / 1000} seconds`;
-  const faults = (await stack.faults.ledger()).filter(({ kind }) => kind !== 'kill');
+  const faults = (await stack.faults.inForce()).filter(({ kind }) => kind !== 'kill');
   if (faults.length > 0) {
     throw noLeader(
       `${waited}, with these faults: ${faults.map(({ what }) => what).join('; ')}.`,

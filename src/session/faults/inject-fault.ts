@@ -1,9 +1,11 @@
+import { isDeepStrictEqual } from 'node:util';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Waiting } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { interceptorFor } from '../../scenario/runner.ts';
 import type { NodeStatus } from '../../stack/bare-stack.ts';
 import { definitionOf, type Fault } from '../../stack/faults/fault.ts';
+import { type FaultInForce, isAlive, isHarmless } from '../../stack/faults/in-force.ts';
 import { NO_PORT, type Report } from '../../stack/runtime.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { parseSettings } from '../settings.ts';
@@ -17,8 +19,8 @@ export interface Injected {
   tryNow?: string;
   /** How to undo it, in words that end in a command; absent if nothing was broken. */
   undo?: string;
-  /** Undoes it; absent if nothing was broken. */
-  revert?: () => Promise<void>;
+  /** Undoes it, and says what that has changed; absent if nothing was broken. */
+  revert?: () => Promise<string>;
 }
 
 interface RestartOptions {
@@ -48,18 +50,34 @@ export function injectFault(
   args: string[],
   options: InjectOptions = {},
 ): Promise<Injected> {
-  if (options.set && name !== 'restart') {
-    throw new UserError('A node gets its settings when it starts, so --set works only with restart.', {
-      code: 'chaos-usage',
-      fix: `dsc chaos restart <node> --set ${options.set.join(' --set ')}`,
-      exitCode: ExitCode.usage,
-    });
-  }
   const inject = async () => {
     const { step, choice } = await readChaosStep(stack, lesson, name, args);
     return { ...(await perform(stack, step, options)), ...choice };
   };
   return stack.undisturbed(`chaos ${name}`, inject, { onWait: options.onWait, signal: options.signal });
+}
+
+/** @throws UserError `chaos-usage` if an option would be ignored, or if it's unclear which nodes it's for */
+export function refuseUnusedOptions(
+  name: string,
+  args: readonly string[],
+  { set = [], wipe, for: lasts }: RestartOptions & { for?: string | undefined },
+): void {
+  const misused = (message: string, fix: string) =>
+    new UserError(message, { code: 'chaos-usage', fix, exitCode: ExitCode.usage });
+  if (lasts !== undefined && ['restart', 'resume', 'heal'].includes(name))
+    throw misused(`There's nothing to undo after ${name}, so --for doesn't apply.`, 'Leave out --for.');
+  const flags = set.map((setting) => `--set ${setting}`);
+  if (wipe) flags.push('--wipe');
+  if (flags.length === 0) return;
+  const option = wipe ? '--wipe' : '--set';
+  const fix = `dsc chaos restart <node> ${flags.join(' ')}`;
+  if (name !== 'restart')
+    throw misused(
+      `A node reads its data and settings when it starts, so ${option} works only with restart.`,
+      fix,
+    );
+  if (args.length === 0) throw misused(`With ${option}, name the nodes to restart, or write "all".`, fix);
 }
 
 /** The current leader, if this fault would stop it, or cut it off from the majority. */
@@ -74,31 +92,64 @@ function deposedLeader(nodes: readonly NodeStatus[], fault: Fault): Leader | und
 
 async function perform(stack: Stack, step: ChaosStep['step'], options: InjectOptions): Promise<Injected> {
   switch (step.kind) {
-    case 'fault': {
-      const { fault } = step;
-      await expectAlive(stack, fault);
-      const nodes = options.beforeDeposing ? await stack.status() : [];
-      const leader = deposedLeader(nodes, fault);
-      const before = () => leader && options.beforeDeposing?.(leader, nodes);
-      const injected = await stack.faults.inject(fault, undefined, before);
-      const role = leader ? ` ${leader.node} was the leader of term ${leader.term}.` : '';
-      const { did, undone } = definitionOf(fault);
-      return { did: did(fault) + role, undo: undone(fault), revert: () => stack.faults.undo(injected) };
-    }
+    case 'fault':
+      return applyFault(stack, step.fault, options);
     case 'lose-reply': {
-      const { id } = await stack.proxy.addInterceptor(interceptorFor(step));
+      const { id } = await stack.proxy.addInterceptor({ ...interceptorFor(step), injectedAt: Date.now() });
       const request = step.path === '/' ? '' : ` for ${step.path}`;
       const did = `The next reply from ${step.from} to ${step.to}${request} will get lost.`;
-      return { did, revert: () => stack.proxy.removeInterceptor(id) };
+      return { did, revert: () => undoAndTell(stack, () => stack.proxy.removeInterceptor(id)) };
     }
-    case 'restart':
-      return { did: await restart(stack, step.names, { ...options, wipe: step.wipe || options.wipe }) };
+    case 'restart': {
+      const nodes = step.names.length > 0 ? step.names : await deadNodes(stack);
+      if (nodes.length === 0)
+        return {
+          did: `No node is dead, so nothing was restarted. To restart one anyway: dsc chaos restart ${stack.services[0]}`,
+        };
+      return { did: await restart(stack, nodes, { ...options, wipe: step.wipe || options.wipe }) };
+    }
     case 'resume':
-      await stack.faults.resume(step.name);
-      return { did: `${step.name} is running again, and doesn't know that it was paused.` };
+      return { did: await resume(stack, step.name) };
     case 'heal':
-      return { did: await heal(stack) };
+      return { did: await undoAndTell(stack, () => stack.faults.heal()) };
   }
+}
+
+async function applyFault(stack: Stack, fault: Fault, { beforeDeposing }: InjectOptions): Promise<Injected> {
+  const { words, undone } = definitionOf(fault);
+  const undo = undone(fault);
+  await expectAlive(stack, fault);
+  if (fault.kind === 'kill' && !isAlive(await stack.state(fault.node)))
+    return { did: `${fault.node} is already dead.`, undo };
+  const earlier = await stack.faults.inForce();
+  if (earlier.some(({ what }) => what === words(fault)))
+    return { did: `That's already in force: ${words(fault)}.`, undo };
+
+  const nodes = beforeDeposing ? await stack.status() : [];
+  const leader = deposedLeader(nodes, fault);
+  const before = () => leader && beforeDeposing?.(leader, nodes);
+  const injected = await stack.faults.inject(fault, undefined, before);
+  const revert = () => undoAndTell(stack, () => stack.faults.undo(injected));
+  if (isHarmless(fault)) return { did: await describeChange(stack, earlier), revert };
+  const role = leader ? ` ${leader.node} was the leader of term ${leader.term}.` : '';
+  return { did: (await describeEffect(stack, fault)) + role, undo, revert };
+}
+
+async function describeEffect(stack: Stack, fault: Fault): Promise<string> {
+  const { did, words } = definitionOf(fault);
+  if (fault.kind !== 'isolate' && fault.kind !== 'slow') return did(fault);
+  // The usual sentences for these two imply that the node responds.
+  const { status } = await stack.state(fault.node);
+  if (status === 'running') return did(fault);
+  return `Now in force: ${words(fault)}. It's still ${status === 'paused' ? 'paused' : 'dead'}, too.`;
+}
+
+async function resume(stack: Stack, node: string): Promise<string> {
+  const state = await stack.state(node);
+  if (!isAlive(state)) throw nodeDead(node);
+  await stack.faults.resume(node);
+  if (state.status === 'running') return `${node} wasn't paused, so nothing has changed.`;
+  return `${node} is running again, and doesn't know that it was paused.`;
 }
 
 /** Kills all of these nodes before it starts any. @returns a sentence for each */
@@ -133,13 +184,33 @@ async function restart(
   return sentences.join('\n');
 }
 
-/** @returns what was undone, and which nodes are still dead, in sentences */
-async function heal(stack: Stack): Promise<string> {
-  const undone = new Set((await stack.faults.heal()).map((fault) => fault.what));
-  const dead = (await stack.faults.ledger()).flatMap((fault) => (fault.kind === 'kill' ? [fault.node] : []));
-  const did = undone.size > 0 ? `Undone: ${[...undone].join('; ')}.` : 'There was nothing to undo.';
-  if (dead.length === 0) return did;
-  return `${did} Still dead: ${dead.join(', ')}. To bring a node back: dsc chaos restart ${dead[0]}`;
+async function undoAndTell(stack: Stack, undo: () => Promise<unknown>): Promise<string> {
+  const earlier = await stack.faults.inForce();
+  await undo();
+  return describeChange(stack, earlier);
+}
+
+/** Says which of the earlier faults have ended, which faults are in force now, and which nodes are dead. */
+async function describeChange(stack: Stack, earlier: readonly FaultInForce[]): Promise<string> {
+  const [now, dead] = await Promise.all([stack.faults.inForce(), deadNodes(stack)]);
+  const list = (faults: readonly FaultInForce[]) => faults.map(({ what }) => what).join('; ');
+  const ended = earlier.filter(({ id }) => !now.some((fault) => fault.id === id));
+  const left = now.filter(({ kind }) => kind !== 'kill');
+  const sentences: string[] = [];
+  if (ended.length > 0) sentences.push(`Undone: ${list(ended)}.`);
+  else if (isDeepStrictEqual(earlier, now)) sentences.push('There was nothing to undo.');
+  if (left.length > 0) sentences.push(`Now in force: ${list(left)}.`);
+  if (dead.length > 0) {
+    const them = dead.length === 1 ? 'it' : 'them';
+    sentences.push(`Still dead: ${dead.join(', ')}. To bring ${them} back: dsc chaos restart`);
+  }
+  return sentences.join(' ');
+}
+
+/** The nodes that were killed, or have exited by themselves. A node that was never started doesn't count. */
+async function deadNodes(stack: Stack): Promise<string[]> {
+  const states = await Promise.all(stack.services.map((node) => stack.state(node)));
+  return stack.services.filter((_, index) => states[index]?.status === 'exited');
 }
 
 /**
@@ -148,10 +219,11 @@ async function heal(stack: Stack): Promise<string> {
  */
 export async function expectAlive(stack: Stack, fault: Fault): Promise<void> {
   if (fault.kind !== 'pause' && fault.kind !== 'slow') return;
-  const { node } = fault;
-  const { status } = await stack.state(node);
-  if (status === 'running' || status === 'paused') return;
-  throw new UserError(`${node} isn't running.`, {
+  if (!isAlive(await stack.state(fault.node))) throw nodeDead(fault.node);
+}
+
+function nodeDead(node: string): UserError {
+  return new UserError(`${node} isn't running.`, {
     code: 'node-dead',
     fix: `dsc chaos restart ${node}`,
     exitCode: ExitCode.usage,

@@ -6,6 +6,9 @@ import type { Stack } from '../../stack/stack.ts';
 const SHORTEST_MS = 1_000;
 const LONGEST_MS = 4_000;
 
+/** The time between two faults, ms. */
+const BETWEEN_MS = 500;
+
 /**
  * Injects one random fault after another, and undoes each before the next, until the time is up or the signal
  * aborts. The same random numbers give the same faults on the same nodes.
@@ -26,11 +29,17 @@ export async function randomFaults(
   while (performance.now() < deadline && !signal.aborted) {
     const drawn = pick(kinds, random).draw(choices);
     const lastsMs = SHORTEST_MS + random() * (LONGEST_MS - SHORTEST_MS);
+    const isOnProcess = drawn.kind === 'kill' || drawn.kind === 'pause';
+    if (isOnProcess && (await stack.state(drawn.node)).status !== 'running') {
+      // A node that was already dead or paused stays that way.
+      await sleep(Math.min(BETWEEN_MS, deadline - performance.now()), signal);
+      continue;
+    }
     say(`${definitionOf(drawn).words(drawn)} for ${(lastsMs / 1000).toFixed(1)} s`);
     const fault = await stack.faults.inject(drawn);
     await sleep(Math.min(lastsMs, deadline - performance.now()), signal);
     await stack.faults.undo(fault);
-    await sleep(Math.min(500, deadline - performance.now()), signal);
+    await sleep(Math.min(BETWEEN_MS, deadline - performance.now()), signal);
   }
 }
 

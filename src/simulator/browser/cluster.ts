@@ -256,6 +256,7 @@ export class PageCluster {
       setRule: async (rule) => network().faults.setRule(rule),
       undo: async (fault) => network().undo(fault),
       heal: async () => network().heal(),
+      armedInterceptors: async () => network().faults.armedInterceptors,
     };
   }
 }

@@ -267,7 +267,7 @@ export function faultFunctions<Result>(inject: (fault: Fault) => Promise<Result>
 }
 
 function percent(share: number): string {
-  return `${Math.round(share * 100)}%`;
+  return `${Number((share * 100).toFixed(2))}%`;
 }
 
 interface Links {

@@ -5,13 +5,14 @@ import { UserError } from '../../machine/user-error.ts';
 import type { ProxyClient } from '../proxy/client.ts';
 import type { NodeContainer, Runtime } from '../runtime.ts';
 import { definitionOf, type Fault } from './fault.ts';
+import { type FaultInForce, lostReplies, stillApplying } from './in-force.ts';
 import type { InjectedFault, Ledger } from './ledger.ts';
 
 /** Identifies a fault in the ledger. */
 export type FaultReference = Pick<InjectedFault, 'id' | 'kind'>;
 
 /** The part of the proxy that breaks links. */
-export type LinkFaults = Pick<ProxyClient, 'setRule' | 'undo' | 'heal'>;
+export type LinkFaults = Pick<ProxyClient, 'setRule' | 'undo' | 'heal' | 'armedInterceptors'>;
 
 /** Injects faults and keeps a ledger of them, so that no node stays paused or cut off unnoticed. */
 export class Faults {
@@ -40,7 +41,17 @@ export class Faults {
     this.#start = start;
   }
 
-  /** The active faults, oldest first. */
+  /** The faults that have an effect right now, oldest first. Whatever dsc tells a learner comes from here. */
+  async inForce(): Promise<FaultInForce[]> {
+    const ledger = await this.ledger();
+    // Observers poll this, so the runtime is asked only if its answer matters.
+    const states = ledger.some(nodeOf) ? await this.#runtime.states() : {};
+    const armed = await this.#proxy?.armedInterceptors().catch(rethrowIfBug);
+    const faults = [...stillApplying(ledger, this.#services, states), ...lostReplies(armed ?? [])];
+    return faults.sort((one, other) => one.at - other.at);
+  }
+
+  /** The faults that haven't been undone, oldest first, even if they no longer have an effect. */
   ledger(): Promise<InjectedFault[]> {
     return this.#ledger.read();
   }

@@ -1,6 +1,6 @@
 import { UserError } from '../../machine/user-error.ts';
 import { httpRequest, NoResponse } from '../http.ts';
-import type { DirectedRule, Interceptor, ProxyMessage } from './protocol.ts';
+import type { ArmedInterceptor, DirectedRule, Interceptor, ProxyMessage } from './protocol.ts';
 import type { Preview } from './record.ts';
 
 /** How long to wait for a response, in addition to `waitMs`, ms. */
@@ -65,6 +65,12 @@ export class ProxyClient {
 
   addInterceptor(interceptor: Interceptor): Promise<{ id: number }> {
     return this.#call('POST', '/interceptors', interceptor);
+  }
+
+  /** The interceptors that can still catch a message, oldest first. */
+  async armedInterceptors(): Promise<ArmedInterceptor[]> {
+    const { armed } = await this.#call<{ armed: ArmedInterceptor[] }>('GET', '/interceptors');
+    return armed;
   }
 
   /** An interceptor, and the `seq` of each message it has caught. @throws UserError if it was removed */

@@ -48,6 +48,7 @@ const ROUTES: Record<string, Record<string, Handler>> = {
     },
   },
   '/interceptors': {
+    GET: ({ network }) => ({ body: { armed: network.faults.armedInterceptors } }),
     POST: ({ network, body }) => ({
       status: 201,
       body: { id: network.faults.setInterceptor(body as Interceptor).id },

@@ -1,4 +1,4 @@
-import type { DirectedRule, Interceptor } from './protocol.ts';
+import type { ArmedInterceptor, DirectedRule, Interceptor } from './protocol.ts';
 import { seededRandom } from './random.ts';
 
 /** Random numbers, 0 <= x < 1, that decide whether a message is lost, and how long it travels. */
@@ -118,6 +118,12 @@ export class FaultTable {
     this.#interceptors.set(set.id, set);
     this.#interceptors.delete(this.#lastInterceptor - MAX_INTERCEPTORS);
     return set;
+  }
+
+  get armedInterceptors(): ArmedInterceptor[] {
+    return [...this.#interceptors.values()]
+      .filter(({ armed, caught, interceptor: { times } }) => armed && (times === 0 || caught.length < times))
+      .map(({ id, interceptor }) => ({ id, interceptor }));
   }
 
   interceptor(id: number): InterceptorState | undefined {

@@ -8,6 +8,7 @@
  *   DELETE /rules?fault=<id>             removes only that fault's rules; unless another fault still delays or cuts the link,
  *                                        sends delayed messages and closes connections whose messages were lost
  *   POST /interceptors                   sets an Interceptor; returns { id }
+ *   GET  /interceptors                   { armed: ArmedInterceptor[] }
  *   GET  /interceptors/:id               { interceptor, caught: number[] } (seq of each caught message), even after DELETE /rules
  *   DELETE /interceptors/:id             removes the interceptor and releases its messages
  *   POST /interceptors/:id/release       releases its messages
@@ -67,6 +68,14 @@ export interface Interceptor {
     | 'fake-peer';
   /** How many messages to catch; 0 for no limit. */
   times: number;
+  /** When `dsc chaos` set it, epoch ms. Absent if a check or a scenario did. */
+  injectedAt?: number;
+}
+
+/** An interceptor that can still catch a message. */
+export interface ArmedInterceptor {
+  id: number;
+  interceptor: Interceptor;
 }
 
 export type Outcome =

@@ -52,6 +52,32 @@ test('on the starter of session 3, start, verify, and kill-leader work one after
   });
 });
 
+test('what chaos says comes from the state afterward', async () => {
+  const { run } = await start(1, '--solution');
+  const steps = [
+    ['chaos restart', 'No node is dead'],
+    ['chaos resume node2', "wasn't paused"],
+    ['chaos pause leader', 'This session has no leader'],
+    ['chaos lose-reply node2 node1', 'will get lost'],
+    ['chaos heal', 'Undone: the next reply from node2 to node1'],
+    ['chaos lose-reply node2 node1', 'will get lost'],
+    ['call node1 POST /send to=node2 type=echo data=hello', '/send'],
+    ['chaos heal', 'nothing to undo'],
+    ['chaos pause node2', 'is paused'],
+    ['chaos pause node2', 'already in force'],
+    ['chaos kill node2', 'was killed'],
+    ['chaos kill node2 --for 1ms', 'already dead'],
+    ['chaos resume node2', "isn't running"],
+    ['chaos heal', 'nothing to undo. Still dead: node2.'],
+    ['chaos restart --wipe', 'name the nodes'],
+    ['chaos restart', 'node2 was restarted'],
+  ] as const;
+  for (const [command, expected] of steps) {
+    const { stdout, stderr } = await run(command);
+    expect(stdout + stderr, command).toContain(expected);
+  }
+});
+
 test('in session 2, it kills the broker, from the panel, too', async () => {
   const { killLeader, dead, workspace } = await start(2);
   const said = await new WorkspaceBackend(workspace).act({ do: 'kill-leader', args: [] });

@@ -22,7 +22,7 @@ test('the live view asks a busy engine again, but a bug in a poll ends it', asyn
   const stack = {
     services: [],
     placement: {},
-    faults: { ledger: async () => [] },
+    faults: { inForce: async () => [] },
     status,
   } as unknown as Stack;
   const observed: Observed = {
