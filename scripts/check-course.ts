@@ -3,11 +3,13 @@
  * is, and which edit or command fixes it. Exits with 1 if there are any. Type-checking the Python starters
  * requires mypy. With DSC_REQUIRE_ALL=1, it's an error if mypy isn't installed.
  */
+
 import { readCatches } from '../accuracy/results.ts';
 import { loadTasks } from '../src/course/derive/tasks.ts';
 import { describeProblem, type Problem } from '../src/course/lessons/problem.ts';
 import { availableSessions, loadLessons } from '../src/course/lessons/sessions.ts';
 import { checkChecks, checkFunctions, checkStages } from './course/checks.ts';
+import { checkCommands } from './course/commands.ts';
 import { checkDemands } from './course/demands.ts';
 import { checkExerciseLabels } from './course/exercise-labels.ts';
 import { checkExercises } from './course/exercises.ts';
@@ -45,6 +47,7 @@ for (const session of sessions) {
 }
 for (const task of await loadTasks(await loadLessons())) report(await checkHelpers(task));
 report(await checkExerciseLabels());
+report(await checkCommands());
 report(await checkQuotes());
 report(await checkMinutes());
 report(await checkTerms());

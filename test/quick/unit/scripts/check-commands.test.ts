@@ -1,9 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { commandsOn, findInCode, learnersPages, problemOf } from '../../../../scripts/check-commands.ts';
-import { buildProgram, type OptionsOf } from '../../../../src/cli/program/program.ts';
-import { packagePath } from '../../../../src/machine/package-root.ts';
-import { parseItems } from '../../../../src/scenario/request-items.ts';
+import { commandsOn, findInCode, problemOf } from '../../../../scripts/check-commands.ts';
+import { refusalOf } from '../../../../scripts/course/commands.ts';
+import { loadLesson } from '../../../../src/course/lessons/sessions.ts';
 
 test.each([
   `npx dsc call node1 POST /send -d '{"to":"node2"}'`,
@@ -73,15 +71,16 @@ test.each([
   expect(findInCode(code)).toHaveLength(count);
 });
 
-test("dsc understands every command in the book's blocks and transcripts", async () => {
-  const commands = learnersPages().flatMap((page) => commandsOn(readFileSync(packagePath(page), 'utf8')));
-  const typed = commands.filter(({ isInline, text }) => !isInline && /^npx dsc \w/.test(text));
-  expect(typed.length).toBeGreaterThan(300);
-  for (const text of new Set(typed.map(({ text }) => text))) {
-    const words = text.match(/(?:"[^"]*"|\S)+/g)!.map((word) => word.replaceAll('"', '').replace('{n}', '1'));
-    const program = buildProgram(
-      async (_, options) => void parseItems((options as Partial<OptionsOf<'call'>>).items ?? []),
-    );
-    await expect(program.parseAsync(words.slice(2), { from: 'user' }), text).resolves.toBe(program);
-  }
+test.each([
+  ['chaos', 'accepted'],
+  ['chaos restart', 'accepted'],
+  ['chaos kill <node>', 'accepted'],
+  ['chaos kill', 'more arguments'],
+  ['chaos pause leader', 'no leader'],
+  ['logs broker', 'no node called broker'],
+  ['start session-1 --set MODE=ap', 'no setting called MODE'],
+  ['status --all', 'unknown option'],
+])('in a sentence about session 3, dsc %s: %s', async (words, expected) => {
+  const refusal = await refusalOf({ text: `npx dsc ${words}`, isInline: true }, [await loadLesson(3)]);
+  expect(refusal ?? 'accepted').toContain(expected);
 });
