@@ -9,6 +9,7 @@ import { UserError } from '../machine/user-error.ts';
 import { BareStack, type Environments } from './bare-stack.ts';
 import { codeVersion } from './code-version.ts';
 import { type ComposeModel, defaultService, type Service } from './compose/model.ts';
+import { isAlive } from './faults/in-force.ts';
 import { LedgerFile } from './faults/ledger-file.ts';
 import { findLinks } from './links.ts';
 import { portIsLost } from './ports.ts';
@@ -192,8 +193,7 @@ export class Stack extends BareStack {
   /** Whether only its record is left, as after a reboot. If its proxy still runs, killed nodes can be restarted. */
   async isGone(): Promise<boolean> {
     const states = Object.values(await this.runtime.states());
-    if (this.isByHand || states.some(({ status }) => status === 'running' || status === 'paused'))
-      return false;
+    if (this.isByHand || states.some(isAlive)) return false;
     return !(await this.proxyResponds());
   }
 
@@ -219,7 +219,7 @@ export class Stack extends BareStack {
     const { code } = this.#state;
     const changed = this.services.filter((name) => name in code && code[name] !== now[name]);
     const states = changed.length > 0 ? await this.runtime.states() : {};
-    return changed.filter((name) => states[name]?.status === 'running' || states[name]?.status === 'paused');
+    return changed.filter((name) => isAlive(states[name]));
   }
 
   override async hasLostPort(name: string): Promise<boolean> {

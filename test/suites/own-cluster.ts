@@ -38,7 +38,13 @@ export function ownCluster(runtime: 'process' | 'docker'): void {
   test(`with runtime ${runtime}, data and settings survive a pass, a failure, Ctrl-C, and kill -9`, async () => {
     const { course, run, status, spawn } = await solvedCourse(3, `--runtime ${runtime} --set VNODES=32`);
     await run('chaos restart node2 --set MODE=ap');
-    await expect.poll(async () => (await run('call node1 PUT /mine value=1')).stderr).toContain('-> 200');
+    await expect.poll(async () => (await run('call node1 PUT /mine value:=1')).stderr).toContain('-> 200');
+    // Unlike dsc call, this doesn't wait for the checks.
+    const keysOfNode1 = async () => {
+      const response = await fetch(`${(await status()).nodes[0]!.url}/_local`);
+      const entries = (await response.json()) as { key: string }[];
+      return entries.map(({ key }) => key);
+    };
     const expectAsItWas = async (after: string) => {
       const ask = (request: string) => async () => json<CallOutput>(await run(`call ${request} --json`)).body;
       expect(await status(), after).toMatchObject({
@@ -48,12 +54,12 @@ export function ownCluster(runtime: 'process' | 'docker'): void {
       });
       await expect.poll(ask('node2 GET /health'), { message: after }).toMatchObject({ mode: 'ap' });
       await expect.poll(ask('node1 GET /mine'), { message: after }).toMatchObject({ value: 1 });
-      await expect.poll(ask('node1 GET /health'), { message: after }).toMatchObject({ mode: 'cp', keys: 1 });
+      await expect.poll(ask('node1 GET /health'), { message: after }).toMatchObject({ mode: 'cp' });
+      expect(await keysOfNode1(), after).toEqual(['mine']);
     };
     const interrupt = async (signal: NodeJS.Signals) => {
       const verify = spawn('verify --live');
-      const hasChecksData = async () => (await status()).nodes.some(({ health }) => Number(health?.keys) > 1);
-      await expect.poll(hasChecksData).toBe(true);
+      await expect.poll(async () => (await keysOfNode1()).some((key) => key !== 'mine')).toBe(true);
       expect((await run('status')).stdout).toContain('The checks are using your nodes');
       verify.kill(signal);
       await verify;

@@ -4,12 +4,15 @@ import { sleep } from '../../machine/wait.ts';
 import { ElectionWatch } from '../../session/faults/election.ts';
 import { type InjectOptions, injectFault, refuseUnusedOptions } from '../../session/faults/inject-fault.ts';
 import { randomFaults } from '../../session/faults/random-faults.ts';
-import { requireStack } from '../../session/session-target.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
 import { seededRandom } from '../../stack/proxy/random.ts';
+import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Context } from '../context.ts';
 import { reportElection } from '../faults/report-election.ts';
+import { waiting, warn } from '../output/notices.ts';
+import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { requireOwnNodes, warnAboutCode } from '../session/own-nodes.ts';
 
 /**
  * Breaks something in the running stack, or heals it. With `--for`, the command undoes what it broke, no
@@ -20,7 +23,7 @@ export async function run(options: OptionsOf<'chaos'>, context: Context): Promis
   refuseUnusedOptions(fault, args, options);
   const lasts = options.for ?? (fault === 'random' ? '30s' : undefined);
   const lastsMs = lasts === undefined ? undefined : parseDuration(lasts);
-  const { stack, target } = await requireStack(context.cwd);
+  const { stack, target } = await requireOwnNodes(context);
   if (options.predict) {
     const { askAndMeasure } = await import('../faults/ask-and-measure.ts');
     await askAndMeasure({ stack, lesson: target.lesson, fault, args, lastsMs }, options, context);
@@ -30,6 +33,8 @@ export async function run(options: OptionsOf<'chaos'>, context: Context): Promis
     if (options.json) context.print(JSON.stringify({ fault, did: text }));
     else context.say(text);
   };
+  // A restart can change whose code runs, so that's said afterward.
+  if (fault !== 'restart') await warnAboutCode({ stack, target }, context);
   if (fault === 'random') {
     const { signal } = context; // Used before the first fault, so that an interrupted command can undo it.
     const seed = options.seed ?? randomInt(1_000_000);
@@ -43,9 +48,12 @@ export async function run(options: OptionsOf<'chaos'>, context: Context): Promis
   const beforeDeposing: InjectOptions['beforeDeposing'] = (leader, nodes) => {
     watch = new ElectionWatch(stack, leader, nodes);
   };
+  const progress = await ProgressLine.create(context, options.json || fault !== 'restart');
   try {
-    const how = target.lesson.withoutLeader ? options : { ...options, beforeDeposing };
+    const how: InjectOptions = { ...options, ...waiting(context, signal), report: progress.step };
+    if (!target.lesson.withoutLeader) how.beforeDeposing = beforeDeposing;
     const { did, tryNow, undo, revert } = await injectFault(stack, target.lesson, fault, args, how);
+    progress.stop();
     const advice = lastsMs === undefined || !revert ? [tryNow ?? [], undo ?? []].flat() : [];
     const report = async () => {
       if (watch) await reportElection(watch, { ...options, did, advice, lastsMs }, context);
@@ -53,7 +61,14 @@ export async function run(options: OptionsOf<'chaos'>, context: Context): Promis
     };
     if (lastsMs === undefined || !revert) await report();
     else await Promise.all([report(), sleep(lastsMs, signal)]).finally(async () => say(await revert()));
+    if (fault === 'restart') await warnAboutCode({ stack, target }, context);
     return ExitCode.ok;
+  } catch (error) {
+    progress.stop();
+    const start = `dsc start session-${target.lesson.number}`;
+    if (error instanceof NodeDidNotStart && !options.json)
+      warn(`If a node can't start with its old data or settings, start empty: ${start}`, context);
+    throw error;
   } finally {
     await watch?.stop();
   }

@@ -185,6 +185,8 @@ async function restart(
 }
 
 async function undoAndTell(stack: Stack, undo: () => Promise<unknown>): Promise<string> {
+  // While a fault lasts, other commands can change a node's settings, or lend it to the checks.
+  await stack.waitForChecks({});
   const earlier = await stack.faults.inForce();
   await undo();
   return describeChange(stack, earlier);

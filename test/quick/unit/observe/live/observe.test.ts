@@ -21,6 +21,8 @@ test('the live view asks a busy engine again, but a bug in a poll ends it', asyn
   const status = () => Promise.reject(errors.shift());
   const stack = {
     services: [],
+    model: { services: [] },
+    withOldCode: async () => [],
     placement: {},
     faults: { inForce: async () => [] },
     status,
