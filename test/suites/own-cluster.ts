@@ -58,7 +58,7 @@ export function ownCluster(runtime: 'process' | 'docker'): void {
       expect(await keysOfNode1(), after).toEqual(['mine']);
     };
     const interrupt = async (signal: NodeJS.Signals) => {
-      const verify = spawn('verify --live');
+      const verify = spawn('verify --live --only bad-day');
       await expect.poll(async () => (await keysOfNode1()).some((key) => key !== 'mine')).toBe(true);
       expect((await run('status')).stdout).toContain('The checks are using your nodes');
       verify.kill(signal);
