@@ -1,13 +1,16 @@
 import { chatClient, type Predict } from '../../src/verify/authoring.ts';
-import { OUTAGES, outageSince } from '../shared/outage.ts';
+import { count } from '../shared/count.ts';
+import { gapsSince, OUTAGES, outageOf } from '../shared/outage.ts';
+import { shareOf } from '../shared/share-of.ts';
 
 /** In session 7, chat2 numbers the messages of this room. */
 const ROOM = 'dsc-attic';
 
 const SAY_EVERY_MS = 200;
-/** How long a client may take to connect, and to send the messages that were waiting, ms. */
-const SETTLED_WITHIN_MS = 8_000;
-const LAST_MESSAGES_MS = 500;
+/** How long the clients may take to connect, ms. */
+const CONNECTED_WITHIN_MS = 8_000;
+/** How long they may take to reconnect after the fault, and to catch up, ms. */
+const CAUGHT_UP_WITHIN_MS = 30_000;
 
 const WHY = {
   silence:
@@ -44,15 +47,17 @@ export function chatPredictions(serverOfBob: number): Predict {
       const people: { userId: string; status: string }[] = (event as CustomEvent).detail;
       isOnline = people.some(({ userId, status }) => userId === 'alice' && status === 'online');
     });
-    const settle = async (isSettled: () => boolean) => {
-      const deadline = Date.now() + SETTLED_WITHIN_MS;
-      while (!isSettled() && Date.now() < deadline) await cluster.elapse(100);
-      return isSettled();
-    };
-    if (!(await settle(() => isOnline))) return undefined;
-    const greeting = `hello ${cluster.id}`;
-    alice.send(greeting);
-    if (!(await settle(() => heard.has(greeting)))) return undefined;
+    /** Once both are connected, Alice says this until Bob hears it. @returns whether he did */
+    const getThrough = (text: string, withinMs: number) =>
+      cluster.poll(withinMs, () => {
+        if (heard.has(text)) return true;
+        if (alice.isSettled && bob.isSettled) alice.send(text);
+        return false;
+      });
+    if (!(await cluster.poll(CONNECTED_WITHIN_MS, () => isOnline))) return undefined;
+    if (!(await getThrough(`hello ${cluster.id}`, CONNECTED_WITHIN_MS))) return undefined;
+    const timeoutMs = Number(cluster.setting(servers.bob, 'PRESENCE_TIMEOUT_MS') ?? 0);
+    const timeout = timeoutMs > 0 ? `The presence timeout is ${count(timeoutMs / 1000, 'second')}. ` : '';
     const where =
       servers.alice === servers.bob
         ? `Alice and Bob are both on ${servers.bob}.`
@@ -63,7 +68,10 @@ export function chatPredictions(serverOfBob: number): Predict {
           ask: `${where} She says something five times a second. How long does he hear nothing?`,
           options: OUTAGES,
         },
-        { ask: 'At the end of the fault, does Bob see Alice as online?', options: ['yes', 'no'] },
+        {
+          ask: `${timeout}After ${count(cluster.lastsMs / 1000, 'second')} of the fault, does Bob see Alice as online?`,
+          options: ['yes', 'no'],
+        },
         {
           ask: 'Once the fault is undone, how much of what Alice said does Bob get?',
           options: ['nothing', 'some of it', 'all of it'],
@@ -80,23 +88,23 @@ export function chatPredictions(serverOfBob: number): Predict {
             await cluster.elapse(SAY_EVERY_MS);
           }
         };
-        const talking = talk().catch(() => {}); // The code below reports Ctrl-C.
-        const from = Date.now();
         await fault.begin();
+        const from = Date.now();
+        const talking = talk().catch(() => {}); // The code below reports Ctrl-C.
         await fault.lasts();
-        const outage = outageSince(from, [...heard.values()]);
+        const outage = outageOf(gapsSince(from, [...heard.values()]));
         const online = isOnline;
-        await fault.end();
         isOver = true;
+        await fault.end();
         await talking;
-        await settle(() => alice.isSettled);
-        await cluster.elapse(LAST_MESSAGES_MS);
+        // Bob gets messages in order, so whatever he doesn't have after this one is lost.
+        await getThrough(`bye ${cluster.id}`, CAUGHT_UP_WITHIN_MS);
         const got = contents.filter((text) => heard.has(text)).length;
         return [
           { ...outage, why: WHY.silence },
           { option: online ? 0 : 1, measured: online ? 'yes' : 'no', why: online ? WHY.online : WHY.offline },
           {
-            option: got === 0 ? 0 : got < contents.length ? 1 : 2,
+            option: shareOf(got, contents.length),
             measured: `${got} of ${contents.length} messages`,
             why: got === contents.length ? WHY.all : WHY.notAll,
           },

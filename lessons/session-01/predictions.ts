@@ -1,9 +1,12 @@
 import type { Predict } from '../../src/verify/authoring.ts';
 import { count } from '../shared/count.ts';
+import { shareOf } from '../shared/share-of.ts';
 import type { InboxEntry } from './messages.ts';
 
 const SENDS = 5;
 const DEADLINE_MS = 800;
+/** How long to wait for a message to get through, before and after the fault, ms. */
+const HANDLED_WITHIN_MS = 3_000;
 const HOW_MANY = ['none', 'some', 'all'];
 
 const WHY = {
@@ -19,14 +22,17 @@ const WHY = {
 
 /** One node sends messages to the broken one, and waits for replies. */
 export const predictions: Predict = async (cluster) => {
-  const { nodes, broken } = cluster;
-  const to = broken.at(-1) ?? nodes[1]!;
-  const from = broken.length > 1 ? broken[0]! : nodes.find((name) => name !== to)!;
+  const { running, broken } = cluster;
+  const affected = broken.filter((name) => running.includes(name));
+  const to = affected.at(-1) ?? running[1];
+  const from = [...affected, ...running].find((name) => name !== to);
+  if (!from || !to) return undefined;
   const send = async () => {
-    const message = { to, type: 'add', data: { n: 1 }, deadlineMs: DEADLINE_MS };
+    // An echo leaves the learner's counter alone.
+    const message = { to, type: 'echo', data: `dsc-${cluster.id}`, deadlineMs: DEADLINE_MS };
     return (await cluster.node(from).try('POST', '/send', message)).response;
   };
-  if ((await send())?.status !== 200) return undefined;
+  if (!(await cluster.poll(HANDLED_WITHIN_MS, async () => (await send())?.status === 200))) return undefined;
   return {
     questions: [
       {
@@ -41,18 +47,18 @@ export const predictions: Predict = async (cluster) => {
       const responses = await Promise.all(Array.from({ length: SENDS }, send));
       await fault.lasts();
       await fault.end();
-      await cluster.elapse(1_000);
-      const inbox: InboxEntry[] = (await cluster.node(to).try('GET', '/inbox')).response?.body ?? [];
+      const countHandled = async () => {
+        const inbox: InboxEntry[] = (await cluster.node(to).try('GET', '/inbox')).response?.body ?? [];
+        return responses.filter((response) => inbox.some(({ id }) => id === response?.body?.id)).length;
+      };
+      const handled = await cluster.poll(HANDLED_WITHIN_MS, countHandled, (seen) => seen === SENDS);
       const replies = responses.filter((response) => response?.status === 200).length;
-      const handled = responses.filter((response) =>
-        inbox.some(({ id }) => id === response?.body?.id),
-      ).length;
       const attempts = Number(responses[0]?.body?.attempts ?? 0);
       return [
-        { option: shareOf(replies), measured: `${replies} of ${SENDS}`, why: WHY.replies },
+        { option: shareOf(replies, SENDS), measured: `${replies} of ${SENDS}`, why: WHY.replies },
         { option: attempts > 1 ? 1 : 0, measured: count(attempts, 'attempt'), why: WHY.attempts },
         {
-          option: shareOf(handled),
+          option: shareOf(handled, SENDS),
           measured: `${handled} of ${SENDS}`,
           why: handled > 0 ? WHY.handled : WHY.notHandled,
         },
@@ -60,8 +66,3 @@ export const predictions: Predict = async (cluster) => {
     },
   };
 };
-
-function shareOf(count: number): number {
-  if (count === 0) return 0;
-  return count === SENDS ? 2 : 1;
-}

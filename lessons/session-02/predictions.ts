@@ -1,17 +1,15 @@
 import type { Predict, ProbedCluster } from '../../src/verify/authoring.ts';
-import { Attempts, OUTAGES } from '../shared/outage.ts';
+import { count } from '../shared/count.ts';
+import { Attempts, OUTAGES, outageOf } from '../shared/outage.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import type { Task } from './queue.ts';
 
 const TASKS = 6;
 const WORK_MS = 1_500;
-/** By this time, each worker has a task, ms. */
-const STARTED_MS = 300;
-/** How long to wait for the last task after the fault is undone: a little longer than a lease, ms. */
-const FINISHED_WITHIN_MS = 10_000;
-
-/** Workers ask for work at least this often, ms. */
-const ASKS_WITHIN_MS = 5_000;
+/** How long to wait for the last task after the fault is undone, in addition to a lease, ms. */
+const FINISHED_WITHIN_MS = 15_000;
+/** How long to wait until the workers are done with earlier tasks, ms. */
+const IDLE_WITHIN_MS = 10_000;
 
 const WHY = {
   completed:
@@ -25,42 +23,49 @@ const WHY = {
 /** Workers are busy with a few tasks when the fault hits. */
 export const predictions: Predict = async (cluster) => {
   const broker = cluster.node('broker');
-  const add = async (name: string, data: unknown) => {
-    const { response } = await broker.try('POST', '/task', { id: `dsc-${cluster.id}-${name}`, data });
+  const idOf = (name: string) => `dsc-${cluster.id}-${name}`;
+  const add = async (id: string, data: unknown) => {
+    const { response } = await broker.try('POST', '/task', { id, data });
     return response !== undefined && response.status < 300;
   };
-  const finished = async () => {
-    const tasks: Task[] = (await broker.try('GET', '/tasks?status=completed')).response?.body ?? [];
-    return tasks.filter(({ id }) => id.startsWith(`dsc-${cluster.id}-work`)).length;
+  const countWith = async (status: Task['status'], ids: readonly string[]) => {
+    const results = await Promise.all(ids.map((id) => broker.try('GET', `/task/${id}`)));
+    return results.filter(({ response }) => response?.body?.status === status).length;
   };
-  if (!(await add('first', null)) || !(await allWorkersAsk(cluster))) return undefined;
+  // The oldest task goes first, so once this one is completed, no earlier one is waiting.
+  if (!(await add(idOf('first'), null))) return undefined;
+  if (!(await cluster.poll(IDLE_WITHIN_MS, () => countWith('completed', [idOf('first')])))) return undefined;
+  const workers = await idleWorkers(cluster);
+  if (workers.length === 0) return undefined;
+  const tasks = Array.from({ length: TASKS }, (_, number) => idOf(`work${number}`));
+  const leaseMs = Number(cluster.setting('broker', 'LEASE_MS') ?? 0);
+  const lease = leaseMs > 0 ? `A lease lasts ${count(leaseMs / 1000, 'second')}. ` : '';
   return {
     questions: [
       {
-        ask: `Three workers have ${TASKS} tasks, and each takes ${WORK_MS / 1000} seconds. Are any completed while the fault lasts?`,
+        ask: `There are ${TASKS} tasks for ${new Intl.ListFormat('en').format(workers)}, and each takes ${WORK_MS / 1000} seconds. Are any completed while the fault lasts?`,
         options: ['no', 'yes'],
       },
-      { ask: 'How many tasks are given out more than once?', options: ['none', 'one', 'more'] },
+      { ask: `${lease}How many tasks are given out more than once?`, options: ['none', 'one', 'more'] },
       { ask: 'How long is the broker unable to accept new tasks?', options: OUTAGES },
     ],
     async measure(fault) {
-      for (let task = 0; task < TASKS; task++) await add(`work${task}`, { op: 'sleep', ms: WORK_MS });
-      await cluster.elapse(STARTED_MS);
+      await Promise.all(tasks.map((id) => add(id, { op: 'sleep', ms: WORK_MS })));
+      await cluster.poll(WORK_MS, async () => (await givenOut(cluster, tasks)).length >= workers.length);
       // It's the same task each time, so the broker adds only one.
-      const additions = new Attempts(cluster, () => add('again', null));
+      const additions = new Attempts(cluster, () => add(idOf('again'), null));
       const from = Date.now();
       await fault.begin();
       await fault.lasts();
-      const outage = additions.end(from);
-      const inTime = await finished();
+      const outage = outageOf(additions.end(from));
+      const inTime = await countWith('completed', tasks);
       await fault.end();
-      const deadline = Date.now() + FINISHED_WITHIN_MS;
-      while (Date.now() < deadline && (await finished()) < TASKS) await cluster.elapse(200);
-      const leases = (await cluster.messages()).filter(
-        ({ path, status }) => path === '/lease' && status === 200,
+      await cluster.poll(
+        leaseMs + FINISHED_WITHIN_MS,
+        async () => (await countWith('completed', tasks)) === TASKS,
       );
-      const given = Map.groupBy(leases, ({ response }) => parseJson(response)?.task?.id);
-      const again = [...given].filter(([, times]) => times.length > 1).length;
+      const given = await givenOut(cluster, tasks);
+      const again = tasks.filter((id) => given.indexOf(id) !== given.lastIndexOf(id)).length;
       return [
         { option: inTime === 0 ? 0 : 1, measured: `${inTime} of ${TASKS}`, why: WHY.completed },
         { option: Math.min(2, again), measured: String(again), why: WHY.again },
@@ -70,16 +75,20 @@ export const predictions: Predict = async (cluster) => {
   };
 };
 
-/** Waits until each worker has asked for a task, which takes a moment after a start. */
-async function allWorkersAsk(cluster: ProbedCluster): Promise<boolean> {
-  const workers = cluster.nodes.filter((name) => name.startsWith('worker'));
-  const deadline = Date.now() + ASKS_WITHIN_MS;
-  while (Date.now() < deadline) {
-    const asking = new Set(
-      (await cluster.messages()).flatMap(({ from, path }) => (path === '/lease' ? from : [])),
-    );
-    if (workers.every((name) => asking.has(name))) return true;
-    await cluster.elapse(100);
-  }
-  return false;
+/** The ids of these tasks, once for each time that the broker has given one out. */
+async function givenOut(cluster: ProbedCluster, ids: readonly string[]): Promise<string[]> {
+  return (await cluster.messages())
+    .filter(({ path, status }) => path === '/lease' && status === 200)
+    .map(({ response }) => parseJson(response)?.task?.id)
+    .filter((id) => ids.includes(id));
+}
+
+/** The workers whose requests for a task reach the broker. Waits a while for those that are busy, or have just started. */
+function idleWorkers(cluster: ProbedCluster): Promise<string[]> {
+  const workers = cluster.running.filter((name) => name.startsWith('worker'));
+  const whoAsks = async () => {
+    const delivered = (await cluster.messages()).filter(({ deliveredAt }) => deliveredAt !== null);
+    return workers.filter((name) => delivered.findLast(({ from }) => from === name)?.path === '/lease');
+  };
+  return cluster.poll(IDLE_WITHIN_MS, whoAsks, ({ length }) => length === workers.length);
 }

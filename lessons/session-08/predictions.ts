@@ -1,6 +1,6 @@
-import type { Predict } from '../../src/verify/authoring.ts';
-import { askWhoLeads, leaderOf, whoLeads } from '../shared/leader-predictions.ts';
-import { Attempts, OUTAGES } from '../shared/outage.ts';
+import type { Predict, ProbedCluster } from '../../src/verify/authoring.ts';
+import { askWhoLeads, leaderIn, settledViewsOf, viewsOf, whoLeads } from '../shared/leader-predictions.ts';
+import { Attempts, OUTAGES, outageOf } from '../shared/outage.ts';
 
 const WHY = {
   outage:
@@ -10,27 +10,28 @@ const WHY = {
 
 /** There's nothing to write yet, so this is only about leaders and terms. */
 export const predictions: Predict = async (cluster) => {
-  const before = await leaderOf(cluster);
+  const before = leaderIn(await settledViewsOf(cluster));
   if (!before) return undefined;
   return {
     questions: [
       askWhoLeads(cluster, before),
       { ask: 'How long does the cluster go without a node that claims to be the leader?', options: OUTAGES },
       {
-        ask: 'A second after the fault is undone, what has happened to the term?',
+        ask: 'Once the fault is undone, what has happened to the term?',
         options: ["it's the same", "it's higher"],
       },
     ],
     async measure(fault) {
-      const looks = new Attempts(cluster, async () => (await leaderOf(cluster)) !== undefined);
+      const looks = new Attempts(cluster, () => anyClaimsToLead(cluster));
       const from = Date.now();
       await fault.begin();
       await fault.lasts();
-      const outage = looks.end(from);
-      const leader = await leaderOf(cluster);
+      const gaps = looks.end(from);
+      const leader = leaderIn(await viewsOf(cluster));
+      const outage = outageOf(gaps, leader?.term === before.term ? undefined : 'election');
       await fault.end();
-      await cluster.elapse(1_000);
-      const term = (await leaderOf(cluster))?.term ?? before.term;
+      const views = await settledViewsOf(cluster);
+      const term = leaderIn(views)?.term ?? Math.max(before.term, ...views.map((view) => view.term));
       const measured = `from ${before.term} to ${term}`;
       return [
         whoLeads(before, leader),
@@ -40,3 +41,13 @@ export const predictions: Predict = async (cluster) => {
     },
   };
 };
+
+/** Resolves at the first such claim, because waiting for a paused node would look like time without a leader. */
+function anyClaimsToLead(cluster: ProbedCluster): Promise<boolean> {
+  const claims = cluster.running.map(async (name) => {
+    const { response } = await cluster.node(name).try('GET', '/health');
+    if (response?.body?.role !== 'leader') throw new Error(`${name} doesn't lead`);
+    return true;
+  });
+  return Promise.any(claims).catch(() => false);
+}

@@ -5,7 +5,11 @@ import type {
   PredictionQuestion,
   ProbedCluster,
 } from '../../src/verify/authoring.ts';
-import { Attempts, OUTAGES } from './outage.ts';
+import { count } from './count.ts';
+import { Attempts, OUTAGES, outageOf } from './outage.ts';
+
+/** How long nodes may take to agree on a leader, or to catch up with it, ms. One that's cut off never does. */
+const SETTLED_WITHIN_MS = 5_000;
 
 const WHY = {
   same: 'Followers start an election only if they stop hearing from their leader. This one either kept a majority, or won it back.',
@@ -32,20 +36,43 @@ export interface KeyAccess {
   read(node: NodeClient, key: string): Promise<boolean>;
 }
 
+/** What a node says about itself in /health. */
+interface View {
+  id: string;
+  role: string;
+  term: number;
+  leader: string | null;
+}
+
+/** The views of the nodes that respond. */
+export async function viewsOf(cluster: ProbedCluster): Promise<View[]> {
+  const results = await Promise.all(cluster.running.map((name) => cluster.node(name).try('GET', '/health')));
+  return results.flatMap(({ response }) => (response?.status === 200 && response.body ? response.body : []));
+}
+
+/** Like `viewsOf`, but first gives the nodes time to agree on a leader. */
+export function settledViewsOf(cluster: ProbedCluster): Promise<View[]> {
+  const agree = (views: View[]) => {
+    const latest = leaderIn(views);
+    return (
+      latest !== undefined &&
+      views.every(({ leader, term }) => leader === latest.node && term === latest.term)
+    );
+  };
+  const timeouts = cluster.nodes.map((name) => Number(cluster.setting(name, 'ELECTION_MAX_MS') ?? 0));
+  return cluster.poll(SETTLED_WITHIN_MS + Math.min(...timeouts), () => viewsOf(cluster), agree);
+}
+
 /** The node that says it leads in the highest term. */
-export async function leaderOf(cluster: ProbedCluster): Promise<Leadership | undefined> {
-  const requests = cluster.nodes.map(
-    async (name) => (await cluster.node(name).try('GET', '/health')).response?.body,
-  );
-  const leaders = (await Promise.all(requests)).filter((health) => health?.role === 'leader');
-  const [latest] = leaders.sort((a, b) => b.term - a.term);
+export function leaderIn(views: readonly View[]): Leadership | undefined {
+  const [latest] = views.filter(({ role }) => role === 'leader').sort((a, b) => b.term - a.term);
   return latest && { node: latest.id, term: latest.term };
 }
 
 /** Chance decides which of the others wins an election, so they're one option. */
 export function askWhoLeads({ lastsMs }: ProbedCluster, before: Leadership): PredictionQuestion {
   return {
-    ask: `${before.node} leads now. Who leads after ${lastsMs / 1000} seconds?`,
+    ask: `${before.node} leads now. Who leads after ${count(lastsMs / 1000, 'second')}?`,
     options: [`still ${before.node}`, 'one of the others', 'nobody'],
   };
 }
@@ -66,17 +93,22 @@ export function listOf(nodes: readonly string[]): string {
 /** For nodes that replicate a log: who leads, who can write, and who can read. */
 export function leaderPredictions({ askWhere, whyThere, write, read }: KeyAccess): Predict {
   return async (cluster) => {
-    const nodes = cluster.nodes.map((name) => cluster.node(name));
+    const nodes = cluster.running.map((name) => cluster.node(name));
     const before = `dsc-before-${cluster.id}`;
-    if (!(await write(cluster, nodes[0]!, before, 1))) return undefined;
-    const first = await leaderOf(cluster);
-    if (!first) return undefined;
+    const first = leaderIn(await settledViewsOf(cluster));
+    if (!first || !(await write(cluster, cluster.node(first.node), before, 1))) return undefined;
+    const whoCanRead = async () => {
+      const reads = nodes.map(async (node) => ((await read(node, before)) ? node.name : []));
+      return (await Promise.all(reads)).flat();
+    };
+    // So far, the value might have reached only a majority.
+    await cluster.poll(SETTLED_WITHIN_MS, whoCanRead, ({ length }) => length === nodes.length);
     const questions = [
       askWhoLeads(cluster, first),
       { ask: 'How long does the cluster go without a successful write?', options: OUTAGES },
       {
         ask: askWhere,
-        options: ['none', ...nodes.map((_, index) => String(index + 1))],
+        options: ['none', ...cluster.nodes.map((_, index) => String(index + 1))],
       },
     ];
     return {
@@ -88,13 +120,13 @@ export function leaderPredictions({ askWhere, whyThere, write, read }: KeyAccess
         const from = Date.now();
         await fault.begin();
         await fault.lasts();
-        const outage = writes.end(from);
-        const [leader, reads] = await Promise.all([
-          leaderOf(cluster),
-          Promise.all(nodes.map(async (node) => ((await read(node, before)) ? node.name : []))),
-        ]);
+        const gaps = writes.end(from);
+        const [views, readable] = await Promise.all([viewsOf(cluster), whoCanRead()]);
+        const leader = leaderIn(views);
+        const outage = outageOf(gaps, leader?.term === first.term ? undefined : 'election');
         await fault.end();
-        const readable = reads.flat();
+        // The next command shouldn't run into an election that this fault has caused.
+        await settledViewsOf(cluster);
         return [
           whoLeads(first, leader),
           { ...outage, why: WHY.writes },

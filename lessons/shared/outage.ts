@@ -6,8 +6,10 @@ const TRY_EVERY_MS = 100;
 const MAX_WAITING = 20;
 
 /** Shorter gaps are normal, ms. */
-const GAP_MS = 400;
-/** A gap this long at the end of a fault means that nothing has recovered, ms. */
+const GAP_MS = 300;
+/** A busy machine can cause gaps up to this long, so they count only if something else explains them, ms. */
+const STALL_MS = 1_000;
+/** A gap this long at the end of a fault means that nothing has recovered, ms. So does half of a short fault. */
 const LASTING_MS = 2_000;
 
 /** The possible answers when a prediction asks how long something doesn't work during a fault. */
@@ -16,18 +18,34 @@ export const OUTAGES = ['no time at all', 'a while, but it recovers by itself', 
 /** An answer that still needs its explanation. */
 type Outage = Omit<MeasuredAnswer, 'why'>;
 
+/** Times without a success, ms. */
+export interface Gaps {
+  longest: number;
+  /** The one that hasn't ended yet. */
+  last: number;
+  total: number;
+}
+
 /**
- * Finds the longest time without a success so far, as one of OUTAGES.
  * @param from when the fault began, epoch ms
  * @param successes when attempts succeeded, epoch ms, in order
  */
-export function outageSince(from: number, successes: readonly number[]): Outage {
-  const moments = [from, ...successes.filter((at) => at > from), Date.now()];
+export function gapsSince(from: number, successes: readonly number[]): Gaps {
+  const now = Date.now();
+  const moments = [from, ...successes.filter((at) => at > from), now];
   const gaps = moments.slice(1).map((at, index) => at - moments[index]!);
-  const [longest, last] = [Math.max(...gaps), gaps.at(-1)!];
-  if (last >= LASTING_MS) return { option: 2, measured: `${seconds(last)}, and counting` };
-  if (longest < GAP_MS) return { option: 0, measured: `never for longer than ${seconds(longest)}` };
-  return { option: 1, measured: seconds(longest) };
+  return { longest: Math.max(...gaps), last: gaps.at(-1)!, total: now - from };
+}
+
+/**
+ * Chooses one of OUTAGES.
+ * @param cause what is known to have interrupted the nodes
+ */
+export function outageOf({ longest, last, total }: Gaps, cause?: 'election'): Outage {
+  if (last >= GAP_MS && last >= Math.min(LASTING_MS, total / 2))
+    return { option: 2, measured: `${seconds(last)}, and counting` };
+  if (longest >= (cause ? GAP_MS : STALL_MS)) return { option: 1, measured: seconds(longest) };
+  return { option: 0, measured: `never for longer than ${seconds(longest)}` };
 }
 
 /** Tries something ten times a second, and measures how long it doesn't work. */
@@ -42,10 +60,10 @@ export class Attempts {
     this.#repeat(cluster, attempt).catch(() => {});
   }
 
-  /** Stops trying. @returns the longest time without a success since `from` (epoch ms) */
-  end(from: number): Outage {
+  /** Stops trying. @returns the times without a success since `from` (epoch ms) */
+  end(from: number): Gaps {
     this.#isOver = true;
-    return outageSince(from, this.#successes);
+    return gapsSince(from, this.#successes);
   }
 
   async #repeat(cluster: ProbedCluster, attempt: (number: number) => Promise<boolean>): Promise<void> {

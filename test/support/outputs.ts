@@ -61,7 +61,8 @@ export interface ChaosOutput {
 
 /** `dsc chaos --predict` */
 export interface PredictOutput extends ChaosOutput {
-  questions: { right: string; why: string }[];
+  notes: string[];
+  questions: { ask: string; right: string; measured: string; why: string }[];
 }
 
 export interface ScenarioOutput {

@@ -20,8 +20,9 @@ export async function askAndMeasure(
   const { signal } = context;
   progress.step('looking at your nodes');
   try {
-    await predictFault(fault, signal, async ({ what, did, questions, measure }) => {
+    await predictFault(fault, signal, async ({ what, notes, did, questions, measure }) => {
       progress.stop();
+      if (!json && notes.length > 0) context.say(...notes, '');
       const guesses: number[] = [];
       const page = besideMarks(context);
       for (const { ask, options } of json || !hasKeyboard(context) ? [] : questions) {
@@ -30,7 +31,7 @@ export async function askAndMeasure(
       progress.step(what);
       const answers = await measure();
       progress.stop();
-      if (json) context.print(toJson(fault.fault, did, questions, answers));
+      if (json) context.print(toJson({ fault: fault.fault, notes, did }, questions, answers));
       else context.print(...compare(did, questions, answers, guesses, context));
     });
   } finally {
@@ -60,12 +61,11 @@ function compare(
       ...[`Measured: ${measured}`, ...guessLines, why].map((text) => paragraph('    ', text, width)),
     ];
   });
-  return [paragraph('', `${did} The fault has been undone.`, width), '', ...lines];
+  return [paragraph('', did, width), '', ...lines];
 }
 
 function toJson(
-  fault: string,
-  did: string,
+  about: { fault: string; notes: readonly string[]; did: string },
   questions: readonly PredictionQuestion[],
   answers: readonly MeasuredAnswer[],
 ): string {
@@ -73,5 +73,5 @@ function toJson(
     const { option, measured, why } = answers[index]!;
     return { ...question, right: question.options[option], measured, why };
   });
-  return JSON.stringify({ fault, did, questions: rows }, null, 2);
+  return JSON.stringify({ ...about, questions: rows }, null, 2);
 }

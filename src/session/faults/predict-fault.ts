@@ -1,7 +1,7 @@
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
-import { definitionOf } from '../../stack/faults/fault.ts';
+import { definitionOf, type Fault } from '../../stack/faults/fault.ts';
 import type { InjectedFault } from '../../stack/faults/ledger.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { loadPredictions } from '../../verify/load-checks.ts';
@@ -28,7 +28,9 @@ export interface FaultToPredict {
 export interface PredictableFault {
   /** "node2 paused, for 5 s" */
   what: string;
-  /** A sentence to show once it has been injected. */
+  /** Sentences to show before the questions, about anything else that can affect the answers. */
+  notes: string[];
+  /** What to say once it has been undone. */
   did: string;
   questions: readonly PredictionQuestion[];
   /** Injects the fault, undoes it, and returns what happened, in the order of the questions. */
@@ -60,29 +62,25 @@ export async function predictFault<T>(
   }
   const { fault } = read.step;
   await expectAlive(stack, fault);
-  const { nodes, words, did } = definitionOf(fault);
-  const cluster = new LiveProbe(stack, nodes(fault), lastsMs, signal);
-  let injected: InjectedFault | undefined;
-  let lasting = Promise.resolve();
-  const passing: PassingFault = {
-    begin: async () => {
-      injected = await stack.faults.inject(fault);
-      lasting = sleep(lastsMs, signal);
-    },
-    lasts: async () => {
-      await lasting;
-      signal.throwIfAborted();
-    },
-    end: async () => {
-      if (injected) await stack.faults.undo(injected);
-    },
-  };
+  const { nodes, words } = definitionOf(fault);
+  const { running, inForce, notes, repair } = await conditionOf(stack);
+  if (inForce.includes(words(fault))) {
+    throw new UserError(`That fault is already in force: ${words(fault)}.`, {
+      code: 'nothing-to-predict',
+      fix: repair,
+      exitCode: ExitCode.usage,
+    });
+  }
+  const cluster = new LiveProbe(stack, { running, broken: nodes(fault), lastsMs }, signal);
+  const passing = passingFault(stack, fault, lastsMs, signal);
   try {
     const prediction = await (await loadPredictions(lesson.number))(cluster);
-    if (!prediction) throw notReady(lesson.number);
+    if (!prediction) throw notReady(lesson.number, notes, repair);
+    const did = read.choice?.did ?? `This is what happened with ${words(fault)}.`;
     return await use({
       what: `${words(fault)}, for ${lastsMs / 1000} s`,
-      did: read.choice?.did ?? did(fault),
+      notes: notes.length === 0 ? [] : [...notes, `That can change the answers. Undo: ${repair}`],
+      did: `${did} That fault has been undone.`,
       questions: prediction.questions,
       measure: () => stack.undisturbed('chaos --predict', () => prediction.measure(passing)),
     });
@@ -92,11 +90,59 @@ export async function predictFault<T>(
   }
 }
 
-function notReady(session: number): UserError {
+/** What's broken already: `notes` says that in sentences, and `repair` has the commands that undo it. */
+async function conditionOf(stack: Stack) {
+  const faults = await stack.faults.ledger();
+  const inForce = faults.map(({ what }) => what);
+  const nodes = await stack.status();
+  const running = nodes.filter(({ state }) => state.status === 'running').map(({ name }) => name);
+  const dead = nodes
+    .filter(({ state }) => !['running', 'paused'].includes(state.status))
+    .map(({ name }) => name);
+  const killed = faults.flatMap((fault) => (fault.kind === 'kill' ? fault.node : []));
+  const notes = dead.filter((name) => !killed.includes(name)).map((name) => `${name} isn't running.`);
+  if (inForce.length > 0) notes.unshift(`Still in force: ${inForce.join('; ')}.`);
+  const commands: string[] = [];
+  if (faults.length > killed.length) commands.push('dsc chaos heal');
+  if (dead.length > 0) commands.push(`dsc chaos restart ${dead.join(' ')}`);
+  return { running, inForce, notes, repair: commands.join(', then ') };
+}
+
+/** A fault that leaves the earlier ones as they were. */
+function passingFault(stack: Stack, fault: Fault, lastsMs: number, signal: AbortSignal): PassingFault {
+  let earlier: InjectedFault[] = [];
+  let injected: InjectedFault | undefined;
+  let lasting = Promise.resolve();
+  return {
+    async begin() {
+      earlier = await stack.faults.ledger();
+      injected = await stack.faults.inject(fault);
+      lasting = sleep(lastsMs, signal);
+    },
+    async lasts() {
+      await lasting;
+      signal.throwIfAborted();
+    },
+    async end() {
+      if (!injected) return;
+      await stack.faults.undo(injected);
+      injected = undefined;
+      // A node that has been started again is no longer paused or slow.
+      const left = new Set((await stack.faults.ledger()).map(({ id }) => id));
+      for (const ended of earlier.filter(({ id }) => !left.has(id)))
+        await stack.faults.inject(ended, ended.id);
+    },
+  };
+}
+
+function notReady(session: number, notes: readonly string[], repair: string): UserError {
+  const withoutFaults = {
+    why: 'Part of your code might be missing, or the nodes are still busy with earlier work.',
+    fix: `dsc verify shows what's missing, and dsc start session-${session} --solution runs our code on empty nodes.`,
+  };
   return new UserError("Your nodes aren't ready for this prediction.", {
     code: 'not-ready',
-    why: "Something is already broken, or part of your code hasn't been written yet.",
-    fix: `dsc chaos heal, or dsc start session-${session} --solution, which runs our code`,
+    ...(notes.length === 0 ? withoutFaults : { why: notes.join(' '), fix: repair }),
     exitCode: ExitCode.inconclusive,
   });
 }

@@ -9,13 +9,15 @@ const DEFAULT_HEARTBEAT_MS = 3000;
  * @param open makes each connection
  */
 export async function chatClient(
-  stack: Pick<Stack, 'ownUrl' | 'model'>,
+  stack: Pick<Stack, 'ownUrl' | 'environmentOf' | 'model'>,
   { node, userId, roomId }: { node: string; userId: string; roomId: string },
   open?: (url: string) => WebSocket,
 ): Promise<ChatClient> {
   const { host } = new URL(await stack.ownUrl(node));
-  const service = stack.model.services.find(({ name }) => name === node);
-  const heartbeatMs = Number(service?.environment.HEARTBEAT_MS) || DEFAULT_HEARTBEAT_MS;
+  // For nodes that were started by hand, the model has the variables of their containers.
+  const environment =
+    stack.environmentOf(node) ?? stack.model.services.find(({ name }) => name === node)?.environment;
+  const heartbeatMs = Number(environment?.HEARTBEAT_MS) || DEFAULT_HEARTBEAT_MS;
   const Client = loadChatClient();
   return new Client({ server: host, userId, roomId, heartbeatMs }, open);
 }

@@ -1,3 +1,4 @@
+import { withNpx } from '../../observe/model/with-npx.ts';
 import type { MeasuredAnswer, PredictionQuestion } from '../../verify/predictions/prediction.ts';
 import { button, element, partOf, write } from '../widgets/dom.ts';
 import type { PredictedAction } from './backend.ts';
@@ -41,6 +42,8 @@ class PredictionForm {
   readonly #form = element('form', { class: 'quiz', onsubmit: (event: Event) => this.#submit(event) });
   readonly #begin = button('Predict it here', () => void this.#ask());
   readonly #state = element('p', { role: 'status' });
+  /** The notes and questions in the form, as JSON. */
+  #shown = '';
 
   constructor(action: PredictedAction) {
     this.#action = action;
@@ -50,25 +53,36 @@ class PredictionForm {
 
   async #ask(): Promise<void> {
     await this.#request('Looking at your nodes ...', async () => {
-      const { questions } = await predict({ ...this.#action, measure: false });
-      this.#form.replaceChildren(
-        ...questions.map(fieldset),
-        element('button', { type: 'submit' }, 'Break it, and measure'),
-      );
+      const { notes, questions } = await predict({ ...this.#action, measure: false });
+      this.#show(notes, questions);
       this.#form.querySelector('input')?.focus();
       return '';
     });
   }
 
+  #show(notes: readonly string[], questions: readonly PredictionQuestion[]): void {
+    this.#shown = JSON.stringify([notes, questions]);
+    this.#form.replaceChildren(
+      ...notes.map((note) => element('p', {}, withNpx(note))),
+      ...questions.map(fieldset),
+      element('button', { type: 'submit' }, 'Break it, and measure'),
+    );
+  }
+
   #submit(event: Event): void {
     event.preventDefault();
     void this.#request('The fault is active. Watch your nodes ...', async () => {
-      const { answers = [] } = await predict({ ...this.#action, measure: true });
-      const questions = this.#form.querySelectorAll('fieldset');
-      const right = [...questions].filter((question, index) => mark(question, answers[index]!)).length;
+      const { notes, questions, answers = [] } = await predict({ ...this.#action, measure: true });
+      const hasChanged = JSON.stringify([notes, questions]) !== this.#shown;
+      if (hasChanged) this.#show(notes, questions);
+      const fieldsets = this.#form.querySelectorAll('fieldset');
+      const right = [...fieldsets].filter((question, index) => mark(question, answers[index]!)).length;
       write(this.#begin, 'Again');
       partOf(this.#form, 'button').replaceWith(this.#begin);
-      return `You were right about ${right} of ${questions.length}. The fault has been undone.`;
+      const score = hasChanged
+        ? "Your nodes changed after you were asked, so your answers weren't scored."
+        : `You were right about ${right} of ${questions.length}.`;
+      return `${score} The fault has been undone.`;
     });
   }
 
