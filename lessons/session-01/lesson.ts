@@ -33,7 +33,7 @@ export const lesson: Lesson = {
   ],
   survived: ['many-losses', 'paused-peer', 'bad-day'],
   useIt: {
-    text: 'Have node1 send node2 a message. Then order the same pizza twice, and see that node2 counts it only once.',
+    text: 'Have node1 send node2 a message. Then order the same pizza twice, and see that the second order leaves the counter unchanged.',
     commands: [
       'dsc call node1 POST /send to=node2 type=echo data=hello',
       'dsc call node2 POST /message id=pizza type=add from=node1 to=node2 data.n:=1',

@@ -46,10 +46,10 @@ export const lesson: Lesson = {
   project: WORK_QUEUE,
   survived: ['promised-is-on-disk', 'worker-dies', 'silent-worker'],
   useIt: {
-    text: 'Give your broker a task, and then ask what became of it. Three workers are waiting to lease it.',
+    text: "Give your broker a task, and then ask what became of it. If you send the same id again, it's still the same task.",
     commands: [
-      'dsc call broker POST /task id=hello data=world --only id',
-      'dsc call broker GET /task/hello --only status result',
+      'dsc call broker POST /task id=greeting data=hello --only id',
+      'dsc call broker GET /task/greeting --only status result',
       'dsc call broker GET /stats',
     ],
   },

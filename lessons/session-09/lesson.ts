@@ -41,12 +41,14 @@ export const lesson: Lesson = {
   project: RAFT,
   survived: ['leader-dies', 'far-behind', 'power-failure'],
   useIt: {
-    text: "Offer a command to each node. Only the leader accepts it, and then it's in the others' logs, too.",
+    text: "Offer a command to each node. Only the leader accepts it, and tells you its index. Then see that every node's log has grown to that index.",
     commands: [
       'dsc call node1 POST /command key=movie value=Friday --only index leader',
       'dsc call node2 POST /command key=movie value=Friday --only index leader',
       'dsc call node3 POST /command key=movie value=Friday --only index leader',
-      'dsc call node1 GET /log',
+      'dsc call node1 GET /status --only lastLogIndex',
+      'dsc call node2 GET /status --only lastLogIndex',
+      'dsc call node3 GET /status --only lastLogIndex',
     ],
   },
   breakIt: {

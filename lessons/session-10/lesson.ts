@@ -47,8 +47,9 @@ export const lesson: Lesson = {
   project: RAFT,
   survived: ['nothing-twice-over-leaders', 'one-copy', 'bad-day'],
   useIt: {
-    text: 'Use your store as a lock. Ann and Bob ask different nodes for it, and only one of them can have it.',
+    text: 'Use your store as a lock. First, make sure that nobody holds it. Then Ann and Bob ask different nodes for it, and only one of them can have it.',
     commands: [
+      'dsc call node1 DELETE /kv/lock',
       'dsc call node1 PUT /kv/lock value=ann expected:=null',
       'dsc call node2 PUT /kv/lock value=bob expected:=null --only error value',
       'dsc call node3 GET /kv/lock',
