@@ -2,6 +2,7 @@ import type { Lesson } from '../../course/lessons/lesson.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
 import { definitionOf, type Fault } from '../../stack/faults/fault.ts';
+import { isAlive } from '../../stack/faults/in-force.ts';
 import type { InjectedFault } from '../../stack/faults/ledger.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { loadPredictions } from '../../verify/load-checks.ts';
@@ -92,13 +93,11 @@ export async function predictFault<T>(
 
 /** What's broken already: `notes` says that in sentences, and `repair` has the commands that undo it. */
 async function conditionOf(stack: Stack) {
-  const faults = await stack.faults.ledger();
+  const faults = await stack.faults.inForce();
   const inForce = faults.map(({ what }) => what);
   const nodes = await stack.status();
   const running = nodes.filter(({ state }) => state.status === 'running').map(({ name }) => name);
-  const dead = nodes
-    .filter(({ state }) => !['running', 'paused'].includes(state.status))
-    .map(({ name }) => name);
+  const dead = nodes.filter(({ state }) => !isAlive(state)).map(({ name }) => name);
   const killed = faults.flatMap((fault) => (fault.kind === 'kill' ? fault.node : []));
   const notes = dead.filter((name) => !killed.includes(name)).map((name) => `${name} isn't running.`);
   if (inForce.length > 0) notes.unshift(`Still in force: ${inForce.join('; ')}.`);
