@@ -26,7 +26,7 @@ export async function run(options: OptionsOf<'chaos'>, context: Context): Promis
   const { stack, target } = await requireOwnNodes(context);
   if (options.predict) {
     const { askAndMeasure } = await import('../faults/ask-and-measure.ts');
-    await askAndMeasure({ stack, lesson: target.lesson, fault, args, lastsMs }, options, context);
+    await askAndMeasure({ stack, target, fault, args, lastsMs }, options, context);
     return ExitCode.ok;
   }
   const say = (text: string) => {

@@ -1,4 +1,5 @@
-import type { Lesson } from '../../course/lessons/lesson.ts';
+import { codeNotes, runningCode } from '../../observe/live/running-code.ts';
+import type { SessionTarget } from '../session-target.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
 import { definitionOf, type Fault } from '../../stack/faults/fault.ts';
@@ -17,7 +18,7 @@ import { expectAlive } from './inject-fault.ts';
 
 export interface FaultToPredict {
   stack: Stack;
-  lesson: Lesson;
+  target: SessionTarget;
   /** As for `dsc chaos`. */
   fault: string;
   args: readonly string[];
@@ -48,10 +49,12 @@ const LASTS_MS = 5_000;
  * @throws UserError if there's no such fault, or if the nodes aren't ready for it
  */
 export async function predictFault<T>(
-  { stack, lesson, fault: name, args, lastsMs = LASTS_MS }: FaultToPredict,
+  { stack, target, fault: name, args, lastsMs = LASTS_MS }: FaultToPredict,
   signal: AbortSignal,
   use: (fault: PredictableFault) => Promise<T>,
 ): Promise<T> {
+  const { lesson } = target;
+  await stack.waitForChecks({ signal });
   const read = name === 'random' ? undefined : await readChaosStep(stack, lesson, name, args);
   if (read?.step.kind !== 'fault') {
     throw new UserError(`There's nothing to predict about ${name}.`, {
@@ -78,12 +81,16 @@ export async function predictFault<T>(
     const prediction = await (await loadPredictions(lesson.number))(cluster);
     if (!prediction) throw notReady(lesson.number, notes, repair);
     const did = read.choice?.did ?? `This is what happened with ${words(fault)}.`;
+    const aboutCode = codeNotes(await runningCode(stack, target));
+    const aboutFaults = notes.length === 0 ? [] : [...notes, `That can change the answers. Undo: ${repair}`];
+    // A save in the meantime waits for the measurement.
+    const lock = { notice: 'A prediction is using your nodes right now.' };
     return await use({
       what: `${words(fault)}, for ${lastsMs / 1000} s`,
-      notes: notes.length === 0 ? [] : [...notes, `That can change the answers. Undo: ${repair}`],
+      notes: [...aboutCode, ...aboutFaults],
       did: `${did} That fault has been undone.`,
       questions: prediction.questions,
-      measure: () => stack.undisturbed('chaos --predict', () => prediction.measure(passing)),
+      measure: () => stack.undisturbed('chaos --predict', () => prediction.measure(passing), lock),
     });
   } finally {
     cluster.end();

@@ -9,15 +9,12 @@ const DEFAULT_HEARTBEAT_MS = 3000;
  * @param open makes each connection
  */
 export async function chatClient(
-  stack: Pick<Stack, 'ownUrl' | 'environmentOf' | 'model'>,
+  stack: Pick<Stack, 'ownUrl' | 'environmentOf'>,
   { node, userId, roomId }: { node: string; userId: string; roomId: string },
   open?: (url: string) => WebSocket,
 ): Promise<ChatClient> {
   const { host } = new URL(await stack.ownUrl(node));
-  // For nodes that were started by hand, the model has the variables of their containers.
-  const environment =
-    stack.environmentOf(node) ?? stack.model.services.find(({ name }) => name === node)?.environment;
-  const heartbeatMs = Number(environment?.HEARTBEAT_MS) || DEFAULT_HEARTBEAT_MS;
+  const heartbeatMs = Number(stack.environmentOf(node).HEARTBEAT_MS) || DEFAULT_HEARTBEAT_MS;
   const Client = loadChatClient();
   return new Client({ server: host, userId, roomId, heartbeatMs }, open);
 }

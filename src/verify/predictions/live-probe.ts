@@ -48,7 +48,7 @@ export class LiveProbe implements ProbedCluster {
   }
 
   setting(node: string, name: string): string | undefined {
-    return this.stack.environmentOf(node)?.[name];
+    return this.stack.environmentOf(node)[name];
   }
 
   atEnd(cleanUp: () => void): void {

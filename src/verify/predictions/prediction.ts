@@ -60,7 +60,7 @@ export interface ProbedCluster {
   /** A variable that the node was last started with; undefined if dsc doesn't know it. */
   setting(node: string, name: string): string | undefined;
   /** For `chatClient`. */
-  readonly stack: Pick<Stack, 'ownUrl' | 'environmentOf' | 'model'>;
+  readonly stack: Pick<Stack, 'ownUrl' | 'environmentOf'>;
   /** Calls this when the prediction is over, for example to disconnect such a client. */
   atEnd(cleanUp: () => void): void;
   /** The requests between nodes since the questions were asked. */

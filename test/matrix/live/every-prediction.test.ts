@@ -164,7 +164,7 @@ test.concurrent.for(await availableSessions())(
           `${fault}: ${measured}`,
         )
         .toEqual(expected);
-      expect(notes, fault).toEqual([]);
+      expect(notes, fault).toEqual([expect.stringContaining('our solution')]);
     }
     expect(json<StatusOutput>(await run('status --json')).faults).toEqual([]);
   },
