@@ -84,18 +84,19 @@ export function shownText({ commands }: Transcript): string {
   return lines.filter(Boolean).join('\n');
 }
 
+const FRESH_START = 'The first command replaces your nodes with empty ones that run our solution.';
+const TIMING =
+  'Paste each block as a whole, because a pause between two commands can change the result. So can a very busy computer. `npx dsc status` shows the nodes and their roles.';
 const WHY_WIPE =
-  'The first commands replace the whole cluster with a new, empty one, and set its timers so that we decide who leads.';
+  "The restarts with `--wipe` set the nodes' timers so that we decide who leads. If another node wins, start over.";
 
-/** Everything that a reader has to do to get the same output, as Markdown. */
+/** Everything that a reader has to do to get the same output, and then their own code back, as Markdown. */
 export function howToRepeat({ session, commands }: Transcript): string {
-  const start = `npx dsc start session-${session} --solution`;
-  if (commands.every(({ shown }) => shown)) return `Run \`${start}\`, and then the commands above.`;
-  const parts = [
-    'Paste each block as a whole, because timers are running. `npx dsc status` shows the nodes and their roles.',
-  ];
+  const start = `npx dsc start session-${session}`;
+  const parts = [FRESH_START];
+  if (commands.length > 1) parts.push(TIMING);
   if (commands.some(({ mark, command }) => mark === '+' && command.includes('--wipe'))) parts.push(WHY_WIPE);
-  let block = [start];
+  let block = [`${start} --solution`];
   const endBlock = () => {
     if (block.length > 0) parts.push(['```bash', ...block, '```'].join('\n'));
     block = [];
@@ -108,6 +109,7 @@ export function howToRepeat({ session, commands }: Transcript): string {
     }
   }
   endBlock();
+  parts.push(`Our solution keeps running afterward. To go back to your own code, run \`${start}\`.`);
   return parts.join('\n\n');
 }
 

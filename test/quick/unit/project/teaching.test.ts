@@ -42,11 +42,11 @@ test('all that a transcript hides from its readers is waiting', () => {
   expect(hidden.filter(({ command }) => !command.startsWith('until '))).toEqual([]);
 });
 
-test('the instructions for a transcript have its preparation, its waits, and its commands', () => {
+test('the instructions for a transcript have its preparation, its waits, its commands, and the way back', () => {
   const text = '# session 4\n+ prepare\n# Wait for it.\n% until it\n$ ask\nanswer\n';
   const transcript = parseTranscript('x', text);
   expect(howToRepeat(transcript)).toMatch(
-    /session-4 --solution\nprepare\n```\n\nWait for it\.\n\n```bash\nask\n```$/,
+    /session-4 --solution\nprepare\n```\n\nWait for it\.\n\n```bash\nask\n```\n\n.*`npx dsc start session-4`\.$/,
   );
   expect(writeTranscript(transcript)).toBe(text);
 });
