@@ -140,14 +140,14 @@ goingFurther:
       - text: The side with the first owner.
         why: The first owner has no special rights here. It takes a majority of the owners.
     try:
-      command: npx dsc chaos restart node1 node2 node3 --set REPLICAS=2
+      command: npx dsc chaos restart node1 node2 node3 --set MODE=cp --set REPLICAS=2
       transcript: two-owners
       shows: "only node2 can be reached"
 
   - id: ch05-slow-clock
     objective: lww
     ask: >-
-      Predict: `MODE=ap`, and the network is fine. `node2`'s clock is five seconds slow. A client writes `first` to `node1` and, right
+      Predict: `MODE=ap`, and the network is fine. `node2`'s clock is a minute slow. A client writes `first` to `node1` and, right
       after that, `second` to `node2`. Both writes get a 200. What does a read return?
     options:
       - text: "`first`, from every node."
@@ -160,7 +160,7 @@ goingFurther:
       - text: "`first` or `second`, depending on the node."
         why: All owners apply the same rule to the same two timestamps, and `node2` is no exception.
     try:
-      command: npx dsc chaos restart node2 --set MODE=ap --set CLOCK_SKEW_MS=-5000
+      command: npx dsc chaos restart node2 --set MODE=ap --set CLOCK_SKEW_MS=-60000
       transcript: slow-clock
       shows: '"value": "first",'
 
