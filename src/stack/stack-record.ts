@@ -1,8 +1,10 @@
+import { readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import * as v from 'valibot';
 import { atomicWrite, PRIVATE } from '../machine/files/atomic-write.ts';
 import { folderIdentity } from '../machine/files/files.ts';
 import { readCache, readRecord } from '../machine/files/json-file.ts';
+import { parseJson } from '../machine/json.ts';
 import { UserError } from '../machine/user-error.ts';
 import { type ComposeModel, ComposeModelSchema } from './compose/model.ts';
 import { PlacementSchema, RuntimeNameSchema } from './runtime.ts';
@@ -55,6 +57,15 @@ export async function readStackRecord(home: string): Promise<StackRecord | undef
   const record = await readCache(recordFile(home), RecordFileSchema);
   if (!record || record.folder !== folderIdentity(home)) return undefined;
   return { ...record, model: withPaths(record.model, (path) => resolve(home, path)) };
+}
+
+/** `Stack.isLent` at this very moment, for whichever stack is in this home folder by now. False if there's none. */
+export function isLentNow(home: string): boolean {
+  try {
+    return parseJson(readFileSync(recordFile(home), 'utf8'), RecordFileSchema).value?.isLent ?? false;
+  } catch {
+    return false;
+  }
 }
 
 /**

@@ -2,8 +2,9 @@ import { clearLine, createInterface, cursorTo, type Interface } from 'node:readl
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { ChatClient } from '../../scenario/chat-person.ts';
 import type { ChatEvents } from '../../scenario/chat-screen.ts';
+import { ownStack } from '../../session/session-target.ts';
 import { NO_PORT } from '../../stack/runtime.ts';
-import type { Stack } from '../../stack/stack.ts';
+import { isLentNow } from '../../stack/stack-record.ts';
 import { chatClient } from '../../systems/chat/client.ts';
 import type { Context } from '../context.ts';
 import type { OptionsOf } from '../program/program.ts';
@@ -29,14 +30,14 @@ export async function run(options: OptionsOf<'chat'>, context: Context): Promise
   const { user: userId, room: roomId, node = stack.services[0]! } = options;
   await warnAboutCode({ stack, target }, context);
   // What's said to the checks' servers would be lost with their disks, so meanwhile, every attempt to connect fails.
-  const open = (url: string) => new WebSocket(stack.isLent ? NO_PORT : url);
+  const open = (url: string) => new WebSocket(isLentNow(target.home) ? NO_PORT : url);
   const client = await chatClient(stack, { node, userId, roomId }, open);
   const lines = createInterface({
     input: context.stdin,
     ...(context.isTTY && { output: context.stdout, prompt: `${options.user}> ` }),
   });
   const screen = new Screen(options, context, lines);
-  const ended = talk(client, lines, screen, stack, context.signal);
+  const ended = talk(client, lines, screen, target.home, context.signal);
   client.start();
   try {
     await ended;
@@ -54,7 +55,7 @@ function talk(
   client: ChatClient,
   lines: Interface,
   screen: Screen,
-  stack: Stack,
+  home: string,
   signal: AbortSignal,
 ): Promise<void> {
   return new Promise((resolve, reject) => {
@@ -67,13 +68,15 @@ function talk(
         show((event as CustomEvent).detail);
         endWhenSettled();
       });
-    const onDisconnect = async (status: ChatEvents['status']) => {
-      const wasLent = stack.isLent;
-      await stack.reload();
-      await stack.recover();
-      if (!stack.isLent) screen.status(status);
+    let wasLent = false;
+    const onStatus = async (status: ChatEvents['status']) => {
+      const isLent = isLentNow(home);
+      if (!isLent) screen.status(status);
       else if (!wasLent)
         screen.note('checks', {}, "the checks are using your nodes; you'll be back when they end");
+      wasLent = isLent;
+      // If dsc was killed during the checks, this brings the nodes back.
+      if (isLent && status.state === 'waiting') await ownStack(home);
     };
     on('message', (message) => screen.message(message));
     on('presence', (people) => screen.presence(people));
@@ -89,8 +92,7 @@ function talk(
     on('outbox', () => {});
     on('status', (status) => {
       if (status.state === 'ended') reject(refused(status.reason));
-      else if (status.state === 'waiting') onDisconnect(status).catch(reject);
-      else if (!stack.isLent) screen.status(status);
+      else onStatus(status).catch(reject);
     });
     lines.on('line', (line) => {
       if (line.trim() !== '') client.send(line);

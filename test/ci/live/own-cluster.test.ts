@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { stateFolder } from '../../../src/course/workspace/workspace.ts';
 import { ProcessRuntime } from '../../../src/stack/process/runtime.ts';
 import { ownCluster, solvedCourse } from '../../suites/own-cluster.ts';
+import { dsc } from '../../support/dsc.ts';
 import { repeats } from '../../support/repeats.ts';
 
 ownCluster('process');
@@ -70,6 +71,21 @@ test.each(repeats(SYSTEMS))(
     expect(stdout.includes("don't have your last edit")).toBe(session === 1);
   },
 );
+
+test('a chat that has outlived a dsc start holds its messages until the checks end', async () => {
+  const { course, run, spawn, status } = await solvedCourse(7, '--runtime process');
+  const chat = spawn('chat --user ann --room a');
+  let notes = '';
+  chat.stderr.on('data', (chunk) => (notes += chunk));
+  await expect.poll(() => notes).toContain('you are in');
+  const { port } = new URL((await status()).nodes[0]!.url);
+  await dsc(['start', '7', '--runtime', 'process'], course, { CHAT1_PORT: port });
+  const checks = run('verify --live --only stops-politely');
+  await expect.poll(() => notes).toContain('the checks are using your nodes');
+  chat.stdin.end('mine\n');
+  await Promise.all([checks, chat]);
+  expect((await run('call chat1 GET /rooms/a/messages')).stdout).toContain('mine');
+});
 
 test('after a reboot, a verify brings the nodes back with their data', async () => {
   const { course, run } = await solvedCourse(3, '--runtime process');
