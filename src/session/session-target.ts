@@ -20,6 +20,7 @@ import {
   stateFolder,
 } from '../course/workspace/workspace.ts';
 import { createCodeFolder } from '../machine/files/cache-folder.ts';
+import { isLocked } from '../machine/files/lock.ts';
 import { packagePath } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import type { Observed } from '../observe/live/stack-observer.ts';
@@ -126,9 +127,11 @@ export async function requireStack(cwd: string): Promise<{ target: SessionTarget
   const target = await findTarget(cwd);
   const stack = await findStack(target);
   if (stack && !(await stack.isGone())) return { target, stack };
+  // While another command replaces the nodes, they have no record for a moment.
+  const isChanging = await isLocked(target.workspace);
   const start = `dsc start session-${target.lesson.number}`;
   const runtime = await reopenRuntime('process', target.project, target.home);
-  if (Object.values(await runtime.states()).some(({ status }) => status !== 'exited')) {
+  if (!isChanging && Object.values(await runtime.states()).some(({ status }) => status !== 'exited')) {
     await throwLostRecord(target.home, `${start}   (starts them again)`);
   }
   const isEmpty = target.track.isEmpty(target.workspace, target.lesson);

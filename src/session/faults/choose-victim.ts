@@ -102,6 +102,13 @@ export async function findLeader(stack: Stack, session: number): Promise<Victim>
       'dsc chaos heal',
     );
   }
+  const timeouts = stack.services.map((node) => Number(stack.environmentOf(node).ELECTION_MAX_MS));
+  if (timeouts.some((ms) => ms > ELECTED_WITHIN_MS)) {
+    throw noLeader(
+      `${waited}, but with your settings, an election timeout can take ${Math.max(...timeouts) / 1000} seconds.`,
+      'Try again once dsc status shows a leader.',
+    );
+  }
   throw noLeader(
     `${waited}. Maybe your code for elections isn't finished yet.`,
     `dsc verify shows what's missing, and dsc start session-${session} --solution runs our code.`,

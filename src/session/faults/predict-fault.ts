@@ -1,7 +1,6 @@
-import { codeNotes, runningCode } from '../../observe/live/running-code.ts';
-import type { SessionTarget } from '../session-target.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
+import { codeNotes, runningCode } from '../../observe/live/running-code.ts';
 import { definitionOf, type Fault } from '../../stack/faults/fault.ts';
 import { isAlive } from '../../stack/faults/in-force.ts';
 import type { InjectedFault } from '../../stack/faults/ledger.ts';
@@ -13,6 +12,7 @@ import type {
   PassingFault,
   PredictionQuestion,
 } from '../../verify/predictions/prediction.ts';
+import type { SessionTarget } from '../session-target.ts';
 import { readChaosStep } from './chaos-step.ts';
 import { expectAlive } from './inject-fault.ts';
 
