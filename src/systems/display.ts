@@ -12,8 +12,15 @@ export interface SystemTable {
   ring?: RingPoint[];
 }
 
-/** Text, or several items in a row. Undefined if it's unknown. */
-export type Cell = string | number | undefined | Item[];
+/** Text, or several items in a row. It's empty if it doesn't apply, and `UNKNOWN` if no node has said. */
+export type Cell = string | number | Item[];
+
+export const UNKNOWN = '?';
+
+/** Cuts a text off at this many characters, including the ellipsis. */
+export function shorten(text: string, most: number): string {
+  return text.length > most ? `${text.slice(0, most - 1)}…` : text;
+}
 
 export interface Item {
   text: string | number;

@@ -1,3 +1,9 @@
+import { UNKNOWN } from './display.ts';
+
+export const ROLES = ['leader', 'candidate', 'follower'] as const;
+
+export type Role = (typeof ROLES)[number];
+
 /** What's known about a node without asking it more than `GET /health`. */
 export interface NodeState {
   name: string;
@@ -17,6 +23,8 @@ export interface Asker {
    * @returns the response's body, or undefined if no response with status 200 arrives in time
    */
   ask<T>(node: string, path: string, kind?: string): Promise<T | undefined>;
+  /** Whether the last request of this kind ran into a function that the learner hasn't written yet. */
+  isUnwritten?(node: string, kind: string): boolean;
 }
 
 /** What a probe starts from: the current state of the nodes. */
@@ -25,6 +33,8 @@ export interface PolledCluster {
   /** What /health said, by node. */
   health: ReadonlyMap<string, Record<string, unknown>>;
   asker: Asker;
+  /** Set during a check and in a figure, where a probe mustn't make a node write to its disk. */
+  mustNotSync?: boolean;
 }
 
 /** Finds out what matters in a system by asking its nodes. A node that doesn't respond is not an error. */
@@ -35,11 +45,6 @@ export interface Probe<View> {
    */
   readonly askGivenCodeOnly: boolean;
   poll(cluster: PolledCluster): Promise<View>;
-}
-
-/** The nodes that respond, in order. */
-export function responding({ nodes }: PolledCluster): string[] {
-  return nodes.filter(({ responds }) => responds).map(({ name }) => name);
 }
 
 /** A field of a response if it's a number; otherwise nothing. */
@@ -59,5 +64,16 @@ export function latestLeader(nodes: readonly NodeState[]): NodeState | undefined
 
 /** `leader`, `term 2`. A node begins as a follower, and doesn't mention that. */
 export function roleWords({ role = 'follower', term }: NodeState): string[] {
-  return term === undefined ? ['starting'] : [role, `term ${term}`];
+  return term === undefined ? [] : [role, `term ${term}`];
+}
+
+/** `3/5`: how many of a log's entries its node knows to be committed. */
+export function committedWords({
+  commitIndex,
+  lastLogIndex,
+}: {
+  commitIndex?: number;
+  lastLogIndex?: number;
+}): string {
+  return commitIndex === undefined ? UNKNOWN : `${commitIndex}/${lastLogIndex ?? UNKNOWN}`;
 }

@@ -3,13 +3,20 @@ import type { SimulatedService } from '../simulator/runtime.ts';
 import type { ProxyMessage } from '../stack/proxy/protocol.ts';
 import type { KeyRing, Logs, Note, Person, SystemTable, TimerView } from './display.ts';
 import type { Fields, ParsedMessage, Summary } from './message.ts';
-import type { NodeState, PolledCluster, Probe } from './probe.ts';
+import type { NodeState, PolledCluster, Probe, Role } from './probe.ts';
 
 /**
  * Everything that dsc knows about one of the course's systems. docs/CONTRIBUTING.md says how to add one.
  * `View` is what its probe finds out, as plain JSON.
  */
 export interface System<View extends { kind: string }> {
+  // Its nodes. Wires and legends follow from these.
+
+  /** Whether either of two nodes ever sends the other a request. */
+  talks(one: string, other: string, session: number): boolean;
+  /** The roles that a node goes through. Empty if there are no elections. */
+  roles(session: number): readonly Role[];
+
   // Its messages. Read them through `Protocol`.
 
   /**
@@ -38,7 +45,7 @@ export interface System<View extends { kind: string }> {
   // What's shown of it. A figure shows the ring or the logs, if there are any, and otherwise the table.
 
   table(view: View): SystemTable;
-  /** What matters about a node, in up to three short lines that fit its circle. */
+  /** What matters about a node, in up to three short lines that fit its circle. What's unknown is left out. */
   nodeWords(view: View, node: NodeState, situation: Situation): string[];
   ring?(view: View): KeyRing | undefined;
   /** @param count how many of the latest entries fit */
@@ -53,12 +60,14 @@ export interface System<View extends { kind: string }> {
 
 /** What a picture knows about a node, besides the view. */
 export interface Situation {
-  /** `paused` or `dead`; nothing if it's running. */
+  /** `paused`, `silent`, or `dead`; nothing if it responds. */
   state: string[];
   /** When it last exited, epoch ms; 0 if it never did. */
   exitedAt: number;
   /** The messages between all nodes, oldest first. */
-  messages: readonly (Pick<ProxyMessage, 'from' | 'path' | 'sentAt' | 'returnedAt'> & { summary: Summary })[];
+  messages: readonly (Pick<ProxyMessage, 'from' | 'path' | 'sentAt' | 'returnedAt' | 'status'> & {
+    summary: Summary;
+  })[];
 }
 
 /** What a page can see of its cluster, without any effect on the run. That's more than live nodes tell anyone. */

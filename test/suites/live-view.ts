@@ -27,7 +27,7 @@ const SYSTEMS = [
     session: 3,
     asks: [['node1', 'PUT', '/key', '-d', '{"value":1}']],
     title: 'The ring',
-    shows: /node1\d+%\d+/,
+    shows: /node1cp3\d+%1key=1/,
   },
   {
     session: 5,

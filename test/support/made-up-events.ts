@@ -41,7 +41,6 @@ const VIEWS: { [Kind in SystemKind]: ViewOf<Kind> } = {
     nodes: NODES.messages.map((name, at) => ({ name, handled: 4 + at, counter: at, last: 'add from node1' })),
   },
   queue: {
-    responds: true,
     stats: { pending: 12, processing: 3, completed: 140, failed: 1 },
     tasks: [
       ...Array.from({ length: 8 }, (_, at) => ({
@@ -64,38 +63,31 @@ const VIEWS: { [Kind in SystemKind]: ViewOf<Kind> } = {
     ],
   },
   ring: {
-    mode: 'cp',
-    replicas: 3,
+    rings: 'same',
     points,
-    nodes: NODES.ring.map((name, at) => ({ name, share: [0.35, 0.25, 0.4][at]!, keys: 10 * at + 3 })),
+    nodes: NODES.ring.map((name, at) => ({
+      name,
+      mode: 'cp',
+      replicas: 3,
+      share: [0.35, 0.25, 0.4][at]!,
+      keys: 10 * at + 9,
+      held: undefined,
+    })),
   },
   replicas: {
     nodes: [
-      { name: 'node1', role: 'leader', term: 3, lastLogIndex: 42, commitIndex: 42, behind: 0, silentMs: 0 },
-      {
-        name: 'node2',
-        role: 'follower',
-        term: 3,
-        lastLogIndex: 42,
-        commitIndex: 41,
-        behind: 1,
-        silentMs: 60,
-      },
-      {
-        name: 'node3',
-        role: 'follower',
-        term: 2,
-        lastLogIndex: 30,
-        commitIndex: 29,
-        behind: 13,
-        silentMs: 5200,
-      },
+      { name: 'node1', role: 'leader', lastLogIndex: 42, commitIndex: 42, silentMs: 0, held: undefined },
+      { name: 'node2', role: 'follower', lastLogIndex: 42, commitIndex: 41, silentMs: 60, held: undefined },
+      { name: 'node3', role: 'follower', lastLogIndex: 30, commitIndex: 29, silentMs: 5200, held: undefined },
     ],
   },
   chat: {
+    unknown: [],
+    leftOut: 0,
     rooms: [
       {
         roomId: 'general',
+        server: 'chat1',
         sequencer: 'chat1',
         sequenceNumber: 128,
         present: [
@@ -103,7 +95,13 @@ const VIEWS: { [Kind in SystemKind]: ViewOf<Kind> } = {
           { userId: 'bob', status: 'offline' },
         ],
       },
-      { roomId: 'a room with a long name', sequencer: 'chat2', sequenceNumber: 7, present: [] },
+      {
+        roomId: 'a room with a long name',
+        server: 'chat2',
+        sequencer: 'chat2',
+        sequenceNumber: 7,
+        present: [],
+      },
     ],
   },
   raft: {

@@ -69,7 +69,7 @@ function rows(model: ClusterModel): string[] {
 /** What matters in a system, as a table for a still picture. */
 function tableHtml({ heads, rows }: SystemTable): string {
   const head = heads.map((name) => `<th scope="col">${escapeHtml(name)}</th>`);
-  const lines = rows.map(([name, ...cells]) => {
+  const lines = rows.map(([name = '', ...cells]) => {
     const rest = cells.map((cell) => `<td>${escapeHtml(cellText(cell))}</td>`);
     return `<tr><th scope="row">${escapeHtml(cellText(name))}</th>${rest.join('')}</tr>`;
   });
@@ -78,5 +78,5 @@ function tableHtml({ heads, rows }: SystemTable): string {
 
 /** A cell as text. If it's a list, its items are separated by commas. */
 function cellText(cell: Cell): string {
-  return Array.isArray(cell) ? cell.map(({ text }) => text).join(', ') : String(cell ?? '');
+  return Array.isArray(cell) ? cell.map(({ text }) => text).join(', ') : String(cell);
 }

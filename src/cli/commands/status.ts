@@ -1,6 +1,8 @@
 import { titleOf } from '../../course/workspace/track.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { codeNotes, runningCode } from '../../observe/live/running-code.ts';
+import { roleIn } from '../../observe/model/known-nodes.ts';
+import { leaderWords, moreIn } from '../../observe/model/node-view.ts';
 import { checkDeployment, type Deployment } from '../../session/deployment.ts';
 import { requireStack, type SessionTarget } from '../../session/session-target.ts';
 import { changedSettings } from '../../session/settings.ts';
@@ -105,10 +107,9 @@ function nodeLine({ name, url, state, health }: NodeStatus, { paint, width }: Co
   const word = stateWord(state);
   const ifRunning = health ? paint.green : paint.yellow;
   const color = state.status === 'running' ? ifRunning : paint.red;
-  const { id: _id, status: _status, uptimeMs: _uptimeMs, ...more } = health ?? {};
-  const details = Object.entries(more)
-    .map(([key, value]) => `${key} ${typeof value === 'object' ? JSON.stringify(value) : value}`)
-    .join('  ');
+  const elected = roleIn(health ?? {});
+  const term = elected.term === undefined ? [] : [`term ${elected.term}`];
+  const details = [elected.role ?? [], term, leaderWords(elected), moreIn(health ?? {})].flat().join('  ');
   const hasPort = url !== NO_PORT;
   const address = hasPort ? url : 'no published port';
   const silent = state.status === 'running' && hasPort && !health ? "isn't responding to /health" : '';

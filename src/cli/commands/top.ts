@@ -10,7 +10,7 @@ import { type Context, changed } from '../context.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { renderFrame } from '../top/frame.ts';
 import { validKeys } from '../top/node-keys.ts';
-import { PlainLines } from '../top/plain.ts';
+import { PlainLines, VIEW_EVERY_MS } from '../top/plain.ts';
 import { Screen } from '../top/screen.ts';
 
 /** Shows what happens in the cluster until Ctrl-C: drawn in place in a terminal, and as lines elsewhere. */
@@ -39,7 +39,8 @@ export async function run(options: OptionsOf<'top'>, context: Context): Promise<
     }
   } else {
     const lines = new PlainLines();
-    await follow((event) => context.print(...lines.handle(event)));
+    const timer = setInterval(() => context.print(...lines.summary(Date.now())), VIEW_EVERY_MS);
+    await follow((event) => context.print(...lines.handle(event))).finally(() => clearInterval(timer));
     context.print(...lines.counts());
   }
   return ExitCode.ok;

@@ -8,6 +8,7 @@ import {
   stateWords,
 } from '../../observe/model/cluster-model.ts';
 import { type NodeSign, signOf } from '../../observe/model/node-sign.ts';
+import { leaderWords } from '../../observe/model/node-view.ts';
 import { isLost } from '../../systems/events.ts';
 import { withCount } from '../../systems/streaks.ts';
 import { STATUSES } from '../../verify/report/wording.ts';
@@ -78,11 +79,11 @@ export function nodeLines(
 ): string[] {
   const longest = Math.max(0, ...nodes.map(({ name }) => name.length));
   return nodes.map((node, index) => {
-    const { name, role, term, leader, more } = node;
+    const { name, role, term, more } = node;
     const parts = [
       role?.padEnd(9),
       term === undefined ? undefined : `term ${term}`.padEnd(8),
-      leader ? `leader ${leader}` : undefined,
+      ...leaderWords(node),
       ...more,
     ];
     const details = node.responds ? parts.filter((part) => part !== undefined).join(' ') : '';

@@ -12,7 +12,7 @@ import { clock, happeningWords } from './frame.ts';
 import { systemSummary } from './system-lines.ts';
 
 /** The minimum time between two summaries of the system, in ms. */
-const VIEW_EVERY_MS = 1_000;
+export const VIEW_EVERY_MS = 1_000;
 
 /** How long repeated failures are collected before their count is printed, in ms. */
 const COUNT_EVERY_MS = 10_000;
@@ -21,7 +21,9 @@ const COUNT_EVERY_MS = 10_000;
 export class PlainLines {
   #nodes = new Map<string, string>();
   #faults: string[] = [];
+  /** The system's summary as it was last printed, and as it is now. */
   #view = '';
+  #latestView = '';
   #viewAt = 0;
   readonly #streaks = new Streaks();
   /** The streaks that have grown since their last line, and when the next one is due, epoch ms. */
@@ -29,7 +31,17 @@ export class PlainLines {
 
   /** @returns lines without color, or none if the event isn't worth mentioning */
   handle(event: ClusterEvent): string[] {
-    return [...this.counts(event.at), ...this.#words(event).map((words) => `${clock(event.at)} ${words}`)];
+    const counts = this.counts(event.at);
+    const lines = this.#words(event).map((words) => `${clock(event.at)} ${words}`);
+    return [...counts, ...lines, ...this.summary(event.at)];
+  }
+
+  /** A line about the system, if that has changed, and one is due at `now`, epoch ms. Call it now and then. */
+  summary(now: number): string[] {
+    if (this.#latestView === this.#view || now - this.#viewAt < VIEW_EVERY_MS) return [];
+    this.#view = this.#latestView;
+    this.#viewAt = now;
+    return [`${clock(now)} ${this.#view}`];
   }
 
   /** Lines for the counts of repeated failures that are due at `now`, epoch ms. By default, all are. */
@@ -61,13 +73,9 @@ export class PlainLines {
         return event.nodes.flatMap((node) => this.#node(node));
       case 'faults':
         return this.#takeFaults([...new Set(event.faults.map(({ what }) => what))]);
-      case 'system': {
-        const words = systemSummary(event.view);
-        if (words === this.#view || event.at - this.#viewAt < VIEW_EVERY_MS) return [];
-        this.#view = words;
-        this.#viewAt = event.at;
-        return [words];
-      }
+      case 'system':
+        this.#latestView = event.view ? systemSummary(event.view) : this.#view;
+        return [];
       case 'message':
         return event.outcome === 'waiting' ? [] : this.#happening(event);
       case 'left-out':

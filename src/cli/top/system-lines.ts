@@ -1,4 +1,4 @@
-import type { Cell, Item } from '../../systems/display.ts';
+import { type Cell, type Item, UNKNOWN } from '../../systems/display.ts';
 import { type SystemView, systemOf } from '../../systems/systems.ts';
 import { cut } from '../output/cut.ts';
 import { renderTable } from '../output/table.ts';
@@ -14,16 +14,17 @@ export function systemLines(view: SystemView, width: number): string[] {
 export function systemSummary(view: SystemView): string {
   const { about, heads, rows } = systemOf(view).table(view);
   const words = rows.map(([name, ...cells]) => {
-    const known = cells.flatMap((cell, index) =>
-      cell === undefined || Array.isArray(cell) ? [] : `${heads[index + 1]!.toLowerCase()} ${cell}`,
-    );
-    return `${name}: ${known.join(', ')}`;
+    const known = cells.flatMap((cell, index) => {
+      const text = cellText(cell).trim();
+      return text === '' || text === UNKNOWN ? [] : `${heads[index + 1]!.toLowerCase()} ${text}`.trim();
+    });
+    return `${name}: ${known.join(', ') || 'unknown'}`;
   });
-  return words.join('; ') || (about ?? '');
+  return [about, words.join('; ')].filter(Boolean).join(' ');
 }
 
 function cellText(cell: Cell): string {
-  return Array.isArray(cell) ? itemsText(cell) : String(cell ?? '');
+  return Array.isArray(cell) ? itemsText(cell) : String(cell);
 }
 
 /** The items on one line, with a bar after the last solid one. */

@@ -15,7 +15,7 @@ import { parseTrace } from '../../systems/trace-line.ts';
 import { faultView } from '../fault-view.ts';
 import type { Cluster, ClusterEvent } from '../model/events.ts';
 import { roleIn } from '../model/known-nodes.ts';
-import type { NodeView } from '../model/node-view.ts';
+import { moreIn, type NodeView } from '../model/node-view.ts';
 import { HttpAsker } from './http-asker.ts';
 
 /** The stack to observe, and its session. */
@@ -84,8 +84,8 @@ export class StackObserver {
   readonly #emit: (event: ClusterEvent) => void;
   readonly #signal: AbortSignal;
   readonly #options: ObserveOptions;
-  readonly #asker: HttpAsker;
-  readonly #probe: Probe<SystemView>;
+  /** Both remember earlier responses, so they're replaced once a node might have other code or data. */
+  #asking: { asker: HttpAsker; probe: Probe<SystemView> } | undefined;
   readonly #protocol: Protocol;
   /** The last reported state of each type. */
   readonly #emitted = new Map<string, string>();
@@ -110,9 +110,7 @@ export class StackObserver {
     };
     this.#signal = signal;
     this.#options = options;
-    this.#asker = new HttpAsker((node) => observed.stack.url(node), signal);
     const { system, number } = observed.lesson;
-    this.#probe = systemNamed(system).probe(number);
     this.#protocol = new Protocol(system, number);
   }
 
@@ -153,6 +151,9 @@ export class StackObserver {
     const at = Date.now();
     const status = await stack.status();
     for (const { name, health } of status) {
+      const before = this.#health.get(name);
+      const mayHaveRestarted = health && (!before || Number(health.uptimeMs) < Number(before.uptimeMs));
+      if (mayHaveRestarted) this.#asking = undefined;
       if (health) this.#health.set(name, health);
       else this.#health.delete(name);
     }
@@ -170,10 +171,19 @@ export class StackObserver {
   async #pollSystem(): Promise<number> {
     const nodes = this.#nodes;
     if (!nodes) return 0;
-    if (!this.#probe.askGivenCodeOnly && (await this.#options.verifying?.())) return 0;
-    const view = await this.#probe.poll({ nodes, health: this.#health, asker: this.#asker });
-    this.#emitState('system', { view });
-    return Math.min(LONGEST_PAUSE_MS, GENTLE * this.#asker.takeSpentMs());
+    const { stack, lesson } = this.#observed;
+    this.#asking ??= {
+      asker: new HttpAsker((node) => stack.url(node), this.#signal),
+      probe: systemNamed(lesson.system).probe(lesson.number),
+    };
+    const { asker, probe } = this.#asking;
+    const isChecked = (await this.#options.verifying?.()) ?? false;
+    const cluster = { nodes, health: this.#health, asker, mustNotSync: isChecked };
+    this.#emitState(
+      'system',
+      isChecked && !probe.askGivenCodeOnly ? {} : { view: await probe.poll(cluster) },
+    );
+    return Math.min(LONGEST_PAUSE_MS, GENTLE * asker.takeSpentMs());
   }
 
   async #emitMessages(): Promise<void> {
@@ -230,11 +240,7 @@ export class StackObserver {
   }
 }
 
-/** Fields of /health that are shown elsewhere, or change all the time. */
-const SHOWN_ELSEWHERE = new Set(['id', 'status', 'uptimeMs', 'role', 'term', 'leader']);
-
 function nodeView({ name, url, state, health }: NodeStatus, language: string): NodeView {
-  const more = Object.entries(health ?? {}).filter(([key]) => !SHOWN_ELSEWHERE.has(key));
   return {
     name,
     url,
@@ -244,7 +250,7 @@ function nodeView({ name, url, state, health }: NodeStatus, language: string): N
     ...('exceededBytes' in state && { isOutOfMemory: true }),
     responds: health !== undefined,
     ...roleIn(health ?? {}),
-    more: more.map(([key, value]) => `${key} ${typeof value === 'object' ? JSON.stringify(value) : value}`),
+    more: moreIn(health ?? {}),
   };
 }
 

@@ -18,8 +18,8 @@ export type ClusterEvent =
   | (Moment & { type: 'code'; code: RunningCode })
   /** State: the faults in force, oldest first. */
   | (Moment & { type: 'faults'; faults: FaultView[] })
-  /** State: what matters in this system. */
-  | (Moment & { type: 'system'; view: SystemView })
+  /** State: what matters in this system. There's no view while the nodes can't be asked. */
+  | (Moment & { type: 'system'; view?: SystemView })
   /** State: the timers that matter in this system. Only a simulation knows them. */
   | (Moment & { type: 'timers'; timers: TimerView[] })
   | NodeEvent
@@ -44,8 +44,6 @@ export interface Cluster {
   services: string[];
   /** The language of each service, in the same order. */
   languages: string[];
-  /** Which nodes send each other requests: sender and receiver. Absent if that's not known. */
-  links?: (readonly [from: string, to: string])[];
   /** Whether messages can be observed and links broken: false for nodes that were started by hand. */
   proxied: boolean;
 }

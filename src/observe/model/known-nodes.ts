@@ -1,5 +1,6 @@
 import type { StateChange } from '../../simulator/index.ts';
 import { type LogEvent, traceEvent } from '../../systems/events.ts';
+import { ROLES, type Role } from '../../systems/probe.ts';
 import { parseTrace } from '../../systems/trace-line.ts';
 import type { Cluster, NodesEvent } from './events.ts';
 import type { NodeView } from './node-view.ts';
@@ -57,10 +58,10 @@ export function roleChanges(node: string, lines: readonly string[]): NodeChange[
   });
 }
 
-/** What the fields of a `state` trace, or of /health, say about the node. */
+/** What the fields of a `state` trace, or of /health, say about the node's part in elections. */
 export function roleIn({ role, term, leader }: Record<string, unknown>): Partial<NodeView> {
   return {
-    ...(typeof role === 'string' && { role }),
+    ...(ROLES.includes(role as Role) && { role: role as Role }),
     ...(typeof term === 'number' && { term }),
     ...((typeof leader === 'string' || leader === null) && { leader }),
   };

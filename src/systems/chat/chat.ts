@@ -4,7 +4,7 @@ import { isCatchUp, messageNotes, summarize } from './messages.ts';
 import { findDetails, peopleIn, personAt, roomLogs } from './people.ts';
 import { ChatProbe, type ChatView, chatTable } from './rooms.ts';
 
-/** From this session on, there are several servers. */
+/** From this session on, the servers know each other. */
 const SERVERS_SINCE = 7;
 
 /** What servers keep sending each other. */
@@ -12,6 +12,8 @@ const COMPARING = ['/_presence', '/_subscribe'];
 
 /** Sessions 6 and 7: people in rooms, connected to servers by WebSockets. */
 export const chat = {
+  talks: (_one, _other, session) => session >= SERVERS_SINCE,
+  roles: () => [],
   routineTopics: (session) => [
     'GET /health',
     'ping',

@@ -22,17 +22,11 @@ export function personAt(server: SimulatedService, name: string): SimulatedServi
 }
 
 /** Finds out which of the room's messages each server has, and what each person sees. */
-export async function findDetails(
-  { rooms: [room] }: ChatView,
-  asker: Asker,
-  inside: Inside,
-): Promise<ChatDetails> {
-  const { roomId, sequencer } = room ?? {};
-  const copies = inside.services.map(async ({ name: server }) => {
-    const rooms = await asker.ask<{ roomId: string; sequenceNumber?: number }[]>(server, '/rooms');
-    const last = rooms?.find((each) => each.roomId === roomId)?.sequenceNumber;
-    return last === undefined ? [] : { server, last, early: earlyAt(server, last, inside.messages()) };
-  });
+export async function findDetails({ rooms }: ChatView, asker: Asker, inside: Inside): Promise<ChatDetails> {
+  const { roomId, sequencer } = rooms[0] ?? {};
+  const copies = rooms.flatMap(({ server, sequenceNumber: last }) =>
+    last === undefined ? [] : { server, last, early: earlyAt(server, last, inside.messages()) },
+  );
   const screens = inside.people.map(async ({ name }) => {
     const screen = await asker.ask<Screen>(name, '/screen');
     return screen ? { name, ...screen } : [];
@@ -40,7 +34,7 @@ export async function findDetails(
   // Without a sequencer, only people keep messages.
   const kept = sequencer && (await asker.ask<ChatMessage[]>(sequencer, `/rooms/${roomId}/messages`));
   return {
-    copies: (await Promise.all(copies)).flat(),
+    copies,
     people: (await Promise.all(screens)).flat(),
     kept: kept || [],
   };

@@ -1,19 +1,28 @@
 import type { ChatMessage, Screen } from '../../scenario/chat-screen.ts';
-import type { SystemTable } from '../display.ts';
-import { type PolledCluster, type Probe, responding } from '../probe.ts';
+import { type SystemTable, shorten, UNKNOWN } from '../display.ts';
+import { type Asker, number, type PolledCluster, type Probe } from '../probe.ts';
 
 /** Sessions 6 and 7. */
 export interface ChatView {
   kind: 'chat';
-  rooms: {
-    roomId: string;
-    /** The server that numbers its messages, if that's known. */
-    sequencer?: string;
-    sequenceNumber: number;
-    present: { userId: string; status: string }[];
-  }[];
+  /** Each room once for each server that has it, because their views can differ. */
+  rooms: RoomView[];
+  /** The servers that haven't listed their rooms. */
+  unknown: string[];
+  /** How many more rooms there are. */
+  leftOut: number;
   /** Only a page knows them. */
   details?: ChatDetails;
+}
+
+/** A room as one server sees it. Whatever it hasn't said is absent, and before session 7, it numbers nothing. */
+interface RoomView {
+  roomId: string;
+  server: string;
+  /** The server that numbers its messages. */
+  sequencer?: string;
+  sequenceNumber?: number;
+  present?: { userId: string; status: string }[];
 }
 
 /** A room's messages, as each server and each person has them. */
@@ -33,56 +42,75 @@ export interface ChatDetails {
 
 interface Room {
   roomId: string;
+  users: number;
   sequenceNumber?: number;
   sequencer?: string;
 }
 
-const MAX_ROOMS = 12;
+const MAX_ROOMS = 4;
 
-/** The rooms of all servers, each with its highest sequence number and its people. */
+/** How many people a row names, and how many characters of a name it shows. */
+const MAX_PEOPLE = 4;
+const NAME_LENGTH = 16;
+
+/** The rooms with the most people, as each server sees them. */
 export class ChatProbe implements Probe<ChatView> {
   readonly askGivenCodeOnly = true;
 
-  async poll(cluster: PolledCluster): Promise<ChatView> {
-    const { asker } = cluster;
-    const servers = responding(cluster);
-    const lists = await Promise.all(
-      servers.map(async (server) => ({ server, rooms: await asker.ask<Room[]>(server, '/rooms') })),
-    );
-    const rooms = new Map<string, Room & { server: string }>();
-    for (const { server, rooms: response } of lists) {
-      for (const room of Array.isArray(response) ? response : []) {
-        const known = rooms.get(room.roomId);
-        const newer = (room.sequenceNumber ?? 0) > (known?.sequenceNumber ?? -1);
-        if (newer) rooms.set(room.roomId, { ...room, server });
-      }
-    }
-    const shown = [...rooms.values()].sort((a, b) => (a.roomId < b.roomId ? -1 : 1)).slice(0, MAX_ROOMS);
-    const described = shown.map(async ({ roomId, sequenceNumber = 0, sequencer, server }) => {
-      const path = `/rooms/${encodeURIComponent(roomId)}/presence`;
-      const present = await asker.ask<{ userId: string; status: string }[]>(server, path, 'presence');
-      return {
-        roomId,
-        ...(sequencer && { sequencer }),
-        sequenceNumber,
-        present: (Array.isArray(present) ? present : []).map(({ userId, status }) => ({ userId, status })),
-      };
+  async poll({ nodes, asker }: PolledCluster): Promise<ChatView> {
+    const asking = nodes.map(async ({ name: server, responds }) => {
+      const rooms = responds ? await asker.ask<Room[]>(server, '/rooms') : undefined;
+      return { server, rooms: Array.isArray(rooms) ? rooms : undefined };
     });
-    return { kind: 'chat', rooms: await Promise.all(described) };
+    const lists = await Promise.all(asking);
+    const all = lists.flatMap(({ server, rooms }) => rooms?.map((room) => ({ ...room, server })) ?? []);
+    const ids = new Set(all.toSorted((one, other) => other.users - one.users).map(({ roomId }) => roomId));
+    const shownIds = [...ids].slice(0, MAX_ROOMS).sort();
+    const shown = shownIds.flatMap((id) => all.filter(({ roomId }) => roomId === id));
+    return {
+      kind: 'chat',
+      rooms: await Promise.all(shown.map((room) => withPeople(room, asker))),
+      unknown: lists.filter(({ rooms }) => !rooms).map(({ server }) => server),
+      leftOut: ids.size - shownIds.length,
+    };
   }
 }
 
-export function chatTable({ rooms }: ChatView): SystemTable {
-  const rows = rooms.map(({ roomId, sequencer, sequenceNumber, present }) => {
-    const people = present.map(({ userId, status }) =>
-      status === 'online' ? userId : `${userId} (${status})`,
-    );
-    return [roomId, sequencer, sequenceNumber, people.join(', ') || 'nobody'];
-  });
+async function withPeople(room: Room & { server: string }, asker: Asker): Promise<RoomView> {
+  const { roomId, server, sequencer, sequenceNumber } = room;
+  const path = `/rooms/${encodeURIComponent(roomId)}/presence`;
+  const present = await asker.ask<RoomView['present']>(server, path, 'presence');
   return {
-    title: 'Rooms',
-    ...(rows.length === 0 && { about: 'No rooms yet.' }),
-    heads: ['Room', 'Numbered by', 'Messages', 'People'],
+    roomId: String(roomId),
+    server,
+    ...(sequencer && { sequencer }),
+    ...number('sequenceNumber', sequenceNumber),
+    ...(Array.isArray(present) && { present: present.map(({ userId, status }) => ({ userId, status })) }),
+  };
+}
+
+export function chatTable({ rooms, unknown, leftOut }: ChatView): SystemTable {
+  const isNumbered = rooms.some(({ sequencer }) => sequencer);
+  const rows = rooms.map(({ roomId, server, sequencer = UNKNOWN, sequenceNumber = UNKNOWN, present }) => [
+    `${shorten(roomId, NAME_LENGTH)} at ${server}`,
+    ...(isNumbered ? [sequencer, sequenceNumber] : []),
+    present ? peopleWords(present) : UNKNOWN,
+  ]);
+  const about: string[] = [];
+  if (unknown.length > 0) about.push(`The rooms at ${unknown.join(' and ')} are unknown.`);
+  else if (rows.length === 0) about.push('There are no rooms.');
+  if (leftOut > 0) about.push(`${leftOut} more ${leftOut === 1 ? "room isn't" : "rooms aren't"} shown.`);
+  return {
+    title: 'Rooms, as each server sees them',
+    about: about.join(' '),
+    heads: ['Room', ...(isNumbered ? ['Sequencer', 'Messages'] : []), 'People'],
     rows,
   };
+}
+
+function peopleWords(present: NonNullable<RoomView['present']>): string {
+  const names = present.map(({ userId, status }) => (status === 'online' ? userId : `${userId} (${status})`));
+  const more = names.splice(MAX_PEOPLE).length;
+  if (more > 0) names.push(`${more} more`);
+  return names.join(', ') || 'nobody';
 }

@@ -1,5 +1,5 @@
 import { clientSummary } from '../key-value.ts';
-import { roleWords } from '../probe.ts';
+import { ROLES, roleWords } from '../probe.ts';
 import { electionsIn, isHeartbeat, isRefused, peerSummary } from '../replicated-log.ts';
 import type { System } from '../system.ts';
 import { raftLogs, withDisks } from './logs.ts';
@@ -10,6 +10,8 @@ const LOG_SESSION = 9;
 
 /** Sessions 8 to 10: Raft. */
 export const consensus = {
+  talks: () => true,
+  roles: () => ROLES,
   routineTopics: (session) => [
     'GET /health',
     'GET /status',

@@ -1,6 +1,6 @@
-import type { SystemTable } from '../display.ts';
+import { type SystemTable, UNKNOWN } from '../display.ts';
 import { changeWords } from '../key-value.ts';
-import { type Asker, number, type PolledCluster, type Probe } from '../probe.ts';
+import { type Asker, committedWords, number, type PolledCluster, type Probe } from '../probe.ts';
 
 /** Sessions 8 to 10. A node that doesn't respond has only its name. */
 export interface RaftView {
@@ -39,6 +39,7 @@ export class RaftProbe implements Probe<RaftView> {
     const status = await asker.ask<Record<string, unknown>>(name, '/status');
     if (!status) return { name };
     const { state, votedFor, currentTerm, commitIndex, lastApplied, lastLogIndex, lastLogTerm } = status;
+    const entries = await this.#log(name, Number(lastLogIndex ?? 0), Number(lastLogTerm ?? 0), asker);
     return {
       name,
       ...(typeof state === 'string' && { state }),
@@ -47,12 +48,12 @@ export class RaftProbe implements Probe<RaftView> {
       ...number('commitIndex', commitIndex),
       ...number('lastApplied', lastApplied),
       ...number('lastLogIndex', lastLogIndex),
-      entries: await this.#log(name, Number(lastLogIndex ?? 0), Number(lastLogTerm ?? 0), asker),
+      ...(entries && { entries }),
     };
   }
 
   /** Two logs with the same last index and term are identical. */
-  async #log(name: string, lastIndex: number, lastTerm: number, asker: Asker): Promise<Entries> {
+  async #log(name: string, lastIndex: number, lastTerm: number, asker: Asker): Promise<Entries | undefined> {
     const state = `${lastIndex} ${lastTerm}`;
     const known = this.#logs.get(name);
     if (known?.state === state) return known.entries;
@@ -62,7 +63,7 @@ export class RaftProbe implements Probe<RaftView> {
       lastIndex === 0
         ? []
         : await asker.ask<{ index?: number; term?: number; command?: unknown }[]>(name, path, 'log');
-    if (!Array.isArray(response)) return known?.entries ?? [];
+    if (!Array.isArray(response)) return undefined;
     const entries = response.map(({ index, term, command }, at) => ({
       index: index ?? from + at,
       term: Number(term),
@@ -82,22 +83,29 @@ const SHOWN_ENTRIES = 12;
  */
 export function raftTable({ nodes }: RaftView): SystemTable {
   const last = Math.max(0, ...nodes.map(({ lastLogIndex }) => lastLogIndex ?? 0));
-  const rows = nodes.map(
-    ({ name, state, currentTerm, votedFor, commitIndex = 0, lastLogIndex = 0, entries = [] }) => {
-      if (state === undefined) return [name, 'silent'];
-      const log = entries
-        .filter(({ index }) => index > last - SHOWN_ENTRIES)
-        .map(({ index, term, command }) => ({
-          text: term,
-          solid: index <= commitIndex,
-          title: `entry ${index}, term ${term}${command ? `: ${command}` : ''}`,
-        }));
-      return [name, state, currentTerm, votedFor ?? 'nobody', `${commitIndex}/${lastLogIndex}`, log];
-    },
-  );
+  const first = Math.max(1, last - SHOWN_ENTRIES + 1);
+  const rows = nodes.map((node) => {
+    const {
+      name,
+      state = UNKNOWN,
+      currentTerm = UNKNOWN,
+      votedFor = UNKNOWN,
+      commitIndex,
+      entries = [],
+    } = node;
+    const log = entries
+      .filter(({ index }) => index >= first)
+      .map(({ index, term, command }) => ({
+        text: term,
+        solid: commitIndex !== undefined && index <= commitIndex,
+        title: `entry ${index}, term ${term}${command ? `: ${command}` : ''}`,
+      }));
+    return [name, state, currentTerm, votedFor ?? 'nobody', committedWords(node), log];
+  });
+  const ofLog = first === 1 ? 'Terms in the log' : `Terms from entry ${first} on`;
   return {
     title: 'Terms, votes, and logs',
-    heads: ['Node', 'State', 'Term', 'Vote', 'Committed', 'Terms in the log'],
+    heads: ['Node', 'State', 'Term', 'Vote', 'Committed', last === 0 ? '' : ofLog],
     rows,
   };
 }

@@ -1,4 +1,4 @@
-import type { SystemTable } from '../display.ts';
+import { type SystemTable, UNKNOWN } from '../display.ts';
 import {
   type Fields,
   type ParsedMessage,
@@ -12,6 +12,8 @@ import type { System } from '../system.ts';
 
 /** Session 1: nodes that send each other messages until they're acknowledged. */
 export const messaging = {
+  talks: () => true,
+  roles: () => [],
   routineTopics: () => [],
   isRoutine: () => false,
   summarize,
@@ -83,7 +85,10 @@ function messagesTable({ nodes }: MessagesView): SystemTable {
   return {
     title: 'Messages handled',
     heads: ['Node', 'Handled', 'Counter', 'Last'],
-    rows: nodes.map(({ name, handled, counter, last }) => [name, handled, counter, last]),
+    rows: nodes.map(({ name, handled, counter = UNKNOWN, last = '' }) => {
+      if (handled === undefined) return [name, UNKNOWN, UNKNOWN, UNKNOWN];
+      return [name, handled < INBOX_SIZE ? handled : `${handled} or more`, counter, last];
+    }),
   };
 }
 

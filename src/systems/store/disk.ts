@@ -4,6 +4,7 @@ import { electionsIn, logIn } from '../replicated-log.ts';
 import type { Inside, Inspector } from '../system.ts';
 import type { ReplicasProbe, ReplicasView } from './replicas.ts';
 import { RingProbe, type RingView } from './ring.ts';
+import { put } from './values.ts';
 
 /** Session 3. A node writes to its disk before it lists its keys, so asking it for them would change the run. */
 export function ringInspector(inside: Inside): Inspector<RingView> {
@@ -13,7 +14,10 @@ export function ringInspector(inside: Inside): Inspector<RingView> {
       const ask = <T>(node: string, path: string) =>
         path === '/_local' ? (heldBy(node) as Promise<T>) : cluster.asker.ask<T>(node, path);
       const view = await new RingProbe().poll({ ...cluster, asker: { ask } });
-      for (const node of view.nodes) node.held = await heldBy(node.name);
+      for (const node of view.nodes) {
+        node.held = await heldBy(node.name);
+        node.keys = node.held.length;
+      }
       return view;
     },
   };
@@ -24,7 +28,7 @@ export function replicasInspector(inside: Inside, probe: ReplicasProbe): Inspect
   return {
     ...electionsIn(inside),
     async poll(cluster) {
-      const view = await probe.poll(cluster);
+      const view = await probe.poll({ ...cluster, mustNotSync: true });
       for (const node of view.nodes) node.held = appliedIn(await inside.journal(node.name), node.commitIndex);
       return view;
     },
@@ -50,10 +54,4 @@ function appliedIn(journal: readonly Fields[], commitIndex?: number): Held[] {
   const held = new Map<string, Held>();
   for (const entry of logIn(journal).slice(0, committed)) put(held, entry, entry.index);
   return [...held.values()];
-}
-
-function put(held: Map<string, Held>, { key, value, deleted }: Fields, version: number): void {
-  if (key === null) return;
-  held.delete(key);
-  if (!deleted) held.set(key, { key, value, version });
 }

@@ -1,24 +1,27 @@
-import type { SystemTable } from '../display.ts';
+import { type SystemTable, UNKNOWN } from '../display.ts';
 import type { Held } from '../key-value.ts';
-import { number, type PolledCluster, type Probe } from '../probe.ts';
+import type { Fields } from '../message.ts';
+import { type Asker, committedWords, number, type PolledCluster, type Probe } from '../probe.ts';
+import { FEW_KEYS, put, valuesColumn, type WithValues } from './values.ts';
 
 /** Sessions 4 and 5: the leader, and how far behind each copy is. */
 export interface ReplicasView {
   kind: 'replicas';
-  nodes: {
-    name: string;
-    role?: string;
-    term?: number;
-    lastLogIndex?: number;
-    commitIndex?: number;
-    /** How many committed entries a read from this copy might miss, as far as is known. */
-    behind?: number;
-    /** ms since it heard from the leader; null if it never did, absent if it doesn't say. */
-    silentMs?: number | null;
-    /** The values that it has applied. Only known in a simulation. */
-    held?: Held[];
-  }[];
+  nodes: Replica[];
 }
+
+/** What a node says about itself. Whatever it hasn't said is absent. Its values are those of its committed entries. */
+interface Replica extends WithValues {
+  name: string;
+  role?: string;
+  lastLogIndex?: number;
+  commitIndex?: number;
+  /** ms since it heard from the leader; null if it never did. */
+  silentMs?: number | null;
+}
+
+/** A log is read only while it has at most this many unread entries. */
+const MAX_UNREAD = 500;
 
 /**
  * How far along each copy is, mostly from /health. From session 5 on, also how long ago it heard from the
@@ -27,30 +30,47 @@ export interface ReplicasView {
 export class ReplicasProbe implements Probe<ReplicasView> {
   readonly askGivenCodeOnly = true;
   readonly #reportsLag: boolean;
+  /** Each node's values, up to an index of its log. Committed entries don't change, so each is read once. */
+  readonly #applied = new Map<string, { index: number; held: Map<string, Held> }>();
 
   /** @param reportsLag whether the nodes support `GET /_lag` */
   constructor(reportsLag: boolean) {
     this.#reportsLag = reportsLag;
   }
 
-  async poll({ nodes, health, asker }: PolledCluster): Promise<ReplicasView> {
-    const committed = nodes.map(({ name }) => health.get(name)?.commitIndex);
-    const most = Math.max(0, ...committed.filter((index) => typeof index === 'number'));
-    const rows = nodes.map(async ({ name, role, term, responds }) => {
+  async poll({ nodes, health, asker, mustNotSync }: PolledCluster): Promise<ReplicasView> {
+    const rows = nodes.map(async ({ name, role, responds }) => {
       const { lastLogIndex, commitIndex } = health.get(name) ?? {};
       const lag =
         responds && this.#reportsLag ? await asker.ask<{ silentMs?: unknown }>(name, '/_lag') : undefined;
-      return {
+      const replica: Replica = {
         name,
         ...(role !== undefined && { role }),
-        ...number('term', term),
         ...number('lastLogIndex', lastLogIndex),
         ...number('commitIndex', commitIndex),
-        ...number('behind', typeof commitIndex === 'number' ? most - commitIndex : undefined),
         ...(lag?.silentMs === null ? { silentMs: null } : number('silentMs', lag?.silentMs)),
+        held: undefined,
       };
+      // A node syncs its log before it shows it.
+      if (!mustNotSync) replica.held = await this.#values(replica, asker);
+      return replica;
     });
     return { kind: 'replicas', nodes: await Promise.all(rows) };
+  }
+
+  async #values({ name, commitIndex, lastLogIndex }: Replica, asker: Asker): Promise<Held[] | undefined> {
+    if (commitIndex === undefined || lastLogIndex === undefined) return undefined;
+    const applied = this.#applied.get(name) ?? { index: 0, held: new Map<string, Held>() };
+    this.#applied.set(name, applied);
+    const isCheap = applied.held.size <= FEW_KEYS && lastLogIndex - applied.index <= MAX_UNREAD;
+    if (applied.index < commitIndex && isCheap) {
+      const log = await asker.ask<Fields[]>(name, `/_log?from=${applied.index + 1}`, 'log');
+      const committed = Array.isArray(log) ? log.slice(0, commitIndex - applied.index) : [];
+      for (const entry of committed) put(applied.held, Object(entry), ++applied.index);
+    }
+    return applied.index === commitIndex && applied.held.size <= FEW_KEYS
+      ? [...applied.held.values()]
+      : undefined;
   }
 }
 
@@ -58,16 +78,34 @@ export class ReplicasProbe implements Probe<ReplicasView> {
 export function replicasTable({ nodes }: ReplicasView): SystemTable {
   // In session 4, no node says that.
   const showsSilence = nodes.some(({ silentMs }) => silentMs !== undefined);
-  const rows = nodes.map(({ name, role, lastLogIndex, commitIndex, behind, silentMs }) => {
-    const stale = behind === 0 ? 'up to date' : behind && `may miss ${behind}`;
-    const heard = typeof silentMs === 'number' && role !== 'leader';
-    const committed = commitIndex === undefined ? undefined : `${commitIndex}/${lastLogIndex ?? '?'}`;
-    const silence = heard ? `${(silentMs / 1000).toFixed(1)} s ago` : undefined;
-    return [name, committed, stale, ...(showsSilence ? [silence] : [])];
-  });
+  const values = valuesColumn('Committed values', nodes);
+  const rows = nodes.map((node, at) => [
+    node.name,
+    committedWords(node),
+    stalenessWords(node, nodes),
+    ...(showsSilence ? [silenceWords(node)] : []),
+    values.lists[at]!,
+  ]);
   return {
     title: 'The replicas',
-    heads: ['Node', 'Committed', 'A local read', ...(showsSilence ? ['Heard from leader'] : [])],
+    heads: ['Node', 'Committed', 'Its copy', ...(showsSilence ? ['Heard leader'] : []), values.head],
     rows,
   };
+}
+
+/** A committed entry is on a majority of the nodes. So a copy has them all if a majority has no later entry. */
+function stalenessWords({ commitIndex }: Replica, nodes: readonly Replica[]): string {
+  if (commitIndex === undefined) return UNKNOWN;
+  const behind = Math.max(...nodes.flatMap((node) => node.commitIndex ?? [])) - commitIndex;
+  if (behind > 0) return `${behind} behind`;
+  const withNoMore = nodes.filter(
+    ({ lastLogIndex }) => lastLogIndex !== undefined && lastLogIndex <= commitIndex,
+  );
+  return withNoMore.length > nodes.length / 2 ? 'up to date' : 'may be stale';
+}
+
+function silenceWords({ role, silentMs }: Replica): string {
+  if (role === 'leader') return '';
+  if (silentMs === undefined) return UNKNOWN;
+  return silentMs === null ? 'not yet' : `${(silentMs / 1000).toFixed(1)} s ago`;
 }

@@ -1,24 +1,30 @@
-import type { KeyRing, RingPoint, SystemTable } from '../display.ts';
+import { type KeyRing, type RingPoint, type SystemTable, UNKNOWN } from '../display.ts';
 import type { Held } from '../key-value.ts';
-import { number, type PolledCluster, type Probe, responding } from '../probe.ts';
+import type { Fields } from '../message.ts';
+import { type NodeState, number, type PolledCluster, type Probe } from '../probe.ts';
+import { FEW_KEYS, put, valuesColumn, type WithValues } from './values.ts';
 
 /** Session 3: the ring, and what each node stores. */
 export interface RingView {
   kind: 'ring';
-  /** `cp` or `ap`, if the nodes report it. */
-  mode?: string;
-  replicas?: number;
-  /** The points of all nodes, clockwise. */
+  /** Whether the nodes that respond have the same ring, different ones, or none, because its code isn't written. */
+  rings: 'same' | 'different' | 'unwritten';
+  /** The first responding node's ring, clockwise. Empty if it's unknown. */
   points: RingPoint[];
-  nodes: {
-    name: string;
-    /** The part of the ring that it owns, 0 to 1. */
-    share: number;
-    /** How many keys it stores; absent if it doesn't respond. */
-    keys?: number;
-    /** Only known in a simulation. */
-    held?: Held[];
-  }[];
+  nodes: RingNode[];
+}
+
+/** What a node says about itself. Whatever it hasn't said is absent. */
+export interface RingNode extends WithValues {
+  name: string;
+  /** `cp` or `ap`. */
+  mode?: string;
+  /** How many owners each key has. */
+  replicas?: number;
+  /** The part of the ring for which it's the first owner, 0 to 1. */
+  share?: number;
+  /** How many keys it stores. */
+  keys?: number;
 }
 
 /** Hashes are 32-bit numbers. */
@@ -29,57 +35,74 @@ interface Ring {
   points?: { hash?: number; node?: string }[];
 }
 
-/** The ring, according to the first node that responds, and how many keys each node stores. */
+/** Each node's ring and keys. */
 export class RingProbe implements Probe<RingView> {
   readonly askGivenCodeOnly = false;
 
   async poll(cluster: PolledCluster): Promise<RingView> {
-    const { nodes, health, asker } = cluster;
-    const [first] = responding(cluster);
-    const ring = first === undefined ? undefined : await asker.ask<Ring>(first, '/_ring');
-    const points = pointsOf(ring);
-    const kept = nodes.map(async ({ name, responds }) => {
-      const local = responds ? await asker.ask<unknown[]>(name, '/_local') : undefined;
-      return {
-        name,
-        share: shareOf(name, points),
-        ...number('keys', Array.isArray(local) ? local.length : undefined),
-      };
-    });
-    const mode = first === undefined ? undefined : health.get(first)?.mode;
+    const { nodes, asker } = cluster;
+    const said = await Promise.all(nodes.map((node) => askNode(node, cluster)));
+    const known = said.map(({ points }) => points).filter((points) => points.length > 0);
+    const agreement = new Set(known.map((points) => JSON.stringify(points))).size > 1 ? 'different' : 'same';
+    const isUnwritten = known.length === 0 && nodes.some(({ name }) => asker.isUnwritten?.(name, '/_ring'));
     return {
       kind: 'ring',
-      ...(typeof mode === 'string' && { mode }),
-      ...number('replicas', ring?.replicas),
-      points,
-      nodes: await Promise.all(kept),
+      rings: isUnwritten ? 'unwritten' : agreement,
+      points: known[0] ?? [],
+      nodes: said.map(({ node }) => node),
     };
   }
 }
 
-export function ringTable({ mode, replicas, points, nodes }: RingView): SystemTable {
-  const about = [
-    mode && `mode ${mode}`,
-    replicas && `${replicas} ${replicas === 1 ? 'copy' : 'copies'} of each key`,
-    `${points.length} points`,
-  ];
+async function askNode({ name, responds }: NodeState, { health, asker }: PolledCluster) {
+  const ring = responds ? await asker.ask<Ring>(name, '/_ring') : undefined;
+  const local = responds ? await asker.ask<Fields[]>(name, '/_local') : undefined;
+  const entries = Array.isArray(local) ? local : undefined;
+  const points = pointsOf(ring);
+  const mode = health.get(name)?.mode;
+  const node: RingNode = {
+    name,
+    ...(typeof mode === 'string' && { mode }),
+    ...number('replicas', ring?.replicas),
+    ...(points.length > 0 && { share: shareOf(name, points) }),
+    ...number('keys', entries?.length),
+    held: entries && entries.length <= FEW_KEYS ? heldIn(entries) : undefined,
+  };
+  return { node, points };
+}
+
+function heldIn(entries: readonly Fields[]): Held[] {
+  const held = new Map<string, Held>();
+  for (const entry of entries) put(held, Object(entry), entry?.version);
+  return [...held.values()];
+}
+
+const ABOUT_RINGS = {
+  same: '',
+  different: 'The nodes have different rings.',
+  unwritten: "The code that builds the ring isn't written yet.",
+};
+
+export function ringTable({ rings, points, nodes }: RingView): SystemTable {
+  const values = valuesColumn('Values', nodes);
+  const rows = nodes.map(({ name, mode = UNKNOWN, replicas = UNKNOWN, share, keys = UNKNOWN }, at) => {
+    const percent = share === undefined ? UNKNOWN : `${Math.round(share * 100)}%`;
+    return [name, mode, replicas, percent, keys, values.lists[at]!];
+  });
   return {
     title: 'The ring',
-    about: about.filter(Boolean).join(' · '),
-    heads: ['Node', 'Share of the ring', 'Keys'],
-    rows: nodes.map(({ name, share, keys }) => [name, `${Math.round(share * 100)}%`, keys]),
-    ring: points,
+    about: ABOUT_RINGS[rings],
+    heads: ['Node', 'Mode', 'Replicas', 'Share', 'Keys', values.head],
+    rows,
+    ring: rings === 'same' ? points : [],
   };
 }
 
 /** The ring with the keys that the nodes hold. If every node owns every key, the ring makes no difference. */
-export function keyRing({ replicas = 1, points, nodes }: RingView): KeyRing {
-  const keys = new Set(nodes.flatMap(({ held = [] }) => held.map(({ key }) => key)));
-  return {
-    names: nodes.map(({ name }) => name),
-    points: replicas < nodes.length ? points : [],
-    keys: [...keys],
-  };
+export function keyRing({ points, nodes }: RingView): KeyRing {
+  const keys = new Set(nodes.flatMap(({ held }) => held?.map(({ key }) => key) ?? []));
+  const isPartitioned = nodes.some(({ replicas }) => replicas !== undefined && replicas < nodes.length);
+  return { names: nodes.map(({ name }) => name), points: isPartitioned ? points : [], keys: [...keys] };
 }
 
 function pointsOf(ring: Ring | undefined): RingPoint[] {

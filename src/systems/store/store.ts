@@ -1,11 +1,11 @@
 import { changeWords, clientSummary, type Held } from '../key-value.ts';
 import { lastSegment, type ParsedMessage, resultWords, type Summary, words } from '../message.ts';
-import { roleWords } from '../probe.ts';
+import { ROLES, roleWords } from '../probe.ts';
 import { isHeartbeat, isRefused, peerSummary } from '../replicated-log.ts';
 import type { System } from '../system.ts';
 import { replicasInspector, ringInspector } from './disk.ts';
 import { ReplicasProbe, type ReplicasView, replicasTable } from './replicas.ts';
-import { keyRing, RingProbe, type RingView, ringTable } from './ring.ts';
+import { keyRing, type RingNode, RingProbe, type RingView, ringTable } from './ring.ts';
 
 /** From this session on, the store has a leader and replicas. */
 const REPLICATED_SINCE = 4;
@@ -18,6 +18,8 @@ const COMPARING = /^\/_replica\/(sums|stamps)/;
 
 /** Sessions 3 to 5: a key-value store, first partitioned over a ring, and then replicated by a leader. */
 export const store = {
+  talks: () => true,
+  roles: (session) => (session < REPLICATED_SINCE ? [] : ROLES),
   routineTopics: (session) =>
     session < REPLICATED_SINCE ? [] : ['GET /health', 'Heartbeat', 'timeout POST /_rpc'],
   isRoutine: (message) => isHeartbeat(message) || COMPARING.test(message.path),
@@ -35,9 +37,10 @@ export const store = {
       : replicasInspector(inside, replicasProbe(inside.session)),
   table: (view) => (view.kind === 'ring' ? ringTable(view) : replicasTable(view)),
   nodeWords(view, node, { state }) {
-    const held = view.nodes.find(({ name }) => name === node.name)?.held ?? [];
-    if (view.kind === 'ring') return [...state, ...heldLines(held)];
-    const value = held.length === 1 ? [changeWords(held[0])] : [];
+    const isNode = ({ name }: { name: string }) => name === node.name;
+    if (view.kind === 'ring') return [...state, ...view.nodes.filter(isNode).flatMap(heldLines)];
+    const held = view.nodes.find(isNode)?.held;
+    const value = held?.length === 1 ? [changeWords(held[0])] : [];
     return [...value, ...(state.length > 0 ? state : roleWords(node))];
   },
   ring: (view) => (view.kind === 'ring' ? keyRing(view) : undefined),
@@ -49,9 +52,10 @@ function replicasProbe(session: number): ReplicasProbe {
 }
 
 /** A single value with its version, two keys, or how many there are. */
-function heldLines(held: readonly Held[]): string[] {
-  const [first] = held;
-  if (held.length > 2 || !first) return [`${held.length} keys`];
+function heldLines({ keys, held }: RingNode): string[] {
+  if (keys === undefined) return [];
+  const first = held?.[0];
+  if (!first || keys > 2) return [`${keys} keys`];
   return held.length === 1 ? [changeWords(first), `version ${first.version}`] : held.map(({ key }) => key);
 }
 

@@ -1,18 +1,19 @@
-import type { SystemTable } from '../display.ts';
+import { type Item, type SystemTable, UNKNOWN } from '../display.ts';
 import type { Asker, PolledCluster, Probe } from '../probe.ts';
 
-/** The broker's name, and its role. */
+/** The broker's name. */
 export const BROKER = 'broker';
 
 export const ALL_STATUSES = ['pending', 'processing', 'completed', 'failed'] as const;
 
+type Stats = Record<(typeof ALL_STATUSES)[number], number>;
+
 /** Session 2. */
 export interface QueueView {
   kind: 'queue';
-  /** False if the broker didn't respond, in which case nothing is known. */
-  responds: boolean;
-  stats: Record<(typeof ALL_STATUSES)[number], number>;
-  /** The latest tasks of each status, oldest first. */
+  /** How many tasks have each status, or why the broker hasn't said. */
+  stats: Stats | 'unknown' | 'unwritten';
+  /** Some tasks of each status, in order of arrival. */
   tasks: Task[];
 }
 
@@ -45,13 +46,19 @@ export class QueueProbe implements Probe<QueueView> {
   #before: Task[] = [];
   /** The tasks that were completed last. */
   #completed: Task[] = [];
-  /** How many tasks were completed when it last polled. */
+  /** How many tasks were completed when it last listed them. */
   #count = 0;
 
   async poll({ nodes, asker }: PolledCluster): Promise<QueueView> {
-    const broker = nodes.find(({ role, name, responds }) => responds && (role ?? name) === BROKER)?.name;
-    const stats = broker && (await asker.ask<QueueView['stats']>(broker, '/stats'));
-    if (!broker || !stats) return { kind: 'queue', responds: false, stats: NONE, tasks: [] };
+    const broker = nodes.find(({ name, responds }) => responds && name === BROKER)?.name;
+    if (!broker) return { kind: 'queue', stats: 'unknown', tasks: [] };
+    const stats = await asker.ask<Stats>(broker, '/stats');
+    if (!stats)
+      return {
+        kind: 'queue',
+        stats: asker.isUnwritten?.(broker, '/stats') ? 'unwritten' : 'unknown',
+        tasks: [],
+      };
     const lists = await Promise.all(
       STATUSES.map((status) =>
         asker.ask<Task[]>(broker, `/tasks?status=${status}&limit=${MAX_PER_STATUS}`, status),
@@ -60,15 +67,8 @@ export class QueueProbe implements Probe<QueueView> {
     const present = lists.flatMap((list) => (Array.isArray(list) ? list.map(condensed) : []));
     if (stats.completed > FEW_COMPLETED) await this.#follow(broker, present, asker);
     else if (stats.completed !== this.#count) await this.#listCompleted(broker, asker);
-    this.#count = stats.completed;
     this.#before = present;
-    const { pending = 0, processing = 0, completed = 0, failed = 0 } = stats;
-    return {
-      kind: 'queue',
-      responds: true,
-      stats: { pending, processing, completed, failed },
-      tasks: [...present, ...this.#completed],
-    };
+    return { kind: 'queue', stats, tasks: [...present, ...this.#completed] };
   }
 
   async #listCompleted(broker: string, asker: Asker): Promise<void> {
@@ -77,7 +77,9 @@ export class QueueProbe implements Probe<QueueView> {
       `/tasks?status=completed&limit=${FEW_COMPLETED}`,
       'completed',
     );
-    if (Array.isArray(list)) this.#completed = list.slice(-MAX_COMPLETED).map(condensed);
+    if (!Array.isArray(list)) return;
+    this.#count = list.length;
+    this.#completed = list.slice(-MAX_COMPLETED).map(condensed);
   }
 
   /** A task that's no longer in any list is most likely done. */
@@ -93,32 +95,39 @@ export class QueueProbe implements Probe<QueueView> {
   }
 }
 
+const WITHOUT_STATS = {
+  unknown: "Unknown, because the broker isn't listing its tasks.",
+  unwritten: "The broker can't list its tasks, because some of its code isn't written yet.",
+};
+
+/** How many tasks of each status a table names. */
+const SHOWN_PER_STATUS = 4;
+
 /** The tasks, each in the row of its status, so that you can see them move. */
-export function queueTable({ responds, stats, tasks }: QueueView): SystemTable {
+export function queueTable({ stats, tasks }: QueueView): SystemTable {
   const title = 'Tasks';
   const heads = ['Status', 'Count', ''];
-  if (!responds) return { title, about: "The broker isn't listing its tasks.", heads, rows: [] };
+  if (typeof stats === 'string') return { title, about: WITHOUT_STATS[stats], heads, rows: [] };
   const item = ({ id, status, worker, retries }: Task) => {
     const where = status === 'processing' && worker ? ` at ${worker}` : '';
     return { text: `${shortId(id)}${where}${retries > 0 ? ` (retry ${retries})` : ''}`, title: id };
   };
-  const rows = ALL_STATUSES.map((status) => [
-    status,
-    stats[status],
-    tasks
+  const rows = ALL_STATUSES.map((status) => {
+    const items: Item[] = tasks
       .filter((task) => task.status === status)
-      .map(item)
-      .reverse(),
-  ]);
-  return { title, about: 'Newest first', heads, rows };
+      .slice(-SHOWN_PER_STATUS)
+      .map(item);
+    const more = stats[status] - items.length;
+    if (items.length > 0 && more > 0) items.push({ text: `+${more}`, title: `${more} more` });
+    return [status, stats[status] ?? UNKNOWN, items];
+  });
+  return { title, heads, rows };
 }
 
 /** Keeps only the end of a long id, which is what differs between tasks of the same producer. */
-function shortId(id: string): string {
+export function shortId(id: string): string {
   return id.length > 8 ? `…${id.slice(-6)}` : id;
 }
-
-const NONE = { pending: 0, processing: 0, completed: 0, failed: 0 };
 
 function condensed({ id, status, retries, worker }: Task): Task {
   return { id: String(id), status, retries: Number(retries ?? 0), ...(worker && { worker }) };

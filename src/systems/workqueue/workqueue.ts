@@ -8,13 +8,15 @@ import {
 } from '../message.ts';
 import type { Situation, System } from '../system.ts';
 import { BrokerInspector } from './broker.ts';
-import { BROKER, QueueProbe, type QueueView, queueTable } from './tasks.ts';
+import { BROKER, QueueProbe, type QueueView, queueTable, shortId } from './tasks.ts';
 
 /** What a worker reports about its lease: `/task/soup/complete`. */
 const REPORT = /^\/task\/[^/]+\/\w+$/;
 
 /** Session 2: a broker that leases tasks to workers. */
 export const workqueue = {
+  talks: (one, other) => one === BROKER || other === BROKER,
+  roles: () => [],
   routineTopics: () => [],
   isRoutine: (message) => isEmptyLease(message) || isExtension(message),
   summarize,
@@ -23,9 +25,7 @@ export const workqueue = {
   inspector: (inside) => new BrokerInspector(inside),
   table: queueTable,
   nodeWords: (_, { name, status }, situation) =>
-    name === BROKER || status === 'exited'
-      ? situation.state
-      : [...situation.state, leaseOf(name, situation) || 'idle'],
+    status === 'exited' ? situation.state : [...situation.state, ...workWords(name, situation)],
   diagramMs: 6_000,
 } satisfies System<QueueView>;
 
@@ -48,9 +48,19 @@ function summarize(message: ParsedMessage): Summary {
   return { request: words`${request.leaseId} ${lastSegment(path)}`, response: resultWords(message) };
 }
 
-/** The lease that a worker has, as far as it knows: `soup:1`. Its death ends all work. */
-function leaseOf(worker: string, { messages, exitedAt }: Situation): string | undefined {
-  const last = messages.findLast(({ from, path }) => from === worker && !path.endsWith('/extend'));
-  const hasLease = last?.path === '/lease' && last.returnedAt !== null && last.sentAt > exitedAt;
-  return hasLease ? last.summary.response : undefined;
+/** What a worker is doing, going by its own latest requests: `soup:1`, or `idle`. Empty if they don't tell. */
+function workWords(node: string, { messages, exitedAt }: Situation): string[] {
+  const sent = messages.filter(({ from, sentAt }) => from === node && sentAt > exitedAt);
+  const last = sent.findLast(({ path }) => !path.endsWith('/extend')) ?? sent.at(-1);
+  if (!last) return [];
+  const status = last.returnedAt === null ? null : last.status;
+  if (last.path === '/lease') return [status === 200 ? leaseWords(last.summary.response) : 'idle'];
+  if (!REPORT.test(last.path)) return [];
+  if (last.path.endsWith('/extend')) return ['working'];
+  return [status === null ? 'reporting' : 'idle'];
+}
+
+/** @param leaseId empty if the response was too long to read */
+function leaseWords(leaseId: string): string {
+  return String(leaseId).replace(/^[^:]+/, shortId) || 'working';
 }

@@ -3,7 +3,7 @@ import { isBroken, signOf } from '../../observe/model/node-sign.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
 import type { TimerView } from '../../systems/display.ts';
 import { roleWords } from '../../systems/probe.ts';
-import { systemOf } from '../../systems/systems.ts';
+import { systemNamed, systemOf } from '../../systems/systems.ts';
 import { escapeHtml } from './escape-html.ts';
 import { type Leg, legsAt } from './legs.ts';
 
@@ -65,7 +65,7 @@ export function describe(model: ClusterModel): string {
 /** What matters about a node, in a few short lines that fit its circle. */
 export function nodeWords({ view, messages, marks }: ClusterModel, node: NodeView): string[] {
   if (node.isPlayed) return ['played', 'by dsc'];
-  const state = node.status === 'running' ? [] : [stateWords(node)];
+  const state = node.status === 'running' && node.responds ? [] : [stateWords(node)];
   // A recording has no view, but its nodes might have roles.
   if (!view) return state.length > 0 || node.role === undefined ? state : roleWords(node);
   const exitedAt = marks.findLast((mark) => mark.node === node.name && mark.kind === 'exited')?.at ?? 0;
@@ -93,7 +93,7 @@ export function wires(
   places: ReadonlyMap<string, Point>,
 ): string[] {
   const isLinked = (one: NodeView, other: NodeView) =>
-    cluster?.links?.some((link) => link.includes(one.name) && link.includes(other.name)) ?? true;
+    cluster && systemNamed(cluster.system).talks(one.name, other.name, cluster.session);
   return nodes.flatMap((one, at) =>
     nodes.slice(at + 1).flatMap((other) => {
       if (!isLinked(one, other)) return [];

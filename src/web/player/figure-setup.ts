@@ -4,7 +4,6 @@ import { packagePath } from '../../machine/package-root.ts';
 import type { RunPlan } from '../../observe/playback/observer.ts';
 import { type ComposeModel, withNodes } from '../../stack/compose/model.ts';
 import { readCompose } from '../../stack/compose/read-compose.ts';
-import { findLinks } from '../../stack/links.ts';
 import { systemNamed } from '../../systems/systems.ts';
 import { inlineHtml } from '../drawing/figure.ts';
 import type { FigureScript } from './figure-script.ts';
@@ -59,7 +58,6 @@ async function planOf({ session, nodes, people, seed, settings }: Plot): Promise
     project: 'page',
     services: services.map(({ name }) => name),
     languages: services.map(() => 'typescript'),
-    links: findLinks(model).map(({ from, to }) => [from, to] as const),
     proxied: true,
   };
   const system = systemNamed(lesson.system);

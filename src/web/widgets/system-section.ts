@@ -36,7 +36,7 @@ export class SystemSection {
     keyed(
       this.#table,
       rows.length === 0 ? [] : [heads, ...rows],
-      ([name]) => `${view.kind} ${heads.length} ${name}`,
+      (row) => `${heads.join()} ${rows.indexOf(row)}`,
       (row) => (row === heads ? headOf(heads, lists) : groupOf(lists)),
       (group, row) => row !== heads && update(group, row, lists),
     );

@@ -8,7 +8,7 @@ import { messageEvent } from '../../../../src/systems/events.ts';
 import { MessagesProbe } from '../../../../src/systems/messaging/messaging.ts';
 import type { Asker } from '../../../../src/systems/probe.ts';
 import { Protocol } from '../../../../src/systems/protocol.ts';
-import { ReplicasProbe } from '../../../../src/systems/store/replicas.ts';
+import { ReplicasProbe, replicasTable } from '../../../../src/systems/store/replicas.ts';
 import { RingProbe } from '../../../../src/systems/store/ring.ts';
 import { parseTrace, traceWords } from '../../../../src/systems/trace-line.ts';
 import { QueueProbe } from '../../../../src/systems/workqueue/tasks.ts';
@@ -94,7 +94,7 @@ test("the queue: a task that was shown is followed until it's done", async () =>
     clusterWith({ 'broker /stats': stats, 'broker /task/t': { ...task, status: 'completed' } }, ['broker']),
   );
   expect(second.tasks).toMatchObject([{ id: 't', status: 'completed' }]);
-  expect(await probe.poll(clusterWith({}, ['broker']))).toMatchObject({ responds: false });
+  expect(await probe.poll(clusterWith({}, ['broker']))).toMatchObject({ stats: 'unknown' });
   const few = {
     'broker /stats': { ...stats, completed: 1 },
     'broker /tasks?status=completed&limit=200': [{ ...task, id: 'few' }],
@@ -152,24 +152,21 @@ test('the views of messages, ring, replicas, and chat come from what nodes say, 
   };
   expect(await new RingProbe().poll(clusterWith({ 'node1 /_ring': ring, 'node1 /_local': [1, 2] }))).toEqual({
     kind: 'ring',
-    replicas: 3,
+    rings: 'same',
     points: ring.points,
-    nodes: [
-      { name: 'node1', share: 0.75, keys: 2 },
-      { name: 'node2', share: 0.25 },
-    ],
+    nodes: [{ name: 'node1', replicas: 3, share: 0.75, keys: 2, held: [] }, { name: 'node2' }],
   });
   const alone = { points: [{ hash: 7, node: 'node1' }] };
   expect((await new RingProbe().poll(clusterWith({ 'node1 /_ring': alone }))).nodes).toEqual([
     { name: 'node1', share: 1 },
-    { name: 'node2', share: 0 },
+    { name: 'node2' },
   ]);
   const replicas = clusterWith({ 'node1 /_lag': { silentMs: null } });
   replicas.health.set('node1', { lastLogIndex: 4, commitIndex: 3 });
   replicas.health.set('node2', { lastLogIndex: 9, commitIndex: 8 });
   expect((await new ReplicasProbe(true).poll(replicas)).nodes).toEqual([
-    { name: 'node1', lastLogIndex: 4, commitIndex: 3, behind: 5, silentMs: null },
-    { name: 'node2', lastLogIndex: 9, commitIndex: 8, behind: 0 },
+    { name: 'node1', lastLogIndex: 4, commitIndex: 3, silentMs: null },
+    { name: 'node2', lastLogIndex: 9, commitIndex: 8 },
   ]);
   const chat = clusterWith({
     'node1 /rooms': [{ roomId: 'r', sequenceNumber: 3, sequencer: 'node2' }],
@@ -177,6 +174,28 @@ test('the views of messages, ring, replicas, and chat come from what nodes say, 
     'node2 /rooms/r/presence': [{ userId: 'a', status: 'online', lastSeen: 1 }],
   });
   expect((await new ChatProbe().poll(chat)).rooms).toEqual([
-    { roomId: 'r', sequencer: 'node2', sequenceNumber: 5, present: [{ userId: 'a', status: 'online' }] },
+    { roomId: 'r', server: 'node1', sequencer: 'node2', sequenceNumber: 3 },
+    {
+      roomId: 'r',
+      server: 'node2',
+      sequencer: 'node2',
+      sequenceNumber: 5,
+      present: [{ userId: 'a', status: 'online' }],
+    },
   ]);
+});
+
+test('a replica is called up to date only if a majority has nothing newer, and its log is read once', async () => {
+  const log = [
+    { key: 'a', value: 4 },
+    { key: 'a', value: 'not committed' },
+  ];
+  const cluster = clusterWith({ 'node1 /_log?from=1': log }, ['node1', 'node2', 'node3']);
+  const probe = new ReplicasProbe(false);
+  const firstRow = async () => replicasTable(await probe.poll(cluster)).rows[0];
+  cluster.health.set('node1', { lastLogIndex: 1, commitIndex: 1 });
+  expect(await firstRow()).toMatchObject(['node1', '1/1', 'may be stale', [{ text: 'a=4' }]]);
+  cluster.health.set('node2', { lastLogIndex: 1, commitIndex: 0 });
+  expect(await firstRow()).toContain('up to date');
+  expect(cluster.asked).toHaveLength(1);
 });

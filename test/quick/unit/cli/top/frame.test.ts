@@ -53,7 +53,6 @@ const VIEWS: SystemView[] = [
   },
   {
     kind: 'queue',
-    responds: true,
     stats: { pending: 120, processing: 3, completed: 98_765, failed: 1 },
     tasks: NAMES.flatMap((name, at) => [
       { id: `producer-0000-1234567${at}`, status: 'pending', retries: at },
@@ -62,16 +61,22 @@ const VIEWS: SystemView[] = [
   },
   {
     kind: 'ring',
-    mode: 'cp',
-    replicas: 3,
+    rings: 'same',
     points: [
       { hash: 2 ** 30, node: 'node1' },
       { hash: 2 ** 31, node: 'node2' },
     ],
     nodes: [
-      { name: 'node1', share: 0.75, keys: 12 },
-      { name: 'node2', share: 0.25, keys: 3 },
-      { name: 'node3', share: 0 },
+      { name: 'node1', mode: 'cp', replicas: 3, share: 0.75, keys: 12, held: undefined },
+      {
+        name: 'node2',
+        mode: 'ap',
+        replicas: 3,
+        share: 0.25,
+        keys: 1,
+        held: [{ key: 'a', value: 7, version: 1 }],
+      },
+      { name: 'node3', held: undefined },
     ],
   },
   {
@@ -80,29 +85,30 @@ const VIEWS: SystemView[] = [
       {
         name: 'node1',
         role: 'leader',
-        term: 31,
         lastLogIndex: 4242,
         commitIndex: 4242,
-        behind: 0,
+        held: undefined,
         silentMs: 0,
       },
       {
         name: 'node2',
         role: 'follower',
-        term: 31,
         lastLogIndex: 4000,
         commitIndex: 3999,
-        behind: 243,
+        held: undefined,
         silentMs: 5200,
       },
-      { name: 'node3' },
+      { name: 'node3', held: undefined },
     ],
   },
   {
     kind: 'chat',
+    unknown: ['chat2'],
+    leftOut: 0,
     rooms: [
       {
         roomId: 'a-room-with-a-rather-long-name-that-goes-on-and-on',
+        server: 'chat1',
         sequencer: 'chat1',
         sequenceNumber: 128,
         present: NAMES.map((userId) => ({ userId, status: 'offline' })),
@@ -136,11 +142,11 @@ for (const view of VIEWS) {
 test('the views show what matters: which copy is behind, how much each node owns, and what is committed', () => {
   const text = (kind: SystemView['kind']) =>
     systemLines(VIEWS.find((view) => view.kind === kind)!, 80).join('\n');
-  expect(text('replicas')).toMatch(/node2 +3999\/4000 +may miss 243 +5\.2 s ago/);
+  expect(text('replicas')).toMatch(/node2 +3999\/4000 +243 behind +5\.2 s ago/);
   expect(text('replicas')).toMatch(/node1 .*up to date/);
-  expect(text('ring')).toMatch(/Node +Share of the ring +Keys\nnode1 +75% +12\nnode2 +25%/);
-  expect(text('queue')).toMatch(/processing +3 +\S+ at node5/);
-  expect(text('chat')).toMatch(/a-room.* chat1 +128/);
+  expect(text('ring')).toMatch(/node1 +cp +3 +75% +12\nnode2 +ap +3 +25% +1 +a=7\nnode3( +\?){4}$/);
+  expect(text('queue')).toMatch(/processing +3 .* at node2/);
+  expect(text('chat')).toMatch(/chat2 are unknown.*a-room.* chat1 +128/s);
   const raft: SystemView = {
     kind: 'raft',
     nodes: [
