@@ -4,7 +4,7 @@ import { CLIENT, isLost, type LogEvent, type MessageEvent } from './events.ts';
 /** After this many ms without a failure, the next one on that link is news again. */
 const QUIET_MS = 5_000;
 
-/** Messages from one node to another that failed in the same way, or the sender's traces of their timeouts. */
+/** Messages of one kind from one node to another that failed in the same way, or the sender's traces of their timeouts. */
 export interface Streak {
   type: 'streak';
   /** When the first one happened, epoch ms. */
@@ -14,7 +14,7 @@ export interface Streak {
 }
 
 export class Streaks {
-  /** By link, and then by the kind of failure. */
+  /** By link, and then by the kind of message and of failure. */
   readonly #links = new Map<string, Map<string, Streak>>();
 
   /**
@@ -28,7 +28,10 @@ export class Streaks {
       if (event.outcome !== 'waiting' && !event.routine) this.#links.delete(link);
       return undefined;
     }
-    const kind = event.type === 'message' ? event.outcome : 'timeout';
+    const kind =
+      event.type === 'message'
+        ? `${event.outcome} ${event.topic} ${event.routine}`
+        : `timeout ${event.fields?.type}`;
     const streaks = this.#links.get(link) ?? new Map<string, Streak>();
     let streak = streaks.get(kind);
     if (!streak || !isRecent(streak, event.at))

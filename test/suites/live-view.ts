@@ -1,3 +1,4 @@
+import type { Page } from 'playwright-core';
 import { expect, onTestFinished, test } from 'vitest';
 import { WorkspaceBackend } from '../../src/book/server/panel-backend.ts';
 import { serveBook } from '../../src/book/server/serve.ts';
@@ -25,9 +26,9 @@ const SYSTEMS = [
   },
   {
     session: 3,
-    asks: [['node1', 'PUT', '/key', '-d', '{"value":1}']],
+    asks: [['node1', 'PUT', '/key', 'value=WWWWWWWWWWWWWWWWWWWWWWWW']],
     title: 'The ring',
-    shows: /node1cp3\d+%1key=1/,
+    shows: /node1cp3\d+%1key=W/,
   },
   {
     session: 5,
@@ -54,6 +55,22 @@ async function sayHello(workspace: string): Promise<void> {
   socket.send(JSON.stringify({ type: 'message', roomId: 'general', content: 'hello', clientMessageId: '1' }));
 }
 
+const LAPTOP = { width: 1366, height: 768 };
+
+/** Where each visible button for a fault is. */
+function buttonPlaces(page: Page): Promise<string[]> {
+  return page
+    .locator('#live-panel :is(.ui-controls, .ui-nodes) button:visible')
+    .evaluateAll((buttons) => buttons.map((button) => JSON.stringify(button.getBoundingClientRect())));
+}
+
+function labelsOutsideCircles(page: Page): Promise<string[]> {
+  // The drawing is replaced all the time, so this finds and measures the labels in one step.
+  return page.evaluate(`[...document.querySelectorAll('#live-panel .node text')]
+    .filter((label) => label.getBBox().width > label.parentNode.firstChild.getBBox().width)
+    .map((label) => label.textContent)`);
+}
+
 type Session = (typeof SYSTEMS)[number]['session'];
 
 /** One session for each kind of view. */
@@ -62,7 +79,7 @@ export const SESSIONS = SYSTEMS.map(({ session }) => session);
 /** Tests the book's panel in Chromium, beside our solution on real nodes. */
 export function liveView(session: Session, lang: 'ts' | 'py', runtime: RuntimeName): void {
   const { asks, title, shows } = SYSTEMS.find((system) => system.session === session)!;
-  test(`session ${session} in ${lang} on ${runtime}: the panel shows it at work, and a node's death`, async () => {
+  test(`session ${session} in ${lang} on ${runtime}: the panel fits a laptop, and shows the nodes at work and in trouble`, async () => {
     const workspace = await temporaryFolder();
     const start = `start ${session} --solution --lang ${lang} --runtime ${runtime} --yes`;
     expect(await dsc(start.split(' '), workspace)).toMatchObject({ exitCode: 0 });
@@ -71,7 +88,9 @@ export function liveView(session: Session, lang: 'ts' | 'py', runtime: RuntimeNa
     const cluster = new WorkspaceBackend(workspace);
     const server = await serveBook(await builtBook(), 0, cluster);
     try {
-      const { page, complaints } = await visit(browser, `${server.url}/introduction.html`);
+      const { page, complaints } = await visit(browser, `${server.url}/introduction.html`, {
+        viewport: LAPTOP,
+      });
       await page.getByRole('heading', { name: title }).waitFor();
       if (session === 7) await sayHello(workspace);
       for (const words of asks)
@@ -81,9 +100,17 @@ export function liveView(session: Session, lang: 'ts' | 'py', runtime: RuntimeNa
       const heading = page.getByRole('heading', { name: title });
       const view = page.locator('#live-panel section', { has: heading });
       await expect.poll(() => view.textContent()).toMatch(shows);
+      const table = (await view.getByRole('table').boundingBox())!;
+      expect(table.y + table.height, 'the table is on the first screen').toBeLessThanOrEqual(LAPTOP.height);
+      expect(await labelsOutsideCircles(page)).toEqual([]);
+      const places = await buttonPlaces(page);
       const last = page.locator('.ui-node').last();
+      await last.getByRole('button', { name: /^Isolate/ }).click();
+      await page.getByRole('list', { name: 'Faults in force' }).getByText('isolated').waitFor();
+      expect(places).toEqual(expect.arrayContaining(await buttonPlaces(page)));
       await last.getByRole('button', { name: /^Kill/ }).click();
       await expect.poll(() => last.textContent()).toContain('dead');
+      expect(places).toEqual(expect.arrayContaining(await buttonPlaces(page)));
       await last.getByRole('button', { name: /^Restart/ }).click();
       await expect.poll(() => last.textContent()).toContain('running');
       expect(complaints).toEqual([]);

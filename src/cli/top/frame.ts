@@ -39,8 +39,7 @@ export function renderFrame(model: ClusterModel, options: FrameOptions): string[
   const { width, height, paint, keys, notice } = options;
   const { cluster, code } = model;
   if (!cluster) {
-    const words =
-      cluster === null ? asTyped('No nodes are running here: dsc start session-1') : 'Looking ...';
+    const words = cluster === null ? asTyped('No nodes are running here: dsc start') : 'Looking ...';
     return [paint.bold('dsc top'), '', cut(words, width), '', cut('q quit', width)];
   }
   const title = cut(`Session ${cluster.session}: ${cluster.title} · ${cluster.runtime}`, width);
@@ -117,14 +116,18 @@ function faultLines({ faults }: ClusterModel, { width, paint }: FrameOptions): s
 }
 
 /** The current check and the ones before it. */
-function checkLines({ run }: ClusterModel, most: number, { width, paint }: FrameOptions): string[] {
-  if (!run || most <= LEAST_LINES) return [];
+function checkLines({ cluster, run }: ClusterModel, most: number, { width, paint }: FrameOptions): string[] {
+  if (!run || run.session !== cluster?.session || most <= LEAST_LINES) return [];
   const passed = run.checks.filter(({ verdict }) => verdict === 'pass').length;
   const now = run.checks.findIndex(({ verdict }) => verdict === 'running');
   const decided = run.checks.findLastIndex(({ verdict }) => verdict !== 'not-reached');
   const end = Math.max(now, decided) + 1;
   const shown = run.checks.slice(Math.max(0, end - (most - LEAST_LINES)), Math.max(end, 1));
-  const verdict = run.verdict === 'running' ? 'dsc verify is running' : run.verdict;
+  const { words: verdict } = {
+    ...STATUSES,
+    running: { words: 'dsc verify is running' },
+    interrupted: { words: 'interrupted' },
+  }[run.verdict];
   return [
     '',
     `${paint.bold('Checks')} ${passed} of ${run.checks.length} passed · ${verdict}`,

@@ -4,7 +4,7 @@ import { isLost, type LogEvent, type MessageEvent, type NoteEvent } from '../../
 import { type Streak, Streaks } from '../../systems/streaks.ts';
 import type { SystemView } from '../../systems/systems.ts';
 import { type CheckStatus, isFailure, statusOf } from '../../verify/outcome.ts';
-import { passedWords } from '../../verify/report/wording.ts';
+import { passedWords, STATUSES } from '../../verify/report/wording.ts';
 import { type CheckResult, statusOfRun } from '../../verify/result.ts';
 import type { Cluster, ClusterEvent, FaultView, RunEvent, RunningCode } from './events.ts';
 import { isIsolated } from './node-sign.ts';
@@ -25,6 +25,16 @@ export interface Mark {
   kind: NodeView['status'] | 'leader' | 'fault' | 'healed' | 'note';
   text: string;
   fault: Pick<FaultView, 'id' | 'kind'> | undefined;
+}
+
+/** Gets important news: a sentence without its period, its time in epoch ms, and the node or fault that it's about. */
+type OnNews = (text: string, at: number, subject?: string) => void;
+
+/** A time in which a node said that it was the leader, epoch ms. While it still does, `to` is infinite. */
+interface Leadership {
+  node: string;
+  from: number;
+  to: number;
 }
 
 /** What deserves a line of text. */
@@ -63,6 +73,7 @@ export class ClusterModel {
   timers: TimerView[] = [];
   messages: MessageEvent[] = [];
   marks: Mark[] = [];
+  leaderships: Leadership[] = [];
   lines: LogEvent[] = [];
   /** Whatever isn't routine, oldest first. */
   happenings: Happening[] = [];
@@ -73,10 +84,9 @@ export class ClusterModel {
   /** How many events were skipped, because there were too many. */
   leftOut = 0;
   #streaks = new Streaks();
-  readonly #onNews: (text: string, at: number) => void;
+  readonly #onNews: OnNews;
 
-  /** @param onNews called with important news: a sentence without its period, and its time in epoch ms */
-  constructor(onNews: (text: string, at: number) => void = () => {}) {
+  constructor(onNews: OnNews = () => {}) {
     this.#onNews = onNews;
   }
 
@@ -128,6 +138,7 @@ export class ClusterModel {
       this.faults = [];
       this.view = undefined;
       this.marks = [];
+      this.leaderships = [];
     }
     // Message numbers start over, and the latest messages are reported again.
     this.messages = [];
@@ -143,6 +154,7 @@ export class ClusterModel {
     const before = new Map(this.nodes.map((node) => [node.name, node]));
     this.nodes = nodes;
     for (const node of nodes) {
+      this.#takeRole(node, at);
       const then = before.get(node.name);
       if (!then) continue;
       const { name, status, role, term } = node;
@@ -153,6 +165,13 @@ export class ClusterModel {
         this.#mark(at, name, 'leader', `${name} leads${term === undefined ? '' : ` in term ${term}`}`);
       }
     }
+  }
+
+  #takeRole({ name, role, status }: NodeView, at: number): void {
+    const leads = role === 'leader' && status === 'running';
+    const current = this.leaderships.find(({ node, to }) => node === name && to === Infinity);
+    if (leads && !current) keep(this.leaderships, { node: name, from: at, to: Infinity }, MAX_MARKS);
+    if (!leads && current) current.to = at;
   }
 
   #takeFaults(faults: FaultView[], at: number): void {
@@ -168,7 +187,7 @@ export class ClusterModel {
     }
     for (const fault of before) {
       if (showsInState(fault) || isIn(faults, fault)) continue;
-      this.#mark(at, undefined, 'healed', `healed: ${fault.what}`);
+      this.#mark(at, undefined, 'healed', `healed: ${fault.what}`, fault);
     }
   }
 
@@ -220,7 +239,7 @@ export class ClusterModel {
         verdict: statusOf(result.outcome),
         result,
       }));
-      this.#onNews(`dsc verify: ${verdict === 'pass' ? run.passed : run.verdict}`, at);
+      this.#onNews(`dsc verify: ${verdict === 'pass' ? run.passed : STATUSES[run.verdict].words}`, at);
     }
     if (event.type === 'ended' && run.verdict === 'running') run.verdict = 'interrupted';
   }
@@ -229,7 +248,7 @@ export class ClusterModel {
     const mark: Mark = { type: 'mark', at, node, kind, text, fault };
     keep(this.marks, mark, MAX_MARKS);
     this.#list(mark);
-    this.#onNews(text, at);
+    this.#onNews(text, at, node ?? fault?.id);
   }
 }
 

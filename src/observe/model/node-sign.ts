@@ -1,4 +1,5 @@
-import type { FaultView } from './events.ts';
+import { systemNamed } from '../../systems/systems.ts';
+import type { Cluster, FaultView } from './events.ts';
 import type { NodeView } from './node-view.ts';
 
 /**
@@ -23,6 +24,11 @@ export function signOf({ name, status, responds, role }: NodeView, faults: reado
 
 export function isIsolated(name: string, faults: readonly FaultView[]): boolean {
   return faults.some(({ kind, nodes }) => kind === 'isolate' && nodes[0] === name);
+}
+
+/** Whether a wire belongs between two nodes. */
+export function areWired(one: NodeView, other: NodeView, cluster: Cluster | null | undefined): boolean {
+  return cluster ? systemNamed(cluster.system).talks(one.name, other.name, cluster.session) : false;
 }
 
 /** Whether messages between two nodes can't pass, because one of them is dead, or because of a fault. */

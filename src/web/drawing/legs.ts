@@ -1,3 +1,4 @@
+import { shorten } from '../../systems/display.ts';
 import type { MessageEvent } from '../../systems/events.ts';
 
 /** A message on its way, or one that has just got lost: a request, or its response. */
@@ -28,6 +29,9 @@ export function legsAt(messages: readonly MessageEvent[], now: number): Leg[] {
 /** The shortest time that a message between live nodes is shown, ms. In reality, it takes about 1 ms. */
 const SEEN_FOR_MS = 1_200;
 
+/** Live nodes can have long ids and values, but only this many characters fit between two nodes. */
+const LONGEST_TEXT = 16;
+
 /** How many of them can be told apart. */
 const MAX_SLOW_MESSAGES = 12;
 
@@ -44,7 +48,9 @@ export function slowLegsAt(messages: readonly MessageEvent[], now: number): Leg[
     const moment = sentAt + (now - sentAt) / slowness;
     return legAt(asOf(message, moment), moment) ?? [];
   });
-  return legs.slice(-MAX_SLOW_MESSAGES);
+  return legs
+    .slice(-MAX_SLOW_MESSAGES)
+    .map((leg) => ({ ...leg, text: shorten(String(leg.text), LONGEST_TEXT) }));
 }
 
 /** A message as it was at a moment, epoch ms. */

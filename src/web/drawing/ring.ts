@@ -1,9 +1,9 @@
 import { type ClusterModel, stateWords } from '../../observe/model/cluster-model.ts';
-import { isBroken, signOf } from '../../observe/model/node-sign.ts';
+import { areWired, isBroken, signOf } from '../../observe/model/node-sign.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
-import type { TimerView } from '../../systems/display.ts';
+import { shorten, type TimerView } from '../../systems/display.ts';
 import { roleWords } from '../../systems/probe.ts';
-import { systemNamed, systemOf } from '../../systems/systems.ts';
+import { systemOf } from '../../systems/systems.ts';
 import { escapeHtml } from './escape-html.ts';
 import { type Leg, legsAt } from './legs.ts';
 
@@ -21,6 +21,9 @@ const ASIDE = 11;
 /** The width of a letter in a message, on average. */
 const LETTER = 6.6;
 
+/** How many characters a line in a circle can have. */
+const LONGEST_LINE = 13;
+
 /** Where the name of a node is in its circle, by the number of lines below it. */
 const NAME_Y = [5, -3, -9, -17];
 
@@ -33,6 +36,8 @@ export interface RingOptions {
   client?: string | undefined;
   /** How much room there is, px. */
   width?: number;
+  /** If it's set, the circle is flattened to this height, px. */
+  height?: number;
   /** By default, the messages that are on their way. */
   legs?: readonly Leg[];
 }
@@ -40,10 +45,11 @@ export interface RingOptions {
 /** The nodes in a circle, their timers, and the messages between them, as an SVG. */
 export function ringSvg(
   model: ClusterModel,
-  { now, client, width = 460, legs = legsAt(model.messages, now) }: RingOptions,
+  { now, client, width = 460, height, legs = legsAt(model.messages, now) }: RingOptions,
 ): string {
   const radius = Math.min(LARGEST_RADIUS, width / 2 - MARGIN);
-  const places = placesOf(model.nodes, client, radius);
+  const circle = placesOf(model.nodes, client, radius);
+  const places = height === undefined ? circle : flattened(circle, height);
   const size = [2 * (radius + MARGIN), Math.max(...[...places.values()].map(([, y]) => y)) + MARGIN].map(
     round,
   );
@@ -87,16 +93,23 @@ function placesOf(
   return places;
 }
 
+/** Two nodes would be on top of each other, so they go side by side. */
+function flattened(places: ReadonlyMap<string, Point>, height: number): Map<string, Point> {
+  const lowest = Math.max(...[...places.values()].map(([, y]) => y));
+  const scale = (height - 2 * MARGIN) / (lowest - MARGIN || 1);
+  const flatten = ([x, y]: Point): Point =>
+    places.size === 2 ? [y, MARGIN] : [x, MARGIN + (y - MARGIN) * scale];
+  return new Map([...places].map(([name, place]) => [name, flatten(place)]));
+}
+
 /** A line between any two nodes that send each other messages. If a message can't pass, it's dotted. */
 export function wires(
   { cluster, nodes, faults }: ClusterModel,
   places: ReadonlyMap<string, Point>,
 ): string[] {
-  const isLinked = (one: NodeView, other: NodeView) =>
-    cluster && systemNamed(cluster.system).talks(one.name, other.name, cluster.session);
   return nodes.flatMap((one, at) =>
     nodes.slice(at + 1).flatMap((other) => {
-      if (!isLinked(one, other)) return [];
+      if (!areWired(one, other, cluster)) return [];
       const [x1, y1] = places.get(one.name)!;
       const [x2, y2] = places.get(other.name)!;
       return `<path class="wire${isBroken(one, other, faults) ? ' broken' : ''}" d="M${round(x1)} ${round(y1)}L${round(x2)} ${round(y2)}"/>`;
@@ -115,7 +128,7 @@ export function nodeSvg(
   const description = nodeWords(model, node);
   const lines = [
     text(node.name, NAME_Y[description.length]!, 'name'),
-    ...description.map((line, at) => text(line, NAME_Y[description.length]! + 16 + 14 * at)),
+    ...description.map((line, at) => textInCircle(line, NAME_Y[description.length]! + 16 + 14 * at)),
   ];
   const parts = [
     CIRCLE(NODE_RADIUS),
@@ -125,6 +138,20 @@ export function nodeSvg(
     ...lines,
   ];
   return group(parts.join(''), place, `node ${role}`);
+}
+
+/** A line of a node's words. If it's too long for the circle at that height, it's cut off, and then squeezed. */
+function textInCircle(line: string, y: number): string {
+  const words = shorten(line, LONGEST_LINE);
+  const room = 2 * Math.sqrt(NODE_RADIUS ** 2 - y ** 2) - 4;
+  if (widthOf(words) <= room) return text(words, y);
+  return `<text y="${y}" textLength="${round(room)}" lengthAdjust="spacingAndGlyphs">${escapeHtml(words)}</text>`;
+}
+
+/** An estimate, px, because pictures are also drawn without a browser. */
+function widthOf(words: string): number {
+  const count = (letters: RegExp) => words.match(letters)?.length ?? 0;
+  return LETTER * (words.length + 0.8 * count(/[mwMW@%]|[^ -~]/g) - 0.4 * count(/[ fijlrt.:]/g));
 }
 
 /** An arc that gets shorter until the timer fires. @param left 0..1 */
@@ -151,7 +178,7 @@ export function legSvg(
   const uy = dy / length;
   const edge = (name: string) => (clients.includes(name) ? CLIENT_RADIUS : NODE_RADIUS);
   const room = length - edge(from) - edge(to);
-  const width = words.length * LETTER + 14;
+  const width = widthOf(words) + 16;
   // A moving label keeps a margin, so that it doesn't cover a node's name. A third of the path is always left to move on.
   const clear = words ? Math.min((Math.abs(ux) * width + Math.abs(uy) * 20) / 2, room / 3) : 0;
   const way = edge(from) + clear + progress * (room - 2 * clear);

@@ -7,23 +7,25 @@ import { firstToExplain } from '../../verify/result.ts';
 import { element } from '../widgets/dom.ts';
 import { pageOf, shortPlace, withCode } from './outcome-parts.ts';
 
-/** How the last `dsc verify` ended, in a few lines that stay at the top of the panel. */
+/** How the last `dsc verify` ended, in one line at the top of the panel. It opens for the rest. */
 export class LastVerdict {
-  readonly body = element('div', { class: 'ui-verdict', hidden: true });
+  readonly body = element('div', { class: 'ui-verdict' });
   #shown = '';
 
   show(run: RunState | undefined): void {
     const state = `${run?.id} ${run?.verdict}`;
     if (state === this.#shown) return;
     this.#shown = state;
-    this.body.hidden = !run || run.verdict === 'running';
-    if (run) this.body.replaceChildren(...lines(run));
+    const [first = element('p'), ...more] = run ? lines(run) : [];
+    const folded = () => element('details', {}, element('summary', {}, ...first.childNodes), ...more);
+    this.body.replaceChildren(more.length > 0 ? folded() : first);
     this.body.dataset.verdict = run?.verdict ?? '';
   }
 }
 
 function lines(run: RunState): HTMLElement[] {
   const { id, verdict, checks } = run;
+  if (verdict === 'running') return [element('p', {}, 'dsc is checking your code ...')];
   if (verdict === 'pass') return [element('p', {}, `✔ Last dsc verify: ${run.passed}`)];
   const first = firstToExplain(checks.flatMap(({ result }) => result ?? []));
   if (!first && verdict === 'interrupted') return [element('p', {}, 'The last dsc verify was interrupted.')];

@@ -1,11 +1,12 @@
 /** The minimum time between announcements, so that screen readers can keep up, ms. */
 const PAUSE_MS = 1_500;
-const MAX_AT_ONCE = 3;
+const MAX_AT_ONCE = 2;
 
 /** Announces important events to screen readers, without interrupting them. */
 export class Announcer {
   readonly #region: Element;
-  #waiting: string[] = [];
+  /** The latest sentence about each subject, oldest first. */
+  readonly #waiting = new Map<string, string>();
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   /** @param region an element with role="status" */
@@ -13,19 +14,19 @@ export class Announcer {
     this.#region = region;
   }
 
-  /** @param text a sentence, with or without its period */
-  say(text: string): void {
-    const sentence = text.endsWith('.') ? text : `${text}.`;
-    if (this.#waiting.at(-1) === sentence) return;
-    this.#waiting.push(sentence);
+  /**
+   * @param text a sentence, with or without its period
+   * @param subject what it's about. It replaces a waiting sentence about the same subject, which is no longer true.
+   */
+  say(text: string, subject = text): void {
+    this.#waiting.delete(subject);
+    this.#waiting.set(subject, text.endsWith('.') ? text : `${text}.`);
     this.#timer ??= setTimeout(() => this.#speak(), this.#region.textContent === '' ? 50 : PAUSE_MS);
   }
 
   #speak(): void {
     this.#timer = undefined;
-    const sentences = this.#waiting.slice(-MAX_AT_ONCE);
-    const more = this.#waiting.length - sentences.length;
-    this.#waiting = [];
-    this.#region.textContent = `${more > 0 ? `${more} more ${more === 1 ? 'event' : 'events'}. ` : ''}${sentences.join(' ')}`;
+    this.#region.textContent = [...this.#waiting.values()].slice(-MAX_AT_ONCE).join(' ');
+    this.#waiting.clear();
   }
 }

@@ -1,5 +1,6 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import { latestLeader } from '../../systems/probe.ts';
+import { systemNamed } from '../../systems/systems.ts';
 import { button, element, keyed } from './dom.ts';
 
 /** Runs `verify`, or injects a fault, with the same arguments as `dsc chaos`. */
@@ -35,7 +36,7 @@ export class ClusterFaults {
     });
     this.body = element(
       'div',
-      {},
+      { class: 'ui-controls' },
       row(
         this.#verify,
         this.#killLeader,
@@ -57,8 +58,9 @@ export class ClusterFaults {
     );
   }
 
-  show({ nodes, run }: ClusterModel): void {
-    this.#killLeader.hidden = !nodes.some(({ role, term }) => role !== undefined && term !== undefined);
+  show({ cluster, nodes, run }: ClusterModel): void {
+    this.#killLeader.hidden =
+      !cluster || !systemNamed(cluster.system).roles(cluster.session).includes('leader');
     this.#killLeader.setAttribute('aria-disabled', String(!latestLeader(nodes)));
     const verifying = run?.verdict === 'running';
     this.#verify.setAttribute('aria-disabled', String(verifying));

@@ -12,7 +12,6 @@ export class MessageList {
   readonly #summary = element('p', { class: 'ui-faint' });
   readonly #rows = element('tbody');
   readonly #details: HTMLDetailsElement;
-  #model: ClusterModel | undefined;
 
   constructor() {
     const heads = ['Time', 'From', 'To', 'Message', 'Result'].map((name) =>
@@ -20,30 +19,34 @@ export class MessageList {
     );
     const table = element('table', {}, element('thead', {}, element('tr', {}, ...heads)), this.#rows);
     const box = { class: 'ui-scroll', tabindex: 0, role: 'group', 'aria-label': 'Messages' };
-    const ontoggle = () => this.#model && this.show(this.#model);
     const title = element('summary', {}, 'The messages as text');
-    this.#details = element('details', { ontoggle }, title, element('div', box, table));
+    this.#details = element('details', {}, title, element('div', box, table));
     this.body = element('div', {}, this.#summary, this.#details);
   }
 
-  show(model: ClusterModel): void {
-    this.#model = model;
-    const { messages, happenings, leftOut } = model;
-    const now = messages.at(-1)?.sentAt ?? 0;
+  /** @param now epoch ms */
+  show({ cluster, messages, happenings, leftOut }: ClusterModel, now: number): void {
     const recent = messages.filter(({ sentAt }) => sentAt > now - WINDOW_MS);
-    const missed = leftOut > 0 ? ` · ${leftOut} events not shown` : '';
-    const lost = `${recent.filter(isLost).length} of them lost or without a response`;
-    write(this.#summary, `${recent.length} messages in the last ${WINDOW_MS / 1000} s, ${lost}${missed}`);
+    const count = recent.length === 1 ? '1 message' : `${recent.length} messages`;
+    const lost = recent.filter(isLost).length;
+    const parts = [`${count} in the last ${WINDOW_MS / 1000} s`];
+    if (lost > 0) parts.push(`${lost} lost or without a response`);
+    if (leftOut > 0) parts.push(`${leftOut} events not shown`);
+    if (!cluster?.proxied) parts.push("dsc can't see messages between nodes that were started by hand");
+    write(this.#summary, parts.join(' · '));
     if (!this.#details.open) return;
     const shown = happenings.flatMap((happening) => {
       const { last, count } = happening.type === 'streak' ? happening : { last: happening, count: 1 };
       return last.type === 'message' ? { at: happening.at, message: last, count } : [];
     });
     const rows = shown.slice(-MAX_ROWS).map(({ at, message, count }) => {
-      const time = new Date(at).toISOString().slice(17, 23);
+      const time = new Date(at).toTimeString().slice(0, 8);
       const cells = [time, message.from, message.to, withCount(message.label, count), fateWords(message)];
       return element('tr', {}, ...cells.map((text) => element('td', {}, text)));
     });
-    this.#rows.replaceChildren(...rows.reverse());
+    rows.reverse();
+    // Replacing the rows would end a reader's selection.
+    if (rows.map((row) => row.textContent).join('') !== this.#rows.textContent)
+      this.#rows.replaceChildren(...rows);
   }
 }

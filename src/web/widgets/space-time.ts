@@ -195,24 +195,25 @@ export class SpaceTime {
     context.fillText(words, left, y + 12, NAMES_PX - left - 4);
     context.font = this.#font;
     if (node) drawSign(context, signOf(node, model.faults), [SIGN_RADIUS + 1, y - 5], this.#colors);
-    const elected = model.marks.findLast((mark) => mark.node === name && mark.kind === 'leader')?.at ?? 0;
     for (const { from, to, status } of this.#stretches(model, name, now)) {
       const alive = status === 'running';
       context.setLineDash(alive ? [] : [2, 5]);
       context.strokeStyle = alive ? this.#colors.line : this.#colors.dead;
       context.lineWidth = 1.5;
       stroke(context, [Math.max(NAMES_PX, x(from)), y], [x(to), y]);
-      if (!alive || !leads || elected > to) continue;
+    }
+    context.setLineDash([]);
+    for (const { node, from, to } of model.leaderships) {
+      if (node !== name || from > now || to < now - this.#windowMs) continue;
       for (const [color, width] of [
         [this.#colors.outline, 5],
         [this.#colors.leader, 3],
       ] as const) {
         context.strokeStyle = color;
         context.lineWidth = width;
-        stroke(context, [Math.max(NAMES_PX, x(Math.max(from, elected))), y], [x(to), y]);
+        stroke(context, [Math.max(NAMES_PX, x(from)), y], [x(Math.min(to, now)), y]);
       }
     }
-    context.setLineDash([]);
   }
 
   /** When each of the node's states began and ended, according to its marks. */
@@ -343,7 +344,11 @@ export class SpaceTime {
       context.fillText(bad ? '⚡' : '✓', x, TOP_PX - 5);
       return;
     }
-    if (bad) {
+    if (kind === 'paused') {
+      for (const left of [x - 4.5, x + 1.5]) context.fillRect(left, y - 6, 3, 12);
+    } else if (kind === 'fault') {
+      context.fillText('⚡', x, y - 8);
+    } else if (bad) {
       context.lineWidth = 2.5;
       drawCross(context, [x, y], 5);
     } else if (kind === 'leader') {

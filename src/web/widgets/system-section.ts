@@ -16,7 +16,7 @@ export class SystemSection {
   /** @param drawRing absent if the ring is drawn elsewhere */
   constructor(drawRing?: typeof ringDrawing) {
     this.#drawRing = drawRing;
-    this.body = element('section', {}, this.#title, this.#about, this.#ring, this.#table);
+    this.body = element('section', {}, this.#title, this.#about, this.#table, this.#ring);
   }
 
   show(view: SystemView | undefined): void {

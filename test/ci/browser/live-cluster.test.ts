@@ -68,14 +68,15 @@ describe('a real cluster beside the chapter', () => {
 
   test("messages to an isolated node are shown as lost until it's healed", async () => {
     await page.getByRole('button', { name: 'Isolate node3' }).click();
-    await expect.poll(() => card('node3').textContent()).toContain('node3 isolated');
+    const inForce = () => page.locator('.ui-in-force').textContent();
+    await expect.poll(inForce).toContain('node3 isolated');
     const body = '{"to":"node3","type":"echo","data":"hello","deadlineMs":500}';
     await dsc(['call', 'node1', 'POST', '/send', '-d', body], workspace);
     await page.getByText('The messages as text').click();
     const row = page.locator('#live-panel tr', { hasText: 'echo' }).first();
     await expect.poll(() => row.textContent()).toMatch(/node1node3.*cut/);
     await page.getByRole('button', { name: 'Heal' }).click();
-    await expect.poll(() => card('node3').textContent()).not.toContain('isolated');
+    await expect.poll(inForce).not.toContain('isolated');
   });
 
   test('the panel starts dsc verify, shows each check as it ends, and replays the failed one step by step', async () => {
@@ -121,6 +122,7 @@ describe('a real cluster beside the chapter', () => {
     await expect
       .poll(() => verdict.textContent())
       .toContain(`Seen: ${(check.outcome as BrokenProperty).seen}`);
+    await verdict.locator('summary').click();
     expect(await verdict.getByRole('link').getAttribute('href')).toContain(`check=${check.id}`);
     expect(complaints).toEqual([]);
   });
