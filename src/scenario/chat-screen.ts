@@ -14,7 +14,7 @@ export interface ChatEvents {
     | { state: 'connecting' | 'joined' }
     | { state: 'waiting' | 'ended'; reason: string; retryMs?: number };
   message: ChatMessage;
-  outbox: { content: string }[];
+  outbox: { clientMessageId: string; content: string }[];
   presence: { userId: string; status: 'online' | 'offline' }[];
   missed: number;
   refused: { message: string };

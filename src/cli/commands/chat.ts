@@ -10,6 +10,9 @@ import type { Context } from '../context.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { requireOwnNodes, warnAboutCode } from '../session/own-nodes.ts';
 
+/** A message that takes longer than this gets a note, ms. */
+const ACK_WITHIN_MS = 2_000;
+
 type Person = ChatEvents['presence'][number];
 
 /**
@@ -88,8 +91,7 @@ function talk(
       ),
     );
     on('refused', ({ message }) => screen.note('refused', { message }, `not sent: ${message}`));
-    // There's nothing to show, but this might have been the last message.
-    on('outbox', () => {});
+    on('outbox', (unsent) => screen.outbox(unsent));
     on('status', (status) => {
       if (status.state === 'ended') reject(refused(status.reason));
       else onStatus(status).catch(reject);
@@ -123,7 +125,8 @@ class Screen {
   readonly #options: OptionsOf<'chat'>;
   readonly #context: Context;
   readonly #lines: Interface;
-  #people = new Map<string, Person['status']>();
+  #online = new Set<string>();
+  #unsent: ChatEvents['outbox'] = [];
 
   constructor(options: OptionsOf<'chat'>, context: Context, lines: Interface) {
     this.#options = options;
@@ -140,16 +143,26 @@ class Screen {
   }
 
   presence(people: Person[]): void {
-    for (const { userId, status } of people) {
-      const before = this.#people.get(userId) ?? 'offline';
-      this.#people.set(userId, status);
-      if (status === before) continue;
-      this.note(
-        'presence',
-        { userId, status },
-        `${plain(userId)} ${status === 'online' ? 'is here' : 'is gone'}`,
-      );
-    }
+    const before = this.#online;
+    // After a reconnect, people who have left in the meantime aren't listed at all.
+    this.#online = new Set(people.filter(({ status }) => status === 'online').map(({ userId }) => userId));
+    for (const userId of this.#online)
+      if (!before.has(userId))
+        this.note('presence', { userId, status: 'online' }, `${plain(userId)} is here`);
+    for (const userId of before)
+      if (!this.#online.has(userId))
+        this.note('presence', { userId, status: 'offline' }, `${plain(userId)} is gone`);
+  }
+
+  /** Says so if the oldest message waits for a while. Later ones wait behind it. */
+  outbox(unsent: ChatEvents['outbox']): void {
+    const [oldest] = unsent;
+    const isOldest = () => this.#unsent[0]?.clientMessageId === oldest?.clientMessageId;
+    const isNew = !isOldest();
+    this.#unsent = unsent;
+    if (!oldest || !isNew) return;
+    const text = `"${plain(oldest.content)}" is waiting: no server has acknowledged it yet`;
+    setTimeout(() => isOldest() && this.note('unacknowledged', oldest, text), ACK_WITHIN_MS).unref();
   }
 
   status(status: { state: string; reason?: string; retryMs?: number }): void {

@@ -33,8 +33,15 @@ export async function run(options: OptionsOf<'hint'>, context: Context): Promise
   const wanted = options.check
     ? { session: await sessionMeant(workspace, options.check), id: options.check }
     : await firstFailing(workspace);
+  const progress = await readProgress(workspace);
+  const verified = (await readResults(workspace))?.session;
+  if (!options.check && verified !== progress.session)
+    context.say(
+      `Your last run was of session ${verified}. To check session ${progress.session}: dsc verify`,
+      '',
+    );
   if (!wanted) {
-    const { hasProvidedCode } = trackOf(await readProgress(workspace));
+    const { hasProvidedCode } = trackOf(progress);
     context.say(
       'No check failed in your last run.',
       `Next: ${hasProvidedCode ? 'dsc solution --diff' : 'npx dsc'}`,

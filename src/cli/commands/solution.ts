@@ -3,12 +3,14 @@ import { join, relative, resolve } from 'node:path';
 import type { ChalkInstance } from 'chalk';
 import { solutionOf } from '../../course/derive/derive-tree.ts';
 import { type Language, parseLanguages } from '../../course/lessons/languages.ts';
+import type { Lesson } from '../../course/lessons/lesson.ts';
 import { chooseSession, loadLesson, sessionFolder } from '../../course/lessons/sessions.ts';
 import { Backup } from '../../course/workspace/backup.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { sessionLanguages } from '../../course/workspace/session-languages.ts';
-import { trackOf } from '../../course/workspace/track.ts';
+import { exercisePaths, trackOf } from '../../course/workspace/track.ts';
 import { codeFolder, requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
+import { sha256 } from '../../course/workspace/write-files.ts';
 import { readText, writeTree } from '../../machine/files/files.ts';
 import { ifMissing } from '../../machine/files/if-missing.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
@@ -46,8 +48,7 @@ export async function run(options: OptionsOf<'solution'>, context: Context): Pro
         await backup.copy(relative(workspace, file));
       await writeTree(join(folder, language), tree);
     }
-    if (options.diff)
-      compared.push(...(await differences(workspace, language, lesson.system, tree, context)));
+    if (options.diff) compared.push(...(await differences(workspace, language, lesson, tree, context)));
   }
   if (options.diff) await printInPages(compared.join('\n'), context);
   if (onlyCompares) return ExitCode.ok;
@@ -73,15 +74,21 @@ async function editedFiles(folder: string, tree: ReadonlyMap<string, string>): P
 async function differences(
   workspace: string,
   language: Language,
-  system: string,
+  lesson: Lesson,
   tree: ReadonlyMap<string, string | Buffer>,
   context: Context,
 ): Promise<string[]> {
+  const { system } = lesson;
+  const { shipped } = await readProgress(workspace);
+  const exercises = exercisePaths(lesson, [language]);
   const lines: string[] = [];
   for (const [path, content] of tree) {
     if (!path.startsWith(`${system}/`)) continue;
     const theirs = await readFile(join(codeFolder(workspace, language), path), 'utf8').catch(ifMissing(''));
-    lines.push(...(await renderDifference(`${language}/${path}`, theirs, content.toString(), context.paint)));
+    const name = `${language}/${path}`;
+    // Provided code isn't the learner's, and differs only if the folder is set up for another session.
+    const isProvided = !exercises.includes(name) && (theirs === '' || sha256(theirs) === shipped[name]);
+    if (!isProvided) lines.push(...(await renderDifference(name, theirs, content.toString(), context.paint)));
   }
   return lines.length > 0 ? lines : [`${language}/${system}: your files are the same as the solution's.`];
 }

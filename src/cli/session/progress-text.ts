@@ -122,13 +122,13 @@ function hasBegun({ startedAt, incidents }: SessionReport): boolean {
   return startedAt !== undefined || incidents.length > 0;
 }
 
-/** The session's mark and number. */
-function labelOf({ state, number }: CourseEntry, paint: Page['paint']): string {
-  return ` ${markOfState(state, paint)}  ${String(number).padStart(2)}`;
+/** The session's mark and number, with a pointer if it's the current one. */
+function labelOf({ state, number, current }: CourseEntry, paint: Page['paint']): string {
+  return `${current ? '▸' : ' '}${markOfState(state, paint)}  ${String(number).padStart(2)}`;
 }
 
 function markOfState(state: CourseEntry['state'], paint: Page['paint']): string {
-  return { open: ' ', started: paint.yellow('▸'), passed: paint.green('✔') }[state];
+  return { open: ' ', started: paint.yellow('·'), passed: paint.green('✔') }[state];
 }
 
 /** `ch. 11-13` */

@@ -60,7 +60,9 @@ test('two people chat on two servers, and one of them stays while that server re
   const alice = chat('--user', 'alice', '--room', 'general');
   const bob = chat('--user', 'bob', '--room', 'general', '--node', 'chat2');
   await alice.shows('bob is here');
+  const carol = chat('--user', 'carol', '--room', 'general', '--node', 'chat2');
   await bob.shows('you are in "general"');
+  await bob.shows('carol is here');
   alice.say('hello');
   await bob.shows('#1 alice: hello');
   bob.say('one \u001b[31mred\u001b[0m line');
@@ -68,9 +70,12 @@ test('two people chat on two servers, and one of them stays while that server re
   await dsc(['chaos', 'kill', 'chat2'], workspace);
   await bob.shows('disconnected');
   bob.say('said into the void');
+  await bob.shows('"said into the void" is waiting');
+  carol.child.kill('SIGKILL');
   await dsc(['chaos', 'restart', 'chat2'], workspace);
   await alice.shows('#3 bob: said into the void');
   await bob.shows('#3 bob: said into the void');
+  await bob.shows('carol is gone');
   bob.child.kill('SIGINT');
   expect(await bob.ended).toBe(0);
   await alice.shows('bob is gone');

@@ -13,6 +13,7 @@ test("list shows each session's progress, and counts its incident's hints", asyn
   );
   expect(stdout).toMatch(/The work queue +2026-12-16 +2026-12-17 +3 +0 +ch\. 3\n/);
   expect(stdout).toMatch(/Sharding and CAP +2026-12-16 +not yet +0 +0 /);
+  expect(stdout.match(/▸/g), 'only the current session has the pointer').toHaveLength(1);
   expect(stdout).toContain("You've passed 2 of 10 sessions.");
 
   const details = (await dsc(['list', '1'], course)).stdout;

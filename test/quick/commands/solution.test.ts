@@ -19,3 +19,8 @@ test("notes in the solution's folder are never lost, and --diff writes nothing",
   expect(await readTree(folder)).toEqual({ ...ours, 'notes.md': 'new' });
   expect(Object.values(await readTree(join(course, backup, '.dsc')))).toEqual(['edited']);
 });
+
+test("a diff for an earlier session leaves out the provided code, which isn't the learner's", async () => {
+  const course = await courseIn(await temporaryFolder(), '7');
+  expect((await dsc(['solution', '6', '--diff'], course)).stdout).toContain('your files are the same');
+});
