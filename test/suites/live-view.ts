@@ -104,6 +104,7 @@ export function liveView(session: Session, lang: 'ts' | 'py', runtime: RuntimeNa
       expect(table.y + table.height, 'the table is on the first screen').toBeLessThanOrEqual(LAPTOP.height);
       expect(await labelsOutsideCircles(page)).toEqual([]);
       const places = await buttonPlaces(page);
+      expect(new Set(places).size, 'no button covers another').toBe(places.length);
       const last = page.locator('.ui-node').last();
       await last.getByRole('button', { name: /^Isolate/ }).click();
       await page.getByRole('list', { name: 'Faults in force' }).getByText('isolated').waitFor();

@@ -68,7 +68,9 @@ export class QueueProbe implements Probe<QueueView> {
     if (stats.completed > FEW_COMPLETED) await this.#follow(broker, present, asker);
     else if (stats.completed !== this.#count) await this.#listCompleted(broker, asker);
     this.#before = present;
-    return { kind: 'queue', stats, tasks: [...present, ...this.#completed] };
+    // A task that has moved on between two requests is in two lists.
+    const byId = new Map([...present, ...this.#completed].map((task) => [task.id, task]));
+    return { kind: 'queue', stats, tasks: [...byId.values()] };
   }
 
   async #listCompleted(broker: string, asker: Asker): Promise<void> {
