@@ -28,6 +28,8 @@ export interface Context {
   paintError: ChalkInstance;
   /** Whether to show every check of `dsc verify`, and where an error came from. */
   verbose: boolean;
+  /** Whether a program reads the output. It then expects only errors on stderr, as JSON. */
+  json: boolean;
   /**
    * Aborts when the command should end early. Once a command has used this, it has to clean up and end on its
    * own.
@@ -82,6 +84,7 @@ export function createContext(
     paint,
     paintError,
     verbose: false,
+    json: false,
     get signal() {
       return interruption.signal;
     },

@@ -45,7 +45,7 @@ function loadCommand<Name extends CommandName>(name: Name): Promise<{ run: RunCo
  * @returns the exit code; nothing is thrown
  */
 export async function main(argv: readonly string[], given: Context = processContext()): Promise<ExitCode> {
-  const context = changed(given, { verbose: argv.includes('--verbose') });
+  const context = changed(given, { verbose: argv.includes('--verbose'), json: argv.includes('--json') });
   const words = argv.filter((word) => word !== '--verbose');
   let exitCode: ExitCode = ExitCode.ok;
   const dispatch: Dispatch = async (command, options) => {

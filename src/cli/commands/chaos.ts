@@ -66,7 +66,7 @@ export async function run(options: OptionsOf<'chaos'>, context: Context): Promis
   } catch (error) {
     progress.stop();
     const start = `dsc start session-${target.lesson.number}`;
-    if (error instanceof NodeDidNotStart && !options.json)
+    if (error instanceof NodeDidNotStart)
       warn(`If a node can't start with its old data or settings, start empty: ${start}`, context);
     throw error;
   } finally {

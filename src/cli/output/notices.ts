@@ -2,9 +2,9 @@ import type { Waiting } from '../../machine/files/lock.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from './paragraph.ts';
 
-/** Writes a note to stderr, so that it stays out of what a program reads. */
-export function warn(text: string, { stderr, paintError, widthOfErrors }: Context): void {
-  stderr.write(`${paintError.yellow(paragraph('', text, widthOfErrors))}\n`);
+/** Writes a note for a person to stderr, so that it stays out of a pipe. */
+export function warn(text: string, { stderr, paintError, widthOfErrors, json }: Context): void {
+  if (!json) stderr.write(`${paintError.yellow(paragraph('', text, widthOfErrors))}\n`);
 }
 
 /**

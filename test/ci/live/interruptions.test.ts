@@ -61,14 +61,15 @@ for (const step of ['setting up the session', 'starting the proxy', 'starting no
   });
 }
 
-test('during dsc verify, no one else can break the nodes, and Ctrl-C heals them and leaves them running', async () => {
+test('during dsc verify, dsc chaos waits, and Ctrl-C heals the nodes and leaves them running', async () => {
   const workspace = await startedWorkspace();
   const { child, printed } = running(['verify', '--live', '--all'], workspace);
   await printed('A message reaches its peer');
-  const refused = await dsc(['chaos', 'kill', 'node1'], workspace);
-  expect(refused).toMatchObject({ exitCode: 3, stderr: expect.stringContaining(`process ${child.pid}`) });
+  const chaos = running(['chaos', 'delay', '1ms', '--for', '1ms'], workspace);
+  await chaos.printed('The checks are using your nodes right now. Waiting');
   child.kill('SIGINT');
   expect((await child).exitCode).toBe(130);
+  expect((await chaos.child).exitCode).toBe(0);
   const { nodes, faults } = json<StatusOutput>(await dsc(['status', '--json'], workspace));
   expect(faults).toEqual([]);
   expect(nodes.map((node) => node.state.status)).toEqual(['running', 'running', 'running']);

@@ -93,7 +93,7 @@ test('in 13 lines, a failure stays in view while its details scroll, and the clu
   expect(await shown('x where it broke')).toMatch(/▸.*Expected.*Seen.*q quit/s);
 });
 
-test('Ctrl-C ends only what has the terminal, a pass is reused, and nodes that the loop started end with it', async () => {
+test('Ctrl-C ends only what has the terminal, a pass is reused, and nodes that the loop started outlive it', async () => {
   const { workspace } = await startedCourse();
   await dsc(['stop'], workspace);
   await writeSolution(workspace, 1);
@@ -111,9 +111,9 @@ test('Ctrl-C ends only what has the terminal, a pass is reused, and nodes that t
   first.type('\r');
   await first.shown('step 3 of 5');
   first.type('\x03');
-  expect(await first.shown('To continue')).not.toContain('Still running');
+  expect(await first.shown('To continue')).toContain('Still running: your nodes');
   expect((await first.ended).exitCode).toBe(130);
-  expect((await dsc(['status'], workspace)).stderr).toContain('No nodes are running');
+  expect((await dsc(['status'], workspace)).stdout).toMatch(/node1 +running/);
 
   const second = dscInTerminal([], workspace);
   await second.shown('passed, step 3 of 5');

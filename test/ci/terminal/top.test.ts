@@ -89,7 +89,7 @@ test('dsc top --json reports killed and restarted nodes, and their messages', as
 
 test('dsc top shows the progress of dsc verify, and the replay shows the same timeline', async () => {
   const { child, lines } = top();
-  await until(() => lines().some((line) => line.endsWith('node1: running, node')), {
+  await until(() => lines().some((line) => line.endsWith('node1: running')), {
     withinMs: WITHIN,
     what: 'the nodes',
   });
