@@ -21,7 +21,9 @@ async function variablesOf(workspace: string): Promise<string[]> {
 test("the nodes use the learner's Compose file and .env, and dsc names the lines that it ignores", async () => {
   const workspace = join(await temporaryFolder(), 'course');
   onTestFinished(async () => void (await dsc(['stop'], workspace)));
-  expect((await dsc([...START, '--dir', workspace], '/tmp')).exitCode).toBe(0);
+  // A variable of the shell would last until the next start, and override the one in .env.
+  const env = { CHAT1_PORT: undefined };
+  expect((await dsc([...START, '--dir', workspace], '/tmp', env)).exitCode).toBe(0);
   const [port] = await freePorts(1);
   const folder = join(workspace, 'compose', '03-chat');
   await appendFile(join(folder, '.env'), `CHAT1_PORT=${port}\nHEARTBEAT_MS=50\nCHAT1_PROT=1\n`);
@@ -33,7 +35,6 @@ test("the nodes use the learner's Compose file and .env, and dsc names the lines
   await writeFile(join(folder, 'docker-compose.yml'), edited);
 
   // `dsc verify` uses the new file, but with the settings that its checks need.
-  const env = { CHAT1_PORT: undefined };
   const verified = await dsc(['verify', '--live', '--only', 'line-opens'], workspace, env);
   expect(verified.stderr).toContain(
     '.env:6: "HEARTBEAT_MS=50" is ignored: the checks need HEARTBEAT_MS=3000.',
