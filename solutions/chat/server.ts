@@ -94,6 +94,7 @@ export class ChatServer {
     try {
       if (isBinary) throw new FrameError('bad_frame', 'A frame must be text, not binary.');
       frame = parseFrame(data);
+      this.#traceFrame(socket, frame);
       if (frame.type === 'ping') await this.#handle(socket, frame);
       else await this.#handleInTurn(socket, frame);
     } catch (error) {
@@ -122,6 +123,12 @@ export class ChatServer {
       onFrame: (data, isBinary) => this.receive(socket, data, isBinary),
       onClose: () => this.#chat.onClose(socket),
     };
+  }
+
+  #traceFrame({ userId }: Socket, frame: ClientFrame): void {
+    if (!this.#config.tracesClients || frame.type === 'ping') return;
+    const content = frame.type === 'message' ? `: ${frame.content}` : '';
+    this.#trace.client(frame.type, `by ${userId} in ${frame.roomId}${content}`);
   }
 
   /** Handles a client's frames one at a time, in the order they arrived. */

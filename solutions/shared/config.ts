@@ -13,6 +13,8 @@ export interface Config {
   clockSkewMs: number;
   /** Whether the node prints sentences for people, or JSON for dsc. */
   trace: 'text' | 'json';
+  /** Whether the JSON has everything that clients send, for dsc's live views. */
+  tracesClients: boolean;
 }
 
 export type Environment = Record<string, string | undefined>;
@@ -32,6 +34,7 @@ export function readConfig(env: Environment): Config {
     dataDir: text(env, 'DATA_DIR'),
     clockSkewMs: integer(env, 'CLOCK_SKEW_MS', 0, -Number.MAX_SAFE_INTEGER),
     trace: env.TRACE === 'json' ? 'json' : 'text',
+    tracesClients: env.TRACE_CLIENTS === '1',
   };
 }
 

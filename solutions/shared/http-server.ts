@@ -116,7 +116,7 @@ export class HttpServer {
     try {
       answer = await this.#answer(request, response);
     } catch (error) {
-      answer = errorAnswer(error, response);
+      answer = errorAnswer(error, request, response);
     }
     if (response.destroyed) return;
     // @since 6
@@ -148,6 +148,8 @@ export class HttpServer {
     if (isFromOtherSite(headers)) {
       throw new HttpError(403, 'foreign_origin', `Pages from ${headers.origin} can't use this node.`);
     }
+    const isTraced = this.#config.tracesClients && headers['x-message-from'] === undefined;
+    if (isTraced) this.#trace.client(`${method} ${target}`, rawBody.toString());
     if (!isForCluster(this.#config, headers)) {
       throw new HttpError(421, 'wrong_cluster', `This node is not in cluster "${headers['x-cluster-id']}".`);
     }
@@ -159,7 +161,7 @@ export class HttpServer {
       throw new HttpError(405, 'method_not_allowed', `${path} accepts ${allowed}, not ${method}.`);
     }
     const body = rawBody.length === 0 ? undefined : parseJson(rawBody);
-    this.#traceArrival(request, path, body);
+    if (!isTraced) this.#traceArrival(request, path, body);
     const query = new URLSearchParams(search);
     const { params } = match;
     const clientGone = () => response.destroyed;
@@ -242,17 +244,17 @@ function decode(part: string): string {
   }
 }
 
-function errorAnswer(error: unknown, response: ServerResponse): HttpAnswer {
+function errorAnswer(error: unknown, request: IncomingMessage, response: ServerResponse): HttpAnswer {
   if (error instanceof HttpError) {
     return {
       status: error.status,
       body: { error: error.code, message: error.message, ...error.details },
     };
   }
+  const message = error instanceof Error ? error.message : String(error);
+  // dsc keeps asking for what it displays, even if that code isn't written yet.
+  const isExpected = request.headers['x-message-from'] === 'dsc' && message.startsWith('not implemented');
   // If the request was cut off, there's no client left. Anything else is a bug in the node's code.
-  if (!response.destroyed) console.error(error);
-  return {
-    status: 500,
-    body: { error: 'internal', message: error instanceof Error ? error.message : String(error) },
-  };
+  if (!isExpected && !response.destroyed) console.error(error);
+  return { status: 500, body: { error: 'internal', message } };
 }

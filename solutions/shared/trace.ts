@@ -9,6 +9,9 @@ export interface TracedMessage {
   summary?: string;
 }
 
+/** How many characters of a client's request are traced. */
+const MAX_SUMMARY = 200;
+
 export type TraceEvent = 'send' | 'recv' | 'timeout' | 'state' | 'apply' | 'deliver';
 
 /**
@@ -40,6 +43,12 @@ export class Trace {
 
   message(event: 'send' | 'recv' | 'timeout', message: TracedMessage): void {
     this.#write(event, { msg: message });
+  }
+
+  /** Reports a client's request or frame. */
+  client(type: string, summary: string): void {
+    const to = this.#node;
+    this.message('recv', { id: '', type, from: 'client', to, summary: summary.slice(0, MAX_SUMMARY) });
   }
 
   event(event: TraceEvent, fields: Record<string, unknown>): void {

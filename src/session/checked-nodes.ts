@@ -10,7 +10,7 @@ import type { Environments } from '../stack/bare-stack.ts';
 import { describeUnusedChange, imageMightDiffer } from '../stack/changed-image.ts';
 import { isCurrent, whyNotStartable } from '../stack/compose/read-compose.ts';
 import { DockerProblem, unlessDockerFails } from '../stack/docker/errors.ts';
-import { httpRequest } from '../stack/http.ts';
+import { FROM_DSC, httpRequest } from '../stack/http.ts';
 import type { Report, RuntimeName } from '../stack/runtime.ts';
 import { createSessionStack, type SessionStackOptions } from '../stack/session-stack.ts';
 import type { Stack } from '../stack/stack.ts';
@@ -148,7 +148,10 @@ async function hasDataInMemory(stack: Stack, { lesson: { inMemory } }: SessionTa
     const { status } = await stack.state(node);
     // A paused node can't be asked.
     if (status !== 'running') return status === 'paused';
-    const asking = httpRequest('GET', stack.url(node) + inMemory.listedAt, { timeoutMs: LIST_WITHIN_MS });
+    const asking = httpRequest('GET', stack.url(node) + inMemory.listedAt, {
+      headers: FROM_DSC,
+      timeoutMs: LIST_WITHIN_MS,
+    });
     const response = await asking.catch(rethrowIfBug);
     const list = parseBody(response?.body.toString('utf8') ?? '');
     return Array.isArray(list) && list.length > 0;

@@ -242,6 +242,9 @@ export class BareStack {
 
   #definition(service: Service, settings: Readonly<Record<string, string>>): Service {
     const { environment } = instrumented(service, this.placement.links);
+    // Checks record their own requests, and in virtual time, each traced line moves the clock.
+    const isLearners = this.runtimeName !== 'simulated' && this.disk === 'own';
+    if (isLearners) environment.TRACE_CLIENTS = '1';
     return { ...service, environment: { ...environment, ...settings } };
   }
 

@@ -1,4 +1,4 @@
-import { httpRequest, NoResponse } from './http.ts';
+import { FROM_DSC, httpRequest, NoResponse } from './http.ts';
 
 /** The result of a health check. */
 export type Health =
@@ -22,7 +22,7 @@ const SILENCE = {
  */
 export async function askHealth(url: string, timeoutMs: number, clusterId?: string): Promise<Health> {
   try {
-    const headers = clusterId === undefined ? {} : { 'X-Cluster-Id': clusterId };
+    const headers = clusterId === undefined ? FROM_DSC : { ...FROM_DSC, 'X-Cluster-Id': clusterId };
     const { status, body } = await httpRequest('GET', `${url}/health`, { headers, timeoutMs });
     const text = body.toString('utf8');
     const parsed = status === 200 ? parseObject(text) : undefined;

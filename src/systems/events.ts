@@ -4,14 +4,14 @@
  */
 import type { FaultReference } from '../stack/faults/faults.ts';
 import type { ProxyMessage } from '../stack/proxy/protocol.ts';
-import { briefFields, readBody } from './bodies.ts';
+import { briefFields, isObject, readBody } from './bodies.ts';
 import type { Summary } from './message.ts';
 import type { Protocol } from './protocol.ts';
 import type { TraceLine } from './trace-line.ts';
 
 export type NodeEvent = MessageEvent | LogEvent | NoteEvent;
 
-/** The sender of a check's own requests, and of a reader's in a figure. */
+/** The sender of a check's own requests, of a learner's, and of a reader's in a figure. */
 export const CLIENT = 'client';
 
 /** The method of a frame on a WebSocket. */
@@ -82,6 +82,40 @@ export function messageEvent(message: ProxyMessage, protocol: Protocol): Message
     label: frame ?? labelOf(what, body, !isCall),
     topic: isCall ? what : (type ?? what),
     ...protocol.read(message, { isCall }),
+  };
+}
+
+/**
+ * A client's request or frame, from the `recv` that a node traced. That says nothing about a response.
+ * @param seq a negative number, because the positive ones are the proxy's
+ */
+export function clientEvent(node: string, { ts, msg = {} }: TraceLine, seq: number): MessageEvent {
+  const topic = String(msg.type).slice(0, MAX_BODY);
+  const [method = '', path = ''] = topic.includes(' ') ? topic.split(' ') : [FRAME];
+  const body = String(msg.summary ?? '').slice(0, MAX_BODY);
+  const fields = readBody(body);
+  return {
+    type: 'message',
+    at: ts,
+    seq,
+    from: CLIENT,
+    to: node,
+    method,
+    path,
+    body,
+    sentAt: ts,
+    deliveredAt: ts,
+    respondedAt: null,
+    returnedAt: null,
+    status: null,
+    response: null,
+    outcome: 'delivered',
+    delayMs: 0,
+    faults: [],
+    label: `${topic} ${isObject(fields) ? briefFields(fields) : body}`.replace(/\s+/g, ' ').trimEnd(),
+    summary: { request: topic, response: '' },
+    topic,
+    routine: false,
   };
 }
 

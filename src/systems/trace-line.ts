@@ -27,7 +27,7 @@ export function parseTrace(text: string): TraceLine | undefined {
 export function traceWords({ event, msg, more }: TraceLine): string {
   if (msg) {
     const { type, from, to, summary = '', id = '' } = msg;
-    return `${event} ${type} ${from} -> ${to} ${summary} ${id}`.trimEnd();
+    return `${event} ${type} ${from} -> ${to} ${summary} ${id}`.replaceAll('\n', ' ').trimEnd();
   }
   return [event, ...Object.entries(more).map(([key, value]) => `${key}=${JSON.stringify(value)}`)].join(' ');
 }

@@ -95,6 +95,7 @@ class ChatServer:
             if is_binary:
                 raise FrameError("bad_frame", "A frame must be text, not binary.")
             frame = parse_frame(data)
+            self._trace_frame(socket, frame)
             if frame.type == "ping":
                 await self._handle(socket, frame)
             else:
@@ -126,6 +127,12 @@ class ChatServer:
             on_frame=lambda data, is_binary: self.receive(socket, data, is_binary),
             on_close=lambda: self._chat.on_close(socket),
         )
+
+    def _trace_frame(self, socket: Socket, frame: ClientFrame) -> None:
+        if not self._config.traces_clients or frame.type == "ping":
+            return
+        content = f": {frame.content}" if frame.type == "message" else ""
+        self._trace.client(frame.type, f"by {socket.user_id} in {frame.room_id}{content}")
 
     async def _handle_in_turn(self, socket: Socket, frame: ClientFrame) -> None:
         """Handles a client's frames one at a time, in the order they arrived."""

@@ -27,6 +27,8 @@ class Config:
     """Added to every timestamp this node makes, in ms, but never to a timer."""
     trace: Literal["text", "json"] = "text"
     """Whether the node prints sentences for people, or JSON for dsc."""
+    traces_clients: bool = False
+    """Whether the JSON has everything that clients send, for dsc's live views."""
 
 
 class ConfigError(Exception):
@@ -45,6 +47,7 @@ def read_config(env: Environment) -> Config:
         data_dir=_text(env, "DATA_DIR"),
         clock_skew_ms=_integer(env, "CLOCK_SKEW_MS", 0, -MAX_INTEGER),
         trace="json" if env.get("TRACE") == "json" else "text",
+        traces_clients=env.get("TRACE_CLIENTS") == "1",
     )
 
 

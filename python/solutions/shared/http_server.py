@@ -120,7 +120,7 @@ class HttpServer:
         try:
             answer = await self._answer(request, headers)
         except Exception as error:
-            answer = _error_answer(error)
+            answer = _error_answer(error, request)
         headers.update(answer.headers)
         if answer.status == 503:
             headers["Retry-After"] = RETRY_AFTER
@@ -151,6 +151,9 @@ class HttpServer:
         if is_from_other_site(request.headers):
             message = f"Pages from {request.headers['origin']} can't use this node."
             raise HttpError(403, "foreign_origin", message)
+        is_traced = self._config.traces_clients and "x-message-from" not in request.headers
+        if is_traced:
+            self._trace.client(f"{request.method} {request.raw_path}", data.decode(errors="replace"))
         if not is_for_cluster(self._config, request.headers):
             message = f'This node is not in cluster "{request.headers["x-cluster-id"]}".'
             raise HttpError(421, "wrong_cluster", message)
@@ -162,7 +165,8 @@ class HttpServer:
             headers["Allow"] = allowed
             raise HttpError(405, "method_not_allowed", f"{path} accepts {allowed}, not {request.method}.")
         body = parse_json(data) if data else MISSING
-        self._trace_arrival(request, path, body)
+        if not is_traced:
+            self._trace_arrival(request, path, body)
         route, params = match
         query = dict(request.rel_url.query)
         sent = {name.lower(): value for name, value in request.headers.items()}
@@ -253,10 +257,12 @@ def _is_gone(request: web.BaseRequest) -> bool:
     return request.transport is None or request.transport.is_closing()
 
 
-def _error_answer(error: Exception) -> HttpAnswer:
+def _error_answer(error: Exception, request: web.BaseRequest) -> HttpAnswer:
     if isinstance(error, HttpError):
         return HttpAnswer(error.status, {"error": error.code, "message": error.message, **error.details})
+    # dsc keeps asking for what it displays, even if that code isn't written yet.
+    is_expected = request.headers.get("x-message-from") == "dsc" and isinstance(error, NotImplementedError)
     # If the request was cut off, there's no client left. Anything else is a bug in the node's code.
-    if not isinstance(error, ConnectionError | asyncio.IncompleteReadError):
+    if not is_expected and not isinstance(error, ConnectionError | asyncio.IncompleteReadError):
         traceback.print_exception(error, file=sys.stderr)
     return HttpAnswer(500, {"error": "internal", "message": str(error)})

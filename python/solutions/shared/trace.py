@@ -6,6 +6,9 @@ from typing import Any, Literal
 
 from shared.config import Config
 
+# How many characters of a client's request are traced.
+MAX_SUMMARY = 200
+
 TraceEvent = Literal["send", "recv", "timeout", "state", "apply", "deliver"]
 
 
@@ -51,6 +54,10 @@ class Trace:
     def message(self, event: Literal["send", "recv", "timeout"], message: TracedMessage) -> None:
         fields = {name.rstrip("_"): value for name, value in asdict(message).items() if value is not None}
         self._write(event, {"msg": fields})
+
+    def client(self, type: str, summary: str) -> None:
+        """Reports a client's request or frame."""
+        self.message("recv", TracedMessage("", type, "client", self._node, summary[:MAX_SUMMARY]))
 
     def event(self, event: TraceEvent, fields: dict[str, Any]) -> None:
         self._write(event, fields)

@@ -1,4 +1,4 @@
-import { httpRequest } from '../../stack/http.ts';
+import { FROM_DSC, httpRequest } from '../../stack/http.ts';
 import type { Asker } from '../../systems/probe.ts';
 import { NOT_IMPLEMENTED } from '../../verify/report/not-implemented.ts';
 
@@ -31,7 +31,7 @@ export class HttpAsker implements Asker {
     if (began < (this.#refused.get(key)?.until ?? 0)) return undefined;
     this.#refused.delete(key);
     try {
-      const options = { timeoutMs: RESPONSE_WITHIN_MS, signal: this.#signal };
+      const options = { headers: FROM_DSC, timeoutMs: RESPONSE_WITHIN_MS, signal: this.#signal };
       const { status, body } = await httpRequest('GET', `${this.#url(node)}${path}`, options);
       this.#spentMs.set(node, (this.#spentMs.get(node) ?? 0) + performance.now() - began);
       if (status === 200) return JSON.parse(body.toString('utf8')) as T;

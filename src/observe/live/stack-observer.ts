@@ -7,11 +7,11 @@ import { sleep } from '../../machine/wait.ts';
 import type { NodeStatus } from '../../stack/bare-stack.ts';
 import type { LogLine } from '../../stack/runtime.ts';
 import type { Stack } from '../../stack/stack.ts';
-import { type LogEvent, messageEvent, traceEvent } from '../../systems/events.ts';
+import { CLIENT, clientEvent, type LogEvent, messageEvent, traceEvent } from '../../systems/events.ts';
 import type { Probe } from '../../systems/probe.ts';
 import { Protocol } from '../../systems/protocol.ts';
 import { type SystemView, systemNamed } from '../../systems/systems.ts';
-import { parseTrace } from '../../systems/trace-line.ts';
+import { parseTrace, type TraceLine } from '../../systems/trace-line.ts';
 import { faultView } from '../fault-view.ts';
 import type { Cluster, ClusterEvent } from '../model/events.ts';
 import { roleIn } from '../model/known-nodes.ts';
@@ -32,6 +32,8 @@ export interface ObserveOptions {
   maxMessages?: number;
   /** Whether the checks are using the nodes. */
   verifying?: () => Promise<boolean>;
+  /** Whether to leave out the requests of clients, as for checks, which record their own. */
+  withoutClients?: boolean;
 }
 
 export const POLL_EVERY_MS = 400;
@@ -54,6 +56,9 @@ const FIRST_LINES = 10;
  */
 const OFTEN: ReadonlySet<string> = new Set(['apply', 'deliver', 'send', 'recv']);
 const MAX_FREQUENT_LINES = 20;
+
+/** How many requests from clients are reported per second and node. The rest are only counted. */
+const MAX_REQUESTS = 50;
 
 /** How many lines of a node's output are reported per second. */
 const MAX_LINES = 200;
@@ -92,6 +97,9 @@ export class StackObserver {
   #nodes: NodeView[] | undefined;
   readonly #health = new Map<string, Record<string, unknown>>();
   #lastSeq = -1;
+  #lastClientSeq = 0;
+  /** How many requests from clients were skipped since the last poll for messages. */
+  #skipped = 0;
   /** Numbers of messages that are still waiting for a response. */
   #waiting: number[] = [];
   /** Makes sure that only one poll for messages runs at a time. */
@@ -188,6 +196,8 @@ export class StackObserver {
 
   async #emitMessages(): Promise<void> {
     const { stack } = this.#observed;
+    if (this.#skipped > 0) this.#emit({ type: 'left-out', at: Date.now(), messages: this.#skipped });
+    this.#skipped = 0;
     if (!stack.placement.control) return;
     const first = this.#lastSeq < 0;
     const most = first ? 50 : (this.#options.maxMessages ?? MAX_MESSAGES);
@@ -216,15 +226,23 @@ export class StackObserver {
     let second = 0;
     let often = 0;
     let lines = 0;
+    let requests = 0;
     for await (const line of stack.logs(node, follow)) {
-      const event = logEvent(line, stack.placement.control !== undefined);
-      if (!event) continue;
       const now = Math.floor(Date.now() / 1000);
       if (now !== second) {
         second = now;
         often = 0;
         lines = 0;
+        requests = 0;
       }
+      const trace = parseTrace(line.text);
+      if (trace?.event === 'recv' && trace.msg?.from === CLIENT && !this.#options.withoutClients) {
+        if (++requests > MAX_REQUESTS) this.#skipped += 1;
+        else this.#emit(clientEvent(node, trace, --this.#lastClientSeq));
+        continue;
+      }
+      const event = logEvent(line, trace, stack.placement.control !== undefined);
+      if (!event) continue;
       if (OFTEN.has(event.trace ?? '') && ++often > MAX_FREQUENT_LINES) continue;
       if (++lines <= MAX_LINES) this.#emit(event);
       if (lines === MAX_LINES + 1) this.#emit({ ...event, text: '... some output was left out ...' });
@@ -255,8 +273,11 @@ function nodeView({ name, url, state, health }: NodeStatus, language: string): N
 }
 
 /** @returns undefined for the trace of a message that the proxy reports, too */
-function logEvent({ node, at, text }: LogLine, proxied: boolean): LogEvent | undefined {
-  const trace = parseTrace(text);
+function logEvent(
+  { node, at, text }: LogLine,
+  trace: TraceLine | undefined,
+  proxied: boolean,
+): LogEvent | undefined {
   if (!trace) return { type: 'log', at: at ?? Date.now(), node, text: text.slice(0, LONGEST_LINE) };
   if (proxied && (trace.event === 'send' || trace.event === 'recv')) return undefined;
   const event = traceEvent(node, trace);

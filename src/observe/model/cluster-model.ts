@@ -193,7 +193,8 @@ export class ClusterModel {
 
   /** A message is reported when it's sent, and again when its fate is known. */
   #takeMessage(message: MessageEvent): void {
-    const isNew = message.seq > (this.messages.at(-1)?.seq ?? 0);
+    // Requests from a node's trace have negative numbers.
+    const isNew = message.seq > (this.messages.findLast(({ seq }) => seq >= 0)?.seq ?? 0);
     const known = isNew ? undefined : this.messages.findLast(({ seq }) => seq === message.seq);
     const isCounted = known !== undefined && isLost(known);
     if (known) Object.assign(known, message);

@@ -3,7 +3,7 @@ import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
 import type { NodeStatus } from '../../stack/bare-stack.ts';
 import { isAlive } from '../../stack/faults/in-force.ts';
-import { httpRequest } from '../../stack/http.ts';
+import { FROM_DSC, httpRequest } from '../../stack/http.ts';
 import type { Stack } from '../../stack/stack.ts';
 
 /** How long to wait for an election that's under way, and how often to ask, ms. */
@@ -140,7 +140,7 @@ interface Room {
 /** The room with the most messages, of those whose sequencer is one of these servers. */
 async function busiestRoom(servers: readonly NodeStatus[]): Promise<Room | undefined> {
   const lists = servers.filter(isRunning).map(({ url }) =>
-    httpRequest('GET', `${url}/rooms`, { timeoutMs: ROOMS_WITHIN_MS })
+    httpRequest('GET', `${url}/rooms`, { headers: FROM_DSC, timeoutMs: ROOMS_WITHIN_MS })
       .then(({ body }) => JSON.parse(body.toString('utf8')) as Room[])
       // Unfinished code can respond with anything, or not at all.
       .catch(() => []),

@@ -81,7 +81,7 @@ export interface ArmedInterceptor {
 export type Outcome =
   | 'waiting'
   | 'responded'
-  /** It has arrived, and doesn't get a response: a frame on a WebSocket, which only a page's proxy records. */
+  /** It has arrived, and that's all there is to know: a frame on a WebSocket, or a request from a node's trace. */
   | 'delivered'
   | 'request-lost'
   | 'response-lost'

@@ -19,11 +19,13 @@ export class RecordingClient implements NodeClient {
   readonly #record: CheckRecord;
   readonly #timeoutMs: number;
   readonly #signal: AbortSignal;
+  readonly #headers: Record<string, string>;
 
   /**
    * @param address returns the node's current URL, because its port can change when it restarts
    * @param record where each call is recorded
    * @param timeoutMs the default timeout, in ms
+   * @param headers sent with every request
    */
   constructor(
     name: string,
@@ -31,12 +33,14 @@ export class RecordingClient implements NodeClient {
     record: CheckRecord,
     timeoutMs: number,
     signal: AbortSignal,
+    headers: Record<string, string> = {},
   ) {
     this.name = name;
     this.#address = address;
     this.#record = record;
     this.#timeoutMs = timeoutMs;
     this.#signal = signal;
+    this.#headers = headers;
   }
 
   get url(): string {
@@ -85,7 +89,11 @@ export class RecordingClient implements NodeClient {
         body: bytes,
       } = await httpRequest(message.method, this.url + message.path, {
         body: options.raw ?? (body === undefined ? undefined : message.body),
-        headers: { ...(body !== undefined && { 'content-type': 'application/json' }), ...options.headers },
+        headers: {
+          ...(body !== undefined && { 'content-type': 'application/json' }),
+          ...this.#headers,
+          ...options.headers,
+        },
         timeoutMs: options.timeoutMs ?? this.#timeoutMs,
         signal: options.hangUp ? AbortSignal.any([this.#signal, options.hangUp]) : this.#signal,
       });

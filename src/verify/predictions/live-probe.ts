@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import { FROM_DSC } from '../../stack/http.ts';
 import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { Stack } from '../../stack/stack.ts';
 import type { NodeClient } from '../check.ts';
@@ -44,6 +45,7 @@ export class LiveProbe implements ProbedCluster {
       new CheckRecord(),
       RESPONSE_WITHIN_MS,
       this.#signal,
+      FROM_DSC,
     );
   }
 

@@ -39,6 +39,7 @@ export class MessageList {
       const { last, count } = happening.type === 'streak' ? happening : { last: happening, count: 1 };
       return last.type === 'message' ? { at: happening.at, message: last, count } : [];
     });
+    shown.sort((one, other) => one.at - other.at);
     const rows = shown.slice(-MAX_ROWS).map(({ at, message, count }) => {
       const time = new Date(at).toTimeString().slice(0, 8);
       const cells = [time, message.from, message.to, withCount(message.label, count), fateWords(message)];

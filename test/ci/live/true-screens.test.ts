@@ -8,8 +8,10 @@ import type { UncheckedJson } from '../../../src/machine/json.ts';
 import { ClusterModel } from '../../../src/observe/model/cluster-model.ts';
 import { requireStack } from '../../../src/session/session-target.ts';
 import type { NodeStatus } from '../../../src/stack/bare-stack.ts';
+import { FROM_DSC } from '../../../src/stack/http.ts';
 import type { Stack } from '../../../src/stack/stack.ts';
 import { chatClient } from '../../../src/systems/chat/client.ts';
+import { CLIENT } from '../../../src/systems/events.ts';
 import { nodeWords, ringSvg } from '../../../src/web/drawing/ring.ts';
 import { dsc } from '../../support/dsc.ts';
 import { repeats } from '../../support/repeats.ts';
@@ -136,6 +138,10 @@ test.each(repeats(await availableSessions()))(
     backend.watch((event) => model.handle(JSON.parse(JSON.stringify(event))), new AbortController().signal);
     onTestFinished(() => backend.end());
 
+    const requests = () =>
+      model.messages.filter(({ from }) => from === CLIENT).map(({ to, topic }) => `${to} ${topic}`);
+    await expect.poll(() => model.view).toBeDefined();
+
     const { write, wires, truth } = CASES[session]!;
     const people = write ? [] : await Promise.all(stack.services.map((node) => joinAt(node, stack)));
     let written = 0;
@@ -153,6 +159,16 @@ test.each(repeats(await availableSessions()))(
     await writeAndCompare();
     expect(ringSvg(model, { now: Date.now() }).match(/class="wire/g) ?? []).toHaveLength(wires);
 
+    for (const node of stack.services) await fetch(`${stack.url(node)}/health?by=curl`);
+    const topics = [
+      ...(write ? [write.split(' ', 2).join(' ')] : ['join', 'message']),
+      'GET /health?by=curl',
+    ];
+    const sent = new Set(stack.services.flatMap((node) => topics.map((topic) => `${node} ${topic}`)));
+    await expect.poll(() => new Set(requests())).toEqual(sent);
+    // A chat's client can send a frame again.
+    if (write) expect(requests()).toHaveLength(sent.size);
+
     const fault = breakIt.commands[0]!.replace(/^dsc | --.*/g, '');
     expect(await run(fault)).toMatchObject({ exitCode: 0 });
     await writeAndCompare();
@@ -161,6 +177,7 @@ test.each(repeats(await availableSessions()))(
     await run('chaos heal');
     await run('chaos restart');
     await writeAndCompare();
+    expect(requests().filter((request) => !sent.has(request))).toEqual([]);
   },
 );
 
@@ -178,7 +195,7 @@ async function compare(model: ClusterModel, stack: Stack, truth: Case['truth']):
   const faults = (await stack.faults.inForce()).map(({ what }) => `⚡ ${what}`);
   expect(lines.filter((line) => line.startsWith('⚡'))).toEqual(faults);
   for (const [index, node] of (await stack.status()).entries()) {
-    const get: Get = async (path) => (await fetch(node.url + path)).json();
+    const get: Get = async (path) => (await fetch(node.url + path, { headers: FROM_DSC })).json();
     const { rows, circle } =
       node.state.status === 'running' ? await truth(node.name, get) : ifDown(node, lines);
     for (const row of rows) expect(lines).toContainEqual(expect.stringMatching(`^${row}$`));
