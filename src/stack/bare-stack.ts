@@ -221,7 +221,10 @@ export class BareStack {
     return this.runtime.writeData(name, path, content, this.disk);
   }
 
-  protected async beforeStart(_service: Service): Promise<void> {}
+  /** @returns a heading for the node's log, if this start needs one */
+  protected async beforeStart(_service: Service): Promise<string | undefined> {
+    return undefined;
+  }
 
   /** Called after nodes have been started or stopped. */
   protected async save(): Promise<void> {}
@@ -229,8 +232,8 @@ export class BareStack {
   async #start(name: string, settings: Readonly<Record<string, string>>): Promise<void> {
     const definition = this.#definition(this.#service(name), settings);
     this.#outputs.set(name, await this.outputFromNow(name));
-    await this.beforeStart(definition);
-    await this.runtime.start(this.model, definition, this.placement, this.disk);
+    const heading = await this.beforeStart(definition);
+    await this.runtime.start(this.model, definition, this.placement, this.disk, heading);
     this.started[name] = { ...settings };
     await this.faults.forget(name);
   }

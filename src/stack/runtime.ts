@@ -68,6 +68,18 @@ export interface LogLine {
   afterGap?: boolean;
 }
 
+const HEADING = '--- dsc: ';
+
+/** A line of dsc's own in a node's log, about the output that follows. */
+export function logHeading(words: string): string {
+  return `${HEADING}${words} ---`;
+}
+
+/** Whether this line of a log comes from `logHeading`. */
+export function isLogHeading(line: string): boolean {
+  return line.startsWith(HEADING);
+}
+
 /** Where a node should listen, according to its environment variables HOST and PORT. */
 export interface ListenAddress {
   host: string;
@@ -128,8 +140,15 @@ export interface Runtime {
    * Starts one service with exactly this definition (its environment is final), replacing any container or
    * process with the same name. The data volume is kept. Returns as soon as the process has started, before
    * it responds.
+   * @param heading a `logHeading`, which `logs` has before the node's output, and `printedSince` leaves out
    */
-  start(model: ComposeModel, service: Service, placement: Placement, disk?: Disk): Promise<void>;
+  start(
+    model: ComposeModel,
+    service: Service,
+    placement: Placement,
+    disk?: Disk,
+    heading?: string,
+  ): Promise<void>;
 
   /** Where a node with this definition is told to listen. */
   toldToListen(service: Service, placement: Placement): ListenAddress;

@@ -29,6 +29,8 @@ const StackRecordSchema = v.object({
   built: v.exactOptional(StringsSchema),
   /** For each service, the `codeVersion` of the code that it was started with. */
   code: v.exactOptional(StringsSchema),
+  /** For each service, whether it was last started on the checks' disk. */
+  onScratch: v.exactOptional(v.record(v.string(), v.boolean())),
   /** See `Stack.isLent`. */
   isLent: v.exactOptional(v.boolean()),
 });

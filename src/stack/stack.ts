@@ -15,7 +15,14 @@ import { findLinks } from './links.ts';
 import { portIsLost } from './ports.ts';
 import { registerStack, unregisterStack } from './registry.ts';
 import { removeRecords, removeRemains } from './remove-stacks.ts';
-import { NO_PORT, type NodeContainer, type Report, type Runtime, type RuntimeName } from './runtime.ts';
+import {
+  logHeading,
+  NO_PORT,
+  type NodeContainer,
+  type Report,
+  type Runtime,
+  type RuntimeName,
+} from './runtime.ts';
 import { readStackRecord, type StackRecord, writeStackRecord } from './stack-record.ts';
 import { ImageProblem } from './startup/image-problem.ts';
 import { NodeDidNotStart } from './startup/node-did-not-start.ts';
@@ -45,7 +52,9 @@ const BREAKING = { name: '.breaking.lock', waitMs: 1_000 };
 export const CHECKS_USE_NODES = 'The checks are using your nodes right now.';
 
 /** The part of the record that only `Stack` uses. */
-type State = Required<Pick<StackRecord, 'settings' | 'nodeSettings' | 'built' | 'code' | 'isLent'>>;
+type State = Required<
+  Pick<StackRecord, 'settings' | 'nodeSettings' | 'built' | 'code' | 'onScratch' | 'isLent'>
+>;
 
 /** The live cluster described by a Compose file. It has a home folder, where later commands find it. */
 export class Stack extends BareStack {
@@ -355,11 +364,20 @@ export class Stack extends BareStack {
     await unregisterStack(this.project);
   }
 
-  protected override async beforeStart(service: Service): Promise<void> {
+  protected override async beforeStart(service: Service): Promise<string | undefined> {
     // A process reads its files when it starts, but a container gets those of the last build.
     const versions = this.runtimeName === 'process' ? await versionsOf([service]) : this.#state.built;
-    const version = versions[service.name];
-    if (version) this.#state.code[service.name] = version;
+    const { name } = service;
+    const { code, onScratch } = this.#state;
+    const version = versions[name];
+    const isChecked = this.disk === 'scratch';
+    const news: string[] = [];
+    if (isChecked && !onScratch[name]) news.push('the checks begin');
+    if (!isChecked && onScratch[name]) news.push('the checks have ended');
+    if (name in code && code[name] !== version) news.push('new code from here on');
+    if (version) code[name] = version;
+    onScratch[name] = isChecked;
+    return news.length > 0 ? logHeading(news.join('; ')) : undefined;
   }
 
   /** Skips stacks that were started by hand: they're the learner's, and dsc finds them in the engine. */
@@ -376,9 +394,10 @@ function stateOf({
   nodeSettings = {},
   built = {},
   code = {},
+  onScratch = {},
   isLent = false,
 }: Partial<State>): State {
-  return { settings, nodeSettings, built, code, isLent };
+  return { settings, nodeSettings, built, code, onScratch, isLent };
 }
 
 /** Gives one node of the model the environment that the Compose file has with these settings. */

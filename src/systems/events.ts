@@ -7,7 +7,7 @@ import type { ProxyMessage } from '../stack/proxy/protocol.ts';
 import { briefFields, isObject, readBody } from './bodies.ts';
 import type { Summary } from './message.ts';
 import type { Protocol } from './protocol.ts';
-import type { TraceLine } from './trace-line.ts';
+import { type TraceLine, verbOf } from './trace-line.ts';
 
 export type NodeEvent = MessageEvent | LogEvent | NoteEvent;
 
@@ -149,9 +149,15 @@ export function responseWords(message: ProxyMessage): string {
 /** A line of a node's trace in words: `state role=leader term=2`, `apply add id=43789d00 node1 -> node2`. */
 export function traceEvent(node: string, { ts, event, msg, more }: TraceLine): LogEvent {
   const words = msg
-    ? [msg.type, msg.id && briefFields({ id: msg.id }), `${msg.from} -> ${msg.to}`, msg.summary]
-    : [briefFields(more)];
-  const text = [event, ...words].filter(Boolean).join(' ');
+    ? [
+        verbOf(event),
+        msg.type,
+        msg.id && briefFields({ id: msg.id }),
+        `${msg.from} -> ${msg.to}`,
+        msg.summary,
+      ]
+    : [event, briefFields(more)];
+  const text = words.filter(Boolean).join(' ');
   return { type: 'log', at: ts, node, text, trace: event, fields: { event, ...msg, ...more } };
 }
 

@@ -23,11 +23,16 @@ export function parseTrace(text: string): TraceLine | undefined {
   }
 }
 
+/** What happened to a message. Nodes trace `timeout` whenever they get no response, even after a reset. */
+export function verbOf(event: string): string {
+  return event === 'timeout' ? 'unanswered' : event;
+}
+
 /** Describes a trace line in words, without its time. */
 export function traceWords({ event, msg, more }: TraceLine): string {
   if (msg) {
     const { type, from, to, summary = '', id = '' } = msg;
-    return `${event} ${type} ${from} -> ${to} ${summary} ${id}`.replaceAll('\n', ' ').trimEnd();
+    return `${verbOf(event)} ${type} ${from} -> ${to} ${summary} ${id}`.replaceAll('\n', ' ').trimEnd();
   }
   return [event, ...Object.entries(more).map(([key, value]) => `${key}=${JSON.stringify(value)}`)].join(' ');
 }

@@ -6,6 +6,7 @@ import { findStack, findTarget, requireStack } from '../../session/session-targe
 import { parseTrace, traceWords } from '../../systems/trace-line.ts';
 import type { Context } from '../context.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { clock } from '../top/frame.ts';
 
 /** `dsc logs`: shows the nodes' output, with each node's name in front. Trace lines become sentences. */
 export async function run(options: OptionsOf<'logs'>, context: Context): Promise<ExitCode> {
@@ -31,7 +32,7 @@ export async function run(options: OptionsOf<'logs'>, context: Context): Promise
 /** A trace line as a sentence, and anything else unchanged. */
 function readable(text: string): string {
   const trace = parseTrace(text);
-  return trace ? `${new Date(trace.ts).toISOString().slice(11, 23)} ${traceWords(trace)}` : text;
+  return trace ? `${clock(trace.ts)} ${traceWords(trace)}` : text;
 }
 
 function nameColor(paint: ChalkInstance, index: number): ChalkInstance {

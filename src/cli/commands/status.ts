@@ -8,7 +8,7 @@ import { requireStack, type SessionTarget } from '../../session/session-target.t
 import { changedSettings } from '../../session/settings.ts';
 import type { Environments, NodeStatus } from '../../stack/bare-stack.ts';
 import type { FaultInForce } from '../../stack/faults/in-force.ts';
-import { NO_PORT, type NodeState } from '../../stack/runtime.ts';
+import { isLogHeading, NO_PORT, type NodeState } from '../../stack/runtime.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { describeOutOfMemory } from '../../stack/startup/explain-failure.ts';
 import { describeCodeError } from '../../stack/startup/start-failure.ts';
@@ -131,7 +131,7 @@ async function whyItExited(
   const error = await stack.codeError(name, lines);
   const last = error
     ? describeCodeError(error)
-    : lines.findLast((line) => line.trim() !== '' && !parseTrace(line));
+    : lines.findLast((line) => line.trim() !== '' && !parseTrace(line) && !isLogHeading(line));
   return `dsc didn't kill it.${last ? ` It last printed: ${last}` : ''}`;
 }
 

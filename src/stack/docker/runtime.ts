@@ -18,6 +18,7 @@ import type {
   Report,
   Runtime,
 } from '../runtime.ts';
+import { isLogHeading } from '../runtime.ts';
 import type { ImageProblem } from '../startup/image-problem.ts';
 import { DockerContainers, isAlive } from './containers.ts';
 import { dataDirectory, readFolder, writeIntoFolder } from './data.ts';
@@ -110,7 +111,13 @@ export class DockerRuntime implements Runtime {
     });
   }
 
-  start(model: ComposeModel, own: Service, placement: Placement, disk: Disk = 'own'): Promise<void> {
+  start(
+    model: ComposeModel,
+    own: Service,
+    placement: Placement,
+    disk: Disk = 'own',
+    heading?: string,
+  ): Promise<void> {
     const service = disk === 'own' ? own : withScratchVolumes(own);
     return onEngine(`starting ${service.name}`, async () => {
       const { name } = service;
@@ -126,7 +133,8 @@ export class DockerRuntime implements Runtime {
       const image = await imageId(this.#engine, this.#project, service);
       if (!image) throw notBuilt(name);
       const define = () => this.#define(model, service, placement, image);
-      if (present && this.#isUpToDate(present, define())) {
+      // Nothing can be added to a container's own log, so a heading goes between two containers.
+      if (present && !heading && this.#isUpToDate(present, define())) {
         try {
           return await this.#containers.restart(present);
         } catch (error) {
@@ -135,6 +143,11 @@ export class DockerRuntime implements Runtime {
         }
       }
       if (present) await this.#replace(name, present.Id);
+      if (heading) {
+        // With the previous line's stamp, it doesn't depend on the engine's clock.
+        const stamp = (await this.#lastArchived(name))?.stamp ?? new Date(0).toISOString();
+        await this.#earlier.add(name, [{ stamp, text: heading }]);
+      }
       await this.#makeVolumes(service);
       await this.#containers.createAndStart(define, (port) => {
         const wanted = Number(new URL(placement.nodes[name]!).port);
@@ -242,7 +255,11 @@ export class DockerRuntime implements Runtime {
         continue;
       }
       run = found.Id + found.State.StartedAt;
-      if (found.Id !== last.id) last = { id: found.Id, stamp: '' };
+      if (found.Id !== last.id) {
+        const between = last.id && (await this.#lastArchived(service));
+        if (between && isLogHeading(between.text)) yield { ...asLine(between), at: null };
+        last = { id: found.Id, stamp: '' };
+      }
       const container = this.#containers.get(found.Id);
       const range = last.stamp ? { since: last.stamp } : { ...(tail !== undefined && { tail }) };
       const lines = follow ? followLog(container, range, signal) : await readLog(container, range);
@@ -253,11 +270,15 @@ export class DockerRuntime implements Runtime {
     } while (follow && !signal?.aborted);
   }
 
+  async #lastArchived(service: string): Promise<StampedLine | undefined> {
+    return (await this.#earlier.read(service, LAST_LINE_BYTES)).at(-1);
+  }
+
   markLog(service: string): Promise<LogMark> {
     return onEngine(`reading what ${service} prints`, async () => {
       const found = await this.#containers.find(service);
       const last = found && (await readLog(this.#containers.get(found.Id), { tail: 1 })).at(-1);
-      return (last ?? (await this.#earlier.read(service, LAST_LINE_BYTES)).at(-1))?.stamp ?? '';
+      return (last ?? (await this.#lastArchived(service)))?.stamp ?? '';
     });
   }
 
@@ -267,7 +288,9 @@ export class DockerRuntime implements Runtime {
       const earlier = await this.#earlier.read(service);
       const found = await this.#containers.find(service);
       const lines = found ? await readNewest(this.#containers.get(found.Id), since) : [];
-      return [...earlier.filter(({ stamp }) => stamp > since), ...lines].map(({ text }) => text);
+      return [...earlier.filter(({ stamp, text }) => stamp > since && !isLogHeading(text)), ...lines].map(
+        ({ text }) => text,
+      );
     });
   }
 

@@ -69,6 +69,8 @@ test.each(repeats(SYSTEMS))(
     expect(stdout).toContain(set);
     // Session 1's nodes would forget their data, so they aren't restarted.
     expect(stdout.includes("don't have your last edit")).toBe(session === 1);
+    const marks = /dsc: the checks begin.*dsc: the checks have ended.*new code from here on/s;
+    expect(marks.test((await run('logs')).stdout)).toBe(session !== 1);
   },
 );
 
