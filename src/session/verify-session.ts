@@ -13,6 +13,7 @@ import { removeFolder } from '../machine/files/files.ts';
 import { packagePath } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import { sleep } from '../machine/wait.ts';
+import { withPendingRun } from '../observe/recording/pending-run.ts';
 import { keepRun, RunRecorder } from '../observe/recording/recorder.ts';
 import { eventsOf } from '../observe/recording/simulated-run.ts';
 import { whyNotStartable } from '../stack/compose/read-compose.ts';
@@ -78,7 +79,10 @@ export async function verifySession(
     if (solution) await writeSolution(join(target.home, 'code'), target.lesson.number);
     else await prepareFolder(target, client);
     const hasOwnImage = plan.phases === 'both' && (await usesOwnImage(target, plan.runtime));
-    return await new SessionRun({ ...withoutNeedlessNodes(plan), hasOwnImage }, client).run(engine);
+    const run = () => new SessionRun({ ...withoutNeedlessNodes(plan), hasOwnImage }, client).run(engine);
+    // Our solution's runs aren't recorded, and an incident's might not be.
+    if (solution || plan.verify) return await run();
+    return await withPendingRun(target.workspace, target.lesson.number, run);
   } finally {
     if (solution) await removeFolder(target.home);
   }

@@ -5,6 +5,7 @@ import {
   fateWords,
   type Happening,
   markWords,
+  progressWords,
   stateWords,
 } from '../../observe/model/cluster-model.ts';
 import { type NodeSign, signOf } from '../../observe/model/node-sign.ts';
@@ -118,7 +119,6 @@ function faultLines({ faults }: ClusterModel, { width, paint }: FrameOptions): s
 /** The current check and the ones before it. */
 function checkLines({ cluster, run }: ClusterModel, most: number, { width, paint }: FrameOptions): string[] {
   if (!run || run.session !== cluster?.session || most <= LEAST_LINES) return [];
-  const passed = run.checks.filter(({ verdict }) => verdict === 'pass').length;
   const now = run.checks.findIndex(({ verdict }) => verdict === 'running');
   const decided = run.checks.findLastIndex(({ verdict }) => verdict !== 'not-reached');
   const end = Math.max(now, decided) + 1;
@@ -130,7 +130,7 @@ function checkLines({ cluster, run }: ClusterModel, most: number, { width, paint
   }[run.verdict];
   return [
     '',
-    `${paint.bold('Checks')} ${passed} of ${run.checks.length} passed · ${verdict}`,
+    `${paint.bold('Checks')} ${progressWords(run, verdict)}`,
     ...shown.map((check) =>
       checkColor(check, paint)(cut(`${markOf(check)} ${inline(check.property)}`, width)),
     ),

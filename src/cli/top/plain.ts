@@ -112,8 +112,12 @@ export class PlainLines {
 
 function verifyWords(event: Extract<ClusterEvent, { type: 'verify' }>['event']): string[] {
   switch (event.type) {
-    case 'started':
-      return [`verify: ${event.checks.length} checks, seed ${event.seed}`];
+    case 'pending':
+      return ['verify: started'];
+    case 'started': {
+      const where = event.runtime === 'simulated' ? '' : ', on live nodes';
+      return [`verify: ${event.checks.length} checks, seed ${event.seed}${where}`];
+    }
     case 'check-finished':
       return [`verify: ${STATUSES[statusOf(event.result.outcome)].mark} ${inline(event.result.property)}`];
     case 'finished':

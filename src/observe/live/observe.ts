@@ -4,8 +4,10 @@ import { stateFolder } from '../../course/workspace/workspace.ts';
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import { sleep } from '../../machine/wait.ts';
 import { recordFile } from '../../stack/stack-record.ts';
-import type { Cluster, ClusterEvent, RunningCode } from '../model/events.ts';
+import type { Cluster, ClusterEvent, RunEvent, RunningCode } from '../model/events.ts';
+import { readPendingRun } from '../recording/pending-run.ts';
 import { GrowingRun, readRunFile, runFile, runIds } from '../recording/run-file.ts';
+import { newestOfSession } from '../recording/runs.ts';
 import { runningCode } from './running-code.ts';
 import { type Observed, POLL_EVERY_MS, StackObserver } from './stack-observer.ts';
 
@@ -24,7 +26,7 @@ export interface ObserveWorkspaceOptions {
   find: () => Promise<Observed | undefined>;
   /** The maximum number of messages to report per poll. Default: 400. */
   maxMessages?: number;
-  /** Whether to report the last `dsc verify` even if it has already ended. */
+  /** Whether to report the session's last `dsc verify` even if it has already ended. */
   lastRun?: boolean;
 }
 
@@ -42,7 +44,7 @@ export async function observe(
   const ended = AbortSignal.any([signal, crash.signal]);
   const onBug = (error: unknown) => crash.abort(error);
   const stacks = new StackWatch(options, { emit, onBug }, ended);
-  const runs = new RunWatch(options, emit, () => stacks.project);
+  const runs = new RunWatch(options, emit, stacks);
   while (!ended.aborted) {
     // If a file is being written, or the engine is busy, the next poll will succeed.
     await stacks.poll().catch(rethrowIfBug).catch(onBug);
@@ -62,6 +64,7 @@ interface StackListener {
 class StackWatch {
   /** The observed stack's Compose project. */
   project: string | undefined;
+  session: number | undefined;
   readonly #options: ObserveWorkspaceOptions;
   readonly #listener: StackListener;
   readonly #signal: AbortSignal;
@@ -95,6 +98,7 @@ class StackWatch {
     this.#identity = identity;
     this.#code = undefined;
     this.project = found?.stack.project;
+    this.session = found?.lesson.number;
     const { emit, onBug } = this.#listener;
     if (!found) return emit({ type: 'cluster', at: Date.now(), cluster: null });
     const stop = new AbortController();
@@ -150,27 +154,55 @@ class RunWatch {
   /** Whether the run is using the observed nodes right now, so that its notes are reported with their events. */
   #isLive = false;
   #heardAt = 0;
-  readonly #project: () => string | undefined;
+  /** Whether the last run that was reported has no recording yet. */
+  #isPending = false;
+  /** The session whose last run has been reported or looked up. */
+  #session: number | undefined;
+  readonly #stacks: StackWatch;
 
-  /** @param project returns the observed stack's Compose project */
   constructor(
     { workspace, lastRun = false }: ObserveWorkspaceOptions,
     emit: (event: ClusterEvent) => void,
-    project: () => string | undefined,
+    stacks: StackWatch,
   ) {
-    this.#project = project;
+    this.#stacks = stacks;
     this.#workspace = workspace;
     this.#lastRun = lastRun;
     this.#emit = emit;
   }
 
   async poll(): Promise<void> {
+    // The announcement is read first, because it's removed only after the recording has been created.
+    const pending = await readPendingRun(this.#workspace);
     await this.#emitNewEvents();
+    await this.#followNewest();
+    const isPending = pending !== undefined && pending.after === this.#newest;
+    if (isPending !== this.#isPending) {
+      const event: RunEvent['event'] = isPending
+        ? { type: 'pending', session: pending.session }
+        : { type: 'ended' };
+      this.#emit({ type: 'verify', at: Date.now(), run: '', event });
+    }
+    this.#isPending = isPending;
+    if (this.#lastRun && !isPending && !this.#run) await this.#emitLastOfSession();
+  }
+
+  /** After a change of session, the newest run is about another one. */
+  async #emitLastOfSession(): Promise<void> {
+    const { session } = this.#stacks;
+    if (session === undefined || session === this.#session) return;
+    this.#session = session;
+    const events = await newestOfSession(this.#workspace, session);
+    for (const event of events) if (event.type === 'verify') this.#emit(event);
+  }
+
+  async #followNewest(): Promise<void> {
     const newest = (await runIds(this.#workspace))[0] ?? null;
     if (newest === this.#newest) return;
     const first = this.#newest === undefined;
     this.#newest = newest;
     if (newest === null) return;
+    this.#isPending = false;
     this.#isLive = !first || (await this.#isUnfinished(newest));
     if (!this.#isLive && !this.#lastRun) return;
     this.#run = new GrowingRun(this.#workspace, newest);
@@ -185,12 +217,13 @@ class RunWatch {
     for (const event of events) {
       if (event.type === 'cluster' && !this.#isObserved(event.cluster)) this.#isLive = false;
       if (event.type === 'verify' || (event.type === 'note' && this.#isLive)) this.#emit(event);
+      if (event.type === 'verify' && event.event.type === 'started') this.#session = event.event.session;
       if (endsRun(event)) this.#run = undefined;
     }
   }
 
   #isObserved(cluster: Cluster | null): boolean {
-    return cluster?.runtime !== 'simulated' && cluster?.project === this.#project();
+    return cluster?.runtime !== 'simulated' && cluster?.project === this.#stacks.project;
   }
 
   async #isUnfinished(id: string): Promise<boolean> {
@@ -216,7 +249,7 @@ export class Latest {
     if (event.type === 'cluster') this.#states.clear();
     if ((STATES as readonly string[]).includes(event.type)) this.#states.set(event.type, event);
     if (event.type !== 'verify') return;
-    if (event.event.type === 'started') this.#run = [];
+    if (event.event.type === 'pending' || event.event.type === 'started') this.#run = [];
     this.#run.push(event);
   }
 

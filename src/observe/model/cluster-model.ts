@@ -52,7 +52,7 @@ export interface RunState {
   id: string;
   session: number;
   verdict: CheckStatus | 'running' | 'interrupted';
-  /** While it's running, those of the current phase. Afterward, all that were asked for. */
+  /** While it's running, those of the live phase, and none before that. Afterward, all that were asked for. */
   checks: CheckState[];
   /** Once it's over, how many checks passed: `all 22 checks passed`. */
   passed?: string;
@@ -213,10 +213,11 @@ export class ClusterModel {
   }
 
   #takeRun({ at, run: id, event }: RunEvent): void {
-    if (event.type === 'started') {
-      const checks = event.checks.map((check) => ({ ...check, verdict: 'not-reached' as const }));
+    if (event.type === 'pending' || event.type === 'started') {
+      if (this.run?.verdict !== 'running') this.#onNews('dsc verify has started', at);
+      const named = event.type === 'started' ? event.checks : [];
+      const checks = named.map((check) => ({ ...check, verdict: 'not-reached' as const }));
       this.run = { id, session: event.session, verdict: 'running', checks };
-      this.#onNews(`dsc verify has started: ${checks.length} checks`, at);
     }
     const { run } = this;
     if (run?.id !== id) return;
@@ -251,6 +252,14 @@ export class ClusterModel {
     this.#list(mark);
     this.#onNews(text, at, node ?? fault?.id);
   }
+}
+
+/** How far a run has come, and then its state: `2 of 3 passed on live nodes · running`. */
+export function progressWords({ verdict, checks }: RunState, state: string): string {
+  if (checks.length === 0) return state;
+  const passed = checks.filter((check) => check.verdict === 'pass').length;
+  const where = verdict === 'running' || verdict === 'interrupted' ? ' on live nodes' : '';
+  return `${passed} of ${checks.length} passed${where} · ${state}`;
 }
 
 /** How far off a moment can be, ms, because it's the sum of two times. */

@@ -88,6 +88,9 @@ export interface RunEvent extends Moment {
   type: 'verify';
   /** The run's id, as `dsc replay` takes it. */
   run: string;
-  /** `ended`: the run was interrupted, and no more events follow. */
-  event: VerifyEvent | { type: 'ended' };
+  /**
+   * `pending`: a run has begun, but it has no recording and no id yet.
+   * `ended`: the run was interrupted, and no more events follow.
+   */
+  event: VerifyEvent | { type: 'pending'; session: number } | { type: 'ended' };
 }

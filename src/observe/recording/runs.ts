@@ -55,6 +55,15 @@ export async function newestFailed(
   return newest;
 }
 
+/** What happened in a session's newest run; nothing if none is recorded. */
+export async function newestOfSession(workspace: string, session: number): Promise<ClusterEvent[]> {
+  for (const id of await runIds(workspace)) {
+    const events = await readRunFile(workspace, id);
+    if (summary(id, events)?.session === session) return events;
+  }
+  return [];
+}
+
 /** The results of the checks of a run, in order. */
 export function checkResults(events: readonly ClusterEvent[]): CheckResult[] {
   return events.flatMap((event) =>

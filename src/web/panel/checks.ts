@@ -1,4 +1,4 @@
-import type { CheckState, RunState } from '../../observe/model/cluster-model.ts';
+import { type CheckState, progressWords, type RunState } from '../../observe/model/cluster-model.ts';
 import { isNotJudged, isProblem } from '../../verify/outcome.ts';
 import { STATUSES } from '../../verify/report/wording.ts';
 import type { CheckResult } from '../../verify/result.ts';
@@ -26,12 +26,8 @@ export class Checks {
   }
 
   show(run: RunState | undefined): void {
-    const { id = '', verdict, checks = [] } = run ?? {};
-    const count = (status: CheckState['verdict']) => checks.filter((each) => each.verdict === status).length;
-    const rest = count('fail') > 0 ? `${count('fail')} failed` : verdict && STATES[verdict].words;
-    const state = `${count('pass')} of ${checks.length} passed · ${rest}`;
-    const summary = run?.verdict === 'pass' ? run.passed! : state;
-    write(this.#summary, run ? summary : "You haven't run npx dsc verify yet.");
+    const { id = '', checks = [] } = run ?? {};
+    write(this.#summary, run ? summaryOf(run) : "There's no recent run of npx dsc verify for this session.");
     keyed(
       this.#list,
       checks,
@@ -40,6 +36,12 @@ export class Checks {
       (item, check) => update(item, check, id),
     );
   }
+}
+
+function summaryOf(run: RunState): string {
+  if (run.verdict === 'pass') return run.passed!;
+  const failed = run.checks.filter(({ verdict }) => verdict === 'fail').length;
+  return progressWords(run, failed > 0 ? `${failed} failed` : STATES[run.verdict].words);
 }
 
 function make({ property }: CheckState): HTMLElement {

@@ -282,7 +282,7 @@ test('a tall frame shows the checks and the last messages, including lost ones',
   const text = renderFrame(model, { width: 80, height: 50, paint: new Chalk({ level: 0 }), keys: [] }).join(
     '\n',
   );
-  expect(text).toContain('Checks 0 of 5 passed · dsc verify is running');
+  expect(text).toContain('Checks 0 of 5 passed on live nodes · dsc verify is running');
   expect(text).toContain('… The property of node1');
   expect(text).toMatch(/node1 -> node2 {2}cut {2}RequestVote term=7/);
 });

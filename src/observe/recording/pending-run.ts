@@ -1,0 +1,47 @@
+/** A run of `dsc verify` has no recording during its phase in virtual time. Until then, a file announces it. */
+import { rm } from 'node:fs/promises';
+import { stateFolder } from '../../course/workspace/workspace.ts';
+import { rethrowIfBug } from '../../machine/bugs.ts';
+import { atomicWrite } from '../../machine/files/atomic-write.ts';
+import { checksummed, readCache, withChecksum } from '../../machine/files/json-file.ts';
+import type { ProcessIdentity } from '../../machine/processes/process-control.ts';
+import { identify, stillRuns } from '../../machine/processes/processes.ts';
+import { runIds } from './run-file.ts';
+
+export interface PendingRun {
+  session: number;
+  by: ProcessIdentity;
+  /** The id of the newest recording when it began. Once there's a newer one, that has taken over. */
+  after: string | null;
+}
+
+/** Announces a run for as long as `verify` takes. The caller holds the course folder's lock. */
+export async function withPendingRun<T>(
+  workspace: string,
+  session: number,
+  verify: () => Promise<T>,
+): Promise<T> {
+  // A full disk prevents the announcement, but not the verdict.
+  await announce(workspace, session).catch(rethrowIfBug);
+  try {
+    return await verify();
+  } finally {
+    await rm(fileIn(workspace), { force: true }).catch(rethrowIfBug);
+  }
+}
+
+/** The announced run; undefined if there's none, or if its dsc was killed. */
+export async function readPendingRun(workspace: string): Promise<PendingRun | undefined> {
+  const run = await readCache(fileIn(workspace), checksummed<PendingRun>());
+  return run && stillRuns(run.by) ? run : undefined;
+}
+
+async function announce(workspace: string, session: number): Promise<void> {
+  const [after = null] = await runIds(workspace);
+  const by = identify(process.pid);
+  if (by) await atomicWrite(fileIn(workspace), withChecksum({ session, after, by } satisfies PendingRun));
+}
+
+function fileIn(workspace: string): string {
+  return stateFolder(workspace, 'pending-run.json');
+}
