@@ -34,8 +34,13 @@ export const check: Check = {
       // What the node remembers must not change along with its counter.
       await messages.message('node2', { id: context.unique('other'), type: 'add', data: { n: 1 } });
       const late = await messages.message('node2', envelope);
-      for (const { body } of [...responses, late]) {
-        context.expectEqual(body, responses[0]!.body, 'the response to a copy, compared with the first one,');
+      for (const message of [...responses, late]) {
+        context.expectEqual(
+          message.body,
+          responses[0]!.body,
+          'the response to a copy, compared with the first one,',
+          { message },
+        );
       }
       context.expectEqual(
         { id: late.body?.id, from: late.body?.from },

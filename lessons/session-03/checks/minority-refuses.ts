@@ -38,10 +38,11 @@ export const check: Check = {
           response.status === 200
             ? `node1 is cut off, and still serves ${key} as if it were up to date`
             : undefined,
+        about: { message: response },
       });
     }
     if (write.status === 503)
-      context.expectEqual(write.body?.error, 'no_quorum', 'the error of the refused PUT');
+      context.expectEqual(write.body?.error, 'no_quorum', 'the error of the refused PUT', { message: write });
     context.expect(read.headers['retry-after'] !== undefined, {
       expected: 'a 503 says in Retry-After when to try again',
       seen: `its headers are ${Object.keys(read.headers).join(', ')}`,
