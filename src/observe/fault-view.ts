@@ -1,4 +1,4 @@
-import { definitionOf } from '../stack/faults/fault.ts';
+import { cutsOf, definitionOf } from '../stack/faults/fault.ts';
 import type { FaultInForce } from '../stack/faults/in-force.ts';
 import type { FaultView } from './model/events.ts';
 
@@ -6,8 +6,6 @@ import type { FaultView } from './model/events.ts';
 export function faultView(fault: FaultInForce, services: readonly string[]): FaultView {
   const { id, at, kind, what } = fault;
   if (fault.kind === 'lose-reply') return { id, at, kind, nodes: [fault.from, fault.to], what };
-  const definition = definitionOf(fault);
-  const rules = 'rules' in definition ? definition.rules(fault, services) : [];
-  const cuts = rules.flatMap(({ from, to, cut }): [string, string][] => (cut ? [[from, to]] : []));
-  return { id, at, kind, nodes: definition.nodes(fault), what, ...(cuts.length > 0 && { cuts }) };
+  const cuts = cutsOf(fault, services);
+  return { id, at, kind, nodes: definitionOf(fault).nodes(fault), what, ...(cuts.length > 0 && { cuts }) };
 }

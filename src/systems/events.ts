@@ -63,6 +63,8 @@ export interface NoteEvent {
   fault?: FaultReference;
   /** Set on the fault that starts a node again. */
   isRestart?: true;
+  /** Set if it ends the faults before it, except for kills. */
+  isHeal?: true;
 }
 
 /** A message in words. A client's own requests are never routine, even if it sends what a node often would. */

@@ -48,10 +48,11 @@ function learnersNodesAt(
 ): Replayed {
   const { at: moment } = steps[index]!;
   const model = modelAt(events, moment);
-  if (!model.cluster || model.cluster.runtime === 'simulated') return { model };
   const past = [...events, ...steps.map(({ event }) => event)].filter(({ at }) => at <= moment);
   const began =
     past.findLast((event) => event.type === 'verify' && event.event.type === 'nodes-ready')?.at ?? 0;
+  model.faults = faultsInForce(events, began, steps.slice(index));
+  if (!model.cluster || model.cluster.runtime === 'simulated') return { model };
   const nodes = new KnownNodes(model.cluster);
   /** Nodes that the check has killed or paused. A poll might have seen them just before that took effect. */
   const held = new Set<string>();
@@ -64,7 +65,6 @@ function learnersNodesAt(
     nodes.change(change);
   }
   model.nodes = [...nodes.all];
-  model.faults = faultsInForce(events, began, moment);
   const polledAt = past.findLast(({ type }) => type === 'system')?.at ?? 0;
   // An earlier table is about the nodes of another check.
   if (polledAt < began) model.view = undefined;
@@ -102,19 +102,26 @@ function changesIn(event: ClusterEvent, services: readonly string[]): ReplayedCh
   return node && status ? [{ ...statusChange({ at, node, status }), by: 'check' }] : [];
 }
 
-/** The faults that the check has injected since it began or last healed them, except those that a node's state shows. */
-function faultsInForce(events: readonly ClusterEvent[], began: number, moment: number): FaultView[] {
-  const notes = events.filter(
-    (event): event is NoteEvent =>
-      event.type === 'note' && event.kind === 'fault' && event.at >= began && event.at <= moment,
-  );
-  const polled = events.flatMap((event) => (event.type === 'faults' ? event.faults : []));
+/**
+ * The faults that the check has injected since it began or last healed them, except those that a node's state shows.
+ * @param steps the current one, and those after it
+ */
+function faultsInForce(
+  events: readonly ClusterEvent[],
+  began: number,
+  steps: readonly TimelineRow[],
+): FaultView[] {
+  const moment = steps[0]!.at;
+  // In virtual time, several steps can have the same moment.
+  const isLater = (note: NoteEvent) =>
+    steps.slice(1).some(({ at, label }) => at === note.at && label === note.text);
+  const notes = events
+    .filter((event) => event.type === 'note')
+    .filter((note) => note.at >= began && note.at <= moment && !isLater(note));
   return notes
-    .slice(notes.findLastIndex(({ fault, node }) => !fault && !node) + 1)
+    .slice(notes.findLastIndex(({ isHeal }) => isHeal) + 1)
     .flatMap(({ at, fault, node, text: what }) =>
-      fault
-        ? [polled.find(({ id }) => id === fault.id) ?? { ...fault, at, nodes: node ? [node] : [], what }]
-        : [],
+      fault ? { ...fault, at, nodes: node ? [node] : [], what } : [],
     )
     .filter((fault) => !showsInState(fault));
 }

@@ -4,8 +4,7 @@ import type { Recording } from '../../simulator/index.ts';
 import { messageEvent } from '../../systems/events.ts';
 import { Protocol } from '../../systems/protocol.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
-import { showsInState } from '../model/cluster-model.ts';
-import type { Cluster, ClusterEvent, FaultView } from '../model/events.ts';
+import type { Cluster, ClusterEvent } from '../model/events.ts';
 import { KnownNodes, logEvents, roleChanges, statusChange } from '../model/known-nodes.ts';
 
 /** A check's run in virtual time. */
@@ -42,26 +41,9 @@ export function eventsOf({ lesson, languages, services, events, recording }: Sim
     ...Object.entries(recording.output).flatMap(([node, lines]) => logEvents(node, lines)),
     ...events.filter((event) => event.type === 'note'),
     ...nodesEvents(cluster, recording),
-    ...faultsEvents(events),
   ];
   happened.sort((one, other) => one.at - other.at);
   return [{ type: 'cluster', at: happened[0]?.at ?? 0, cluster }, ...happened];
-}
-
-/**
- * Reports all faults in force whenever one is injected or they're healed, except those that a node's state
- * already shows.
- */
-function faultsEvents(events: readonly VerifyEvent[]): ClusterEvent[] {
-  let faults: FaultView[] = [];
-  return events.flatMap((event): ClusterEvent[] => {
-    if (event.type !== 'note' || event.kind !== 'fault') return [];
-    const { at, fault, node, text: what } = event;
-    if (fault) faults = [...faults, { ...fault, at, nodes: node ? [node] : [], what }];
-    else if (node === undefined) faults = [];
-    else return [];
-    return [{ type: 'faults', at, faults: faults.filter((one) => !showsInState(one)) }];
-  });
 }
 
 /** Reports all nodes whenever the state or role of one has changed. */

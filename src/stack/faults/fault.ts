@@ -236,6 +236,13 @@ export function definitionOf(fault: Fault): Definition<Fault> {
   return KINDS[fault.kind] as unknown as Definition<Fault>;
 }
 
+/** The directions in which no message passes because of a fault. @param services all nodes of the cluster */
+export function cutsOf(fault: Fault, services: readonly string[]): [from: string, to: string][] {
+  const definition = definitionOf(fault);
+  const rules = 'rules' in definition ? definition.rules(fault, services) : [];
+  return rules.filter(({ cut }) => cut).map(({ from, to }) => [from, to]);
+}
+
 export function isFaultKind(name: unknown): name is FaultKind {
   return typeof name === 'string' && Object.hasOwn(KINDS, name);
 }

@@ -8,8 +8,8 @@ import { definitionOf, type Fault } from './fault.ts';
 import { type FaultInForce, lostReplies, stillApplying } from './in-force.ts';
 import type { InjectedFault, Ledger } from './ledger.ts';
 
-/** Identifies a fault in the ledger. */
-export type FaultReference = Pick<InjectedFault, 'id' | 'kind'>;
+/** Identifies a fault in the ledger, and says which links it cuts. */
+export type FaultReference = Pick<InjectedFault, 'id' | 'kind'> & { cuts?: [from: string, to: string][] };
 
 /** The part of the proxy that breaks links. */
 export type LinkFaults = Pick<ProxyClient, 'setRule' | 'undo' | 'heal' | 'armedInterceptors'>;

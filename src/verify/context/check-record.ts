@@ -75,6 +75,12 @@ export class CheckRecord {
     this.#enter({ kind: 'fault', text, ...(node && { node }), ...(fault && { fault }) });
   }
 
+  /** Records that every fault ends, except for kills. */
+  heal(): void {
+    this.hasFaults = true;
+    this.#enter({ kind: 'fault', text: 'all links healed', isHeal: true });
+  }
+
   /** Records that a node is asked to shut down. */
   shutdown(node: string): void {
     this.stopped.add(node);

@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import type { BareStack } from '../../stack/bare-stack.ts';
-import { definitionOf, type Fault, faultFunctions } from '../../stack/faults/fault.ts';
+import { cutsOf, definitionOf, type Fault, faultFunctions } from '../../stack/faults/fault.ts';
 import type { Faults, VirtualFaults } from '../check.ts';
 import type { CheckRecord } from './check-record.ts';
 
@@ -18,7 +18,8 @@ export function recordedFaults(stack: BareStack, record: CheckRecord): Faults {
     const { words, nodes } = definitionOf(fault);
     const [node, ...others] = nodes(fault);
     const id = randomUUID();
-    record.fault(words(fault), others.length === 0 ? node : undefined, { id, kind: fault.kind });
+    const cuts = cutsOf(fault, stack.services);
+    record.fault(words(fault), others.length === 0 ? node : undefined, { id, kind: fault.kind, cuts });
     if (fault.kind === 'kill') record.stopped.add(fault.node);
     await faults.inject(fault, id);
   };
@@ -37,7 +38,7 @@ export function recordedFaults(stack: BareStack, record: CheckRecord): Faults {
       await faults.resume(node);
     },
     heal: async () => {
-      record.fault('all links healed');
+      record.heal();
       await faults.heal();
     },
   };

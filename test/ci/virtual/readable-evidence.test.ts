@@ -4,6 +4,7 @@ import { afterAll, expect, test } from 'vitest';
 import { mutantsOf } from '../../../accuracy/alteration.ts';
 import { reportOf, SCREEN } from '../../../accuracy/screen.ts';
 import { endSimulations, verifySolution } from '../../../accuracy/verify-solution.ts';
+import { decisiveStep, stepsOf } from '../../../src/observe/model/replay.ts';
 
 afterAll(endSimulations);
 
@@ -34,6 +35,26 @@ test('a stale read is told in a sentence, with a bar and a row in the timeline f
     expect(text).toContain(`PUT /${key} value=${value}`);
   }
   expect(text).toMatch(new RegExp(`get ${key} -> ${older} +\\|=+\\|`));
+});
+
+test('a write that the minority accepts is where it broke, after a partition that names its cuts', async () => {
+  const { results } = await verifySolution({
+    session: 3,
+    languages: ['typescript'],
+    alteration: {
+      id: 'one-of-three',
+      language: 'typescript',
+      file: 'store/partitioned/coordinator.ts',
+      replace: [['reachable > owners / 2', 'reachable > 0']],
+    },
+    only: 'minority-refuses',
+    runtime: 'simulated',
+    seed: 1,
+  });
+  const steps = stepsOf(results[0]!);
+  expect(steps[decisiveStep(steps)]!.event).toMatchObject({ method: 'PUT', to: 'node1' });
+  const cuts = expect.arrayContaining([['node1', 'node3']]);
+  expect(steps.find(({ kind }) => kind === 'fault')!.event).toMatchObject({ fault: { cuts } });
 });
 
 test('peers that dsc plays are labeled, and not shown as stopped', async () => {
