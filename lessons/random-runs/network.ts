@@ -65,8 +65,16 @@ export class Network {
   /** Nothing gets from these senders to these receivers for this many ms. */
   cut(senders: readonly string[], receivers: readonly string[], ms: number): void {
     for (const from of senders) {
-      for (const to of receivers) this.#cutUntil.set(from + to, this.#cluster.host.now + ms);
+      for (const to of receivers) this.#cutUntil.set(`${from} ${to}`, this.#cluster.host.now + ms);
     }
+  }
+
+  /** See `RunNote.fields`. */
+  cuts(): (string | number | null)[][] {
+    return [...this.#cutUntil].map(([link, until]) => [
+      ...link.split(' '),
+      until === Infinity ? null : until,
+    ]);
   }
 
   heal(): void {
@@ -131,7 +139,8 @@ export class Network {
   #travelMs(from: string, to: string): number | undefined {
     const cluster = this.#cluster;
     const { host, mix } = cluster;
-    if ((this.#cutUntil.get(from + to) ?? 0) > host.now || cluster.happens(mix.losses)) return undefined;
+    if ((this.#cutUntil.get(`${from} ${to}`) ?? 0) > host.now || cluster.happens(mix.losses))
+      return undefined;
     if (cluster.happens(mix.delays)) return cluster.upTo(oneOf(host, [TIMES.heartbeatMs, LONG_MS]));
     return cluster.upTo(cluster.phase === 'faults' ? mix.latencyMs : 2);
   }

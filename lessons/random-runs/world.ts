@@ -192,7 +192,7 @@ export class World implements Cluster {
     } else if (kind === 'cut') {
       const [from, to] = shuffled(this.host, [[id], this.#peersOf(id, 1 + below(this.host, peers))]);
       this.network.cut(from!, to!, ms);
-      this.note('fault', id, `nothing gets from ${from!.join(', ')} to ${to!.join(', ')} for ${ms} ms`);
+      this.#noteCut(id, `nothing gets from ${from!.join(', ')} to ${to!.join(', ')} for ${ms} ms`);
     } else {
       this.#kill(id);
       this.host.after(ms, () => this.phase === 'faults' && this.#start(id));
@@ -206,7 +206,11 @@ export class World implements Cluster {
     const side = this.ids.filter((each) => !others.includes(each));
     this.network.cut(side, others, ms);
     this.network.cut(others, side, ms);
-    this.note('fault', id, `${side.join(', ')} cut off for up to ${ms} ms`);
+    this.#noteCut(id, `${side.join(', ')} cut off for up to ${ms} ms`);
+  }
+
+  #noteCut(id: string, text: string): void {
+    this.note('fault', id, text, { cuts: this.network.cuts() });
   }
 
   #peersOf(id: string, count: number): string[] {
@@ -228,7 +232,7 @@ export class World implements Cluster {
       this.network.cut(members, others, Infinity);
       this.network.cut(others, members, Infinity);
     }
-    this.note('fault', members[0]!, `only ${names} are connected now`);
+    this.#noteCut(members[0]!, `only ${names} are connected now`);
     const nodes = members.map((id) => this.nodes.get(id)!);
     const agreed = () => nodes.find(({ id, status }) => nodes.every((node) => node.follows(id, status.term)));
     for (let leaders = 0; leaders < LAST_LEADERS; leaders++) {

@@ -63,6 +63,10 @@ class Network:
         """Nothing gets from these senders to these receivers for this many ms."""
         self._cut_until.update({(sender, to): self._host.now + ms for sender in senders for to in receivers})
 
+    def cuts(self) -> list[tuple[str, str, float | None]]:
+        """Each cut link's sender and receiver, and when it works again, ms. None means never."""
+        return [(*link, None if until == float("inf") else until) for link, until in self._cut_until.items()]
+
     def heal(self) -> None:
         self._cut_until.clear()
 

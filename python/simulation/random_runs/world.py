@@ -203,8 +203,8 @@ class World:
         elif kind == "cut":
             senders, receivers = chance.sample([[id], self._peers_of(id, chance.randint(1, peers))], 2)
             self.network.cut(senders, receivers, ms)
-            self.note(
-                "fault", id, f"nothing gets from {', '.join(senders)} to {', '.join(receivers)} for {ms} ms"
+            self._note_cut(
+                id, f"nothing gets from {', '.join(senders)} to {', '.join(receivers)} for {ms} ms"
             )
         else:
             self._kill(id)
@@ -218,7 +218,10 @@ class World:
         side = [each for each in self.ids if each not in others]
         self.network.cut(side, others, ms)
         self.network.cut(others, side, ms)
-        self.note("fault", id, f"{', '.join(side)} cut off for up to {ms} ms")
+        self._note_cut(id, f"{', '.join(side)} cut off for up to {ms} ms")
+
+    def _note_cut(self, id: str, text: str) -> None:
+        self.note("fault", id, text, cuts=self.network.cuts())
 
     def _peers_of(self, id: str, count: int) -> list[str]:
         return sorted(self.host.random.sample([peer for peer in self.ids if peer != id], count))
@@ -238,7 +241,7 @@ class World:
         else:
             self.network.cut(members, others, float("inf"))
             self.network.cut(others, members, float("inf"))
-        self.note("fault", members[0], f"only {names} are connected now")
+        self._note_cut(members[0], f"only {names} are connected now")
         nodes = [self.nodes[id] for id in members]
         for _ in range(LAST_LEADERS):
             if not self._wait_for(lambda: _agreed_leader(nodes), ELECTION_MS):

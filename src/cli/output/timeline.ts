@@ -1,7 +1,7 @@
 import type { ChalkInstance } from 'chalk';
 import { decisiveStep } from '../../observe/model/replay.ts';
 import { CLIENT } from '../../systems/events.ts';
-import { isWrite, type Timeline, type TimelineRow } from '../../verify/report/timeline.ts';
+import { isWrite, type Timeline, type TimelineRow, withGaps } from '../../verify/report/timeline.ts';
 import { timelineNote } from '../../verify/report/wording.ts';
 import { cut } from './cut.ts';
 import { wrap } from './paragraph.ts';
@@ -22,9 +22,12 @@ const LEAST_LABEL = 42;
 /** How many faults are shown, however little room there is. */
 const KEPT_FAULTS = 3;
 
+/** Marks a row that doesn't directly follow the one above it. */
+const GAP = '⋮';
+
 const ENDING_EVENTS = { least: 2, most: 8 };
 
-/** In fewer lines, an ending doesn't say which nodes dsc plays. */
+/** In fewer lines, an ending has no note about its gaps and the nodes that dsc plays. */
 const ROOM_FOR_NOTE = 6;
 
 /**
@@ -40,32 +43,49 @@ export function renderTimeline(
   columns: number,
   most = Infinity,
 ): string[] {
+  const { rows, earlier } = withGaps(mostImportant(timeline.rows, most), timeline.rows);
+  if (rows.length === 0) return [];
+  const shown = { ...timeline, rows, earlier: timeline.earlier + earlier };
+  const isWhole = (row: TimelineRow) => most !== Infinity && (isCrucial(row) || row.kind === 'print');
+  return [...renderHead(shown, paint, columns), ...renderRows(shown, paint, columns, isWhole).flat()];
+}
+
+/** The lines above the rows: the participants' names, and what to know before reading on. */
+export function renderHead(timeline: Timeline, paint: ChalkInstance, columns: number): string[] {
+  const hasGaps = timeline.rows.some(({ skipped }) => skipped);
+  const note = [timelineNote(timeline), hasGaps && `${GAP} after a gap`].filter(Boolean).join(' · ');
+  const names = laneNames(timeline, paint, columns);
+  return note ? [...names, paint.dim(cut(`${''.padStart(6)}  ${note}`, columns))] : names;
+}
+
+/** The lines of each row. @param isWhole whether a row's label continues on more lines if it doesn't fit */
+export function renderRows(
+  timeline: Timeline,
+  paint: ChalkInstance,
+  columns: number,
+  isWhole: (row: TimelineRow) => boolean,
+): string[][] {
   const width = columns === Infinity ? WIDEST : columns;
   const { began, participants } = timeline;
-  const rows = mostImportant(timeline.rows, most);
-  const earlier = timeline.earlier + timeline.rows.length - rows.length;
-  if (rows.length === 0) return [];
   const lane = laneWidth(timeline, columns);
-  const lines = laneNames(timeline, paint, columns);
-  const note = timelineNote({ ...timeline, earlier });
-  if (note) lines.push(paint.dim(cut(`${''.padStart(6)}  ${note}`, width)));
   const room = Math.max(0, width - BESIDE - participants.length * lane);
-  const isExact = most === Infinity;
-  for (const row of rows) {
-    const time = String(Math.round(row.at - began)).padStart(6);
-    if (row.kind === 'print') {
-      lines.push(`${time}  ${cut(`${row.from} | ${row.label}`, isExact ? width - BESIDE : Infinity)}`);
-      continue;
-    }
-    const isWhole = (row.decisive || row.isProof) && !isExact && room > 0;
+  const emptyLanes = ''.padStart(8) + drawLanes({ kind: 'note' }, participants, lane);
+  return timeline.rows.map((row) => {
+    const time = `${String(Math.round(row.at - began)).padStart(6)} ${row.skipped ? GAP : ' '}`;
+    if (row.kind === 'print')
+      return [time + cut(`${row.from} | ${row.label}`, isWhole(row) ? Infinity : width - BESIDE)];
     const fitting = row.label.length > room ? (row.shortLabel ?? row.label) : row.label;
-    const [first = '', ...rest] = isWhole ? wrap(row.label, room, { hard: true }).split('\n') : [fitting];
-    const draw = (start: string, lanes: string, text: string) =>
-      lines.push(color(row, paint)(`${start}  ${lanes} ${cut(text, room)}`.trimEnd()));
-    draw(time, drawLanes(row, participants, lane), first);
-    for (const text of rest) draw(''.padStart(6), drawLanes({ kind: 'note' }, participants, lane), text);
-  }
-  return lines;
+    const texts = isWhole(row) && room > 0 ? wrap(row.label, room, { hard: true }).split('\n') : [fitting];
+    return texts.map((text, line) => {
+      const start = line === 0 ? time + drawLanes(row, participants, lane) : emptyLanes;
+      return color(row, paint)(`${start} ${cut(text, room)}`.trimEnd());
+    });
+  });
+}
+
+/** Whether the failure can't be understood without this row. */
+export function isCrucial({ decisive, isProof }: TimelineRow): boolean {
+  return Boolean(decisive || isProof);
 }
 
 /**
@@ -81,18 +101,16 @@ export function renderEnding(
   const { began, played } = timeline;
   const past = timeline.rows.slice(0, decisiveStep(timeline.rows) + 1).filter(({ kind }) => kind !== 'print');
   for (let count = ENDING_EVENTS.most; ; count--) {
-    const rows = mostImportant(past, count).slice(-count);
+    const { rows } = withGaps(byImportance(past).slice(-count), past);
     const participants = timeline.participants.filter((name) =>
       rows.some(({ from, to }) => [from, to].includes(name)),
     );
-    const ending = {
-      began,
-      participants,
-      rows,
-      earlier: 0,
-      ...(played && room >= ROOM_FOR_NOTE && { played }),
-    };
-    const drawings = [renderTimeline(ending, paint, columns, count), renderTimeline(ending, paint, columns)];
+    const ending = { began, participants, rows, earlier: 0, ...(played && { played }) };
+    const head = (room >= ROOM_FOR_NOTE ? renderHead : laneNames)(ending, paint, columns);
+    const drawings = [isCrucial, () => false].map((isWhole) => [
+      ...head,
+      ...renderRows(ending, paint, columns, isWhole).flat(),
+    ]);
     const fitting = drawings.find(({ length }) => length <= room);
     if (fitting || count === ENDING_EVENTS.least) return fitting ?? drawings[1]!;
   }
@@ -110,20 +128,33 @@ function laneWidth({ participants }: Timeline, columns: number): number {
   return Math.max(NARROWEST_LANE, Math.min(WIDEST_LANE, fitting - (fitting % 2)));
 }
 
-/**
- * Leaves out fillers first, then other rows, and then the client's writes, oldest first in each group. The
- * proof, the last faults, and what the nodes printed stay.
- */
+/** The `most` most important rows. The proof, the last faults, and what the nodes printed stay in any case. */
 function mostImportant(rows: readonly TimelineRow[], most: number): TimelineRow[] {
-  const faults = rows.filter(({ kind }) => kind === 'fault').slice(-KEPT_FAULTS);
+  const events = rows.filter(({ kind }) => kind !== 'print');
+  const kept = new Set([...byImportance(events).slice(-most), ...lastFaults(rows)]);
+  return rows.filter((row) => kept.has(row) || isCrucial(row) || row.kind === 'print');
+}
+
+/**
+ * Sorts rows into groups, the least important first: fillers, other rows, the client's writes, the last
+ * faults, and the proof.
+ */
+function byImportance(rows: readonly TimelineRow[]): TimelineRow[] {
+  const faults = lastFaults(rows);
   const rank = (row: TimelineRow) => {
-    if (row.decisive || row.isProof || faults.includes(row)) return 3;
+    if (isCrucial(row)) return 4;
+    if (faults.includes(row)) return 3;
     if (row.isFiller) return 0;
     return isWrite(row.event) ? 2 : 1;
   };
-  const events = rows.filter(({ kind }) => kind !== 'print');
-  const kept = new Set(events.sort((one, other) => rank(one) - rank(other)).slice(-most));
-  return rows.filter((row) => kept.has(row) || rank(row) === 3 || row.kind === 'print');
+  return rows.toSorted((one, other) => rank(one) - rank(other));
+}
+
+/** The last faults before the property broke, and if those are few, the first ones after it. */
+function lastFaults(rows: readonly TimelineRow[]): TimelineRow[] {
+  const isFault = ({ kind }: TimelineRow) => kind === 'fault';
+  const before = rows.slice(0, decisiveStep(rows) + 1).filter(isFault).length;
+  return rows.filter(isFault).slice(0, Math.max(before, KEPT_FAULTS)).slice(-KEPT_FAULTS);
 }
 
 /** The names above their lanes. If one is too long for its lane, every other name goes on a second line. */
@@ -157,8 +188,13 @@ function drawLanes(
     for (let at = from + step; at !== end; at += step) cells[at] = row.kind === 'response' ? '╌' : '─';
     const arrowhead = step > 0 ? '▶' : '◀';
     cells[end] = row.kind === 'lost' ? '✗' : arrowhead;
+  } else if (from >= 0 && row.kind === 'fault') {
+    // It's two columns wide.
+    cells.splice(from, 2, '⚡');
   } else if (from >= 0) {
-    cells[from] = row.kind === 'fault' ? '⚡' : '●';
+    cells[from] = '●';
+  } else if (row.kind === 'fault') {
+    cells.fill('═', lane / 2, 1 - lane / 2);
   }
   return cells.join('');
 }

@@ -1,4 +1,4 @@
-import type { ClusterEvent } from '../../observe/model/events.ts';
+import type { ClusterEvent, FaultView } from '../../observe/model/events.ts';
 import { decisiveStep, messageParts, placeOfRun, stepsOf } from '../../observe/model/replay.ts';
 import { clusterAtStep } from '../../observe/model/replayed-cluster.ts';
 import type { BrokenProperty } from '../../verify/outcome.ts';
@@ -9,7 +9,8 @@ import { cut } from '../output/cut.ts';
 import { inline } from '../output/inline.ts';
 import { wrap } from '../output/paragraph.ts';
 import { TALL } from '../output/rows.ts';
-import { renderTimeline } from '../output/timeline.ts';
+import { isCrucial, renderHead, renderRows } from '../output/timeline.ts';
+import { spaced } from '../verify/broken-property.ts';
 import { nodeLines } from './frame.ts';
 import { Screen, type Size } from './screen.ts';
 import { systemLines } from './system-lines.ts';
@@ -73,11 +74,11 @@ export class ReplayScreen {
   #frame(size: Size): string[] {
     const { width } = size;
     const { paint } = this.#context;
-    const where = `run ${this.#run} · ${placeOfRun(this.#events)}`;
+    const where = `${placeOfRun(this.#events)} · step ${this.#step + 1} of ${this.#steps.length}`;
+    const withRun = `${where} · run ${this.#run}`;
     const head = [
       paint.red.bold(cut(`✖ ${inline(this.#check.property)}`, width)),
-      paint.dim(cut(`${where} · step ${this.#step + 1} of ${this.#steps.length}`, width)),
-      ...(size.height < TALL ? [] : ['']),
+      paint.dim(withRun.length <= width ? withRun : cut(where, width)),
     ];
     const rest = { width, height: size.height - head.length };
     return [...head, ...(this.#isOpen ? this.#message(rest) : this.#situation(rest, size.height < TALL))];
@@ -86,7 +87,7 @@ export class ReplayScreen {
   /** The nodes and the timeline at the current step. @param isLow whether there's only room for the timeline */
   #situation({ width, height }: Size, isLow: boolean): string[] {
     const { paint } = this.#context;
-    const { model, tableAge = '' } = clusterAtStep(
+    const { model, tableAge } = clusterAtStep(
       this.#events,
       this.#steps,
       this.#step,
@@ -94,8 +95,9 @@ export class ReplayScreen {
     );
     const nodes = [
       ...nodeLines(model, { width, paint }),
+      paint.yellow(cut(this.#faultWords(model.faults), width)),
       ...(model.view ? systemLines(model.view, width) : []).slice(0, Math.floor(height / 4)),
-      paint.dim(cut(tableAge, width)),
+      ...(tableAge ? [paint.dim(cut(tableAge, width))] : []),
     ];
     const foot = [
       ...this.#caption(width, isLow),
@@ -106,7 +108,16 @@ export class ReplayScreen {
     return [...head, ...this.#timeline(width, room), ...foot];
   }
 
-  /** The current step's whole label, and once the property is broken, what was expected and seen. */
+  /** The faults in force, or else the last ones before the current step, whose rows might be off the screen. */
+  #faultWords(inForce: readonly FaultView[]): string {
+    if (inForce.length > 0) return inForce.map(({ what }) => `⚡ ${what}`).join('  ');
+    const { began } = this.#check.outcome.timeline;
+    const past = this.#steps.slice(0, this.#step + 1).filter(({ kind }) => kind === 'fault');
+    const words = past.slice(-2).map(({ at, label }) => `${label} at ${Math.round(at - began)} ms`);
+    return words.length > 0 ? `Last faults: ${words.join(', ')}` : '';
+  }
+
+  /** Once the property is broken, what was expected and seen. */
   #caption(width: number, isLow: boolean): string[] {
     const { expected, seen } = this.#check.outcome;
     const twoLines = (text: string) => {
@@ -114,10 +125,8 @@ export class ReplayScreen {
       return [first, cut(rest.join(' '), width)];
     };
     const isBroken = this.#step >= this.#decisive;
-    const texts = isBroken ? [`Expected: ${expected}`, `Seen: ${seen}`] : ['', ''];
-    return [this.#steps[this.#step]?.label ?? '', ...texts].flatMap((text) =>
-      isLow ? cut(text, width) : twoLines(text),
-    );
+    const texts = isBroken ? [`Expected: ${spaced(expected)}`, `Seen: ${spaced(seen)}`] : ['', ''];
+    return texts.flatMap((text) => (isLow ? cut(text, width) : twoLines(text)));
   }
 
   /** Everything in the current step's message. */
@@ -141,18 +150,26 @@ export class ReplayScreen {
   /** The rows around the current step, which is marked. Later rows are dimmed. */
   #timeline(width: number, room: number): string[] {
     const { paint } = this.#context;
-    const { timeline } = this.#check.outcome;
-    const lines = renderTimeline(timeline, paint, width - 2);
-    const headers = lines.length - timeline.rows.length;
-    const shown = Math.max(1, room - headers);
-    const before = Math.floor(shown * 0.75);
-    const from = Math.max(0, Math.min(this.#step - before, timeline.rows.length - shown));
-    const rows = lines.slice(headers + from, headers + from + shown).map((line, index) => {
-      const mark = from + index === this.#step ? '▸ ' : '  ';
-      return from + index > this.#step ? paint.dim(mark + line) : mark + line;
-    });
-    const padding = Array.from({ length: Math.max(0, shown - rows.length) }, () => '');
-    return [...lines.slice(0, headers).map((line) => `  ${line}`), ...rows, ...padding];
+    const recorded = this.#check.outcome.timeline;
+    // The head stays while the rows scroll, so its count of earlier events would become wrong.
+    const steps = this.#steps.with(0, { ...this.#steps[0]!, skipped: recorded.earlier });
+    const timeline = { ...recorded, rows: steps, earlier: 0 };
+    const head = renderHead(timeline, paint, width - 2).map((line) => `  ${line}`);
+    const current = steps[this.#step];
+    const isWhole = (row: TimelineRow) => row === current || isCrucial(row);
+    const rows = renderRows(timeline, paint, width - 2, isWhole).map((lines, step) =>
+      lines
+        .flatMap((line) => (this.#steps[step]!.kind === 'print' ? wrapped(line, width - 2) : line))
+        .map((line, index) => (step === this.#step && index === 0 ? '▸ ' : '  ') + line)
+        .map((line) => (step > this.#step ? paint.dim(line) : line)),
+    );
+    const height = Math.max(1, room - head.length);
+    const start = rows.slice(0, this.#step).flat().length;
+    // What led to a step matters more than what follows, which gets one line.
+    const end = Math.min(start + rows[this.#step]!.length + 1, rows.flat().length);
+    const from = Math.max(0, Math.min(start, end - height));
+    const shown = rows.flat().slice(from, from + height);
+    return [...head, ...shown, ...Array.from({ length: height - shown.length }, () => '')];
   }
 }
 

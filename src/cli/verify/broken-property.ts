@@ -81,7 +81,7 @@ export function fittedTimeline(timeline: Timeline, lines: number, { paint, width
 }
 
 /** Puts spaces between the fields of JSON, so that it can wrap. */
-function spaced(text: string): string {
+export function spaced(text: string): string {
   return text.replace(/,(?=\{?"\w+":)/g, ', ');
 }
 

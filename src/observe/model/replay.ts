@@ -10,14 +10,14 @@ export function stepsOf({ outcome }: CheckResult): TimelineRow[] {
   return cause.kind === 'broken' ? cause.timeline.rows : [];
 }
 
-/** Where a recorded run took place, worded to follow "in": `virtual time, seed 5`. */
+/** Where a recorded run took place: `session 3, virtual time, seed 5`. */
 export function placeOfRun(events: readonly ClusterEvent[]): string {
   const started = events.flatMap((event) =>
     event.type === 'verify' && event.event.type === 'started' ? [event.event] : [],
   )[0];
   if (!started) return 'a run without a beginning';
-  const { runtime, seed } = started;
-  return `${runtime === 'simulated' ? 'virtual time' : `real time (${runtime})`}, seed ${seed}`;
+  const { session, runtime, seed } = started;
+  return `session ${session}, ${runtime === 'simulated' ? 'virtual time' : `real time (${runtime})`}, seed ${seed}`;
 }
 
 /** The index of the step at which the property broke, or of the last one if that isn't known. */

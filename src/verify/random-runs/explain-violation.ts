@@ -6,18 +6,19 @@ import { messageEvent, type NodeEvent, type NoteEvent, traceEvent } from '../../
 import { Protocol } from '../../systems/protocol.ts';
 import type { BrokenProperty } from '../outcome.ts';
 import type { JobResult, Setup } from '../pool/jobs.ts';
-import { addShortLabels, rowsOf, type Timeline } from '../report/timeline.ts';
+import { addShortLabels, rowsOf, type Timeline, withGaps } from '../report/timeline.ts';
 import type {
   ProtocolRule,
   RandomRuns,
   RuleViolation,
+  RunCut,
   RunEvent,
   RunMessage,
   RunNote,
 } from './random-runs.ts';
 
 /** How many of the last events of each kind a timeline has. */
-const SHOWN = { message: 8, lost: 2, state: 3, note: 2, fault: 2, print: 6 };
+const SHOWN = { message: 8, lost: 2, state: 3, note: 2, fault: 8, print: 6 };
 
 /** Turns a violation into a failure like that of any other stage, with a timeline and a recording. */
 export function explainViolation(
@@ -47,7 +48,27 @@ export function explainViolation(
   };
   const notes = violation.events.filter((event) => event.type !== 'message');
   const events = notes.map(noteEvent).filter((event): event is NoteEvent => event.type === 'note');
-  return { outcome, events, recording: recordingOf(violation.events, path) };
+  return { outcome, events: [...events, ...cutNotes(notes)], recording: recordingOf(violation.events, path) };
+}
+
+/** Cuts end by themselves, one link at a time. Whenever they change, this heals all links, and cuts the rest again. */
+export function cutNotes(notes: readonly RunNote[]): NoteEvent[] {
+  const faults = notes.filter(({ type }) => type === 'fault');
+  return faults.flatMap(({ at, fields }, index) => {
+    const links = fields!.cuts as RunCut[];
+    const nextAt = faults[index + 1]?.at ?? Infinity;
+    const ends = links.flatMap(([, , until]) => until ?? []).filter((until) => until > at && until < nextAt);
+    return [at, ...new Set(ends)].flatMap((moment): NoteEvent[] => {
+      const cuts = links
+        .filter(([, , until]) => (until ?? Infinity) > moment)
+        .map(([from, to]): [string, string] => [from, to]);
+      const note = { type: 'note', kind: 'fault', at: EPOCH + moment } as const;
+      const heal: NoteEvent = { ...note, text: 'all links healed', isHeal: true };
+      if (cuts.length === 0) return [heal];
+      const text = `cuts ${cuts.map((link) => link.join(' → ')).join(', ')}`;
+      return [heal, { ...note, text, fault: { id: String(moment), kind: 'partition', cuts } }];
+    });
+  });
 }
 
 /** The last events that concern the node that broke the rule. The very last ones prove the failure. */
@@ -66,18 +87,19 @@ function timelineOf(
   const latest = [...Map.groupBy(relevant, kindOf)].flatMap(([kind, all]) => all.slice(-SHOWN[kind]));
   const lastOf = (type: RunEvent['type']) => relevant.findLast((event) => event.type === type);
   const proof = [events[cause - 1], lastOf('state'), lastOf('message')];
+  const rowsByEvent = new Map(events.map((event, seq) => [event, rowsOf(eventOf(event, seq))]));
+  for (const event of proof) if (event) rowsByEvent.get(event)!.at(-1)!.isProof = true;
   const shown = events.filter((event) => latest.includes(event) || proof.includes(event));
-  const rows = shown.flatMap((event, seq) => {
-    const own = rowsOf(eventOf(event, seq));
-    if (proof.includes(event)) own.at(-1)!.isProof = true;
-    return own;
-  });
-  rows.sort((one, other) => one.at - other.at);
+  const all = [...rowsByEvent.values()].flat().sort((one, other) => one.at - other.at);
+  const { rows, earlier } = withGaps(
+    shown.flatMap((event) => rowsByEvent.get(event)!),
+    all,
+  );
   addShortLabels(rows);
   const last = rows.findLast(({ kind }) => kind !== 'print' && kind !== 'fault');
   if (last) last.decisive = true;
   const participants = Array.from({ length: size }, (_, n) => `node${n + 1}`);
-  return { began: EPOCH, participants, rows, earlier: events.length - shown.length };
+  return { began: EPOCH, participants, rows, earlier };
 }
 
 function kindOf(event: RunEvent): keyof typeof SHOWN {

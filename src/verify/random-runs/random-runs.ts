@@ -114,6 +114,9 @@ export interface RunNote {
   at: number;
   node: string;
   text: string;
-  /** For a `state`: the role, the term, and the leader. */
+  /** For a `state`: the role, the term, and the leader. For a `fault`: `cuts`, with a `RunCut` for every link that has one. */
   fields?: Record<string, unknown>;
 }
+
+/** `until` is when messages pass again, ms; null if they never do. */
+export type RunCut = [from: string, to: string, until: number | null];

@@ -1,4 +1,4 @@
-import { briefFields, readBody } from '../../systems/bodies.ts';
+import { briefFields, isObject, readBody } from '../../systems/bodies.ts';
 import {
   CLIENT,
   FRAME,
@@ -23,7 +23,7 @@ export interface TimelineRow {
   from?: string;
   to?: string;
   label: string;
-  /** For a narrow screen: the label without the fields that are the same in all such rows. */
+  /** For a narrow screen: a label that begins with the fields that matter. */
   shortLabel?: string;
   event: NodeEvent;
   /** If the failure repeated on its link: how often. The row is the last one, and its labels have the count. */
@@ -34,6 +34,8 @@ export interface TimelineRow {
   isProof?: true;
   /** Set on rows that are there only because there was room. They're the first to go on a small screen. */
   isFiller?: true;
+  /** How many rows were left out between the previous one and this one. */
+  skipped?: number;
 }
 
 /** Nodes as lines, messages as arrows, the faults, and the moment when things went wrong. */
@@ -44,7 +46,7 @@ export interface Timeline {
   /** The fake peers: participants that dsc played in place of the learner's nodes. */
   played?: string[];
   rows: TimelineRow[];
-  /** The number of earlier rows that were left out. */
+  /** How many rows were left out before the first one. */
   earlier: number;
 }
 
@@ -66,12 +68,13 @@ export interface TimelineSources {
   isRandom?: boolean;
 }
 
+/** Faults don't count, because all of them are shown. */
 const MAX_ROWS = 24;
-const MAX_FAULTS = 4;
-const MAX_RANDOM_FAULTS = 8;
 /** How many of the last requests that dsc sent as a peer count as proof. */
 const MAX_PEER_REQUESTS = 2;
-const MAX_WRITE_ROWS = 4;
+/** Each named client needs a lane, which takes room from the labels. */
+const MAX_CLIENTS = 3;
+const MAX_WRITE_ROWS = 6;
 const MAX_RELEVANT_ROWS = 12;
 
 /** How many printed lines are shown: from the nodes that the failure is about, and from the others. */
@@ -84,7 +87,7 @@ const MAX_OTHER_PRINTS = 3;
  */
 const MAX_POLLS = 2;
 
-/** Builds the timeline that led to a failure: the last events, and earlier ones about its subject. */
+/** Builds the timeline that led to a failure: the faults, the events about its subject, and the last of the others. */
 export function buildTimeline(sources: TimelineSources): Timeline {
   const { began, nodes, until = Infinity, history = [], stopped = [] } = sources;
   const all = sources.events.filter(({ at }) => at <= until).sort((one, other) => one.at - other.at);
@@ -92,12 +95,14 @@ export function buildTimeline(sources: TimelineSources): Timeline {
   const subject = completeSubject(sources.about, happened, nodes);
   const chosen =
     history.length > 0 ? rowsOfHistory(happened, history) : rowsAbout(happened, subject, sources);
+  const gapped = withGaps(chosen, happened.flatMap(rowsOf).sort(inOrder));
   const rows = [
-    ...chosen.rows.map((row) => asPlayed(row, stopped)),
+    ...gapped.rows.map((row) => asPlayed(row, stopped)),
     ...choosePrints(all, subject).flatMap(rowsOf),
   ];
   rows.sort(inOrder);
   addShortLabels(rows);
+  putDecidingFieldsFirst(rows);
   const seen = new Set(rows.flatMap((row) => [row.from ?? [], row.to ?? []].flat()));
   // Named clients, as in a chat, go side by side before the nodes.
   const named = [...seen].filter((name) => name !== CLIENT && !nodes.includes(name)).sort();
@@ -105,20 +110,61 @@ export function buildTimeline(sources: TimelineSources): Timeline {
   const played = stopped.filter((node) =>
     rows.some(({ from, kind }) => from === node && (kind === 'message' || kind === 'response')),
   );
-  return { began, participants, ...(played.length > 0 && { played }), rows, earlier: chosen.earlier };
+  return { began, participants, ...(played.length > 0 && { played }), rows, earlier: gapped.earlier };
+}
+
+/**
+ * Counts what's missing before each of the shown rows, including the gaps that `all` already has.
+ * @returns the shown rows in the order of `all`
+ */
+export function withGaps(
+  shown: readonly TimelineRow[],
+  all: readonly TimelineRow[],
+): Pick<Timeline, 'rows' | 'earlier'> {
+  const byEvent = Map.groupBy(shown, ({ event }) => event);
+  const rows: TimelineRow[] = [];
+  let earlier = 0;
+  let missing = 0;
+  for (const { event, kind, from, skipped = 0 } of all) {
+    const row = byEvent.get(event)?.find((each) => each.kind === kind && each.from === from);
+    missing += skipped;
+    if (!row) {
+      missing += 1;
+      continue;
+    }
+    const { skipped: _, ...plain } = row;
+    if (rows.length === 0) earlier = missing;
+    rows.push(rows.length > 0 && missing > 0 ? { ...plain, skipped: missing } : plain);
+    missing = 0;
+  }
+  return { rows, earlier };
 }
 
 function rowsAbout(
   happened: readonly NodeEvent[],
   subject: Subject,
-  { isRandom = false, stopped = [] }: TimelineSources,
+  { nodes, isRandom = false, stopped = [] }: TimelineSources,
 ) {
   const changes = stateChanges(subject, happened);
   const brokeAt = changes.length > 0 ? Math.max(...changes.map(({ at }) => at)) : Infinity;
-  const events = withoutOldPolls(happened, subject).filter(({ at }) => at <= brokeAt);
-  const { essential, fillers, counts } = chooseEvents(events, subject, isRandom);
+  const events = withoutBystanders(withoutOldPolls(happened, subject), subject, nodes).filter(
+    ({ at }) => at <= brokeAt,
+  );
+  const { essential, fillers, counts } = chooseEvents(
+    events.filter((event) => !isFault(event)),
+    subject,
+    isRandom,
+  );
+  const origin = firstSighting(events, subject, nodes);
+  if (origin) {
+    essential.add(origin);
+    // Other people's chatter would push the two sightings apart.
+    if (countRows([...essential]) >= MAX_RELEVANT_ROWS) fillers.clear();
+  }
   const rows = events
-    .filter((event) => essential.has(event) || fillers.has(event) || changes.includes(event))
+    .filter(
+      (event) => isFault(event) || essential.has(event) || fillers.has(event) || changes.includes(event),
+    )
     .flatMap(rowsOf)
     .sort(inOrder);
   const change = rows.findLast(({ event }) => changes.includes(event));
@@ -130,17 +176,17 @@ function rowsAbout(
   const decisive = (isLoss && rows.findLast(({ to }) => to === CLIENT)) || mention;
   if (decisive) decisive.decisive = true;
   const fromPeers = events.filter((event) => peerBehind(event, stopped)).slice(-MAX_PEER_REQUESTS);
-  const proof = [mention?.event, decisive?.event, ...fromPeers, ...changes];
+  const proof = [origin, mention?.event, decisive?.event, ...fromPeers, ...changes];
   for (const row of rows) {
     if (proof.includes(row.event)) row.isProof = true;
     else if (fillers.has(row.event)) row.isFiller = true;
     const count = counts.get(row.event) ?? 1;
     if (count > 1) Object.assign(row, { count, label: withCount(row.label, count) });
   }
-  return { rows, earlier: countRows(events) - rows.length };
+  return rows;
 }
 
-/** The operations that contradict each other, each under its client's name, and the last faults before the contradiction. */
+/** The operations that contradict each other, each under its client's name, and the faults before the contradiction. */
 function rowsOfHistory(happened: readonly NodeEvent[], history: readonly Bar[]) {
   const rows: TimelineRow[] = [];
   for (const { client, request, role } of history) {
@@ -152,9 +198,8 @@ function rowsOfHistory(happened: readonly NodeEvent[], history: readonly Bar[]) 
     }
   }
   const endsAt = Math.max(...rows.map(({ at }) => at));
-  const before = happened.filter(({ at }) => at <= endsAt);
-  rows.push(...chooseFaults(before, {}, true).flatMap(rowsOf));
-  return { rows, earlier: countRows(before) - rows.length };
+  const faults = happened.filter(isFault).filter(({ at }) => at <= endsAt);
+  return [...rows, ...faults.flatMap(rowsOf)];
 }
 
 /** @returns the stopped node in whose name the check sent this request, if it did */
@@ -194,6 +239,64 @@ export function addShortLabels(rows: readonly TimelineRow[]): void {
   }
 }
 
+/** Responses are long, so their `shortLabel` begins with the fields of the decisive request, such as a `leaseId`. */
+function putDecidingFieldsFirst(rows: readonly TimelineRow[]): void {
+  const decisive = rows.find((row) => row.decisive)?.event;
+  const request = decisive?.type === 'message' && readBody(decisive.body);
+  if (!isObject(request)) return;
+  for (const row of rows) {
+    const { event, kind, to } = row;
+    if (event.type !== 'message' || kind !== 'response' || to !== CLIENT) continue;
+    const body = readBody(event.response ?? '');
+    if (!isObject(body)) continue;
+    const shared = Object.entries(body).filter(([name]) => name in request);
+    if (shared.length > 0)
+      row.shortLabel = `${event.status} ${briefFields({ ...Object.fromEntries(shared), ...body })}`;
+  }
+}
+
+/** The first frame in which a client saw the subject's fields. What it saw later can contradict that. */
+function firstSighting(
+  events: readonly NodeEvent[],
+  { fields }: Subject,
+  nodes: readonly string[],
+): NodeEvent | undefined {
+  if (!fields) return undefined;
+  const relevance = relevanceTo({ fields });
+  return events.find(
+    (event) =>
+      event.type === 'message' &&
+      event.method === FRAME &&
+      nodes.includes(event.from) &&
+      relevance(event) > 0,
+  );
+}
+
+/** Of many named clients, keeps those that the subject names, and then those that had the most to do with it. */
+function withoutBystanders(
+  events: readonly NodeEvent[],
+  subject: Subject,
+  nodes: readonly string[],
+): NodeEvent[] {
+  const isNamedClient = (name: string | undefined) =>
+    name !== undefined && name !== CLIENT && !nodes.includes(name);
+  const clientsOf = (event: NodeEvent) =>
+    (event.type === 'message' ? [event.from, event.to] : [event.node]).filter(isNamedClient);
+  const ofClients = events.filter((event) => clientsOf(event).length > 0);
+  const byImportance = [
+    ...ofClients.filter((event) => isSameMessage(event, subject.message)),
+    firstSighting(ofClients, subject, nodes) ?? [],
+    ...chooseRelevant(ofClients, subject).toReversed(),
+    ...ofClients.toReversed(),
+  ].flat();
+  const ranked = new Set([
+    ...(subject.nodes ?? []).filter(isNamedClient),
+    ...byImportance.flatMap(clientsOf),
+  ]);
+  const kept = [...ranked].slice(0, MAX_CLIENTS);
+  return events.filter((event) => isFault(event) || clientsOf(event).every((name) => kept.includes(name)));
+}
+
 function choosePrints(events: readonly NodeEvent[], { nodes = [] }: Subject): NodeEvent[] {
   const prints = events.filter(isPrint);
   const others = prints.filter(({ node }) => !nodes.includes(node)).slice(-MAX_OTHER_PRINTS);
@@ -218,9 +321,9 @@ function withoutOldPolls(events: readonly NodeEvent[], subject: Subject): NodeEv
 }
 
 /**
- * The essential events are the faults that matter, those about the subject, the check's last call, and the last
- * change of state at one of the subject's nodes. The newest of the others fill the remaining room, routine
- * messages last.
+ * The essential events are those about the subject, the check's last call, and the last
+ * change of state at one of the subject's nodes. The newest of the others fill the remaining room: first
+ * those with the same key, task, or room, and routine messages last.
  */
 function chooseEvents(events: readonly NodeEvent[], subject: Subject, isRandom: boolean) {
   const lastGets = new Map(events.filter(isGet).map((poll) => [poll.path, poll]));
@@ -236,17 +339,15 @@ function chooseEvents(events: readonly NodeEvent[], subject: Subject, isRandom: 
   const lastState = events
     .filter((event) => event.type === 'log' && event.trace === 'state' && subject.nodes?.includes(event.node))
     .slice(-1);
-  const essential = new Set([
-    ...chooseFaults(events, subject, isRandom),
-    ...relevant,
-    ...lastCall,
-    ...lastState,
-  ]);
+  const essential = new Set([...relevant, ...lastCall, ...lastState]);
   const relevantAt = relevant.flatMap(rowsOf).map(({ at }) => at);
   const endsAt = isRandom && relevant.length > 0 ? Math.max(...relevantAt) : Infinity;
   const counts = foldRepeats(events.filter((event) => !essential.has(event) && event.at <= endsAt));
   const fillers = new Set<NodeEvent>();
-  for (const pool of [eventful, events]) {
+  const { type: _, ...fields } = subject.fields ?? {};
+  const closeness = relevanceTo({ values: [...(subject.values ?? []), ...Object.values(fields)] });
+  const related = eventful.filter((event) => closeness(event) > 0);
+  for (const pool of [related, eventful, events]) {
     const others = pool.filter((event) => counts.has(event) && !fillers.has(event));
     for (const event of lastOf(others, MAX_ROWS - countRows([...essential, ...fillers]))) fillers.add(event);
   }
@@ -261,14 +362,6 @@ function foldRepeats(events: readonly NodeEvent[]): Map<NodeEvent, number> {
   const topicOf = (event: NodeEvent) => event.type === 'message' && `${event.topic} ${event.routine}`;
   const repeats = [...groups.values()].flatMap((group) => [...Map.groupBy(group, topicOf).values()]);
   return new Map(repeats.map((alike) => [alike.at(-1)!, alike.length]));
-}
-
-/** The last faults of the subject's nodes. A random run has been shrunk to the faults it needs, so any can matter. */
-function chooseFaults(events: readonly NodeEvent[], { nodes = [] }: Subject, isRandom: boolean): NodeEvent[] {
-  const faults = events.filter((event) => event.type === 'note').filter(({ kind }) => kind === 'fault');
-  const accused = faults.filter(({ node }) => nodes.includes(node)).slice(-MAX_FAULTS);
-  const others = isRandom ? faults.filter((fault) => !accused.includes(fault)) : [];
-  return [...accused, ...lastOf(others, MAX_RANDOM_FAULTS - accused.length)];
 }
 
 /** The events that have the most in common with the subject. */
@@ -345,6 +438,10 @@ function inOrder(one: TimelineRow, other: TimelineRow): number {
 /** Whether it's a line that a node printed for people. */
 function isPrint(event: NodeEvent): event is LogEvent & { trace?: never } {
   return event.type === 'log' && event.trace === undefined;
+}
+
+function isFault(event: NodeEvent): boolean {
+  return event.type === 'note' && event.kind === 'fault';
 }
 
 /** Whether it's one of the check's own requests. */

@@ -195,6 +195,11 @@ export function timelineNote({ earlier, played }: Pick<Timeline, 'earlier' | 'pl
   return notes.join(' · ');
 }
 
+/** What stands for a gap in a timeline: `12 events left out`. */
+export function gapWords(skipped: number): string {
+  return `${skipped} ${skipped === 1 ? 'event' : 'events'} left out`;
+}
+
 /** Names the parts of passed checks that weren't judged (`Passed.unseen`), one sentence for each. */
 export function unseenWords({ results }: VerifyResult): string[] {
   const partly = results.flatMap(({ id, outcome }) =>

@@ -186,7 +186,7 @@ test('in a terminal, keys break and heal nodes, the screen adapts to its size, a
 
 test('in a terminal, a failed check is replayed step by step until Ctrl-C', async () => {
   const { shows, press } = await terminal('replay');
-  await shows(/virtual time, seed \d+ · step \d+ of \d+[\s\S]*Seen: /);
+  await shows(/session 1, virtual time, seed \d+ · step \d+ of \d+[\s\S]*Seen: /);
   await press('Home');
   await shows(/step 1 of \d+/);
   await press('Right');

@@ -61,7 +61,8 @@ test('the request that a failure is about is in the timeline, however long ago i
   const { rows, earlier } = timelineOf([first, ...others], { values: ['task-7f31'] });
   expect(rows[0]).toMatchObject({ at: 1, label: 'POST /task/task-7f31/complete' });
   expect(rows.at(-1)!.at).toBe(110);
-  expect(rows.length + earlier).toBe(202);
+  expect(earlier).toBe(0);
+  expect(rows[2]!.skipped).toBe(202 - rows.length);
 });
 
 test('the timeline of two leaders ends when the second one takes over, and shows both in any room', () => {
@@ -74,9 +75,43 @@ test('the timeline of two leaders ends when the second one takes over, and shows
   for (const room of [3, 6, 20]) {
     const lines = renderEnding(timeline, new Chalk({ level: 0 }), 80, room);
     expect(lines.length).toBeLessThanOrEqual(room);
-    expect(lines[1]).toMatch(/^ +5 .*role=leader/);
+    expect(lines.join('\n')).toMatch(/^ +5 .*role=leader/m);
     expect(lines.at(-1)).toMatch(/^ +100 .*role=leader/);
   }
+});
+
+test('faults are shown whichever nodes they hit, and gaps are marked, in any room', () => {
+  const others = times(60, (n) => call(10 + 2 * n, 'PUT', '/other'));
+  const timeline = timelineOf([fault(1, 'partition', {}), fault(2, 'killed', { node: 'node3' }), ...others]);
+  const paint = new Chalk({ level: 0 });
+  for (const lines of [renderTimeline(timeline, paint, 80, 6), renderEnding(timeline, paint, 80, 6)]) {
+    expect(lines.join('\n')).toMatch(/⋮ after a gap\n.*partition\n.*killed\n +\d+ ⋮/);
+  }
+});
+
+test('the key that a failure is about gets the room before newer events do', () => {
+  const own = times(30, (n) => between(2 * n, 'node1', 'node2', { key: 'x-1' }));
+  const others = times(30, (n) => between(100 + 2 * n, 'node1', 'node2', { key: 'x-2' }));
+  expect(labels(timelineOf([...own, ...others], { values: ['x-1'] })).join()).not.toContain('x-2');
+});
+
+test('of many clients, the first and the last to see the message in question get a lane', () => {
+  const frame = { from: 'node1', body: '{"sequenceNumber":3}', respondedAt: null, returnedAt: null };
+  const frames = times(40, (n) => call(n, 'frame', '', { ...frame, to: `user${n}` }));
+  const { participants } = timelineOf(frames, { fields: { sequenceNumber: 3 } });
+  expect(participants).toEqual(['user0', 'user38', 'user39', 'node1']);
+});
+
+test("a response that doesn't fit keeps the fields of the decisive request", () => {
+  const response = JSON.stringify({
+    task: { id: 'task-1', status: 'processing', retries: 0 },
+    leaseId: 'task-1:1',
+  });
+  const complete = call(5, 'POST', '/task/task-1/complete', { body: '{"leaseId":"task-2:1"}' });
+  const timeline = timelineOf([call(1, 'POST', '/lease', { response }), complete]);
+  expect(renderTimeline(timeline, new Chalk({ level: 0 }), 76, 6).join()).toMatch(
+    /leaseId=task-1:1.*leaseId=task-2:1/,
+  );
 });
 
 test('the timeline of a lost task goes on past the crash', () => {

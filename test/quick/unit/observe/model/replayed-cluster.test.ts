@@ -3,8 +3,11 @@ import { stateWords } from '../../../../../src/observe/model/cluster-model.ts';
 import type { Cluster, ClusterEvent } from '../../../../../src/observe/model/events.ts';
 import type { NodeView } from '../../../../../src/observe/model/node-view.ts';
 import { clusterAtStep } from '../../../../../src/observe/model/replayed-cluster.ts';
+import { EPOCH } from '../../../../../src/simulator/index.ts';
 import type { MessageEvent, NodeEvent, NoteEvent } from '../../../../../src/systems/events.ts';
 import type { SystemView } from '../../../../../src/systems/systems.ts';
+import { cutNotes } from '../../../../../src/verify/random-runs/explain-violation.ts';
+import { rowsOf } from '../../../../../src/verify/report/timeline.ts';
 
 const services = ['node1', 'node2'];
 const cluster = { runtime: 'process', services, languages: ['typescript', 'typescript'] } as Cluster;
@@ -58,6 +61,28 @@ test.each<[string, ClusterEvent[], number, string]>([
   expect(at(moment, events).model.nodes.map(stateWords).join(' ')).toBe(states);
 });
 
+test("a partition's links are cut from its own step on, even if the step before has the same moment", () => {
+  const partition = note(20, { fault: { id: 'd', kind: 'partition', cuts: [['node1', 'node2']] } });
+  const events: ClusterEvent[] = [
+    { type: 'cluster', at: 0, cluster: { ...cluster, runtime: 'simulated' } },
+    partition,
+  ];
+  const steps = [note(20, { kind: 'note', text: 'before' }), partition].flatMap(rowsOf);
+  const cutsAt = (step: number) =>
+    clusterAtStep(events, steps, step).model.faults.flatMap(({ cuts }) => cuts);
+  expect([cutsAt(0), cutsAt(1)]).toEqual([[], [['node1', 'node2']]]);
+});
+
+test("a random run's cuts end by themselves, one link at a time", () => {
+  const cuts = [
+    ['node1', 'node2', 30],
+    ['node2', 'node1', null],
+  ];
+  const notes = cutNotes([{ type: 'fault', at: 20, node: 'node1', text: '', fields: { cuts } }]);
+  const countAt = (ms: number) => at(EPOCH + ms, notes).model.faults.flatMap((fault) => fault.cuts).length;
+  expect([19, 20, 30].map(countAt)).toEqual([0, 2, 1]);
+});
+
 test('a node that responds is running, whatever the last poll said', () => {
   const response = { type: 'message', at: 40, from: 'client', to: 'node2', status: 200, respondedAt: 42 };
   const stateAt = (moment: number) =>
@@ -76,8 +101,12 @@ test('roles and faults change at their own steps, and a polled table says how ol
     fields: { role: 'leader' },
   };
   expect(at(20, [], [leads]).model.nodes[0]!.role).toBe('leader');
-  const faults = [note(20, { node: 'node1', fault: { id: 'c', kind: 'isolate' } }), note(30)];
-  expect([19, 20, 30].map((moment) => at(moment, faults).model.faults.length)).toEqual([0, 1, 0]);
+  const faults = [
+    note(20, { node: 'node1', fault: { id: 'c', kind: 'isolate' } }),
+    note(25),
+    note(30, { isHeal: true }),
+  ];
+  expect([19, 20, 25, 30].map((moment) => at(moment, faults).model.faults.length)).toEqual([0, 1, 1, 0]);
   const table = (when: number): ClusterEvent[] => [{ type: 'system', at: when, view: {} as SystemView }];
   expect(at(50, table(20)).tableAge).toContain('30 ms before');
   expect(at(50, table(5)).model.view).toBeUndefined();
