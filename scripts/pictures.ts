@@ -52,11 +52,12 @@ async function timelines(book: string): Promise<void> {
   const { run } = JSON.parse(await dsc('replay', '--json')) as { run: string };
   for (const [name, theme] of Object.entries(THEMES)) {
     const page = await open(`${book}/?run=${run}&check=paused-peer`, theme);
+    await page.setViewportSize({ width: 1100, height: 640 });
     // The step at which the message was sent again. It travels to where it can be read.
-    const back = page.locator('#live-panel').getByRole('button', { name: 'Back' });
+    const back = page.getByRole('button', { name: 'Back' });
     for (let steps = 0; steps < 3; steps++) await back.click();
     await page.waitForTimeout(1_500);
-    await screenshot(page, `timeline-${name}`);
+    await page.screenshot({ path: join(IN_BOOK, `timeline-${name}.png`) });
   }
 }
 
@@ -107,7 +108,7 @@ async function open(url: string, theme: string): Promise<Page> {
   const page = await browser!.newPage({ viewport: { width: 1400, height: HEIGHT } });
   await page.addInitScript((name) => localStorage.setItem('mdbook-theme', name), theme);
   await page.goto(url);
-  await page.locator('#live-panel').waitFor();
+  await page.locator('#live-panel, .ui-replay').waitFor();
   return page;
 }
 

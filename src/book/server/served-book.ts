@@ -54,7 +54,7 @@ export function pageAddress(server: string, path: string, anchor?: string): stri
   return `${root}/${path.replace(/\.md$/, '.html')}${anchor ? `#${anchor}` : ''}`;
 }
 
-/** The URL where the panel replays a check from a recorded run, next to the check's chapter. */
+/** The URL that replays a check from a recorded run. Leaving the replay leads to the check's chapter. */
 export function replayAddress(server: string, run: string, check: { id: string; chapter: string }): string {
   const [path = '', anchor] = check.chapter.split('#');
   const query = new URLSearchParams({ run, check: check.id });

@@ -32,6 +32,8 @@ const TOGETHER = 0.02;
 export interface PeopleOptions extends RingOptions {
   /** The node that each person is connected to. */
   people: Readonly<Record<string, string>>;
+  /** The people whose connections are known to be gone, where the system's view doesn't say so. */
+  disconnected?: readonly string[];
 }
 
 /** What has been done to a person's program. It isn't a node, so the model doesn't know its status. */
@@ -58,7 +60,13 @@ export function peopleIn({ view }: ClusterModel): Person[] {
 /** The nodes side by side, the people who are connected to them, and the messages between them all, as an SVG. */
 export function peopleSvg(
   model: ClusterModel,
-  { now, people, width = LARGEST_WIDTH, legs = legsAt(model.messages, now) }: PeopleOptions,
+  {
+    now,
+    people,
+    disconnected = [],
+    width = LARGEST_WIDTH,
+    legs = legsAt(model.messages, now),
+  }: PeopleOptions,
 ): string {
   const places = placesOf(model, people, Math.min(width, LARGEST_WIDTH));
   const bottom = Math.max(...[...places.values()].map(([, y]) => y));
@@ -66,7 +74,13 @@ export function peopleSvg(
   const names = Object.keys(people);
   const parts = [
     ...wires(model, places),
-    ...names.map((name) => connectionSvg(model, name, places.get(name)!, places.get(people[name]!)!)),
+    ...names.map((name) =>
+      connectionSvg(
+        disconnected.includes(name) || isOffline(model, name),
+        places.get(name)!,
+        places.get(people[name]!)!,
+      ),
+    ),
     ...model.nodes.map((node) => nodeSvg(model, node, places.get(node.name)!, undefined, now)),
     ...names.map((name) => personSvg(name, places.get(name)!, model.faults)),
     ...together(legs).map((leg) => legSvg(leg, places, names)),
@@ -97,10 +111,14 @@ function placesOf(
   return places;
 }
 
-/** A person's connection. If it's gone, or nothing can pass, it's dotted. */
-function connectionSvg(model: ClusterModel, name: string, from: Point, to: Point): string {
+/** Whether a person's connection is gone, or nothing can pass. */
+function isOffline(model: ClusterModel, name: string): boolean {
   const known = peopleIn(model).find((person) => person.name === name);
-  const isBroken = (known && known.state !== 'connected') || personSign(name, model.faults).isCut;
+  return (known && known.state !== 'connected') || personSign(name, model.faults).isCut;
+}
+
+/** A person's connection. If it's broken, it's dotted. */
+function connectionSvg(isBroken: boolean, from: Point, to: Point): string {
   return `<path class="wire${isBroken ? ' broken' : ''}" d="M${from.map(round).join(' ')}L${to.map(round).join(' ')}"/>`;
 }
 

@@ -69,19 +69,22 @@ function prose(text: string): HTMLElement {
   return withCode(withNpx(text));
 }
 
-function hintRow(check: CheckResult): Row {
+/** The first hint, or how to get one. */
+export function hintRow(check: CheckResult): Row {
   const hint = firstHintOf(check);
   return hint ? ['Hint', prose(hint)] : ['Stuck?', prose(`dsc hint ${subjectOf(check)}`)];
 }
 
-function mismatch({ expected, seen }: Mismatch): Row[] {
+/** What was expected, and what was seen. */
+export function mismatch({ expected, seen }: Mismatch): Row[] {
   return [
     ['Expected', expected],
     ['Seen', seen],
   ];
 }
 
-function errorRows(outcome: Outcome): Row[] {
+/** The exception that a node printed, if any. */
+export function errorRows(outcome: Outcome): Row[] {
   const error = outcome.kind === 'broken' && outcome.error;
   return error ? [['Error', errorWords(error)], where(error.place)] : [];
 }
@@ -90,7 +93,8 @@ function where(place: string | undefined): Row {
   return ['Where', place && element('code', {}, shortPlace(place))];
 }
 
-function lookAt(blame: Blame | undefined): Row {
+/** Where the mistake is, if that's known. */
+export function lookAt(blame: Blame | undefined): Row {
   return [
     'Look at',
     blame &&
@@ -131,12 +135,10 @@ function wrongFunction(failure: WrongFunction): Part[] {
   ];
 }
 
-function brokenProperty(check: CheckResult, failure: BrokenProperty, run: string): Part[] {
-  const { evidence, history, settings, output, timeline } = failure;
+/** What there is to know about a failure, besides what was expected and seen. */
+export function detailRows({ evidence, history, settings, output, timeline }: BrokenProperty): Row[] {
   const hasPrints = timeline.rows.some(({ kind }) => kind === 'print');
-  const facts = rows([
-    ...errorRows(failure),
-    ...mismatch(failure),
+  return [
     [
       TITLES.history,
       history.length > 0 &&
@@ -149,7 +151,12 @@ function brokenProperty(check: CheckResult, failure: BrokenProperty, run: string
     ['Evidence', printed(evidence)],
     [TITLES.settings, settings && printed([settings])],
     [TITLES.output, !hasPrints && printed(output)],
-  ]);
+  ];
+}
+
+function brokenProperty(check: CheckResult, failure: BrokenProperty, run: string): Part[] {
+  const { timeline } = failure;
+  const facts = rows([...errorRows(failure), ...mismatch(failure), ...detailRows(failure)]);
   if (timeline.rows.length === 0) return [facts];
   const frame = { class: 'ui-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' };
   const replay = `?${new URLSearchParams({ run, check: check.id })}`;

@@ -16,32 +16,40 @@ const calm = window.matchMedia('(prefers-reduced-motion: reduce)');
 export class ReplayScene {
   readonly body = element('div', { class: 'cluster-drawing' });
   readonly #hasClient: boolean;
-  /** The node that each named client is connected to. */
-  readonly #people: Readonly<Record<string, string>>;
+  readonly #steps: readonly TimelineRow[];
+  readonly #services: readonly string[];
   #frame = 0;
 
   /** @param services the names of the nodes */
   constructor(steps: readonly TimelineRow[], services: readonly string[]) {
-    const ends = steps.flatMap(({ from, to }) =>
-      from && to ? [[from, to] as const, [to, from] as const] : [],
-    );
-    this.#hasClient = ends.some(([one]) => one === CLIENT);
-    const atNodes = ends.filter(
-      ([one, other]) => one !== CLIENT && !services.includes(one) && services.includes(other),
-    );
-    // The first node that each of them talked to.
-    this.#people = Object.fromEntries(atNodes.toReversed());
+    this.#steps = steps;
+    this.#services = services;
+    this.#hasClient = steps.some(({ from }) => from === CLIENT);
+  }
+
+  /** The node that each named client last talked to, or else the first one that it will. */
+  #peopleAfter(past: readonly TimelineRow[]): Record<string, string> {
+    const people: Record<string, string> = {};
+    for (const { from = CLIENT, to = CLIENT } of [...this.#steps.toReversed(), ...past]) {
+      const [node, person] = this.#services.includes(from) ? [from, to] : [to, from];
+      if (person !== CLIENT && !this.#services.includes(person) && node !== CLIENT) people[person] = node;
+    }
+    return people;
   }
 
   show(model: ClusterModel, step: TimelineRow): void {
     cancelAnimationFrame(this.#frame);
     const began = performance.now();
+    const past = this.#steps.slice(0, this.#steps.indexOf(step) + 1);
+    const people = this.#peopleAfter(past);
+    const disconnected = Object.keys(people).filter((person) => hasLost(person, people[person]!, past));
     const draw = () => {
       const passed = calm.matches ? 1 : Math.min(1, (performance.now() - began) / TRAVEL_MS);
       this.body.innerHTML = sceneSvg(model, {
         now: step.at,
         client: this.#hasClient ? CLIENT : undefined,
-        people: this.#people,
+        people,
+        disconnected,
         width: this.body.clientWidth,
         legs: legsOf(step, passed),
       });
@@ -49,6 +57,16 @@ export class ReplayScene {
     };
     draw();
   }
+}
+
+/** Whether a person's node was killed after their last frame. */
+function hasLost(person: string, node: string, past: readonly TimelineRow[]): boolean {
+  const killed = past.findLastIndex(
+    ({ from, event }) => from === node && event.type === 'note' && event.fault?.kind === 'kill',
+  );
+  return (
+    killed > past.findLastIndex(({ kind, from, to }) => kind === 'message' && [from, to].includes(person))
+  );
 }
 
 /** @param passed how much of the message's travel time has passed, 0..1 */

@@ -1,10 +1,10 @@
-import type { ClusterModel } from '../../observe/model/cluster-model.ts';
-import { decisiveStep, stepsOf } from '../../observe/model/replay.ts';
+import type { ClusterEvent } from '../../observe/model/events.ts';
+import { decisiveStep } from '../../observe/model/replay.ts';
 import { clusterAtStep } from '../../observe/model/replayed-cluster.ts';
-import { causeOf, statusOf } from '../../verify/outcome.ts';
-import type { TimelineRow } from '../../verify/report/timeline.ts';
+import { systemNamed } from '../../systems/systems.ts';
+import type { Timeline, TimelineRow } from '../../verify/report/timeline.ts';
 import { button, element, write } from '../widgets/dom.ts';
-import type { RecordedCheck } from './backend.ts';
+import { SystemSection } from '../widgets/system-section.ts';
 import { ReplayScene } from './replay-scene.ts';
 import { timelineView } from './timeline.ts';
 
@@ -13,37 +13,33 @@ const STEP_MS = 1_300;
 
 /** Steps through a recorded check, and shows the cluster as it was at each row of the timeline. */
 export class Replay {
-  readonly body: HTMLElement;
-  readonly #recorded: RecordedCheck;
+  /** The nodes at the current step. */
+  readonly cluster: HTMLElement;
+  /** The timeline, and the buttons that move through it. */
+  readonly steps: HTMLElement;
+  readonly #events: readonly ClusterEvent[];
   readonly #steps: TimelineRow[];
   readonly #played: string[] | undefined;
-  readonly #show: (model: ClusterModel, moment: number) => void;
   readonly #mark: (index: number) => void;
   readonly #words = element('p', { role: 'status' });
+  readonly #faults = element('p', { class: 'ui-in-force' });
+  readonly #system = new SystemSection();
   readonly #tableAge = element('p', { class: 'ui-faint' });
   readonly #play = button('Play', () => this.#togglePlay());
   readonly #scene: ReplayScene;
   #step = 0;
   #timer: ReturnType<typeof setInterval> | undefined;
 
-  /**
-   * @param show called with the cluster as it was at a step, and the time of that step, epoch ms
-   * @throws Error with a message for the reader if there's nothing to step through
-   */
-  constructor(recorded: RecordedCheck, show: (model: ClusterModel, moment: number) => void = () => {}) {
-    this.#recorded = recorded;
-    this.#steps = stepsOf(recorded.check);
-    this.#show = show;
-    const { property, outcome } = recorded.check;
-    const failure = causeOf(outcome);
-    if (failure.kind !== 'broken')
-      throw new Error(`${property}: ${statusOf(outcome)}. dsc records the nodes only for checks that fail.`);
-    const { cluster } = recorded.events.find((event) => event.type === 'cluster')!;
-    this.#played = failure.timeline.played;
-    this.#scene = new ReplayScene(this.#steps, [...(cluster?.services ?? []), ...(this.#played ?? [])]);
-    const { list, mark } = timelineView(failure.timeline, (index) => this.#go(index));
+  /** @param events the recording of the run that the timeline is from */
+  constructor(timeline: Timeline, events: readonly ClusterEvent[]) {
+    this.#events = events;
+    this.#steps = timeline.rows;
+    this.#played = timeline.played;
+    const { services, system, session } = events.find((event) => event.type === 'cluster')!.cluster!;
+    this.#scene = new ReplayScene(this.#steps, [...services, ...(this.#played ?? [])]);
+    const { list, mark } = timelineView(timeline, (index) => this.#go(index));
     this.#mark = mark;
-    const steps = element(
+    const buttons = element(
       'div',
       { class: 'ui-row', role: 'group', 'aria-label': 'Steps' },
       button('First', () => this.#go(0)),
@@ -52,21 +48,22 @@ export class Replay {
       button('Where it broke', () => this.start()),
       this.#play,
     );
-    this.body = element(
-      'section',
-      { onkeydown: (event: KeyboardEvent) => this.#key(event) },
-      element(
-        'div',
-        { class: 'ui-verdict', 'data-verdict': 'fail' },
-        element('p', {}, element('b', {}, `✖ ${property}`)),
-        element('p', {}, `Expected: ${failure.expected}`),
-        element('p', {}, `Seen: ${failure.seen}`),
-      ),
+    const signs = legend(systemNamed(system).roles(session));
+    this.cluster = element(
+      'div',
+      {},
       this.#scene.body,
-      steps,
+      signs,
+      this.#faults,
+      this.#system.body,
+      this.#tableAge,
+    );
+    this.steps = element(
+      'section',
+      {},
+      buttons,
       this.#words,
       element('div', { class: 'ui-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' }, list),
-      this.#tableAge,
     );
   }
 
@@ -80,12 +77,13 @@ export class Replay {
     this.#step = Math.max(0, Math.min(to, steps.length - 1));
     const step = steps[this.#step];
     if (!step) return;
-    this.#mark(this.#step);
     write(this.#words, `Step ${this.#step + 1} of ${steps.length}: ${step.label}`);
-    const { model, tableAge = '' } = clusterAtStep(this.#recorded.events, steps, this.#step, this.#played);
+    this.#mark(this.#step);
+    const { model, tableAge = '' } = clusterAtStep(this.#events, steps, this.#step, this.#played);
     write(this.#tableAge, tableAge);
     this.#scene.show(model, step);
-    this.#show(model, step.at);
+    write(this.#faults, model.faults.map(({ what }) => `In force: ${what}.`).join(' '));
+    this.#system.show(model.view);
   }
 
   #togglePlay(): void {
@@ -103,7 +101,8 @@ export class Replay {
     write(this.#play, this.#timer ? 'Stop' : 'Play');
   }
 
-  #key(event: KeyboardEvent): void {
+  /** Moves with the arrow keys, Home, and End. */
+  press(event: KeyboardEvent): void {
     const places: Record<string, number> = {
       ArrowLeft: this.#step - 1,
       ArrowRight: this.#step + 1,
@@ -111,10 +110,18 @@ export class Replay {
       End: Number.POSITIVE_INFINITY,
     };
     const to = places[event.key];
-    if (to === undefined) return;
+    if (to === undefined || event.altKey || event.metaKey) return;
     event.preventDefault();
-    // mdBook would turn the page.
-    event.stopPropagation();
     this.#go(to);
   }
+}
+
+function legend(roles: readonly string[]): HTMLElement {
+  return element(
+    'p',
+    { class: 'ui-faint ui-replay-legend' },
+    ...[...roles, 'dead'].map((sign) => element('span', { class: `role ${sign}` }, sign)),
+    element('span', { class: 'role cut' }, 'isolated or paused'),
+    element('span', {}, 'dotted line: broken link'),
+  );
 }

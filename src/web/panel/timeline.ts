@@ -1,11 +1,11 @@
 import { messageParts } from '../../observe/model/replay.ts';
 import type { MessageEvent } from '../../systems/events.ts';
 import type { Timeline, TimelineRow } from '../../verify/report/timeline.ts';
-import { timelineNote } from '../../verify/report/wording.ts';
+import { gapWords, timelineNote } from '../../verify/report/wording.ts';
 import { element, shape } from '../widgets/dom.ts';
 
 /** The maximum width of all lanes together, which leaves room for the text. */
-const LANES_PX = 210;
+const LANES_PX = { panel: 210, replay: 380 };
 const WIDEST_LANE_PX = 62;
 const ROW_PX = 20;
 
@@ -20,6 +20,7 @@ export function timelineView(
   choose?: (index: number) => void,
 ): { list: HTMLElement; mark: (index: number) => void } {
   const { began, participants, rows } = timeline;
+  const lane = Math.min(WIDEST_LANE_PX, LANES_PX[choose ? 'replay' : 'panel'] / participants.length);
   const note = timelineNote(timeline);
   const list = element('ol', { class: 'ui-timeline', 'aria-label': 'Timeline of the check' });
   list.append(
@@ -27,7 +28,7 @@ export function timelineView(
       'li',
       { 'aria-hidden': 'true' },
       element('span', { class: 'ui-faint' }, 'ms'),
-      names(participants),
+      names(participants, lane),
       '',
     ),
   );
@@ -36,7 +37,7 @@ export function timelineView(
     const time = String(Math.round(row.at - began));
     const item = element(
       'li',
-      { 'data-kind': row.kind },
+      { 'data-kind': row.kind, class: row.isProof ? 'ui-proof' : '' },
       choose
         ? element(
             'button',
@@ -44,7 +45,7 @@ export function timelineView(
             time,
           )
         : element('span', {}, time),
-      lanes(row, participants),
+      lanes(row, participants, lane),
       element(
         'span',
         { class: 'ui-label' },
@@ -52,6 +53,7 @@ export function timelineView(
         row.event.type === 'message' ? opener(row.label, row.event) : row.label,
       ),
     );
+    if (row.skipped) list.append(gap(row.skipped, lanes({ kind: 'note' }, participants, lane)));
     list.append(item);
     return item;
   });
@@ -66,6 +68,11 @@ export function timelineView(
     list.parentElement!.scrollTop += (row.top + row.bottom - box.top - box.bottom) / 2;
   };
   return { list, mark };
+}
+
+function gap(skipped: number, emptyLanes: SVGElement): HTMLElement {
+  const words = element('span', { class: 'ui-faint' }, gapWords(skipped));
+  return element('li', { class: 'ui-gap' }, element('span'), emptyLanes, words);
 }
 
 /** A label that shows and hides the whole message below its row. */
@@ -89,8 +96,8 @@ function between({ kind, from, to }: TimelineRow): string {
   return to ? `${what}${from} to ${to}: ` : `${what}${from}: `;
 }
 
-function names(participants: readonly string[]): SVGElement {
-  const { svg, middle, lane } = drawing(participants);
+function names(participants: readonly string[], lane: number): SVGElement {
+  const { svg, middle } = drawing(participants, lane);
   for (const [index, name] of participants.entries()) {
     const text = shape('text', { x: middle(index), y: 14 });
     text.textContent = name;
@@ -103,8 +110,12 @@ function names(participants: readonly string[]): SVGElement {
   return svg;
 }
 
-function lanes(row: TimelineRow, participants: readonly string[]): SVGElement {
-  const { svg, middle } = drawing(participants);
+function lanes(
+  row: Pick<TimelineRow, 'kind' | 'from' | 'to'>,
+  participants: readonly string[],
+  lane: number,
+): SVGElement {
+  const { svg, middle } = drawing(participants, lane);
   for (const index of participants.keys()) {
     const x = middle(index);
     svg.append(shape('line', { class: 'ui-lane', x1: x, x2: x, y1: 0, y2: '100%' }));
@@ -128,15 +139,15 @@ function lanes(row: TimelineRow, participants: readonly string[]): SVGElement {
     const x = middle(from);
     half.append(
       shape('path', {
-        d: row.kind === 'note' ? `M${x - 3} 0 h6` : `M${x - 5} -5 l10 10 M${x - 5} 5 l10 -10`,
+        d: row.kind === 'fault' ? `M${x + 3} -7 l-7 7 h8 l-7 7` : `M${x - 3} 0 h6`,
       }),
     );
   }
   return svg;
 }
 
-function drawing({ length }: readonly string[]) {
-  const lane = Math.min(WIDEST_LANE_PX, LANES_PX / length);
+/** @param lane the width of each participant's column, px */
+function drawing({ length }: readonly string[], lane: number) {
   const svg = shape('svg', { width: length * lane, height: ROW_PX, 'aria-hidden': 'true' });
-  return { svg, lane, middle: (index: number) => (index + 0.5) * lane };
+  return { svg, middle: (index: number) => (index + 0.5) * lane };
 }

@@ -11,7 +11,7 @@ import { seriousViolations } from '../../support/accessibility.ts';
 import { launchChromium } from '../../support/chromium.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json } from '../../support/dsc.ts';
-import { PANEL_PARTS, visit } from '../../support/live-page.ts';
+import { visit } from '../../support/live-page.ts';
 import { sendWithNewIds } from '../../support/new-ids.ts';
 import type { ReplayOutput, StatusOutput } from '../../support/outputs.ts';
 import { builtBook } from '../../support/rendered-book.ts';
@@ -97,7 +97,10 @@ describe('a real cluster beside the chapter', () => {
     expect(labels).toEqual(shown);
     expect(labels.map(told)).toEqual(steps.map(({ label }) => told(label)));
 
-    expect(await seriousViolations(page, PANEL_PARTS)).toEqual([]);
+    expect(await seriousViolations(page, '.ui-replay')).toEqual([]);
+    expect(await page.locator('.ui-replay').boundingBox()).toEqual({ x: 0, y: 0, ...page.viewportSize() });
+    const section = page.getByRole('link', { name: 'The section that explains it' });
+    expect(await section.getAttribute('href')).toContain(check.chapter.replace('.md', '.html'));
     // The same figure as in the chapters shows the step's message on its way.
     const names = await page.locator('.ui-replay .cluster-ring .name').allTextContents();
     expect(names).toEqual(expect.arrayContaining(['node1', 'node2']));
@@ -105,7 +108,7 @@ describe('a real cluster beside the chapter', () => {
     const step = () => page.getByText(/^Step \d+ of/).textContent();
     const broke = steps.findIndex(({ decisive }) => decisive) + 1;
     expect(await step()).toContain(`Step ${broke} of ${steps.length}`);
-    await page.locator('#live-panel').getByRole('button', { name: 'Back' }).press('Enter');
+    await page.getByRole('button', { name: 'Back' }).press('Enter');
     expect(await step()).toContain(`Step ${broke - 1} of`);
     await page.keyboard.press('Home');
     expect(await step()).toContain('Step 1 of');

@@ -43,6 +43,7 @@ test('a write that the minority accepts is where it broke, after a partition tha
     languages: ['typescript'],
     alteration: {
       id: 'one-of-three',
+      session: 3,
       language: 'typescript',
       file: 'store/partitioned/coordinator.ts',
       replace: [['reachable > owners / 2', 'reachable > 0']],
