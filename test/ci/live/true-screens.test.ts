@@ -1,6 +1,6 @@
 /** Compares what the panel and `dsc top` say with what the nodes say: with data, during a fault, and after it. */
 import { Chalk } from 'chalk';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { WorkspaceBackend } from '../../../src/book/server/panel-backend.ts';
 import { renderFrame } from '../../../src/cli/top/frame.ts';
 import { availableSessions, loadLesson } from '../../../src/course/lessons/sessions.ts';
@@ -150,7 +150,7 @@ test.each(repeats(await availableSessions()))(
       for (const { name, health } of await stack.status()) {
         if (write && health) await run(`call ${name} ${write.replace('{n}', String(++written))}`);
       }
-      await vi.waitFor(() => compare(model, stack, truth), { timeout: 60_000, interval: 200 });
+      await expect.poll(() => compare(model, stack, truth), { interval: 200 }).toBeUndefined();
     };
 
     const { breakIt, withoutLeader } = await loadLesson(session);

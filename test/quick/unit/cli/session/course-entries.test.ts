@@ -195,7 +195,7 @@ test.each<[string, number, Language[], string[], string]>([
   ],
   ['no other language', 4, ['python'], [], ''],
 ])("a change of language with %s says what's in the folder", async (_what, session, before, kept, note) => {
-  const stack = { services: [], placement: { moved: [] } } as unknown as Stack;
+  const stack = { services: [], model: { services: [] }, placement: { moved: [] } } as unknown as Stack;
   const written = {
     created: [],
     updated: [],
