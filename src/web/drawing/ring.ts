@@ -151,7 +151,7 @@ function textInCircle(line: string, y: number): string {
 /** An estimate, px, because pictures are also drawn without a browser. */
 function widthOf(words: string): number {
   const count = (letters: RegExp) => words.match(letters)?.length ?? 0;
-  return LETTER * (words.length + 0.8 * count(/[mwMW@%]|[^ -~]/g) - 0.4 * count(/[ fijlrt.:]/g));
+  return LETTER * (words.length + 0.8 * count(/[mwMW@%]|[^ -~]/g) - 0.4 * count(/[fijlrt.: ]/g));
 }
 
 /** An arc that gets shorter until the timer fires. @param left 0..1 */
