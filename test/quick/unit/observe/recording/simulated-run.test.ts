@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import type { Lesson } from '../../../../../src/course/lessons/lesson.ts';
 import { modelAt } from '../../../../../src/observe/model/cluster-model.ts';
+import { clusterAtStep } from '../../../../../src/observe/model/replayed-cluster.ts';
 import { eventsOf } from '../../../../../src/observe/recording/simulated-run.ts';
+import type { TimelineRow } from '../../../../../src/verify/report/timeline.ts';
 
 const trace = (ts: number, more: object) => JSON.stringify({ ts, node: 'node1', event: 'state', ...more });
 
@@ -18,7 +20,7 @@ const events = eventsOf({
       text: 'node2 isolated',
       fault: { id: 'a', kind: 'isolate' },
     },
-    { type: 'note', at: 60, kind: 'fault', text: 'all links healed' },
+    { type: 'note', at: 60, kind: 'fault', text: 'all links healed', isHeal: true },
   ],
   recording: {
     messages: [],
@@ -46,8 +48,10 @@ test('simulated nodes are shown with the role, term, status, and faults of each 
   // After its restart, node1 has read its term from the disk, but it no longer leads.
   expect(nodeAt(55)).toMatchObject({ status: 'running', term: 2 });
   expect(nodeAt(55).role).toBeUndefined();
-  expect(modelAt(events, 30).faults).toMatchObject([{ kind: 'isolate', nodes: ['node2'] }]);
-  expect(modelAt(events, 60).faults).toEqual([]);
+  const faultsAt = (at: number) =>
+    clusterAtStep(events, [{ at, event: events[0] } as TimelineRow], 0).model.faults;
+  expect(faultsAt(30)).toMatchObject([{ kind: 'isolate', nodes: ['node2'] }]);
+  expect(faultsAt(60)).toEqual([]);
 });
 
 test('only the nodes that took part are shown', () => {

@@ -23,7 +23,7 @@ async function watch({
     services: ['node1', 'node2', 'node3'],
     health: async (node: string) => health[node],
     state: async () => ({ status: 'running' }),
-    environmentOf: () => environment,
+    environmentOf: () => environment ?? {},
     faults: { ledger: async () => [fault] },
   };
   const state = { status: 'running' } as const;
