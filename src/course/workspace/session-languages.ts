@@ -46,7 +46,8 @@ export async function languagesOfWork(
     const start = starts.findLast(({ languages }) =>
       edited.some((language) => languages?.includes(language)),
     );
-    return start?.languages ?? edited.slice(0, 1);
+    const isCurrentEdited = progress.languages.every((language) => edited.includes(language));
+    return start?.languages ?? (isCurrentEdited ? progress.languages : edited.slice(0, 1));
   }
   return undefined;
 }
