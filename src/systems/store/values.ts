@@ -28,7 +28,7 @@ export function valuesColumn(head: string, nodes: readonly WithValues[]): { head
   const variants = ({ key }: Held) =>
     new Set(known.map((held) => held.find((each) => each.key === key)?.value)).size;
   const inOrder = (one: Held, other: Held) =>
-    variants(other) - variants(one) || one.key.localeCompare(other.key);
+    variants(other) - variants(one) || (one.key < other.key ? -1 : 1);
   const lists = nodes.map(({ held }) => held?.toSorted(inOrder).map(itemOf) ?? []);
   return { head: lists.flat().length > 0 ? head : '', lists };
 }
