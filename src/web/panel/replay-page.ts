@@ -19,6 +19,7 @@ export async function showReplayPage(run: string, check: string | null): Promise
   const title = element('h1', {}, TITLE);
   const page = element('main', { class: 'ui-replay ui-parts' }, element('header', {}, title, back));
   document.title = TITLE;
+  document.body.classList.add('ui-replaying');
   document.body.append(page);
   // mdBook uses single keys to turn pages and to search.
   addEventListener('keydown', (event) => event.stopPropagation(), { capture: true });
