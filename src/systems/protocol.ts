@@ -1,4 +1,4 @@
-import { type Message, type ParsedMessage, parseMessage, type Summary } from './message.ts';
+import { type Message, type ParsedMessage, parseMessage, resultWords, type Summary } from './message.ts';
 import type { System } from './system.ts';
 import { type SystemView, systemNamed } from './systems.ts';
 
@@ -30,7 +30,9 @@ export class Protocol {
 
   #summarize(parsed: ParsedMessage): Summary {
     try {
-      return this.#system.summarize(parsed);
+      const summary = this.#system.summarize(parsed);
+      // A system's own words, such as "stored", are only true if the request was handled.
+      return (parsed.status ?? 0) >= 400 ? { ...summary, response: resultWords(parsed) } : summary;
     } catch {
       // A field has a type that the protocol doesn't allow.
       return NOTHING;

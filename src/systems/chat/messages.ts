@@ -19,7 +19,7 @@ export function summarize(message: ParsedMessage): Summary {
     case '/ws':
       return { request: frameWords(request), response: '' };
     case '/_publish':
-      return { request: words`${request.content}`, response: response.error ?? '' };
+      return { request: words`${request.content}`, response: '' };
     case '/_deliver':
       return { request: messageWords(request.messages), response: '' };
     case '/_subscribe':

@@ -38,7 +38,7 @@ function summarize(message: ParsedMessage): Summary {
   if (path !== '/message') return plainSummary(message);
   return {
     request: content && words`${content}, id ${request.id?.toString().slice(0, 4)}`,
-    response: response.error ?? reply,
+    response: reply,
   };
 }
 

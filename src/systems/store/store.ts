@@ -62,19 +62,18 @@ function heldLines({ keys, held }: RingNode): string[] {
 /** What the nodes of session 3 say to each other: `POST /_replica/write`. */
 function replicaSummary({ path, request, response }: ParsedMessage): Summary {
   const { key, entry, entries, step } = request;
-  const refused = response.error as string | undefined;
   switch (lastSegment(path)) {
     case 'read':
       return {
         request: words`${key}?`,
-        response: refused ?? (response.entry ? changeWords(response.entry) : 'nothing'),
+        response: response.entry ? changeWords(response.entry) : 'nothing',
       };
     case 'write':
-      return { request: changeWords(entry), response: refused ?? 'stored' };
+      return { request: changeWords(entry), response: 'stored' };
     case 'copy':
-      return { request: (entries as Held[]).map(({ key }) => key).join(', '), response: refused ?? 'stored' };
+      return { request: (entries as Held[]).map(({ key }) => key).join(', '), response: 'stored' };
     case 'ring':
-      return { request: words`ring: ${step}`, response: refused ?? 'ok' };
+      return { request: words`ring: ${step}`, response: 'ok' };
     default:
       return { request: '', response: '' };
   }

@@ -37,6 +37,14 @@ test("a message that can't be understood has no words", () => {
   expect(queue.read(message('POST', '/task/soup/complete')).summary.request).toBe('');
 });
 
+test.each([
+  [raft, message('POST', '/raft', { type: 'AppendEntries', data: { entries: [{ index: 1 }] } })],
+  [raft, message('POST', '/raft', { type: 'RequestVote', term: 1 })],
+  [store, message('POST', '/_replica/read', { key: 'soup' })],
+])('an error is never drawn as an answer (%#)', (protocol, sent) => {
+  expect(protocol.read({ ...sent, status: 500 }).summary.response).toBe('500');
+});
+
 test("a heartbeat has words only if it's refused, however its JSON is spaced", () => {
   const heartbeat = message('POST', '/raft', { type: 'AppendEntries', data: { entries: [] } });
   expect(raft.read(heartbeat).summary).toEqual({ request: '', response: '' });
