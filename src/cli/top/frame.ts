@@ -83,8 +83,7 @@ export function nodeLines(
     const parts = [
       role?.padEnd(9),
       term === undefined ? undefined : `term ${term}`.padEnd(8),
-      ...leaderWords(node),
-      ...more,
+      [...leaderWords(node), ...more].join(' · '),
     ];
     const details = node.responds ? parts.filter((part) => part !== undefined).join(' ') : '';
     const mark = name === selected ? '▸' : ' ';

@@ -164,6 +164,8 @@ export class ClusterModel {
       if (role === 'leader' && (then.role !== 'leader' || then.term !== term)) {
         this.#mark(at, name, 'leader', `${name} leads${term === undefined ? '' : ` in term ${term}`}`);
       }
+      if (then.role === 'leader' && role && role !== 'leader')
+        this.#onNews(`${name} no longer leads`, at, name);
     }
   }
 
@@ -187,7 +189,7 @@ export class ClusterModel {
     }
     for (const fault of before) {
       if (showsInState(fault) || isIn(faults, fault)) continue;
-      this.#mark(at, undefined, 'healed', `healed: ${fault.what}`, fault);
+      this.#mark(at, undefined, 'healed', `Healed: ${fault.what}`, fault);
     }
   }
 
@@ -312,7 +314,9 @@ export function stateWords({ status, responds, exitCode, isPlayed, isOutOfMemory
  */
 export function isNoteworthy(event: MessageEvent | LogEvent): boolean {
   if (event.type === 'message') return !event.routine || isLost(event);
-  return event.trace === undefined || event.trace === 'state' || event.trace === 'timeout';
+  // Indented lines, such as a stack trace's, would push out the error itself.
+  if (event.trace === undefined) return !event.text.startsWith('  ');
+  return event.trace === 'state' || event.trace === 'timeout';
 }
 
 const OUTCOMES: Readonly<Record<string, string>> = {

@@ -30,7 +30,7 @@ const cluster = (session: number) => ({
   cluster: { session, project: `p${session}`, services: NAMES },
 });
 
-test("a node's death, its return, and a new leader are each announced once", () => {
+test("a node's death, its return, and a change of leader are each announced once", () => {
   const nodes = (...list: object[]) => ({ type: 'nodes', at: 1, nodes: list });
   const [follower, leader, dead] = [
     { role: 'follower', term: 1 },
@@ -44,13 +44,22 @@ test("a node's death, its return, and a new leader are each announced once", () 
     nodes(node('node1', dead), node('node2', leader)),
     nodes(node('node1', dead), node('node2', leader)),
     nodes(node('node1', follower), node('node2', leader)),
+    nodes(node('node1', follower), node('node2', follower)),
   );
   expect(said).toEqual([
     'This cluster has 3 nodes',
     'node2 leads in term 2',
     'node1 is dead',
     'node1 is running',
+    'node2 no longer leads',
   ]);
+});
+
+test('an error is an event, but its stack trace is only in the log', () => {
+  const lines = ['Error: not implemented', '    at step (core.ts:1:1)'];
+  const { model } = told(cluster(8), ...lines.map((text) => ({ type: 'log', at: 1, node: 'node1', text })));
+  expect(model.happenings).toMatchObject([{ text: lines[0] }]);
+  expect(model.lines).toHaveLength(2);
 });
 
 test('a fault that a check reports is announced once, and so is its end', () => {
@@ -66,7 +75,7 @@ test('a fault that a check reports is announced once, and so is its end', () => 
     faults(isolated, killed),
     faults(killed),
   );
-  expect(said.slice(1)).toEqual(['node3 isolated', 'healed: node3 isolated']);
+  expect(said.slice(1)).toEqual(['node3 isolated', 'Healed: node3 isolated']);
 });
 
 test("a message that's reported again is the same message", () => {
