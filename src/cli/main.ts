@@ -146,7 +146,8 @@ async function usageError(error: CommanderError, words: readonly string[]): Prom
     return usageError(new CommanderError(1, 'commander.unknownCommand', unknown), words.slice(1));
   }
   const [what = '', suggestion] = error.message.replace(/^error: /, '').split('\n');
-  const [command] = words.filter((word) => !word.startsWith('-'));
+  // After an unknown option, a word could be that option's value.
+  const command = words[0]?.startsWith('-') ? undefined : words[0];
   let fix = suggestion?.replace(/^\(|\)$/g, '') ?? ['dsc', command, '--help'].filter(Boolean).join(' ');
   if (error.code === 'commander.unknownCommand') {
     const { suggestCommand } = await import('./program/suggest-command.ts');

@@ -24,6 +24,8 @@ const MAX_COLUMNS = 120;
 export async function run(options: OptionsOf<'call'>, context: Context): Promise<ExitCode> {
   if (options.every !== undefined && options.repeat === undefined)
     throw misusedCall('--every needs --repeat.', 'Add --repeat 100.');
+  const item = options.only?.find((name) => name.includes('='));
+  if (item) throw misusedCall(`--only takes the names of fields, but got ${item}.`, 'Put --only last.');
   const everyMs = options.every === undefined ? undefined : parseDuration(options.every);
   const first = requestOf(options, 1);
   const { stack, target } = await requireOwnNodes(context);

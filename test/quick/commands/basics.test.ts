@@ -49,6 +49,14 @@ test('an unknown command exits with 2 and suggests a similar one', async () => {
   });
 });
 
+test.each([
+  ['--runtime process', 'dsc --help'],
+  ['call node1 PUT /a --only version value:=1', 'Put --only last.'],
+])('dsc %s has an option in the wrong place', async (words, fix) => {
+  const { stderr, exitCode } = await dsc(words.split(' '), await temporaryFolder());
+  expect([exitCode, stderr]).toEqual([2, expect.stringContaining(`Fix: ${fix}`)]);
+});
+
 test('someone who looks for exercises is sent to the book', async () => {
   const { stderr, exitCode } = await dsc(['exercise', '6.6'], await temporaryFolder());
   expect([exitCode, stderr]).toEqual([2, expect.stringMatching(/exercises.*: dsc book$/)]);
