@@ -11,8 +11,11 @@ export function readBody(text: string): unknown {
   const value = parseBody(text);
   if (value !== text || !text.startsWith('{') || text.endsWith('}')) return value;
   const fields: Record<string, unknown> = {};
-  for (const [, name, string, other] of text.matchAll(PLAIN_FIELD))
-    fields[name!] ??= parseBody(other ?? `"${string}"`);
+  // The fields of a list's later items would get mixed up with those of its first.
+  const [start = ''] = text.split(/(?<=\}), ?\{/);
+  for (const [, name = '', string, other] of start.matchAll(PLAIN_FIELD)) {
+    if (!Object.hasOwn(fields, name)) fields[name] = parseBody(other ?? `"${string}"`);
+  }
   return Object.keys(fields).length > 0 ? fields : text;
 }
 

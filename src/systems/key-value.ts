@@ -1,3 +1,4 @@
+import { parseBody } from '../machine/parse-body.ts';
 import { lastSegment, type ParsedMessage, resultWords, type Summary, words } from './message.ts';
 
 /** What a node of the store has for a key. */
@@ -9,10 +10,15 @@ export interface Held {
 
 /** `roof=slate`: a key with its value, or what a command does to it. */
 export function changeWords(change: unknown): string {
-  const { op, key, value } = Object(change) as { op?: string; key?: string; value?: unknown };
-  if (op === 'delete') return words`${key} deleted`;
-  const text = typeof value === 'string' ? value : JSON.stringify(value);
-  return words`${key}${op === 'append' ? '+=' : '='}${text}`;
+  const { op, key, value, expected = null, deleted } = Object(change) as Record<string, unknown>;
+  if (op === 'delete' || deleted) return words`${key} deleted`;
+  const condition = op === 'cas' ? ` if ${expected === null ? 'missing' : valueText(expected)}` : '';
+  return words`${key}${op === 'append' ? '+=' : '='}${valueText(value)}${condition}`;
+}
+
+/** As JSON, but a string has quotes only if it could be mistaken for another value. */
+export function valueText(value: unknown): string {
+  return typeof value === 'string' && parseBody(value) === value ? value : JSON.stringify(value);
 }
 
 /** `PUT roof=slate`, or `GET roof, strong`: what a client of the store or of Raft wants to change or read. */
