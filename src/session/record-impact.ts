@@ -24,6 +24,7 @@ export async function recordImpact(
   options.signal.throwIfAborted();
   if (typeof impact === 'string') return impact;
   const others = verdict?.results.filter(({ id }) => id !== impact.check.id) ?? [];
-  const result = { ...(verdict ?? impact.result), results: [...others, impact.check] };
+  const check = { ...impact.check, ...(verdict && { impactOf: options.name }) };
+  const result = { ...(verdict ?? impact.result), results: [...others, check] };
   return { ...impact, run: await recordVirtual({ ...impact, result }, target) };
 }

@@ -11,6 +11,8 @@ export interface CheckResult extends CheckInfo {
   ms: number;
   /** More than 1 if the first attempt was inconclusive. */
   attempts: number;
+  /** Set if it's not part of the verdict, and ran only to show what this function's bug does to a cluster. */
+  impactOf?: string;
 }
 
 /** Part of a run, either in virtual time or on live nodes. */

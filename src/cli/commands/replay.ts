@@ -84,11 +84,11 @@ async function list(workspace: string, options: OptionsOf<'replay'>, context: Co
     return ExitCode.ok;
   }
   if (runs.length === 0) context.say("You haven't run dsc verify here yet.");
-  const rows = runs.map(({ id, session, verdict, failed }) => [
+  const rows = runs.map(({ id, session, verdict, failed, impactOf }) => [
     id,
     `session ${session}`,
     verdict ?? 'not finished',
-    failed.join(', '),
+    impactOf ? `what the bug in ${impactOf} does to a cluster` : failed.join(', '),
   ]);
   context.print(...renderTable(rows));
   return ExitCode.ok;

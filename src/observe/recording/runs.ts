@@ -16,6 +16,8 @@ export interface RunSummary {
   verdict: CheckStatus | null;
   /** Ids of the checks that didn't pass. */
   failed: string[];
+  /** Set if it only adds to the run before it. See `CheckResult.impactOf`. */
+  impactOf: string | undefined;
 }
 
 /** The recorded runs of a workspace, newest first. */
@@ -96,6 +98,7 @@ function summary(id: string, events: readonly ClusterEvent[]): RunSummary | unde
     session: started?.session ?? cluster.session,
     title: finished?.result.title ?? cluster.title,
     verdict: finished ? statusOfRun(finished.result) : null,
+    impactOf: finished?.result.results.find(({ impactOf }) => impactOf)?.impactOf,
     failed: checkResults(events)
       .filter(isOpen)
       .map((check) => check.id),

@@ -40,7 +40,7 @@ export class Checks {
 
 function summaryOf(run: RunState): string {
   if (run.verdict === 'pass') return run.passed!;
-  const failed = run.checks.filter(({ verdict }) => verdict === 'fail').length;
+  const failed = run.checks.filter(({ verdict, result }) => verdict === 'fail' && !result?.impactOf).length;
   return progressWords(run, failed > 0 ? `${failed} failed` : STATES[run.verdict].words);
 }
 
@@ -71,6 +71,7 @@ function update(item: HTMLElement, { verdict, result }: CheckState, run: string)
 /** How long it took, or why it wasn't judged. */
 function detailOf(result: CheckResult | undefined): string {
   if (!result || isNotJudged(result.outcome, 'not-reached')) return '';
+  if (result.impactOf) return ` afterward, when dsc tried your ${result.impactOf} in a cluster`;
   return result.outcome.kind === 'not-judged'
     ? `: ${result.outcome.why}`
     : `, ${(result.ms / 1000).toFixed(1)} s`;
