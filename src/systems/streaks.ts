@@ -9,6 +9,7 @@ export interface Streak {
   type: 'streak';
   /** When the first one happened, epoch ms. */
   at: number;
+  /** The latest one, without the words in which they differ. */
   last: MessageEvent | LogEvent;
   count: number;
 }
@@ -36,7 +37,7 @@ export class Streaks {
     let streak = streaks.get(kind);
     if (!streak || !isRecent(streak, event.at))
       streak = { type: 'streak', at: event.at, last: event, count: 0 };
-    streak.last = event;
+    streak.last = withCommonWords(event, streak.last);
     streak.count += 1;
     this.#links.set(link, streaks.set(kind, streak));
     return streak;
@@ -52,6 +53,16 @@ export class Streaks {
 /** `×12 nobody there`. The count comes first, because the end of a line can be cut off. */
 export function withCount(text: string, count = 1): string {
   return count > 1 ? `×${count} ${text}` : text;
+}
+
+/** Turns `RequestVote term=6` into `RequestVote term=…` if the earlier one had another term. */
+function withCommonWords(event: Streak['last'], earlier: Streak['last']): Streak['last'] {
+  const wordsOf = (each: Streak['last']) => (each.type === 'message' ? each.label : each.text).split(' ');
+  const before = wordsOf(earlier);
+  const text = wordsOf(event)
+    .map((word, n) => (word === before[n] ? word : word.replace(/[^=]*$/, '…')))
+    .join(' ');
+  return event.type === 'message' ? { ...event, label: text } : { ...event, text };
 }
 
 function isRecent({ last }: Streak, now: number): boolean {

@@ -69,7 +69,9 @@ export function renderFrame(model: ClusterModel, options: FrameOptions): string[
 }
 
 function part(title: string, lines: readonly string[], most: number, paint: ChalkInstance): string[] {
-  return lines.length === 0 || most < 1 ? [] : ['', paint.bold(title), ...lines.slice(0, most)];
+  if (lines.length === 0 || most < 1) return [];
+  const hidden = lines.length > most ? paint.dim(' (a taller window shows more)') : '';
+  return ['', paint.bold(title) + hidden, ...lines.slice(0, most)];
 }
 
 /** A line for each node: whether it's selected, its symbol and state, and what it says about itself. */

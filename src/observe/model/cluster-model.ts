@@ -147,7 +147,8 @@ export class ClusterModel {
     this.#streaks = new Streaks();
     this.routine = 0;
     if (cluster === null && before) this.#onNews('The nodes have stopped', at, 'cluster');
-    if (cluster && !before) this.#onNews(`This cluster has ${cluster.services.length} nodes`, at, 'cluster');
+    if (cluster && cluster.project !== before?.project)
+      this.#onNews(`This cluster has ${cluster.services.length} nodes`, at, 'cluster');
   }
 
   #takeNodes(nodes: NodeView[], at: number): void {

@@ -55,7 +55,7 @@ export async function chooseVictim(stack: Stack, { number, withoutLeader }: Less
       `but ${room.sequencer} is the sequencer of the room ${JSON.stringify(room.roomId)}`,
     );
   }
-  return victim(first.name, `and all nodes are equal, ${firstOne}`);
+  return victim(first.name, firstOne);
 }
 
 export interface Leader {

@@ -99,7 +99,7 @@ export function chatTable({ rooms, unknown, leftOut }: ChatView): SystemTable {
   const about: string[] = [];
   if (unknown.length > 0) about.push(`The rooms at ${unknown.join(' and ')} are unknown.`);
   else if (rows.length === 0) about.push('There are no rooms.');
-  if (leftOut > 0) about.push(`${leftOut} more ${leftOut === 1 ? "room isn't" : "rooms aren't"} shown.`);
+  if (leftOut > 0) about.push(`There are ${MAX_ROOMS + leftOut} rooms in all.`);
   return {
     title: 'Rooms, as each server sees them',
     about: about.join(' '),

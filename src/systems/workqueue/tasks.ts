@@ -112,13 +112,13 @@ export function queueTable({ stats, tasks }: QueueView): SystemTable {
   if (typeof stats === 'string') return { title, about: WITHOUT_STATS[stats], heads, rows: [] };
   const item = ({ id, status, worker, retries }: Task) => {
     const where = status === 'processing' && worker ? ` at ${worker}` : '';
-    return { text: `${shortId(id)}${where}${retries > 0 ? ` (retry ${retries})` : ''}`, title: id };
+    // A dead letter's count includes the retry that it didn't get.
+    const retry = retries > 0 && status !== 'failed' ? ` (retry ${retries})` : '';
+    return { text: `${shortId(id)}${where}${retry}`, title: id };
   };
   const rows = ALL_STATUSES.map((status) => {
-    const items: Item[] = tasks
-      .filter((task) => task.status === status)
-      .slice(-SHOWN_PER_STATUS)
-      .map(item);
+    const all: Item[] = tasks.filter((task) => task.status === status).map(item);
+    const items = status === 'completed' ? all.slice(-SHOWN_PER_STATUS) : all.slice(0, SHOWN_PER_STATUS);
     const more = stats[status] - items.length;
     if (items.length > 0 && more > 0) items.push({ text: `+${more}`, title: `${more} more` });
     return [status, stats[status] ?? UNKNOWN, items];

@@ -353,6 +353,15 @@ test('failures that repeat on a link are one row, until a message gets through o
   expect(rows().slice(3)).toEqual([GAVE_UP, GAVE_UP.replace('node2', 'node3'), GAVE_UP]);
 });
 
+test("a row with a count leaves out what isn't true of all its messages", () => {
+  const model = new ClusterModel();
+  for (const [seq, term] of [2, 3, 3].entries())
+    model.handle(
+      message(seq + 1, { outcome: 'abandoned', label: `RequestVote term=${term} lastLogIndex=0` }),
+    );
+  expect(model.happenings.map(happeningWords).join()).toMatch(/^×3 .* RequestVote term=… lastLogIndex=0$/);
+});
+
 test('as lines of text, a repeated failure is printed once, and its count now and then', () => {
   const lines = new PlainLines();
   const failures = Array.from({ length: 15 }, (_, n) => message(n, { outcome: 'abandoned', at: n * 1_000 }));
