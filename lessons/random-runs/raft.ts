@@ -5,6 +5,7 @@ import type { Input } from '../../solutions/consensus/inputs.ts';
 import type * as Messages from '../../solutions/consensus/messages.ts';
 import { isPreVote } from '../../src/verify/authoring.ts';
 import { below } from '../shared/rng.ts';
+import { copyOf } from './copy.ts';
 import { TIMES } from './mix.ts';
 import type { Call, Node, Protocol, Request, Status } from './node.ts';
 import type { Read } from './rules.ts';
@@ -30,17 +31,20 @@ class Raft implements Protocol {
   readonly #state: Core.RaftNode;
   /** By id. */
   readonly #reads: Read[] = [];
+  /** The node's own objects for the entries on its disk. As in the real storage, only other objects are saved. */
+  #written: LogEntry[];
   #applied = 0;
   #timers = 0;
 
   constructor(world: World, node: Node, core: typeof Core, messages: typeof Messages) {
     const { id, disk } = node;
-    const saved = { currentTerm: disk.term, votedFor: disk.votedFor, log: [...disk.log] as LogEntry[] };
+    const saved = { currentTerm: disk.term, votedFor: disk.votedFor, log: copyOf(disk.log) as LogEntry[] };
     const peers = world.ids.filter((peer) => peer !== id);
     this.#world = world;
     this.#node = node;
     this.#step = core.step;
     this.#parse = messages.parseMessage;
+    this.#written = [...saved.log];
     this.#state = core.createState(id, peers, saved, world.mix.maxEntries);
     this.#restartElectionTimer();
     const beat = () => {
@@ -68,10 +72,10 @@ class Raft implements Protocol {
   }
 
   receive(call: Call): void {
-    const message = this.#parse(call.request.body, [call.sender.id], this.#node.id);
+    const message = this.#parse(copyOf(call.request.body), [call.sender.id], this.#node.id);
     this.#handle({ type: 'request', message }, ({ reply }) => {
       if (!reply) return this.#fail('responds', `has no reply to ${call.sender.id}'s ${message.type}`);
-      const body = this.#parse(reply, [this.#node.id], call.sender.id);
+      const body = this.#parse(copyOf(reply), [this.#node.id], call.sender.id);
       const isAccepted = 'success' in body.data ? body.data.success : Object(body.data).voteGranted === true;
       this.#world.network.respond(this.#node, call, { term: body.term, isAccepted, body });
     });
@@ -113,7 +117,11 @@ class Raft implements Protocol {
 
   #save(): void {
     const { currentTerm, votedFor, log } = this.#state;
-    Object.assign(this.#node.disk, { term: currentTerm, votedFor, log: [...log] });
+    const { disk } = this.#node;
+    disk.term = currentTerm;
+    disk.votedFor = votedFor;
+    disk.log = log.map((entry, n) => (entry === this.#written[n] ? disk.log[n]! : copyOf(entry)));
+    this.#written = [...log];
     this.#world.rules.onSaved(this.#node);
   }
 
@@ -133,14 +141,23 @@ class Raft implements Protocol {
       );
       sent.data = { ...sent.data, entries };
       const position = { index: prevLogIndex, term: prevLogTerm };
-      request = { kind: 'append', to, term, position, entries, commitIndex: leaderCommit, body: sent };
+      const body = copyOf(sent);
+      request = {
+        kind: 'append',
+        to,
+        term,
+        position,
+        entries: body.data.entries,
+        commitIndex: leaderCommit,
+        body,
+      };
     } else {
       const { lastLogIndex, lastLogTerm } = sent.data as Messages.RequestVote;
       const position = { index: lastLogIndex, term: lastLogTerm };
-      request = { kind: isPreVote(sent) ? 'pre-vote' : 'vote', to, term, position, body: sent };
+      request = { kind: isPreVote(sent) ? 'pre-vote' : 'vote', to, term, position, body: copyOf(sent) };
     }
     this.#world.network.send(this.#node, request, (response) => {
-      if (response) this.#handle({ type: 'response', sent, message: response.body as RaftMessage });
+      if (response) this.#handle({ type: 'response', sent, message: copyOf(response.body) as RaftMessage });
     });
   }
 

@@ -2,6 +2,7 @@
  * The rules of the contract that can be checked after a step. They see every node's memory and disk, so they notice a
  * vote, a commit, or a read that nothing justifies, even if it does no harm in this run. texts.ts has their wording.
  */
+import { copyOf } from './copy.ts';
 import { TIMES } from './mix.ts';
 import type { Call, Cluster, Entries, Entry, Node, Peer, Request, Response, Status } from './node.ts';
 import { endOf, hasEntry, isBehind } from './node.ts';
@@ -158,7 +159,7 @@ export class Rules {
         `adds entry ${index} of term ${term} to a log that differs from its leader's`,
       );
     }
-    node.log.push(entry);
+    node.log.push(copyOf(entry));
   }
 
   #checkCommit(node: Node, before: number): void {

@@ -12,6 +12,7 @@ import type { Replica } from '../../solutions/store/replicated/replica.ts';
 import type { Peers, parseRpc, RpcMessage } from '../../solutions/store/replicated/rpc.ts';
 import { isPreVote } from '../../src/verify/authoring.ts';
 import { below, oneOf } from '../shared/rng.ts';
+import { copyOf } from './copy.ts';
 import { TIMES } from './mix.ts';
 import type { Call, Node, Protocol, Request, Response, Status } from './node.ts';
 import type { Adapter, World } from './world.ts';
@@ -65,7 +66,7 @@ class Store implements Protocol {
     this.#code = code;
     this.#replica = new code.Replica(id, journal, {
       ...disk,
-      entries: [...disk.log] as ReplicationLogEntry[],
+      entries: copyOf(disk.log) as ReplicationLogEntry[],
     });
     // If values are large, fewer entries fit in a message.
     const { log } = this.#replica;
@@ -102,8 +103,9 @@ class Store implements Protocol {
   }
 
   async receive(call: Call): Promise<void> {
-    const message = this.#code.parseRpc(call.request.body, call.sender.id, this.#node.id);
-    const body = await this.#dispatcher.receive(message).catch((error) => void this.#statusOf(error));
+    const message = this.#code.parseRpc(copyOf(call.request.body), call.sender.id, this.#node.id);
+    const reply = await this.#dispatcher.receive(message).catch((error) => void this.#statusOf(error));
+    const body = copyOf(reply);
     const isAccepted = Boolean(body?.data.granted ?? body?.data.ok);
     this.#world.network.respond(this.#node, call, body && { term: body.term, isAccepted, body });
   }
@@ -150,7 +152,7 @@ class Store implements Protocol {
     if (request.kind === 'append') this.#checkBeginning(request.to, request.position!.index + 1);
     return promise.then((response) => {
       if (!response) throw new this.#code.NoAnswer(`${message.to} didn't respond`);
-      return { status: 200, body: response.body };
+      return { status: 200, body: copyOf(response.body) };
     });
   }
 
@@ -165,8 +167,7 @@ class Store implements Protocol {
 
 function requestOf(message: RpcMessage): Request {
   const { type, to, term } = message;
-  // The sender may change its data after the call.
-  const body = { ...message, data: { ...message.data } };
+  const body = copyOf(message);
   const { lastLogIndex, lastLogTerm, prevIndex, prevTerm, entries, commitIndex } =
     body.data as never as Fields;
   if (type === 'Heartbeat') return { kind: 'heartbeat', to, term, commitIndex, body };
@@ -201,7 +202,7 @@ class SimulatedJournal {
   }
 
   append(record: JournalRecord): void {
-    this.#unwritten.push(record);
+    this.#unwritten.push(copyOf(record));
   }
 
   sync(): Promise<void> {

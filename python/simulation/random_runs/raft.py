@@ -10,6 +10,7 @@ from consensus import inputs
 from consensus.basic_state import PersistentState
 from consensus.effects import Effects
 from consensus.messages import AppendEntries, LogEntry, Message, RaftMessage, message_to_wire
+from simulation.random_runs.copy import copy_of
 from simulation.random_runs.mix import ELECTION_MAX_MS, ELECTION_MIN_MS, HEARTBEAT_MS
 from simulation.random_runs.node import Call, Node, Position, Request, Response, is_pre_vote
 from simulation.random_runs.rules import Read
@@ -19,7 +20,9 @@ from simulation.random_runs.world import Adapter, World
 class Raft:
     def __init__(self, world: World, node: Node) -> None:
         core = world.host.load("consensus.core")
-        saved = PersistentState(node.disk.term, node.disk.voted_for, list(node.disk.log))
+        saved = PersistentState(node.disk.term, node.disk.voted_for, copy_of(node.disk.log))
+        # The node's own objects for the entries on its disk. As in the real storage, only other objects are saved.
+        self._written = list(saved.log)
         peers = [peer for peer in world.ids if peer != node.id]
         self._world, self._rules, self._node = world, world.rules, node
         self._step: Callable[[Any, inputs.Input], Effects] = core.step
@@ -52,8 +55,8 @@ class Raft:
         return self._applied >= index
 
     def receive(self, call: Call) -> None:
-        effects = self._save(inputs.Request(call.request.body))
-        if reply := effects.reply:
+        effects = self._save(inputs.Request(copy_of(call.request.body)))
+        if reply := copy_of(effects.reply):
             is_accepted = getattr(reply.data, "success", None) or getattr(reply.data, "vote_granted", False)
             self._world.network.respond(self._node, call, Response(reply.term, bool(is_accepted), reply))
         else:
@@ -79,12 +82,20 @@ class Raft:
 
     def _save(self, input: inputs.Input) -> Effects:
         """Takes a step, and carries out its first effect."""
-        state, disk = self._state, self._node.disk
-        effects = self._step(state, input)
+        effects = self._step(self._state, input)
         if effects.persist:
-            disk.term, disk.voted_for, disk.log = state.current_term, state.voted_for, list(state.log)
-            self._rules.on_saved(self._node)
+            self._persist()
         return effects
+
+    def _persist(self) -> None:
+        state, disk = self._state, self._node.disk
+        disk.term, disk.voted_for = state.current_term, state.voted_for
+        same = min(len(state.log), len(self._written))
+        while same > 0 and state.log[same - 1] is not self._written[same - 1]:
+            same -= 1
+        self._written[same:] = state.log[same:]
+        disk.log[same:] = copy_of(self._written[same:])
+        self._rules.on_saved(self._node)
 
     def _carry_out(self, effects: Effects) -> None:
         for message in effects.send:
@@ -113,23 +124,27 @@ class Raft:
                     data, entries=data.entries[: self._world.host.random.randrange(len(data.entries))]
                 )
                 sent = replace(sent, data=data)
-            # The receiver mustn't share a list with the sender.
-            data.entries = list(data.entries)
+            body = copy_of(sent)
             position = Position(data.prev_log_index, data.prev_log_term)
-            request = Request("append", sent.to, sent.term, sent, position, data.entries, data.leader_commit)
+            request = Request(
+                "append", sent.to, sent.term, body, position, body.data.entries, data.leader_commit
+            )
         else:
             request = Request(
-                "vote", sent.to, sent.term, sent, Position(data.last_log_index, data.last_log_term)
+                "vote", sent.to, sent.term, copy_of(sent), Position(data.last_log_index, data.last_log_term)
             )
             if is_pre_vote(type(data).__name__, asdict(data)):
                 request.kind = "pre-vote"
         self._world.network.send(self._node, request, partial(self._hear, sent))
 
     def _hear(self, sent: RaftMessage, response: Response | None) -> None:
-        if response and self._rules.is_flooded:
-            self._find_flood(inputs.Response(sent, response.body))
-        elif response:
-            self._carry_out(self._save(inputs.Response(sent, response.body)))
+        if response is None:
+            return
+        input = inputs.Response(sent, copy_of(response.body))
+        if self._rules.is_flooded:
+            self._find_flood(input)
+        else:
+            self._carry_out(self._save(input))
 
     def _apply(self, entry: LogEntry) -> None:
         self._applied += 1

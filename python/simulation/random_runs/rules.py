@@ -9,6 +9,7 @@ from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from simulation.random_runs.copy import copy_of
 from simulation.random_runs.mix import ELECTION_MAX_MS
 from simulation.random_runs.node import (
     Call,
@@ -171,7 +172,7 @@ class Rules:
             self._entries[index, term] = content
         elif known != content:
             self._fail("logs-match", node, f"adds {_words(entry)} to a log that differs from its leader's")
-        node.log.append(entry)
+        node.log.append(copy_of(entry))
 
     def _check_commit(self, node: Node, before: int) -> None:
         role, term, _, _, _, index = node.status

@@ -9,6 +9,7 @@ from typing import Any
 from shared.http_error import HttpError
 from shared.rpc_client import NoAnswer, PeerAnswer
 from shared.trace import Trace
+from simulation.random_runs.copy import copy_of
 from simulation.random_runs.mix import ELECTION_MAX_MS, ELECTION_MIN_MS, HEARTBEAT_MS, REQUEST_TIMEOUT_MS
 from simulation.random_runs.node import Call, Node, Position, Request, Response, is_pre_vote
 from simulation.random_runs.world import Adapter, World
@@ -41,7 +42,7 @@ class Store:
         settings = read_settings({name: str(ms) for name, ms in times.items()})
         self._world, self._rules, self._node = world, world.rules, node
         replica = Replica(
-            node.id, journal, Remembered(list(disk.log), disk.term, disk.voted_for, disk.commit_index)
+            node.id, journal, Remembered(copy_of(disk.log), disk.term, disk.voted_for, disk.commit_index)
         )
         self._state, self._log, self._key_values = replica.state, replica.log, replica.key_values
         # If values are large, fewer entries fit in a message.
@@ -77,7 +78,8 @@ class Store:
         self._node.process.create_task(self._read())
 
     async def _receive(self, call: Call) -> None:
-        body, _ = await self._attempt(self._dispatcher.receive, call.request.body)
+        reply, _ = await self._attempt(self._dispatcher.receive, copy_of(call.request.body))
+        body = copy_of(reply)
         is_accepted = body is not None and bool(body.data.get("granted") or body.data.get("ok"))
         self._world.network.respond(self._node, call, body and Response(body.term, is_accepted, body))
 
@@ -147,14 +149,8 @@ class Store:
 
 
 def _request_of(message: RpcMessage) -> Request:
-    # The sender may change its data after the call.
-    data: dict[str, Any] = dict(message.data)
-    request = Request(
-        "other",
-        message.to,
-        message.term,
-        RpcMessage(message.type, message.term, message.from_, message.to, data),
-    )
+    request = Request("other", message.to, message.term, copy_of(message))
+    data = request.body.data
     if message.type == "Heartbeat":
         request.kind, request.commit_index = "heartbeat", data["commitIndex"]
     elif message.type == "Replicate":
@@ -179,7 +175,7 @@ class SimulatedJournal:
         self._waiting: list[tuple[int, asyncio.Future[None]]] = []
 
     def append(self, record: JournalRecord) -> None:
-        self._unwritten.append(record)
+        self._unwritten.append(copy_of(record))
         self._appended += 1
 
     async def sync(self) -> None:

@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { finishedProjects, patchedFiles } from '../../../accuracy/finished-projects.ts';
@@ -29,7 +29,7 @@ async function folderWith(name: string, session?: number) {
   const verify = (...more: string[]) =>
     dsc(['verify', 'random-runs', '--simulated', '--seed', '1', ...more], course);
   const result = async () => json<VerifyOutput>(await verify('--json')).results[0]!;
-  return { course, edit, verify, result };
+  return { course, program, edit, verify, result };
 }
 
 test('a broken rule has its words, its section, a timeline of three nodes, and a command that repeats it', async () => {
@@ -107,6 +107,75 @@ test.each(
   await edit(next, declaration + next);
   expect(await result()).toMatchObject({ verdict: 'pass' });
 });
+
+/** `take` returns a copy, and ruins the original, which shows if anyone else still uses it. */
+const TS_TAKE = `
+function take(value) {
+  if (typeof value !== 'object' || value === null) return value;
+  const copy = Array.isArray(value) ? [] : {};
+  for (const name of Object.keys(value)) [copy[name], value[name]] = [take(value[name]), null];
+  return copy;
+}`;
+const PY_TAKE = `
+def take(value):
+    if isinstance(value, list):
+        return [take(value.pop(0)) for _ in list(value)]
+    if isinstance(value, dict):
+        return {name: take(value.pop(name)) for name in list(value)}
+    fields = {name: take(getattr(value, name)) for name in getattr(value, "__dataclass_fields__", ())}
+    for name in fields:
+        setattr(value, name, None)
+    return type(value)(**fields) if fields else value`;
+
+/** By project: a file, and code to add to it. */
+const TAKERS = {
+  'consensus-ts': [
+    'consensus/core.ts',
+    `${TS_TAKE}
+const [realStep, realCreate] = [step, createState];
+step = (node, input) => realStep(node, { ...input, message: take(input.message) });
+createState = (id, peers, saved, limit) => realCreate(id, peers, take(saved), limit);`,
+  ],
+  'consensus-py-2': [
+    'consensus/core.py',
+    `${PY_TAKE}
+def step(node, input, real=step):
+    if hasattr(input, "message"):
+        object.__setattr__(input, "message", take(input.message))
+    return real(node, input)
+def create_state(id, peers, saved, limit, real=create_state):
+    return real(id, peers, take(saved), limit)`,
+  ],
+  'store-ts-2': [
+    'store/replicated/dispatcher.ts',
+    `${TS_TAKE}
+const { receive } = Dispatcher.prototype;
+Dispatcher.prototype.receive = async function (message) {
+  const reply = await receive.call(this, take(message));
+  setTimeout(() => take(reply), 1);
+  return reply;
+};`,
+  ],
+  'store-py': [
+    'store/replicated/dispatcher.py',
+    `${PY_TAKE}
+import asyncio
+async def receive(self, message, real=Dispatcher.receive):
+    reply = await real(self, take(message))
+    asyncio.get_running_loop().call_later(0.001, take, reply)
+    return reply
+Dispatcher.receive = receive`,
+  ],
+} as const;
+
+test.each(repeats(Object.entries(TAKERS)))(
+  '%s: a node shares no object with another node, or with its disk',
+  async (name, [file, code]) => {
+    const { program, result } = await folderWith(name);
+    await appendFile(join(program, file), code);
+    expect(await result()).toMatchObject({ outcome: { kind: 'passed' } });
+  },
+);
 
 test("a failure doesn't count if the learner's shell does more than ours, but a print or a comment is no excuse", async () => {
   const { edit, result } = await folderWith('consensus-ts', 8);
