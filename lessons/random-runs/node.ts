@@ -9,22 +9,28 @@ import type {
   RunNote,
 } from '../../src/verify/authoring.ts';
 import type { Mix } from './mix.ts';
+import type { RuleName } from './texts.ts';
 
 /** What the network and the rules need of the world. */
 export interface Cluster {
   readonly host: Host;
   readonly topic: RandomRuns['topic'];
   readonly mix: Mix;
+  /** All nodes, dead or alive. */
   readonly ids: readonly string[];
+  /** The smallest number that's more than half of them. */
   readonly majority: number;
   /** The nodes that are running. */
   readonly nodes: ReadonlyMap<string, Node>;
+  /** One for each id, for the whole run. */
   readonly disks: ReadonlyMap<string, Disk>;
+  /** Oldest first. None is ever removed, so an event's number is its position, from 1. */
   readonly events: RunEvent[];
+  /** It only moves forward. */
   readonly phase: 'faults' | 'calm' | 'over';
   /** Ends the run, because this node has broken a rule. */
   fail(
-    rule: string,
+    rule: RuleName,
     node: string,
     seen: string,
     more?: Pick<RuleViolation, 'error' | 'places' | 'cause'>,
@@ -61,6 +67,7 @@ export interface Protocol {
   read(): void;
 }
 
+/** What's in a node's memory at one moment. It never changes afterward. */
 export interface Status {
   role: string;
   term: number;
@@ -75,7 +82,7 @@ export interface Entry {
   term: number;
 }
 
-/** What survives a crash. */
+/** What survives a crash. It changes only when a write ends, and shares no object with the learner's code. */
 export interface Disk {
   term: number;
   votedFor: string | null;
@@ -89,15 +96,19 @@ export interface Request {
   term: number;
   /** For a vote, the end of the candidate's log. For an append, the entry before the new ones. */
   position?: Entry;
+  /** Only for an append. */
   entries?: readonly Entry[];
+  /** Only for an append or a heartbeat. */
   commitIndex?: number;
-  /** The system's own message. */
+  /** The system's own message, as it was when it left. The learner's code only gets copies of it. */
   body: object;
 }
 
 export interface Response {
   term: number;
+  /** Whether the vote was granted, or the leader's message accepted. */
   isAccepted: boolean;
+  /** Like a request's. */
   body: object;
 }
 
@@ -107,7 +118,9 @@ export interface Call {
   sender: Node;
   /** Undefined for a copy, whose response no one waits for. */
   onEnd: ((response: Response | undefined) => void) | undefined;
+  /** Its record in `Cluster.events`. */
   event: RunMessage;
+  /** Set when the receiver responds, even if the response never arrives. */
   response?: Response | undefined;
   /** Later calls have higher numbers. */
   number: number;
@@ -121,14 +134,15 @@ export interface Call {
 export class Peer {
   /** The terms in which the peer's vote has arrived. */
   readonly votes = new Set<number>();
-  /** How much of the log the peer has on its disk, in the last term that the node has led. */
+  /** How much of the log the peer has on its disk, in the last term that the node has led. In a term, it only grows. */
   stored = 0;
   /** The lowest index after which the node has sent it entries in that term. */
   lowestSent = Infinity;
   /** When its last response arrived, ms. */
   heardAt = 0;
-  /** The number of the latest call to which it has responded at all, and without a later term. */
+  /** The number of the latest call to which it has responded. It only grows. */
   answered = 0;
+  /** The same, without the refusals from a later term, so it's at most `answered`. */
   agreed = 0;
 }
 
@@ -139,9 +153,11 @@ export class Node {
   readonly disk: Disk;
   /** It's set in the process's first event. */
   protocol!: Protocol;
-  /** Its state and its log when the rules last looked. */
+  /** Its state when the rules last looked. Only they change it. */
   status: Status;
+  /** Its log at that time, with `status.lastIndex` entries. To remove some, replace the list. */
   log: Entry[];
+  /** By id. Like the node's memory, it's empty after a restart. */
   readonly peers = new Map<string, Peer>();
   /** The last term in which it has acted as the leader, its log's end before that, and when that began, ms. */
   led = { term: 0, after: 0, at: 0 };
@@ -153,6 +169,7 @@ export class Node {
   syncedAt = 0;
   /** The latest term that it has to be in by its next step. */
   seenTerm = 0;
+  /** How many reads it has answered with a value. */
   servedReads = 0;
   /** How many requests are on their way to it. */
   backlog = 0;

@@ -9,6 +9,7 @@ import { copyOf } from './copy.ts';
 import { TIMES } from './mix.ts';
 import type { Call, Node, Protocol, Request, Status } from './node.ts';
 import type { Read } from './rules.ts';
+import type { RuleName } from './texts.ts';
 import type { Adapter, World } from './world.ts';
 
 type LogEntry = Messages.LogEntry;
@@ -189,7 +190,7 @@ class Raft implements Protocol {
     Object.defineProperty(this.#state, 'id', { get, configurable: true });
   }
 
-  #fail(rule: string, act: string): void {
+  #fail(rule: RuleName, act: string): void {
     this.#world.fail(rule, this.#node.id, `${this.#node.id} ${act}`);
   }
 }

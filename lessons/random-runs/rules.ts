@@ -1,14 +1,18 @@
 /**
  * The rules of the contract that can be checked after a step. They see every node's memory and disk, so they notice a
  * vote, a commit, or a read that nothing justifies, even if it does no harm in this run. texts.ts has their wording.
+ * Python has the same rules, and test/support/rule-traces.ts goes through both.
  */
 import { copyOf } from './copy.ts';
 import { TIMES } from './mix.ts';
 import type { Call, Cluster, Entries, Entry, Node, Peer, Request, Response, Status } from './node.ts';
 import { endOf, hasEntry, isBehind } from './node.ts';
+import type { RuleName } from './texts.ts';
 
 /** This many requests in a row that bring no progress are a flood. Correct nodes send a few hundred. */
 const FLOOD = 4_000;
+
+export type ReadLevel = 'strong' | 'quorum' | 'session' | 'eventual';
 
 /** What was true when a client's read arrived. */
 export interface Read {
@@ -16,24 +20,27 @@ export interface Read {
   number: number;
   /** The index of the latest committed write. */
   version: number;
+  /** The state of the node that got it. */
   status: Status;
 }
 
 export class Rules {
   readonly #cluster: Cluster;
-  readonly #adapter: Entries;
-  /** By term: its leader, and the log that it had. */
+  readonly #adapter: Pick<Entries, 'valueOf'>;
+  /** By term: its only leader, and that leader's log, which grows but never loses an entry. */
   readonly #leaders = new Map<number, { node: Node; log: Entry[] }>();
-  /** By voter and term: the candidate. */
+  /** By voter and term: the first candidate that it voted for. That never changes, even after a restart. */
   readonly #votes = new Map<string, string>();
-  /** By index and term: what the entry holds, and the term of the one before it. */
+  /** By index and term: what the entry holds, and the term of the one before it. Every log has to agree. */
   readonly #entries = new Map<string, { value: unknown; previousTerm: number }>();
+  /** The longest log that any node has committed. It only grows, and what others commit has to be a prefix of it. */
   readonly #committed: Entry[] = [];
-  /** By value: whether the write is in a log, or its client was told that it isn't. */
+  /** By value: each write leaves `asked` at most once, when it enters a log, or its client is told that it won't. */
   readonly #writes = new Map<unknown, 'asked' | 'logged' | 'refused'>();
+  /** How many requests have been sent since a log last changed, or a leader went further back in its log. */
   #idleCalls = 0;
 
-  constructor(cluster: Cluster, adapter: Entries) {
+  constructor(cluster: Cluster, adapter: Pick<Entries, 'valueOf'>) {
     this.#cluster = cluster;
     this.#adapter = adapter;
   }
@@ -134,7 +141,7 @@ export class Rules {
       // If this node has led, that term keeps the old list.
       node.log = node.log.slice(0, same);
     }
-    if (same === lastIndex) return;
+    if (!removed && same === lastIndex) return;
     this.#idleCalls = 0;
     for (const entry of node.protocol.entriesFrom(same + 1)) this.#checkEntry(node, entry);
   }
@@ -172,11 +179,7 @@ export class Rules {
     } else if (!entry) {
       this.#fail('follower-commit', node, `commits entry ${commitIndex}, which isn't in its log`);
     } else if (isNew && role === 'leader' && entry.term !== term) {
-      this.#fail(
-        'own-term',
-        node,
-        `leads in term ${term}, and commits entry ${commitIndex} from term ${entry.term}`,
-      );
+      this.#fail('own-term', node, `leads in term ${term}, and commits ${words(entry)}`);
     } else if (isNew && entry.term !== node.led.term) {
       this.#fail('follower-commit', node, `commits entry ${commitIndex}, which no leader has committed`);
     } else if (isNew) {
@@ -399,17 +402,17 @@ export class Rules {
     return this.#committed.findLast(isWrite)?.index ?? 0;
   }
 
-  onRead(node: Node, level: string): Read {
+  onRead(node: Node, level: ReadLevel): Read {
     this.#cluster.note('note', node.id, `a ${level} read arrives`);
     return { number: this.#cluster.events.length, version: this.versionAt(), status: node.status };
   }
 
   /** @param version the index of the write that the read returns */
-  onServed(node: Node, read: Read, level: string, version: number): void {
+  onServed(node: Node, read: Read, level: ReadLevel, version: number): void {
     this.observe(node);
     node.servedReads += 1;
     const { role, term, commitIndex } = node.status;
-    const fail = (rule: string, how: string) =>
+    const fail = (rule: RuleName, how: string) =>
       this.#cluster.fail(rule, node.id, `${node.id} serves this read ${how}`, { cause: read.number });
     if (version > this.#committed.length) fail('fresh-reads', `from entry ${version}, which isn't committed`);
     const stillLeads = role === 'leader' && read.status.role === 'leader' && term === read.status.term;
@@ -440,7 +443,7 @@ export class Rules {
     return `only ${ids.length} of ${this.#cluster.ids.length} nodes (${ids.toSorted().join(', ') || 'none'})`;
   }
 
-  #fail(rule: string, { id }: Node, act: string): void {
+  #fail(rule: RuleName, { id }: Node, act: string): void {
     this.#cluster.fail(rule, id, `${id} ${act}`);
   }
 }

@@ -24,7 +24,7 @@ interface RuleText extends Invariant, Pick<ProtocolRule, 'expected'> {
   store?: string;
 }
 
-const ANY_CODE: Record<string, RuleText> = {
+const ANY_CODE = {
   'no-exception': {
     property: 'A protocol handles any input without an exception',
     expected: 'the node goes on, whatever arrives, and in whatever order',
@@ -56,9 +56,9 @@ const ANY_CODE: Record<string, RuleText> = {
     about: 'all',
     raft: 'terms',
   },
-};
+} satisfies Record<string, RuleText>;
 
-const ELECTIONS: Record<string, RuleText> = {
+const ELECTIONS = {
   remembers: {
     ...REMEMBERS_VOTE,
     expected:
@@ -180,9 +180,9 @@ const ELECTIONS: Record<string, RuleText> = {
     raft: 'one-leader',
     store: 'leading',
   },
-};
+} satisfies Record<string, RuleText>;
 
-const LOG: Record<string, RuleText> = {
+const LOG = {
   'logs-match': {
     ...LOGS_MATCH,
     expected: 'a follower adds entries only after one that it shares with the leader, and without gaps',
@@ -314,9 +314,9 @@ const LOG: Record<string, RuleText> = {
     raft: 'maybe',
     store: 'stepping-down',
   },
-};
+} satisfies Record<string, RuleText>;
 
-const READS: Record<string, RuleText> = {
+const READS = {
   'new-leader-reads': {
     property: 'A new leader serves no read until its own first entry is committed',
     expected:
@@ -366,13 +366,17 @@ const READS: Record<string, RuleText> = {
     raft: 'reads',
     store: 'strong',
   },
-};
+} satisfies Record<string, RuleText>;
+
+const RULES = { ...ANY_CODE, ...ELECTIONS, ...LOG, ...READS };
+
+export type RuleName = keyof typeof RULES;
 
 const PAGES = { raft: 'consensus.md', store: 'store.md' };
 
 /** The rules that this system has, by name. */
 export function rulesOf(system: keyof typeof PAGES): Record<string, ProtocolRule> {
-  const all = Object.entries({ ...ANY_CODE, ...ELECTIONS, ...LOG, ...READS });
+  const all = Object.entries<RuleText>(RULES);
   const own = all.filter(([, text]) => text[system] !== undefined);
   return Object.fromEntries(
     own.map(([name, text]) => {

@@ -24,6 +24,7 @@ import {
   type Transition,
 } from './node.ts';
 import { Rules } from './rules.ts';
+import type { RuleName } from './texts.ts';
 
 /** A healthy majority gets this long for an election, ms. Even bad luck takes only a fraction of it. */
 const ELECTION_MS = 60_000;
@@ -94,7 +95,7 @@ export class World implements Cluster {
     return this.#result.promise;
   }
 
-  fail(rule: string, node: string, seen: string, more = {}): void {
+  fail(rule: RuleName, node: string, seen: string, more = {}): void {
     if (this.phase === 'over') return;
     // The node's code goes on until it next waits, and mustn't change the record.
     const events = this.events.map((event) => ({ ...event }));
@@ -249,7 +250,7 @@ export class World implements Cluster {
     const { term } = leader.status;
     const isDeposed = () => !leader.follows(leader.id, term);
     const ms = 2 * LONG_MS + this.mix.rpcTimeoutMs + leader.log.length * this.#adapter.catchUpMs;
-    const expect = async (rule: string, { id }: Node, act: string, isDone: () => boolean) => {
+    const expect = async (rule: RuleName, { id }: Node, act: string, isDone: () => boolean) => {
       const isInTime = await this.#waitFor(() => isDeposed() || isDone(), ms);
       if (!isInTime) this.fail(rule, id, `${id} hasn't ${act} after ${ms} ms`);
     };

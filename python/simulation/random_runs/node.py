@@ -1,4 +1,7 @@
-"""What the world and the rules know about a node, in words that fit both Raft and the store."""
+"""What the world and the rules know about a node, in words that fit both Raft and the store.
+
+lessons/random-runs/node.ts states each field's invariant.
+"""
 
 import collections
 import math
@@ -9,6 +12,51 @@ from typing import Any, Literal, NamedTuple
 
 from simulation.random_runs.host import Host, Process
 from simulation.random_runs.mix import Mix
+
+# The keys of `RULES` in lessons/random-runs/texts.ts.
+RuleName = Literal[
+    "no-exception",
+    "no-endless-loop",
+    "no-flood",
+    "responds",
+    "remembers",
+    "later-term",
+    "earlier-term",
+    "one-vote",
+    "up-to-date",
+    "true-position",
+    "majority-votes",
+    "one-leader",
+    "only-the-leader",
+    "follows",
+    "names-leader",
+    "keeps-trying",
+    "steps-down",
+    "elects",
+    "keeps-leader",
+    "logs-match",
+    "fits",
+    "keeps-entries",
+    "entries-on-disk",
+    "true-entries",
+    "few-entries",
+    "begins-at-the-end",
+    "majority-commits",
+    "own-term",
+    "follower-commit",
+    "commit-grows",
+    "committed-stays",
+    "applies",
+    "commits",
+    "acknowledges",
+    "refusal-is-final",
+    "new-leader-reads",
+    "strong-reads",
+    "quorum-reads",
+    "session-reads",
+    "fresh-reads",
+    "serves-reads",
+]
 
 
 class Position(NamedTuple):
@@ -184,7 +232,7 @@ class Cluster(typing.Protocol):
     phase: str
 
     def fail(
-        self, rule: str, node: str, seen: str, places: Sequence[object] = (), cause: int = 0
+        self, rule: RuleName, node: str, seen: str, places: Sequence[object] = (), cause: int = 0
     ) -> None: ...
 
     def note(self, type: str, node: str, text: str, **fields: object) -> None: ...

@@ -12,7 +12,7 @@ from consensus.effects import Effects
 from consensus.messages import AppendEntries, LogEntry, Message, RaftMessage, message_to_wire
 from simulation.random_runs.copy import copy_of
 from simulation.random_runs.mix import ELECTION_MAX_MS, ELECTION_MIN_MS, HEARTBEAT_MS
-from simulation.random_runs.node import Call, Node, Position, Request, Response, is_pre_vote
+from simulation.random_runs.node import Call, Node, Position, Request, Response, RuleName, is_pre_vote
 from simulation.random_runs.rules import Read
 from simulation.random_runs.world import Adapter, World
 
@@ -183,7 +183,7 @@ class Raft:
             sys.setprofile(None)
         self._carry_out(effects)
 
-    def _fail(self, rule: str, act: str) -> None:
+    def _fail(self, rule: RuleName, act: str) -> None:
         self._world.fail(rule, self._node.id, f"{self._node.id} {act}")
 
 

@@ -1,7 +1,8 @@
 """The rules of the contract that can be checked after a step.
 
 They see every node's memory and disk, so they notice a vote, a commit, or a read that nothing justifies, even if it
-does no harm in this run. lessons/random-runs/texts.ts has their wording.
+does no harm in this run. lessons/random-runs/texts.ts has their wording. TypeScript has the same rules, and
+test/support/rule-traces.ts goes through both.
 """
 
 import math
@@ -19,6 +20,7 @@ from simulation.random_runs.node import (
     Peer,
     Request,
     Response,
+    RuleName,
     Status,
     end_of,
     has_entry,
@@ -80,11 +82,9 @@ class Rules:
     def observe(self, node: Node) -> None:
         """Looks at what a node has done since the last call."""
         before, now = node.status, node.protocol.status()
-        if now != before:
+        if now != before or before.term < node.seen_term:
             node.status = Status(*now)
             self._check_role(node, before)
-        if node.status.term < node.seen_term:
-            self._fail("later-term", node, f"has seen term {node.seen_term}, but stays in {node.status.term}")
         self._check_log(node)
         if node.status.commit_index != before.commit_index and self._world.topic != "elections":
             self._check_commit(node, before.commit_index)
@@ -99,6 +99,8 @@ class Rules:
             node.active_at = node.changed_at = self._world.host.now
         if term < before.term:
             self._fail("remembers", node, f"goes back from term {before.term} to {term}")
+        if term < node.seen_term:
+            self._fail("later-term", node, f"has seen term {node.seen_term}, but stays in {term}")
         if term == before.term and before.voted_for and voted_for != before.voted_for:
             self._fail("one-vote", node, f"takes back its vote for {before.voted_for} in term {term}")
         if not has_changed:
@@ -123,7 +125,7 @@ class Rules:
             return
         voters = self._agreeing(node, lambda peer: term in peer.votes)
         if len(voters) < self._world.majority:
-            rule = "majority-votes" if node.status.role == "leader" else "only-the-leader"
+            rule: RuleName = "majority-votes" if node.status.role == "leader" else "only-the-leader"
             self._fail(rule, node, f"{act} in term {term}, with the votes of {self._few(voters)}")
         elif known:
             self._fail("one-leader", node, f"{act} in term {term}, which {known.id} has won")
@@ -334,14 +336,14 @@ class Rules:
         peer.answered = max(peer.answered, call.number)
         if kind == "pre-vote":
             return
+        if kind != "other":
+            node.seen_term = max(node.seen_term, response.term)
         if kind == "vote" and response.is_accepted:
             peer.votes.add(term)
         # A peer that has accepted a message can enter a later term before its response leaves.
         if response.is_accepted or response.term <= term:
             peer.agreed = max(peer.agreed, call.number)
-        if response.term > term:
-            node.seen_term = max(node.seen_term, 0 if kind == "other" else response.term)
-        elif term == node.led_term:
+        if response.term <= term and term == node.led_term:
             peer.stored = max(peer.stored, call.stored)
 
     def _check_vote(self, node: Node, term: int, candidate: str) -> None:
@@ -405,7 +407,7 @@ class Rules:
     def on_served(self, node: Node, read: Read, level: str, version: int) -> None:
         """`version` is the index of the write that the read returns."""
 
-        def fail(rule: str, how: str) -> None:
+        def fail(rule: RuleName, how: str) -> None:
             self._world.fail(rule, node.id, f"{node.id} serves this read {how}", cause=read.number)
 
         def has_confirmed(peer: Peer) -> bool:
@@ -426,7 +428,8 @@ class Rules:
         later = self._committed[read.status.last_index :]
         is_in_log = bool(later) and later[0].term == read.status.term
         if level != "session" and len(asked) < self._world.majority and not is_in_log:
-            fail(f"{level}-reads", f"after {self._few(asked)} have confirmed it")
+            rule: RuleName = "strong-reads" if level == "strong" else "quorum-reads"
+            fail(rule, f"after {self._few(asked)} have confirmed it")
         if version < read.version:
             rule = "session-reads" if level == "session" else "fresh-reads"
             fail(rule, f"without the write in entry {read.version}")
@@ -438,7 +441,7 @@ class Rules:
     def _few(self, ids: list[str]) -> str:
         return f"only {len(ids)} of {len(self._world.ids)} nodes ({', '.join(sorted(ids)) or 'none'})"
 
-    def _fail(self, rule: str, node: Node, act: str) -> None:
+    def _fail(self, rule: RuleName, node: Node, act: str) -> None:
         self._world.fail(rule, node.id, f"{node.id} {act}")
 
 

@@ -11,7 +11,7 @@ from typing import Any
 from simulation.random_runs.host import Host, Process
 from simulation.random_runs.mix import HEARTBEAT_MS, LONG_MS, Mix
 from simulation.random_runs.network import Network
-from simulation.random_runs.node import Call, Disk, Entry, Node, Protocol, end_of
+from simulation.random_runs.node import Call, Disk, Entry, Node, Protocol, RuleName, end_of
 from simulation.random_runs.rules import Rules
 
 # A healthy majority gets this long for an election, in ms. Even bad luck takes only a fraction of it.
@@ -92,7 +92,9 @@ class World:
     def on_endless(self, node: str, places: list[dict[str, Any]]) -> None:
         self.fail("no-endless-loop", node, f"{node} is stuck in a loop", places)
 
-    def fail(self, rule: str, node: str, seen: str, places: Sequence[object] = (), cause: int = 0) -> None:
+    def fail(
+        self, rule: RuleName, node: str, seen: str, places: Sequence[object] = (), cause: int = 0
+    ) -> None:
         """Ends the run, because this node has broken a rule."""
         if self.phase == "over":
             return
@@ -261,7 +263,7 @@ class World:
         def is_deposed() -> bool:
             return not leader.follows(leader.id, term)
 
-        def expect(rule: str, node: Node, act: str, is_done: Callable[[Node], bool]) -> None:
+        def expect(rule: RuleName, node: Node, act: str, is_done: Callable[[Node], bool]) -> None:
             if not self._wait_for(lambda: is_deposed() or is_done(node), ms):
                 self.fail(rule, node.id, f"{node.id} hasn't {act} after {ms} ms")
 
