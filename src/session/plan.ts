@@ -21,6 +21,7 @@ import { loadStages } from '../verify/load-checks.ts';
 import { FIRST_DEEP_SEED } from '../verify/seeds.ts';
 import { allChecksOf, findInSuite, loadSuite } from '../verify/suite.ts';
 import { findCheck, unknownCheck } from './find-check.ts';
+import { lastFailure, type OpenFailure } from './open-failures.ts';
 import { findTarget, otherLanguage, type SessionTarget, solutionTarget } from './session-target.ts';
 
 /** A plan for the code in a course folder. */
@@ -30,6 +31,8 @@ export interface SessionPlan extends Plan {
   solution: boolean;
   /** Undefined for that of the running nodes, or the last one requested. */
   runtime: RuntimeName | undefined;
+  /** The last one that isn't fixed yet. Without `--seed`, the plan has its seed. */
+  failure?: OpenFailure | undefined;
   /** Takes the place of `Engine.verify`. */
   verify?(engine: Engine, plan: SessionPlan, client: Client): Promise<Verified>;
 }
@@ -55,7 +58,7 @@ export interface PlanOptions {
  */
 export async function planVerify(options: PlanOptions, cwd: string): Promise<SessionPlan> {
   const { session, names } = await sessionAndNames(options, cwd);
-  const { solution = false, all = false, seed = randomInt(FIRST_DEEP_SEED), runtime } = options;
+  const { solution = false, all = false, runtime } = options;
   const target = solution ? await solutionTarget(cwd, session) : await findTarget(cwd, session);
   useLanguages(target, options.lang);
   if (!solution) requireCode(target);
@@ -76,7 +79,20 @@ export async function planVerify(options: PlanOptions, cwd: string): Promise<Ses
   }
   const checks = suite.checks.filter(({ id }) => whole || names.includes(id));
   const functions = suite.functions.filter((each) => whole || names.some((name) => isCalled(each, name)));
-  return { target, solution, functions, checks, whole, all, seed, runtime, phases: phasesOf(options) };
+  const failure = solution ? undefined : await lastFailure(target);
+  const seed = options.seed ?? failure?.seed ?? randomInt(FIRST_DEEP_SEED);
+  return {
+    target,
+    solution,
+    functions,
+    checks,
+    whole,
+    all,
+    seed,
+    failure,
+    runtime,
+    phases: phasesOf(options),
+  };
 }
 
 async function sessionAndNames({ session, check, only = [] }: PlanOptions, cwd: string) {

@@ -4,7 +4,7 @@ import { type Progress, readProgress } from '../course/workspace/progress.ts';
 import { stateFolder } from '../course/workspace/workspace.ts';
 import { atomicWrite } from '../machine/files/atomic-write.ts';
 import { readCache } from '../machine/files/json-file.ts';
-import { CHECK_STATUSES, isFailure, NOT_JUDGED_REASONS, statusOf } from '../verify/outcome.ts';
+import { CHECK_STATUSES, NOT_JUDGED_REASONS, statusOf } from '../verify/outcome.ts';
 import { type CheckResult, firstHintOf, firstToExplain, subjectOf } from '../verify/result.ts';
 
 /** The verdicts from the last time `dsc verify` ran each check, in `.dsc/results.json`. */
@@ -26,8 +26,6 @@ const ResultsSchema = v.object({
   hints: v.optional(v.record(v.string(), v.pipe(v.tuple([v.string(), v.string()]), v.readonly()))),
   /** The check or function that the last run's report was about, if one failed or isn't written yet. */
   latest: v.optional(v.string()),
-  /** The check or function that failed first in the last run, and that run's seed. */
-  failed: v.optional(v.object({ id: v.string(), seed: v.number() })),
 });
 
 /** @returns undefined if nothing has been verified here yet */
@@ -55,7 +53,6 @@ export async function keepResults(
   session: number,
   results: readonly Pick<CheckResult, 'id' | 'outcome' | 'hints'>[],
   whole: boolean,
-  seed = 0,
 ): Promise<void> {
   const before = await readResults(workspace);
   const { sessions = {}, runs = {} } = before ?? {};
@@ -78,7 +75,6 @@ export async function keepResults(
     runs: whole ? { ...runs, [session]: (runs[session] ?? 0) + 1 } : runs,
     hints,
     latest: first && subjectOf(first),
-    failed: first && isFailure(first.outcome) ? { id: first.id, seed } : undefined,
   };
   await mkdir(stateFolder(workspace), { recursive: true });
   await atomicWrite(fileOf(workspace), `${JSON.stringify(kept, null, 2)}\n`);

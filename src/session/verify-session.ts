@@ -25,6 +25,7 @@ import type { VerifyResult } from '../verify/result.ts';
 import type { VerifyEvent } from '../verify/run.ts';
 import type { CheckedNodes, Reporter } from './checked-nodes.ts';
 import { prepareNodes, removeNodes, solutionNodes, usesOwnImage } from './checked-nodes.ts';
+import { updateFailures } from './open-failures.ts';
 import { installPackages } from './packages.ts';
 import type { SessionPlan } from './plan.ts';
 import { keepResults } from './saved-results.ts';
@@ -270,9 +271,10 @@ async function noteFinishedProject(
   result.finishedProject = { title: project.title, lines };
 }
 
-/** Saves the results for `dsc list` and `dsc hint`. */
-async function saveProgress(result: VerifyResult, { target, whole }: SessionPlan): Promise<void> {
-  await keepResults(target.workspace, result.session, result.results, whole, result.seed);
+/** Saves the results for `dsc list`, `dsc hint`, and the next run. */
+async function saveProgress(result: VerifyResult, { target, whole, phases }: SessionPlan): Promise<void> {
+  await keepResults(target.workspace, result.session, result.results, whole);
+  await updateFailures(target, result, phases);
   if (!result.passed) return;
   await updateProgress(target.workspace, (progress) => {
     const session = sessionProgress(progress, result.session);

@@ -46,7 +46,7 @@ export function onPlanned(state: LoopState, found: Snapshot): Effect[] {
   const { occasion } = state.run;
   if (occasion === 'arrived' || found.isEmpty) state.stuckAt = undefined;
   const functions = editedFirst(found.plan.functions, state.files, found.files);
-  const plan = { ...found.plan, functions, seed: state.seed ?? found.plan.seed };
+  const plan = { ...found.plan, functions };
   const snapshot = { ...found, plan };
   state.files = found.files;
 
@@ -204,17 +204,14 @@ function reusablePass(
   { plan, version, lastRun }: Snapshot,
   { seed, runtime }: LoopState['options'],
 ): VerifyResult | undefined {
+  // The same code can have failed since then, with another seed.
+  if (plan.failure) return undefined;
   const isUsual = plan.whole && plan.phases === 'both' && seed === undefined && runtime === undefined;
   const isSameCode = version !== undefined && lastRun?.version === version;
   return isUsual && isSameCode && lastRun.result.passed ? lastRun.result : undefined;
 }
 
-function rememberFailure(
-  state: LoopState,
-  { verdict, seed, notSimulated, phases, results }: VerifyResult,
-): void {
-  // Keep the seed after a problem with the environment, because such a run doesn't show that the bug is gone.
-  if (verdict !== 'environment') state.seed = verdict === 'fail' ? seed : undefined;
+function rememberFailure(state: LoopState, { notSimulated, phases, results }: VerifyResult): void {
   const first = firstToExplain(results);
   // If the nodes didn't start, as after a compile error, keep the stage at which the next run resumes.
   if (first && causeOf(first.outcome).kind === 'not-started') return;

@@ -26,8 +26,6 @@ export interface LoopState {
   run: RunPhase;
   /** The requested run that hasn't started yet, and the sentence that announces it. */
   due: { occasion: RunTrigger; news: string | undefined } | undefined;
-  /** The seed of the last failure. The next run reuses it, so that a rare bug doesn't seem fixed by chance. */
-  seed: number | undefined;
   /** The stage at which the last run ended. The next save begins there, to show quickly whether a fix has worked. */
   stuckAt: { id: string; isLiveOnly: boolean } | undefined;
   /** The files as the last run found them. */
@@ -181,7 +179,6 @@ export function initialState(
     hasTerminal: false,
     run: { phase: 'idle' },
     due: { occasion: 'arrived', news: undefined },
-    seed: undefined,
     stuckAt: undefined,
     files: new Map(),
     lastingNotes: [],

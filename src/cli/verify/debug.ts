@@ -14,7 +14,6 @@ import { printable } from '../../machine/printable.ts';
 import { isolatingVariables, pythonEnvironment } from '../../machine/python.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { planVerify } from '../../session/plan.ts';
-import { readResults } from '../../session/saved-results.ts';
 import { requireUsableCode } from '../../session/usable-code.ts';
 import { ENVIRONMENT, firstModules } from '../../simulator/python/interpreter.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
@@ -53,16 +52,13 @@ export async function debug(
 ): Promise<ExitCode> {
   const plan = await planVerify(options, context.cwd);
   if (!plan.solution) await requireUsableCode(plan.target);
-  const { lesson, workspace, code } = plan.target;
+  const { lesson, code } = plan.target;
   const typed = typedCommand(options, lesson.number);
   if (plan.functions.length === 0) throw notAFunction(plan, typed);
-  const { failed } = (await readResults(workspace)) ?? {};
-  const functions = plan.functions.toSorted(
-    (a, b) => Number(b.id === failed?.id) - Number(a.id === failed?.id),
-  );
-  const seed = options.seed ?? failed?.seed ?? plan.seed;
+  const failedId = plan.failure?.id;
+  const functions = plan.functions.toSorted((a, b) => Number(b.id === failedId) - Number(a.id === failedId));
   const source = { ...plan.target, languages: courseLanguages(plan.target.languages) };
-  const calls: Plan = { ...plan, functions, checks: [], seed, phases: 'virtual' };
+  const calls: Plan = { ...plan, functions, checks: [], phases: 'virtual' };
   const client = { signal: new AbortController().signal };
   let verified = await engine.verify({ ...calls, allowsBreakpoints: true }, client);
   // If no result is wrong, look for a call that reaches one of the learner's breakpoints instead.

@@ -208,7 +208,7 @@ function sameRun({ id }: CheckResult, { seed, incident }: VerifyResult, options:
   return `${options.again ?? options.command} ${options.sameRun ?? `--only ${id} --seed ${seed}`}`;
 }
 
-/** The command that runs the same checks again, with a new seed. */
+/** The command that runs the same checks again, without naming a seed. */
 function rerunCommand({ results }: VerifyResult, command: string, { whole }: SummaryOptions): string {
   return whole ? command : `${command} --only ${results.map(({ id }) => id).join(',')}`;
 }

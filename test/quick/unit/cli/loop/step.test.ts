@@ -103,17 +103,6 @@ test.each([
   if (isReused) expect(loop.plan({ lastRun })).toBeDefined();
 });
 
-test("a failure's seed is used until the code passes, even if the machine gets in the way", async () => {
-  const loop = await openLoop();
-  const { seed } = loop.plan()!;
-  for (const outcome of [BROKEN, TOO_BUSY]) {
-    loop.finish({ 'bad-day': outcome });
-    expect(loop.save().seed).toBe(seed);
-  }
-  loop.finish();
-  expect(loop.save().seed).not.toBe(seed);
-});
-
 test('"deploy it" is polled until it is done, and only there does saving the Compose file start no run', async () => {
   const loop = await openLoop();
   loop.plan();
