@@ -7,6 +7,11 @@ const LEADER_IS_GONE: Hints = [
   "The write is in the new leader's log. It's committed along with that leader's first entry, and has to be applied before the read.",
 ];
 
+const SAYS_WHAT_IT_DELETED: Hints = [
+  'A delete is a write like any other. What does its client get back?',
+  'The response to a DELETE has "key", "version", and "servedBy", even if a node has forwarded the request.',
+];
+
 /**
  * Expects that clients can write to any node and read from any other, even after the leader is gone. `stop`
  * stops that leader.
@@ -24,7 +29,10 @@ export async function expectWrittenAnywhere<Options>(
     await store.write(node, key, `by ${node}`);
     for (const other of nodes) await store.expectValue(other, key, `by ${node}`, `written at ${node}`);
   }
-  await store.erase('node2', key);
+  const erased = await store.erase('node2', key);
+  await withHints(SAYS_WHAT_IT_DELETED, () =>
+    context.expectEqual(erased?.key, key, '"key" in the response to a DELETE at node2'),
+  );
   await store.expectGone('node3', key, 'deleted at node2');
   await store.write('node1', key, 'data');
   await stop(before.node);

@@ -31,9 +31,10 @@ const entry = fc.record({
     // By a clock that's a century fast.
     fc.constant(5_000_000_000_000),
   ),
-  // Alphabetically, "a" comes before "B", but in character codes, it comes after.
-  writer: mostly(node, fc.constantFrom('B', 'a')),
 });
+
+/** Alphabetically, "a" comes before "B", but in character codes, it comes after. */
+const writers = mostly<string[]>(fc.tuple(node, node), fc.constantFrom(['B', 'a'], ['a', 'B']));
 
 /**
  * Two entries, often with the same timestamp or version. They always have different writers, because a node
@@ -41,14 +42,22 @@ const entry = fc.record({
  * other one.
  */
 export const entries = fc
-  .record({ a: entry, b: entry, sameTime: fc.boolean(), sameVersion: fc.boolean(), knows: fc.boolean() })
-  .map(({ a, b, sameTime, sameVersion, knows }) => {
+  .record({
+    a: entry,
+    b: entry,
+    writers,
+    sameTime: fc.boolean(),
+    sameVersion: fc.boolean(),
+    knows: fc.boolean(),
+  })
+  .map(({ a, b, writers, sameTime, sameVersion, knows }) => {
     const other = {
       ...b,
       ...(sameTime && { timestamp: a.timestamp }),
       ...(sameVersion && { version: a.version }),
     };
-    return [a, other].map((entry, index, both) => {
+    const both = [a, other].map((entry, index) => ({ ...entry, writer: writers[index]! }));
+    return both.map((entry, index) => {
       const before = both[1 - index]!;
       const seen = { [entry.writer]: entry.version };
       if (knows && entry.version > before.version) seen[before.writer] = before.version;

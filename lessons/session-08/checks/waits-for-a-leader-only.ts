@@ -73,14 +73,19 @@ async function electionDuringHeartbeats(
   voters: Voters,
   peer: RaftPeer,
 ): Promise<number | undefined> {
+  const accepted: { at: number; term: number }[] = [];
   for (let n = 0; n < HEARTBEATS; n++) {
     const { currentTerm } = await peer.status();
     const at = Date.now();
     const term = Math.max(peer.term + 10, currentTerm);
     const { success } = await peer.append(peer.end, [], { term });
+    if (success) accepted.unshift({ at, term });
     await context.elapse(EVERY_MS);
-    const ms = success ? earlyElection(voters, at, term) : undefined;
-    if (ms !== undefined) return ms;
+    // An election can begin between two rounds, so earlier heartbeats count, too.
+    for (const heartbeat of accepted) {
+      const ms = earlyElection(voters, heartbeat.at, heartbeat.term);
+      if (ms !== undefined) return ms;
+    }
   }
   return undefined;
 }
