@@ -4,6 +4,7 @@
  *     [--runtime simulated|process|docker] [--by function|check] [--write]
  *   npm run accuracy -- mutants --from-scratch [--session n] [--lang ts|py] [--only id] [--every n] [--runtime ...]
  *   npm run accuracy -- mutants --show [--session n] [--lang ts|py] [--only id] [--every n] [--by function|check]
+ *   npm run accuracy -- mutants --other-seeds [--session n] [--lang ts|py] [--only id] [--every n]
  *   npm run accuracy -- mutants --hints [--session n] [--lang ts|py]
  *   npm run accuracy -- mutants --generate [--session n] [--lang ts|py] [--every n] [--write]
  * It begins with whatever caught the mutant last time. If that's no longer enough, it goes on like `dsc verify`,
@@ -13,6 +14,7 @@
  * (generated/). `--show` prints each failure as a learner sees it, and `--by` chooses mutants by what catches them.
  * `--hints` prints each hint with the mistakes that get it. Read them: a hint has to be true of every one.
  * `--from-scratch` counts what the cluster checks catch alone, with the deeper search. Some mistakes never show there.
+ * `--other-seeds` lists the mutants that get by in virtual time with a seed that the commit chooses, instead of seed 1.
  * Otherwise, exits with 1 if a mutant survives.
  */
 import { parseArgs } from 'node:util';
@@ -22,6 +24,7 @@ import type { RuntimeName } from '../src/stack/runtime.ts';
 import { causeOf } from '../src/verify/outcome.ts';
 import type { VerifyResult } from '../src/verify/result.ts';
 import { firstHintOf, firstToExplain } from '../src/verify/result.ts';
+import { FIRST_DEEP_SEED } from '../src/verify/seeds.ts';
 import { type Mutant, mutantsOf, nameOf, type Of } from './alteration.ts';
 import { sideBySide } from './batch.ts';
 import type { Catch } from './catches.ts';
@@ -30,6 +33,7 @@ import { generateMutants } from './generated/generate.ts';
 import { verifyGenerated } from './generated/verify.ts';
 import { readCatches, writeCatches } from './results.ts';
 import { reportOf } from './screen.ts';
+import { shard } from './shard.ts';
 import { endSimulations, type VerifySolutionOptions, verifySolution } from './verify-solution.ts';
 
 const { values: args } = parseArgs({
@@ -38,6 +42,7 @@ const { values: args } = parseArgs({
     write: { type: 'boolean', default: false },
     show: { type: 'boolean', default: false },
     hints: { type: 'boolean', default: false },
+    'other-seeds': { type: 'boolean', default: false },
     by: { type: 'string' },
     generate: { type: 'boolean', default: false },
   },
@@ -54,6 +59,11 @@ const catcherOf = (mutant: Of<Mutant>) => (catches.get(nameOf(mutant))?.function
 const chosen = (await choose(mutantsOf, args)).filter((mutant) => !args.by || catcherOf(mutant) === args.by);
 if (args.show || args.hints) {
   await (args.hints ? showHints() : sideBySide(chosen, showFailure));
+  await endSimulations();
+  process.exit(0);
+}
+if (args['other-seeds']) {
+  await listSurvivors(shard() % FIRST_DEEP_SEED);
   await endSimulations();
   process.exit(0);
 }
@@ -102,6 +112,22 @@ async function catchMutant(mutant: Of<Mutant>): Promise<Catch> {
     if (check) return { check, isLive: true };
   }
   return {};
+}
+
+async function listSurvivors(seed: number): Promise<void> {
+  const tried = chosen.filter((mutant) => !catches.get(nameOf(mutant))?.isLive);
+  const survivors: string[] = [];
+  await sideBySide(tried, async (mutant) => {
+    const before = catches.get(nameOf(mutant));
+    const how = { runtime: 'simulated', seed, track: before?.isDeep ? FROM_SCRATCH : GUIDED } as const;
+    const only = before?.function ?? before?.check;
+    const by = (await firstFailure(mutant, { ...how, only })) ?? (await firstFailure(mutant, how));
+    if (!by) survivors.push(`  session ${nameOf(mutant)}: ${mutant.mistake}`);
+    console.log(`session ${nameOf(mutant)}: ${by ? `caught by ${by}` : 'SURVIVED'}`);
+  });
+  console.log(
+    [`${survivors.length} of ${tried.length} mutants get by with seed ${seed}`, ...survivors].join('\n'),
+  );
 }
 
 async function explain(mutant: Of<Mutant>): Promise<VerifyResult> {
