@@ -2,7 +2,7 @@
 
 import type { CheckInfo } from './check.ts';
 import type { CheckStatus, NotJudged, Outcome, Verdict } from './outcome.ts';
-import { blameOf, isProblem, statusOf, verdictOf } from './outcome.ts';
+import { blameOf, isNotJudged, isProblem, statusOf, verdictOf } from './outcome.ts';
 import type { IncidentReport } from './scenario/scenario-plan.ts';
 
 /** A check with its outcome. If the outcome has a title, hints, or a chapter of its own, they replace the check's. */
@@ -51,6 +51,17 @@ export interface VerifyResult {
   finishedProject?: { title: string; lines: number };
   /** Set only on the on-call track. */
   incident?: IncidentReport;
+  /** A type error that might explain why the run didn't pass. It's added after the verdict, and never by the engine. */
+  typeError?: CompilerError | undefined;
+}
+
+/** An error as TypeScript's compiler words it. */
+export interface CompilerError {
+  /** The id of the check whose report shows it. */
+  check: string;
+  /** An absolute path and a line. */
+  place: string;
+  message: string;
 }
 
 /** A program's benchmark results, and those of our solution with the same seeds. */
@@ -88,6 +99,15 @@ export function firstToExplain<Result extends Pick<CheckResult, 'outcome'>>(
   };
   const problems = results.filter(({ outcome }) => isProblem(outcome));
   return problems.sort((one, other) => rank(one) - rank(other))[0];
+}
+
+/** The result that a type error might explain: one whose code ran, and then failed or couldn't be judged. */
+export function toTypeCheck({ results, verdict }: VerifyResult): CheckResult | undefined {
+  if (verdict === 'pass' || verdict === 'environment') return undefined;
+  const first = firstToExplain(results);
+  if (!first) return results.find(({ outcome }) => isNotJudged(outcome, 'not-callable', 'not-simulated'));
+  const { kind } = first.outcome;
+  return kind === 'wrong-function' || kind === 'broken' || kind === 'inconclusive' ? first : undefined;
 }
 
 /** A run's verdict, or `unwritten` if the problem to explain is code that isn't written yet. */

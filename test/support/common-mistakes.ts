@@ -84,15 +84,12 @@ export const COMMON_MISTAKES: Record<Language, CommonMistake[]> = {
     [5, 'isAcknowledged', "if (ack === 'one')", "if (ack = 'one')", 'assignment'],
     [8, 'onRequestVoteResponse', 'node.votes.size', 'Object.keys(node.votes).length', 'map-as-object'],
     [1, 'backoffMs', '2 ** failures', '(2 ^ failures)', 'power'],
-    [1, 'backoffMs', 'timing.backoffMaxMs)', 'timing.backoff_max_ms)', 'spelling'],
     [1, 'backoffMs', 'timing.backoffMaxMs)', 'timing.maxMs)', 'not-a-number'],
     [1, 'backoffMs', 'timing.backoffMaxMs)', 'backoffMaxMs)', 'unknown-name'],
     [1, 'backoffMs', 'return ceiling / 2', 'ceiling / 2', 'no-return'],
     [1, 'sendWithRetry', 'performance.now()', 'Date.now()', 'wall-clock'],
     [1, 'sendWithRetry', 'await attempt', 'attempt', 'missing-await'],
     [1, 'sendWithRetry', 'await sleep(pause)', 'await sleep(pause / 1000)', 'milliseconds'],
-    [1, 'sendWithRetry', 'let attempts', 'const attempts', 'constant'],
-    [1, 'sendWithRetry', 'new DeadlinePassed', 'DeadlinePassed', 'missing-new'],
     [1, 'receive', 'this.#replies.get(message.id)', 'this.#replies[message.id]', 'map-brackets'],
     [
       2,
@@ -102,7 +99,6 @@ export const COMMON_MISTAKES: Record<Language, CommonMistake[]> = {
       'missing-await',
     ],
     [2, 'enqueue', 'known !== undefined && !sameJson', '!sameJson', 'nothing-there'],
-    [8, 'becomeFollower', 'node.votedFor = null', 'node.voted_for = null', 'spelling'],
     [8, 'onElectionTimeout', 'const to of node.peers', 'const to in node.peers', 'for-in'],
     [8, 'onRequestVoteResponse', 'node.votes.size', 'node.votes.length', 'size'],
     [8, 'onRequestVoteResponse', 'node.votes.add', 'node.votes.push', 'not-a-function'],
@@ -117,7 +113,6 @@ export const COMMON_MISTAKES: Record<Language, CommonMistake[]> = {
       'const saved = this.#tasks.sync();\n    await saved;\n    return { task: entry.task, added: true',
       undefined,
     ],
-    [8, 'becomeFollower', 'node.votedFor = null', 'const voted_for = node.votedFor', undefined],
     // V8 says: "get is not a function or its return value is not iterable".
     [
       6,

@@ -22,6 +22,7 @@ import { sleep } from '../../machine/wait.ts';
 import { runningCode } from '../../observe/live/running-code.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import { findTarget, ownStack } from '../../session/session-target.ts';
+import { findTypeError } from '../../session/type-error.ts';
 import { type SessionClient, verifySession } from '../../session/verify-session.ts';
 import { recordFile } from '../../stack/stack-record.ts';
 import type { Engine } from '../../verify/engine.ts';
@@ -156,6 +157,11 @@ class Loop {
         return this.#cancelSearch.abort();
       case 'save-last-run':
         return this.#runs.run(() => saveLastRun(target.workspace, effect.run));
+      case 'find-type-error': {
+        const error = await findTypeError(effect.delivered, target, signal);
+        if (error && !signal.aborted) this.#send({ type: 'type-error', error });
+        return;
+      }
       case 'find-impact':
         this.#cancelSearch = new AbortController();
         return this.#findImpact(effect, AbortSignal.any([signal, this.#cancelSearch.signal]));

@@ -5,7 +5,13 @@ import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionEvent } from '../../session/verify-session.ts';
 import { causeOf, impactCulpritOf } from '../../verify/outcome.ts';
 import { stageNumber, worksWords } from '../../verify/report/wording.ts';
-import { type CheckResult, firstToExplain, subjectOf, type VerifyResult } from '../../verify/result.ts';
+import {
+  type CheckResult,
+  firstToExplain,
+  subjectOf,
+  toTypeCheck,
+  type VerifyResult,
+} from '../../verify/result.ts';
 import { inline } from '../output/inline.ts';
 import { editedFirst } from './edits.ts';
 import type { Snapshot } from './snapshot.ts';
@@ -91,7 +97,7 @@ export function onResult({ run, view }: LoopState, delivered: Delivered): Effect
   view.busy = result.passed ? 'Saving your progress' : undefined;
   const search = searchForImpact(result, 'recorded');
   if (search.length > 0) view.impact = { state: 'trying-recorded' };
-  return search;
+  return toTypeCheck(result) ? [{ type: 'find-type-error', delivered }, ...search] : search;
 }
 
 /** Restarts the search for the bug's impact, if it was canceled while another program had the terminal. */

@@ -6,7 +6,7 @@ import type { IncidentHints } from '../../on-call/incident-hints.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
 import type { SessionEvent, SessionResult } from '../../session/verify-session.ts';
-import type { CheckResult, VerifyResult } from '../../verify/result.ts';
+import type { CheckResult, CompilerError, VerifyResult } from '../../verify/result.ts';
 import type { Hint } from '../commands/hint.ts';
 import type { IncidentDocument } from '../on-call/documents.ts';
 import type { OptionsOf } from '../program/program.ts';
@@ -127,6 +127,7 @@ export type LoopEvent =
   | { type: 'result'; delivered: Delivered }
   /** There's no result if the run was canceled, or ended with an error. */
   | { type: 'run-ended'; result: VerifyResult | undefined }
+  | { type: 'type-error'; error: CompilerError }
   | { type: 'impact'; search: ImpactSearch }
   | { type: 'activity-loaded'; activity: Activity }
   | { type: 'hint-taken'; hint: Hint }
@@ -142,10 +143,11 @@ export type Effect =
   | { type: 'plan' }
   /** Ends with `run-ended`. */
   | { type: 'verify'; plan: SessionPlan; liveDelayMs: number }
-  /** Cancels the run, and its search for impact. */
+  /** Cancels the run, and the searches for its impact and a type error. */
   | { type: 'cancel' }
   | { type: 'cancel-search' }
   | { type: 'save-last-run'; run: LastRun }
+  | { type: 'find-type-error'; delivered: Delivered }
   | { type: 'find-impact'; name: string; seed: number; runs: 'recorded' | 'all' }
   | { type: 'read-session' }
   | { type: 'read-code' }

@@ -62,6 +62,9 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
       return onResult(state, event.delivered);
     case 'run-ended':
       return onRunEnded(state, event.result);
+    case 'type-error':
+      if (view.judged) view.judged.result = { ...view.judged.result, typeError: event.error };
+      return [];
     case 'impact':
       // While the search goes on, each report adds to the earlier ones.
       view.impact = event.search.state === 'searching' ? { ...view.impact, ...event.search } : event.search;

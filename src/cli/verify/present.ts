@@ -7,6 +7,7 @@ import { ifMissing } from '../../machine/files/if-missing.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
+import { findTypeError } from '../../session/type-error.ts';
 import type { SessionResult } from '../../session/verify-session.ts';
 import type { Verdict } from '../../verify/outcome.ts';
 import { junit, toJson } from '../../verify/report/reporters.ts';
@@ -42,10 +43,11 @@ export async function present(
   options: OptionsOf<'verify'>,
   context: Context,
 ): Promise<void> {
-  const { result } = delivered;
+  const typeError = plan.solution ? undefined : await findTypeError(delivered, plan.target, context.signal);
+  const result = { ...delivered.result, typeError };
   if (options.reporter && !options.output) context.print(junit(result).trimEnd());
   if (options.json) context.print(JSON.stringify(toJson(result)));
-  if (isForPeople(options)) await summarize(delivered, plan, options, context);
+  if (isForPeople(options)) await summarize({ ...delivered, result }, plan, options, context);
 }
 
 /** Whether the standard output is read by a person, rather than by a program. */

@@ -47,11 +47,13 @@ export function stageToBuild(
 /**
  * Like `stageToBuild`, but for a stage that fails because of a bug. The timeline comes first, so that the stage is on
  * the screen when the report ends. The loop's scrolling screen begins with the stage instead.
+ * @param compiler the rows about a type error, if there is one
  * @param footer the last rows; undefined on the loop's screen
  */
 export function failedStage(
   check: StageResult,
   failure: NotStarted | BrokenProperty,
+  compiler: readonly string[],
   footer: readonly string[] | undefined,
   room: number,
   page: StartFailuresPage,
@@ -60,7 +62,7 @@ export function failedStage(
   const [nudge] = check.hints;
   const hint = nudge ? [row('Hint', inline(nudge, paint), page)] : [];
   const title = paint.red.bold(titleOf(check, '✖ ', page));
-  const found = [...errorRows(failure, page), ...expectedAndSeen(failure, page)];
+  const found = [...errorRows(failure, page), ...expectedAndSeen(failure, page), ...compiler];
   if (failure.kind === 'broken' && failure.invariant) {
     // The stage's own task would lead to code that works.
     const read = failure.invariant.chapter ? [readRow(check.chapter, page)] : [];

@@ -136,6 +136,7 @@ function explainOutcome(check: CheckResult, result: VerifyResult, options: Summa
   const roomAboveNodes = room - heightOf(nodesToStart(outcome, result, options), options.width);
   const footer = footerOf(check, result, options);
   const stageFooter = options.hasKeys ? undefined : [stageAgainRow(check, result, options)];
+  const compiler = compilerRows(result, options);
   switch (outcome.kind) {
     case 'passed':
     case 'not-judged':
@@ -149,12 +150,12 @@ function explainOutcome(check: CheckResult, result: VerifyResult, options: Summa
       }
       return stageToBuild({ ...check, stage }, outcome, room, options);
     case 'not-started':
-      if (stage) return failedStage({ ...check, stage }, outcome, stageFooter, room, options);
+      if (stage) return failedStage({ ...check, stage }, outcome, compiler, stageFooter, room, options);
       return startFailures(outcome.nodes, options);
     case 'wrong-function':
       return wrongFunction(outcome, footer, roomAboveNodes, options);
     case 'broken':
-      if (stage) return failedStage({ ...check, stage }, outcome, stageFooter, room, options);
+      if (stage) return failedStage({ ...check, stage }, outcome, compiler, stageFooter, room, options);
       return brokenProperty(check.property, outcome, footer, roomAboveNodes, options);
     case 'inconclusive':
       return inconclusive(check, outcome, result, options);
@@ -219,6 +220,7 @@ function footerOf(check: CheckResult, result: VerifyResult, options: SummaryOpti
   const lines: string[] = [];
   if (blame) lines.push(row('Look at', unbroken(options.shownPath(blame.place)), options));
   if (blame?.proof) lines.push(row('', inline(blame.proof, options.paint), options));
+  lines.push(...compilerRows(result, options));
   // An incident gets no hint here, because a check's hints are about the session's exercises.
   if (result.incident)
     lines.push(row('Note', "A fix has to pass several scenarios, and the session's checks.", options));
@@ -228,6 +230,11 @@ function footerOf(check: CheckResult, result: VerifyResult, options: SummaryOpti
   const commands =
     check.outcome.kind === 'wrong-function' ? debugRow(check, result, options) : replayRows(check, options);
   return [...lines, ...commands];
+}
+
+function compilerRows({ typeError }: VerifyResult, options: SummaryOptions): string[] {
+  if (!typeError) return [];
+  return [row('Compiler', `${unbroken(options.shownPath(typeError.place))}: ${typeError.message}`, options)];
 }
 
 function debugRow({ id }: CheckResult, { session, seed }: VerifyResult, options: SummaryOptions): string[] {
@@ -266,6 +273,7 @@ function inconclusive(
     '',
     paragraph('', inconclusiveWords(outcome), width),
     row('Why', outcome.why, page),
+    ...compilerRows(result, page),
     row('Next', outcome.next, page),
     row('Again', rerunCommand(result, page.again ?? page.command, page), page),
   ];
@@ -278,6 +286,7 @@ function unjudged(result: VerifyResult, options: SummaryOptions): string[] {
     options.paint.yellow.bold(paragraph(`${STATUSES.inconclusive.mark} `, title, options.width)),
     ...notJudgedSection(open, options),
     '',
+    ...compilerRows(result, options),
     ...steps.map((step, index) => row(index === 0 ? 'Next' : '', step, options)),
     row('Again', rerunCommand(result, options.again ?? options.command, options), options),
   ];

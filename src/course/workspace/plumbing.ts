@@ -45,14 +45,18 @@ export async function completePlumbing(
   return found;
 }
 
-/** The lines of code in a project's files, and in those that the learner has added. @param folder the program's */
-export async function countOwnLines(folder: string, project: Project, language: Language): Promise<number> {
+/** A project's files, and those that the learner has added, by their paths (with `/`) in the program's folder. */
+export async function ownFiles(folder: string, project: Project, language: Language): Promise<string[]> {
   const ours = new Set((await projectTree(language, project)).keys());
   for (const file of project.files) ours.delete(exerciseFile(file, language));
+  const all = globSync(exerciseFile('**/*', language), { cwd: folder, exclude: NOT_WRITTEN });
+  return all.map((path) => path.replaceAll(sep, '/')).filter((path) => !ours.has(path));
+}
+
+/** The lines of code in `ownFiles`. */
+export async function countOwnLines(folder: string, project: Project, language: Language): Promise<number> {
   let lines = 0;
-  for (const path of globSync(exerciseFile('**/*', language), { cwd: folder, exclude: NOT_WRITTEN })) {
-    if (ours.has(path.replaceAll(sep, '/'))) continue;
+  for (const path of await ownFiles(folder, project, language))
     lines += countLinesOfCode((await readText(join(folder, path))) ?? '', language);
-  }
   return lines;
 }

@@ -151,6 +151,8 @@ class RunWatch {
   /** The newest run at the last poll; undefined before the first one. */
   #newest: string | null | undefined;
   #run: GrowingRun | undefined;
+  /** Whether that run has ended. It's still followed, because a type error is added later. */
+  #hasEnded = false;
   /** Whether the run is using the observed nodes right now, so that its notes are reported with their events. */
   #isLive = false;
   #heardAt = 0;
@@ -184,7 +186,8 @@ class RunWatch {
       this.#emit({ type: 'verify', at: Date.now(), run: '', event });
     }
     this.#isPending = isPending;
-    if (this.#lastRun && !isPending && !this.#run) await this.#emitLastOfSession();
+    const isRunning = isPending || (this.#run !== undefined && !this.#hasEnded);
+    if (this.#lastRun && !isRunning) await this.#emitLastOfSession();
   }
 
   /** After a change of session, the newest run is about another one. */
@@ -206,6 +209,7 @@ class RunWatch {
     this.#isLive = !first || (await this.#isUnfinished(newest));
     if (!this.#isLive && !this.#lastRun) return;
     this.#run = new GrowingRun(this.#workspace, newest);
+    this.#hasEnded = false;
     this.#heardAt = performance.now();
     await this.#emitNewEvents();
   }
@@ -218,7 +222,7 @@ class RunWatch {
       if (event.type === 'cluster' && !this.#isObserved(event.cluster)) this.#isLive = false;
       if (event.type === 'verify' || (event.type === 'note' && this.#isLive)) this.#emit(event);
       if (event.type === 'verify' && event.event.type === 'started') this.#session = event.event.session;
-      if (endsRun(event)) this.#run = undefined;
+      if (endsRun(event)) this.#hasEnded = true;
     }
   }
 

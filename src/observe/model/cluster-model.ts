@@ -5,7 +5,7 @@ import { type Streak, Streaks } from '../../systems/streaks.ts';
 import type { SystemView } from '../../systems/systems.ts';
 import { type CheckStatus, isFailure, statusOf } from '../../verify/outcome.ts';
 import { passedWords, STATUSES } from '../../verify/report/wording.ts';
-import { type CheckResult, statusOfRun } from '../../verify/result.ts';
+import { type CheckResult, type CompilerError, statusOfRun } from '../../verify/result.ts';
 import type { Cluster, ClusterEvent, FaultView, RunEvent, RunningCode } from './events.ts';
 import { isIsolated } from './node-sign.ts';
 import type { NodeView } from './node-view.ts';
@@ -56,6 +56,7 @@ export interface RunState {
   checks: CheckState[];
   /** Once it's over, how many checks passed: `all 22 checks passed`. */
   passed?: string;
+  typeError?: CompilerError;
 }
 
 /**
@@ -246,6 +247,7 @@ export class ClusterModel {
       }));
       this.#onNews(`dsc verify: ${verdict === 'pass' ? run.passed : STATUSES[run.verdict].words}`, at);
     }
+    if (event.type === 'type-error') run.typeError = event.error;
     if (event.type === 'ended' && run.verdict === 'running') run.verdict = 'interrupted';
   }
 

@@ -1,4 +1,4 @@
-import { type FileHandle, mkdir, open, rm } from 'node:fs/promises';
+import { appendFile, type FileHandle, mkdir, open, rm } from 'node:fs/promises';
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import { dateStamp } from '../../machine/files/date-stamp.ts';
 import { withChecksum } from '../../machine/files/json-file.ts';
@@ -167,6 +167,12 @@ export async function keepRun(
     await file.close();
   }
   return id;
+}
+
+/** Adds an event to a recording that has ended. */
+export async function addToRun(workspace: string, id: string, event: RunEvent['event']): Promise<void> {
+  const added: RunEvent = { type: 'verify', at: Date.now(), run: id, event };
+  await appendFile(runFile(workspace, id), `${withChecksum(added)}\n`);
 }
 
 /**

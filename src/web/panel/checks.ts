@@ -33,7 +33,7 @@ export class Checks {
       checks,
       (check) => `${id} ${check.id}`,
       make,
-      (item, check) => update(item, check, id),
+      (item, check) => update(item, check, run!),
     );
   }
 }
@@ -56,15 +56,18 @@ function make({ property }: CheckState): HTMLElement {
   );
 }
 
-function update(item: HTMLElement, { verdict, result }: CheckState, run: string): void {
-  if (item.dataset.verdict === verdict) return;
+function update(item: HTMLElement, { id, verdict, result }: CheckState, run: RunState): void {
+  const typeError = run.typeError?.check === id ? run.typeError : undefined;
+  const shown = `${verdict} ${typeError !== undefined}`;
+  if (item.dataset.shown === shown) return;
+  item.dataset.shown = shown;
   item.dataset.verdict = verdict;
   const { mark, words } = STATES[verdict];
   write(partOf(item, '.ui-mark'), mark);
   write(partOf(item, '.ui-faint'), words + detailOf(result));
   item.querySelector('.ui-why')?.remove();
   if (result && isProblem(result.outcome)) {
-    item.append(element('div', { class: 'ui-why' }, ...outcomeView(result, run)));
+    item.append(element('div', { class: 'ui-why' }, ...outcomeView(result, run.id, typeError)));
   }
 }
 

@@ -5,7 +5,7 @@ import { statusOf } from '../../verify/outcome.ts';
 import { outcomeWords, STATUSES } from '../../verify/report/wording.ts';
 import { firstToExplain } from '../../verify/result.ts';
 import { element } from '../widgets/dom.ts';
-import { pageOf, shortPlace, withCode } from './outcome-parts.ts';
+import { pageOf, shortPlace, typeErrorWords, withCode } from './outcome-parts.ts';
 
 /** How the last `dsc verify` ended, in one line at the top of the panel. It opens for the rest. */
 export class LastVerdict {
@@ -13,10 +13,11 @@ export class LastVerdict {
   #shown = '';
 
   show(run: RunState | undefined): void {
-    const state = `${run?.id} ${run?.verdict}`;
+    const state = `${run?.id} ${run?.verdict} ${run?.typeError?.place}`;
     if (state === this.#shown) return;
     this.#shown = state;
     const [first = element('p'), ...more] = run ? lines(run) : [];
+    if (run?.typeError) more.unshift(element('p', {}, `Compiler: ${typeErrorWords(run.typeError)}`));
     const folded = () => element('details', {}, element('summary', {}, ...first.childNodes), ...more);
     this.body.replaceChildren(more.length > 0 ? folded() : first);
     this.body.dataset.verdict = run?.verdict ?? '';

@@ -1,4 +1,5 @@
 /** The elements that verdicts are made of. */
+import type { CompilerError } from '../../verify/result.ts';
 import { element } from '../widgets/dom.ts';
 
 export type Part = HTMLElement | undefined;
@@ -31,4 +32,8 @@ export function pageOf(chapter: string): string {
 /** The end of an absolute path, which is all that the panel has room for: `store/ring.ts:12`. */
 export function shortPlace(place: string): string {
   return place.split(/[\\/]/).slice(-2).join('/');
+}
+
+export function typeErrorWords({ place, message }: CompilerError): string {
+  return `${shortPlace(place)}: ${message}`;
 }

@@ -22,19 +22,29 @@ import {
   storyTimes,
   TITLES,
 } from '../../verify/report/wording.ts';
-import type { CheckResult } from '../../verify/result.ts';
+import type { CheckResult, CompilerError } from '../../verify/result.ts';
 import { firstHintOf, subjectOf } from '../../verify/result.ts';
 import { element } from '../widgets/dom.ts';
-import { folded, type Part, pageOf, type Row, rows, shortPlace, withCode } from './outcome-parts.ts';
+import {
+  folded,
+  type Part,
+  pageOf,
+  type Row,
+  rows,
+  shortPlace,
+  typeErrorWords,
+  withCode,
+} from './outcome-parts.ts';
 import { timelineView } from './timeline.ts';
 
 const HISTORY_COLUMNS = 64;
 
 /** @param run the id of the recorded run */
-export function outcomeView(check: CheckResult, run: string): Part[] {
+export function outcomeView(check: CheckResult, run: string, typeError?: CompilerError): Part[] {
   const { outcome, chapter } = check;
   const read: Row = ['Read', element('a', { href: pageOf(chapter) }, 'The section that explains it')];
-  const help = () => rows([lookAt(blameOf(outcome)), hintRow(check), read]);
+  const compiler: Row = ['Compiler', typeError && typeErrorWords(typeError)];
+  const help = () => rows([lookAt(blameOf(outcome)), compiler, hintRow(check), read]);
   switch (outcome.kind) {
     case 'passed':
       return [];
@@ -58,9 +68,9 @@ export function outcomeView(check: CheckResult, run: string): Part[] {
     case 'broken':
       return [...brokenProperty(check, outcome, run), help()];
     case 'inconclusive':
-      return [element('p', {}, inconclusiveWords(outcome)), whyAndNext(outcome)];
+      return [element('p', {}, inconclusiveWords(outcome)), whyAndNext(outcome, compiler)];
     case 'not-judged':
-      return [whyAndNext(outcome)];
+      return [whyAndNext(outcome, compiler)];
   }
 }
 
@@ -108,11 +118,8 @@ export function lookAt(blame: Blame | undefined): Row {
   ];
 }
 
-function whyAndNext({ why, next }: Inconclusive | NotJudged): Part {
-  return rows([
-    ['Why', prose(why)],
-    ['Next', next && prose(next)],
-  ]);
+function whyAndNext({ why, next }: Inconclusive | NotJudged, compiler: Row): Part {
+  return rows([['Why', prose(why)], compiler, ['Next', next && prose(next)]]);
 }
 
 function wrongFunction(failure: WrongFunction): Part[] {

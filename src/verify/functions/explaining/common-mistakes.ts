@@ -56,8 +56,6 @@ const CLEAR_ERRORS: MistakePattern[] = [
   ['#not-awaitable', /^TypeError: .*(can't be used in 'await'|can't be awaited|a coroutine was expected)/],
   ['#changed-in-loop', /^RuntimeError: .* (changed size|changed|mutated) during iteration/],
   ['#no-value-yet', /^(UnboundLocalError|ReferenceError: Cannot access)[^']*'(?<name>\w+)/],
-  ['#constant', /^TypeError: Assignment to constant/],
-  ['#missing-new', /^TypeError: Class constructor (?<name>\w+)/],
   ['#wrong-arguments', /^TypeError: ([\w.<>]+\.)??(?<name>\w+)(\.__init__)?\(\) (missing|takes|got)/],
   RECURSION,
 ];
@@ -264,7 +262,6 @@ function patternsInSource(
       ...inBothLanguages,
     ];
   return [
-    ['#spelling', /\b(?<name>[a-z]+_[a-z_]+)/, respelled],
     ['#milliseconds', /(sleep|setTimeout)\(.*[/*] ?1_?000\)/],
     ['#size', /\.#?(?<name>\w+)\.length\b/, ({ name }) => isCollection(name)],
     ['#map-brackets', /\.#?(?<name>\w+)\[/, ({ name }) => isCollection(name)],
