@@ -38,6 +38,7 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
         self._guard = guard
         self._turn_ends = clock.now + LONGEST_TURN_S
         self._busy_rounds = 0
+        self.rounds = 0
         # The base class runs timers this much too early, in s. It would ask the system, and Windows says 15.6 ms.
         self._clock_resolution = 1e-9
         # The base class waits with `self._selector.select(timeout)`.
@@ -72,6 +73,7 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
     # What the base class needs from a selector.
 
     def select(self, timeout: float | None) -> list[Any]:
+        self.rounds += 1
         self._busy_rounds = self._busy_rounds + 1 if timeout == 0 else 0
         self._clock.now += SPINNING_ROUND_S if self._busy_rounds > SPINNING_ROUNDS else ROUND_S
         now = self._clock.now

@@ -29,7 +29,11 @@ AFTERWARD_S = 0.001
 SET_BACK_AT_S = 0.001
 # How many of an error's innermost frames are kept. Endless recursion has a thousand.
 MAX_FRAMES = 10
+# A call that's still running after this many rounds of the event loop is in a loop, rather than waiting.
+SPINNING_ROUNDS = 10_000
 SEED = 1
+
+_print_exception = traceback.print_exception
 
 
 class Functions:
@@ -49,6 +53,8 @@ class Functions:
         # Each test case has a loop of its own, but a learner's module may keep a lock for all of them.
         asyncio.mixins._LoopBoundMixin._get_loop = lambda _: asyncio.get_running_loop()  # type: ignore[attr-defined]
         warnings.showwarning = _warn  # type: ignore[assignment]
+        # `print_exc` and the logging module call this, too.
+        traceback.print_exception = self._print_exception
 
     def perform(self, test_cases: Sequence[Any]) -> None:
         self.outcomes = []
@@ -63,6 +69,14 @@ class Functions:
             self._running = None
             performance.note_prints()
             performance.note_values()
+            if any("spins" in call for call in performance.outcome["calls"]):
+                break
+
+    def _print_exception(self, *args: Any, **named: Any) -> None:
+        for each in args:
+            if self._running and isinstance(each, BaseException):
+                self._running.note_caught(each)
+        _print_exception(*args, **named)
 
     def print(self, text: str) -> None:
         """Takes what the program prints."""
@@ -78,6 +92,7 @@ class Functions:
         # Canceling wouldn't be enough, because a bare `except` catches that, too.
         loop.call_later(performance.last_s + FOREVER_S, loop.stop)
         loop.run_forever()
+        performance.note_spinning(loop)
         self._unfinished += asyncio.all_tasks(loop)
         loop.close()
         if running.done():
@@ -106,6 +121,10 @@ class Performance:
         self._types = Types()
         self._thrown_by_fakes: list[Exception] = []
         self._begun = 0
+        # The tasks of the calls that haven't ended, by the call's index.
+        self._open: dict[int, Any] = {}
+        # The event loop's count of rounds when the latest call began.
+        self._rounds_before = 0
         self.last_s = next((call["at"] for call in reversed(self._calls) if "at" in call), 0) / 1000
         """When the last timed call begins, in s."""
         self.outcome: dict[str, Any] = {
@@ -154,6 +173,33 @@ class Performance:
             self.outcome["lacking"] = self._values.lacking[0]
         if self._watched:
             self.outcome["types"] = self._types.describe()
+
+    def note_spinning(self, loop: Any) -> None:
+        """Once time is up, marks the first call that's still running if it has been waking up over and over."""
+        if not self._open or loop.rounds - self._rounds_before <= SPINNING_ROUNDS:
+            return
+        index = min(self._open)
+        ended = self.outcome["calls"][index]
+        ended["spins"] = True
+        awaited = self._open[index].get_coro()
+        while frame := getattr(awaited, "cr_frame", None):
+            if file := self._file_of(frame):
+                ended["spins"] = {"file": file, "line": frame.f_lineno}
+            awaited = awaited.cr_await
+
+    def note_caught(self, error: BaseException) -> None:
+        """Keeps the first crash that the code has caught and printed."""
+        thrown = self._describe_error(error)
+        if thrown["crashed"] and thrown["frames"]:
+            self.outcome.setdefault("caught", thrown)
+
+    def _describe_error(self, error: BaseException) -> dict[str, Any]:
+        fields = self._values.plain(vars(error))
+        threw = {**fields, "error": type(error).__name__, "message": str(error)}
+        if any(error is each for each in self._thrown_by_fakes):
+            return {"threw": threw, "crashed": False}
+        is_built_in = type(error).__module__ == "builtins"
+        return {"threw": threw, "crashed": is_built_in, "frames": self._frames_of(error)}
 
     def _note(self, kind: str, what: object) -> None:
         self.note_prints()
@@ -222,6 +268,9 @@ class Performance:
         if self._watched and inspect.isroutine(function) and (names := parameter_names(function)):
             ended["parameters"] = names
         self._note("begin", index)
+        loop: Any = asyncio.get_running_loop()
+        self._rounds_before = loop.rounds
+        self._open[index] = asyncio.current_task()
         try:
             returned = function(*args) if callable(function) else function
             if inspect.isawaitable(returned):
@@ -237,13 +286,8 @@ class Performance:
             has_begun = error.__traceback__ and error.__traceback__.tb_next
             if isinstance(error, TypeError) and not has_begun:
                 raise NotCallable(str(error)) from error
-            fields = values.plain(vars(error))
-            ended["threw"] = {**fields, "error": type(error).__name__, "message": str(error)}
-            is_built_in = type(error).__module__ == "builtins"
-            is_from_fake = any(error is each for each in self._thrown_by_fakes)
-            ended["crashed"] = is_built_in and not is_from_fake
-            if not is_from_fake:
-                ended["frames"] = self._frames_of(error)
+            ended.update(self._describe_error(error))
+        del self._open[index]
         self._note("end", index)
         ended["at"] = self._now
         ended["args"] = [values.plain(arg) for arg in args]

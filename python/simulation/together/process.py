@@ -15,6 +15,7 @@ import random
 import signal
 import sys
 import tempfile
+import traceback
 import warnings
 import weakref
 from collections.abc import Callable, Sequence
@@ -34,6 +35,7 @@ _OWN: list[tuple[Any, str]] = [
     (builtins, "input print"),
     (os.environ, "_data"),
     (warnings, "filters showwarning"),
+    (traceback, "print_exception"),
     (logging, "_logRecordFactory _loggerClass"),
     (tempfile, "_name_sequence"),
     (asyncio.mixins._LoopBoundMixin, "_get_loop"),

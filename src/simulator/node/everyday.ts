@@ -82,17 +82,23 @@ function outputOf(node: Node): Writable {
 }
 
 /** Node's own console, with timers in virtual time. */
-export function consoleOf({ scheduler }: Node, stdout: Writable): object {
+export function consoleOf(node: Node, stdout: Writable): object {
+  const { scheduler } = node;
   const own = new Console({ stdout, colorMode: false, ignoreErrors: false });
   const began = new Map<string, number>();
   const timeLog = (label = 'default', ...values: unknown[]) => {
     if (!began.has(label)) return own.log(`Warning: No such label '${label}'`);
     own.log('%s: %dms', label, (scheduler.now - began.get(label)!).toFixed(3), ...values);
   };
+  const printError = own.error;
   const forDebuggers = ['profile', 'profileEnd', 'timeStamp'];
   return Object.assign(own, Object.fromEntries(forDebuggers.map((name) => [name, () => {}])), {
     Console,
     context: () => own,
+    error: (...values: unknown[]) => {
+      for (const value of values) if (value instanceof Error) node.onPrintedError?.(value);
+      printError(...values);
+    },
     createTask: () => ({ run: (task: () => unknown) => task() }),
     time: (label = 'default') => void began.set(label, scheduler.now),
     timeLog,

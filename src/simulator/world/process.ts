@@ -31,6 +31,8 @@ export class SimulatedProcess implements Owner {
   aheadMs = 0;
   /** Called when its program sets a timer. `sleep` stands for the `setTimeout` that returns a promise. */
   onTimer: ((name: 'sleep' | 'setTimeout' | 'setInterval', asked: unknown, ms: number) => void) | undefined;
+  /** Called when its program passes an error to `console.error`. */
+  onPrintedError: ((error: Error) => void) | undefined;
   #isPaused = false;
   readonly #onEnd = new Set<() => void>();
   readonly #handles = new Set<() => void>();

@@ -123,6 +123,8 @@ export interface CallResults {
   types?: PythonTypes;
   /** What the code needed that the test case doesn't have. If it's set, a wrong result proves nothing. */
   lacking?: string;
+  /** The first crash that some code caught and printed, as a timer's callback does, because it has no caller. */
+  caught?: Thrown;
   /** The first call that would have waited for someone to type, such as `breakpoint()`. It was skipped. */
   leftover?: { call: string; place: Place };
 }
@@ -189,7 +191,11 @@ export interface Ended {
   parameters?: string[];
   /** Set if the call seems to run forever: where, if that's known. */
   endless?: Place | true;
+  /** Set if time ran out while the call was waking up over and over: where, if that's known. */
+  spins?: Place | true;
 }
+
+export type Thrown = Pick<Ended, 'threw' | 'crashed' | 'frames'>;
 
 /** A function that was running when an error was thrown. */
 export interface Frame extends Place {
@@ -200,8 +206,8 @@ export interface Frame extends Place {
 /** Runs test cases against one version of the code: the learner's or ours, in one language. */
 export interface Library {
   /**
-   * Carries out test cases, one after the other. Time starts over for each. If one never ends, the rest are
-   * skipped.
+   * Carries out test cases, one after the other. Time starts over for each. After one with a call that's
+   * `endless` or `spins`, the rest are skipped.
    * @throws NotCallable
    */
   perform(testCases: readonly TestCase[]): Promise<CallResults[]>;

@@ -129,8 +129,7 @@ test.each([
   "in $language, a crash in provided code shows the learner's call",
   async ({ language, only, alteration, line, rows }) => {
     const { failure } = await screenOf(9, language, only, alteration);
-    const source = alter(alteration, (await solutionOf(language, 9)).get(alteration.file)!);
-    const number = source.split('\n').findIndex((each) => each.includes(line)) + 1;
+    const number = await lineWith(line, 9, language, alteration);
     expect(failure.blame.place).toMatch(new RegExp(`replication\\.\\w+:${number}$`));
     for (const row of rows) expect(evidenceOf(failure).join('\n')).toContain(row);
   },
@@ -245,6 +244,33 @@ test("an error that nobody catches is a crash, and isn't mistaken for a long wai
     change('messaging/inbox.ts', ['const known =', by]),
   );
   expect(failure.seen).toBe('throws an uncaught RangeError: late');
+});
+
+/** The line of a session's altered solution that has this text, from 1. */
+async function lineWith(text: string, session: number, language: Language, alteration: Alteration) {
+  const source = alter(alteration, (await solutionOf(language, session)).get(alteration.file)!);
+  return source.split('\n').findIndex((each) => each.includes(text)) + 1;
+}
+
+test.each([
+  ['typescript', 'expireLeases', 'broker.ts', 'entry.task.error = `lease', 'throws ReferenceError'],
+  ['python', 'expire_leases', 'broker.py', 'entry.task.error = f"lease', 'raises NameError'],
+] as const)('in %s, a crash that provided code catches has its line', async (language, only, file, text, seen) => {
+  const alteration = change(`workqueue/${file}`, [text, `missing.${text}`]);
+  const { failure } = await screenOf(2, language, only, alteration);
+  expect(failure.seen).toContain(seen);
+  expect(failure.blame.place).toContain(`${file}:${await lineWith(text, 2, language, alteration)}`);
+  expect(failure.hints?.[0]).toContain('"missing"');
+});
+
+test.each([
+  ['typescript', 'sendWithRetry', 'retry.ts', 'const deadline', 'for (;;) await sleep(1);'],
+  ['python', 'send_with_retry', 'retry.py', 'attempts = 1', 'while True: await asyncio.sleep(0.002)'],
+] as const)('in %s, a loop that lets time pass is endless, too', async (language, only, file, text, loop) => {
+  const alteration = change(`messaging/${file}`, [text, `${loop}\n    ${text}`]);
+  const { failure } = await screenOf(1, language, only, alteration);
+  expect(failure.title).toMatch(/^No result from \w+\(message, attempt, timing, \d+\)$/);
+  expect(failure.seen).toBe(`is stuck in a loop (messaging/${file}:${await lineWith(loop, 1, language, alteration)})`);
 });
 
 test("in Python, a fake that isn't awaited doesn't seem to have answered", async () => {

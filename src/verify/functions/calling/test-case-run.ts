@@ -1,4 +1,4 @@
-import { currentPlaces, type NodeProcess, placesOfError } from '../../../simulator/index.ts';
+import { currentPlaces, type NodeProcess, type Place, placesOfError } from '../../../simulator/index.ts';
 import {
   type Answer,
   CATCH_UP_MS,
@@ -11,6 +11,7 @@ import {
   SET_BACK_AT_MS,
   type SpecialOf,
   type TestCase,
+  type Thrown,
 } from '../test-case.ts';
 import { answersOf } from './answers.ts';
 import { Inputs, type Load, type Method } from './inputs.ts';
@@ -24,6 +25,9 @@ export const FOREVER_MS = 30_000;
  */
 const LONG_PAUSE_MS = 3_600_000;
 const LEAPS = 10;
+
+/** A call that's still running after this many events is in a loop, rather than waiting for something. */
+const SPINNING_EVENTS = 5_000;
 
 /** Makes a test case's calls in a simulated process, and records what happens. */
 export class TestCaseRun {
@@ -39,6 +43,9 @@ export class TestCaseRun {
   readonly #thrownByFakes = new Set<unknown>();
   #callsBegun = 0;
   #linesNoted = 0;
+  /** The scheduler's count of events when the latest call began. */
+  #eventsBefore = Infinity;
+  #loopPlace: Place | undefined;
 
   constructor(testCase: TestCase, load: Load, process: NodeProcess) {
     this.#testCase = testCase;
@@ -48,8 +55,9 @@ export class TestCaseRun {
 
   /** Never settles if a call waits forever. @throws NotCallable */
   async makeCalls(): Promise<void> {
-    const { calls, watched, setBackMs = 0 } = this.#testCase;
-    this.#process.onTimer = watched ? this.#noteTimer : undefined;
+    const { calls, setBackMs = 0 } = this.#testCase;
+    this.#process.onTimer = this.#noteTimer;
+    this.#process.onPrintedError = this.#noteCaught;
     this.#process.setBackMs = 0;
     this.#process.after(SET_BACK_AT_MS, () => {
       this.#process.setBackMs = setBackMs;
@@ -74,11 +82,20 @@ export class TestCaseRun {
   finish(): CallResults {
     this.#notePrints();
     if (!this.#process.isAlive) this.#noteUncaughtError();
+    const running = this.#firstRunningCall();
+    if (running && this.eventsInLatestCall > SPINNING_EVENTS) running.spins = this.#loopPlace ?? true;
     return this.#results;
+  }
+
+  /** How many events have happened since the latest call began. */
+  get eventsInLatestCall(): number {
+    return this.#process.scheduler.count - this.#eventsBefore;
   }
 
   async #call({ of, name, args }: Call, index: number): Promise<void> {
     this.#callsBegun = index + 1;
+    this.#eventsBefore = this.#process.scheduler.count;
+    this.#loopPlace = undefined;
     const ended = this.#results.calls[index]!;
     const target = this.#inputs.find(of);
     if (!(name in target)) throw new NotCallable(`${of} has no ${name}`);
@@ -102,6 +119,7 @@ export class TestCaseRun {
     return (...made) => {
       const args = made.map((arg) => this.#inputs.plain(arg));
       const call: FakeCall = { name, serial, at: this.#now, args, begun: this.#callsBegun };
+      this.#noteLoop();
       this.#note('fake', this.#results.fakes.length);
       this.#results.fakes.push(call);
       const answer = chooseAnswer(args, this.#now);
@@ -166,7 +184,19 @@ export class TestCaseRun {
     }
   }
 
+  #noteLoop(): void {
+    if (this.eventsInLatestCall > SPINNING_EVENTS) this.#loopPlace ??= currentPlaces()[0];
+  }
+
+  readonly #noteCaught = (error: Error): void => {
+    const thrown: Thrown = {};
+    this.#noteError(error, thrown);
+    if (thrown.crashed && thrown.frames?.length) this.#results.caught ??= thrown;
+  };
+
   readonly #noteTimer: NodeProcess['onTimer'] = (name, asked, ms) => {
+    this.#noteLoop();
+    if (!this.#testCase.watched) return;
     const [place] = currentPlaces();
     if (place?.file !== `${this.#testCase.watched}.ts`) return;
     const delay = typeof asked === 'number' ? asked : null;
@@ -175,7 +205,7 @@ export class TestCaseRun {
     this.#results.events.push(['timer', { name, args, ms }, this.#now]);
   };
 
-  #noteError(error: unknown, ended: Ended): void {
+  #noteError(error: unknown, ended: Thrown): void {
     ended.threw = this.#describe(error);
     const isFromFake = this.#thrownByFakes.has(error);
     const isBuiltIn = (error as Error)?.constructor === Reflect.get(globalThis, ended.threw.error);

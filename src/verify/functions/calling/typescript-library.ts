@@ -2,6 +2,7 @@ import {
   type CompiledProgram,
   compile,
   drive,
+  LeftSimulation,
   NodeProcess,
   type Place,
   type Program,
@@ -16,6 +17,9 @@ import { FOREVER_MS, TestCaseRun } from './test-case-run.ts';
 const ENVIRONMENT = { NODE_ID: 'node1', HOST: 'node1', PORT: '8080', DATA_DIR: '/data/node1' };
 
 const SEED = 1;
+
+/** Several test cases share a simulation's limit of events. A call is to blame for reaching it if it has used this many. */
+const ENDLESS_EVENTS = 250_000;
 
 /** Test cases that never end, by their number, with the place where they hung in an earlier try. */
 export type Hanging = ReadonlyMap<number, Place | undefined>;
@@ -45,6 +49,7 @@ export class TypeScriptLibrary implements Library {
     const hangs = testCases.findIndex((_, index) => this.#hanging.has(firstNumber + index));
     if (hangs < 0) return this.#performAll(testCases);
     const before = await this.#performAll(testCases.slice(0, hangs));
+    if (before.some(hasLoop)) return before;
     const endless = this.#hanging.get(firstNumber + hangs) ?? true;
     return [...before, { calls: [{ endless, args: [] }], fakes: [] }];
   }
@@ -55,7 +60,7 @@ export class TypeScriptLibrary implements Library {
 
   async #performAll(testCases: readonly TestCase[]): Promise<CallResults[]> {
     const results: CallResults[] = [];
-    while (results.length < testCases.length) {
+    while (results.length < testCases.length && !results.some(hasLoop)) {
       // An uncaught error ends the process, so the next test case needs a new one.
       if (!this.#process?.isAlive) this.#process = await LibraryProcess.start(this.#program);
       const remaining = testCases.slice(results.length);
@@ -63,6 +68,10 @@ export class TypeScriptLibrary implements Library {
     }
     return results;
   }
+}
+
+function hasLoop({ calls }: CallResults): boolean {
+  return calls.some(({ spins }) => spins);
 }
 
 /** A simulated process that has loaded the functions, with its own virtual clock and scheduler. */
@@ -73,6 +82,7 @@ class LibraryProcess {
   /** The modules used so far. Requiring one again would copy all its exports. */
   readonly #modules = new Map<string, ReturnType<Load>>();
   #random: () => number = Math.random;
+  #latest: TestCaseRun | undefined;
 
   private constructor(program: CompiledProgram) {
     this.#world.randomFor = () => () => this.#random();
@@ -93,23 +103,35 @@ class LibraryProcess {
     return this.#process.isAlive;
   }
 
-  /** Carries out test cases until the process ends. */
+  /** Carries out test cases until the process ends, or a call is in a loop. */
   async perform(testCases: readonly TestCase[], counter: Counter): Promise<CallResults[]> {
     const results: CallResults[] = [];
     const performEach = async () => {
       for (const testCase of testCases) {
         Atomics.add(counter, 0, 1);
         results.push(await this.#performOne(testCase));
-        if (!this.isAlive) return;
+        if (!this.isAlive || hasLoop(results.at(-1)!)) return;
       }
     };
-    await drive(this.#world, performEach());
+    await drive(this.#world, performEach()).catch((error) => results.push(this.#asEndless(error)));
+    return results;
+  }
+
+  /** The latest test case's results, if its call has exceeded the limit of events. @throws the error otherwise */
+  #asEndless(error: unknown): CallResults {
+    const isOverLimit = error instanceof LeftSimulation && error.by.isLoop;
+    if (!isOverLimit || !this.#latest || this.#latest.eventsInLatestCall < ENDLESS_EVENTS) throw error;
+    const results = this.#latest.finish();
+    const call = results.calls.find(({ spins }) => spins);
+    if (!call?.spins) throw error;
+    call.endless = call.spins;
     return results;
   }
 
   async #performOne(testCase: TestCase): Promise<CallResults> {
     this.#startOver(testCase);
     const run = new TestCaseRun(testCase, (file) => this.#load(file), this.#process);
+    this.#latest = run;
     const lastBeginsAt = testCase.calls.findLast(({ at }) => at !== undefined)?.at ?? 0;
     await this.#runWithin(lastBeginsAt + FOREVER_MS, () => run.makeCalls());
     return run.finish();

@@ -100,9 +100,10 @@ async function* generateInputs(
 async function firstFailing(
   check: FunctionDescription,
   inputs: Input[],
-  { library, reference, language, allowsBreakpoints }: Judging,
+  judging: Judging,
   budget: Budget = { events: 0 },
 ): Promise<FailingInput | undefined> {
+  const { library, reference, language, allowsBreakpoints } = judging;
   const testCases = inputs.map(({ value }) => value);
   const theirs = await library.perform(testCases);
   const ours = await reference.perform(testCases.slice(0, theirs.length));
@@ -114,7 +115,8 @@ async function firstFailing(
     const symptom = findSymptom(comparison);
     if (symptom) return { input, comparison, symptom };
   }
-  return undefined;
+  const skipped = inputs.slice(theirs.length);
+  return skipped.length > 0 ? firstFailing(check, skipped, judging, budget) : undefined;
 }
 
 /**

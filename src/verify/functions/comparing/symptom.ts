@@ -7,6 +7,7 @@ import { type FunctionDescription, firstViolation, type Hint, type Violation } f
 import { sameName } from '../names.ts';
 import {
   type CallResults,
+  type Ended,
   type FakeCall,
   mapFields,
   NotCallable,
@@ -34,6 +35,8 @@ export type Unfinished =
 /** The code ran, and did something wrong. `about` is the index of a call, or a fake's call. */
 export type Misbehavior =
   | { kind: 'crash'; about: number }
+  /** See `CallResults.caught`. */
+  | { kind: 'caught-crash' }
   | { kind: 'never-awaited'; about: FakeCall }
   | { kind: 'type'; about: number }
   | { kind: 'rule'; violation: Violation & { rule: string } }
@@ -68,15 +71,26 @@ export function findSymptom(comparison: Comparison): Symptom | undefined {
   const printed = (seen.events ?? []).flatMap(([kind, line]) => (kind === 'print' ? line : []));
   const exercise = stubsIn(printed)?.[0];
   // Another exercise's stub must not hide a mistake in this one.
-  return exercise && exercise === check.exercise ? { kind: 'unwritten', exercise } : misbehavior;
+  if (exercise) return exercise === check.exercise ? { kind: 'unwritten', exercise } : misbehavior;
+  return misbehavior.kind === 'crash' ? misbehavior : (findCause(comparison) ?? misbehavior);
+}
+
+/** Finds what isn't a failure by itself, but explains a wrong result better than that result does. */
+function findCause({ seen, expected }: Comparison): Symptom | undefined {
+  const spinning = seen.calls.find(({ spins }, index) => spins && expected.calls[index]!.at !== undefined);
+  if (spinning) return endlessAt(spinning.spins);
+  return seen.caught && !expected.caught ? { kind: 'caught-crash' } : undefined;
+}
+
+function endlessAt(where: Ended['endless']): Unfinished | undefined {
+  return where && { kind: 'endless', place: where === true ? undefined : where };
 }
 
 function findUnfinished({ leftover, calls }: CallResults): Unfinished | undefined {
   if (leftover) return { kind: 'leftover', ...leftover };
   const exercise = stubsIn(calls.map(({ threw }) => threw?.message ?? ''))?.[0];
   if (exercise) return { kind: 'unwritten', exercise };
-  const endless = calls.find((call) => call.endless)?.endless;
-  return endless && { kind: 'endless', place: endless === true ? undefined : endless };
+  return endlessAt(calls.find((call) => call.endless)?.endless);
 }
 
 function findMisbehavior(comparison: Comparison): Misbehavior | undefined {

@@ -9,7 +9,7 @@ import { readStatements } from '../../../course/source/statements.ts';
 import type { UncheckedJson } from '../../../machine/json.ts';
 import type { Hint } from '../function-check.ts';
 import { sameName } from '../names.ts';
-import type { CallResults, TestCase } from '../test-case.ts';
+import type { CallResults, TestCase, Thrown } from '../test-case.ts';
 import type { Finding } from './describe-symptom.ts';
 import { isPartOf, type TwoVersions } from './two-versions.ts';
 
@@ -31,8 +31,8 @@ interface Evidence {
   seen: CallResults;
   expected: CallResults;
   found: Pick<Finding, 'complaint' | 'about' | 'hint'>;
-  /** Whether the failure is an error that a line of the learner's code ran into. */
-  hasCrashed: boolean;
+  /** Set if the failure is an error that a line of the learner's code ran into. */
+  threw: Thrown['threw'];
   /** The provided function that this line called, if the error happened in there. */
   called: string | undefined;
 }
@@ -117,9 +117,8 @@ export async function findCommonMistake(
   evidence: Evidence,
   resolves: Resolves,
 ): Promise<CommonMistake | undefined> {
-  const { threw } = evidence.seen.calls.find(({ crashed }) => crashed && evidence.hasCrashed) ?? {};
+  const { threw, called } = evidence;
   const error = threw ? `${threw.error}: ${threw.message}` : '';
-  const { called } = evidence;
   // The other hints for errors are about the line that crashed, so they don't fit a line that only led there.
   const clear = recognize(called ? [RECURSION] : CLEAR_ERRORS, error);
   if (clear) return { hint: clear };

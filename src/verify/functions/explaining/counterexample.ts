@@ -3,7 +3,7 @@ import type { CallReport } from '../../outcome.ts';
 import { findFailingInput, ignoreIfNotCallable, type Judging } from '../comparing/search.ts';
 import { type Comparison, isUnfinished, type Symptom } from '../comparing/symptom.ts';
 import type { FunctionDescription } from '../function-check.ts';
-import type { CallEvent, CallResults, Library, TestCase } from '../test-case.ts';
+import type { CallEvent, CallResults, Library, TestCase, Thrown } from '../test-case.ts';
 import { accountOf, thrownAtRow } from './account.ts';
 import type { CallContext } from './call-text.ts';
 import { describeSymptom, type Finding } from './describe-symptom.ts';
@@ -17,6 +17,8 @@ export interface Counterexample extends Omit<Finding, 'rows'> {
   context: CallContext;
   /** The line that crashed or never ended, if that's what's wrong. */
   place?: Place | undefined;
+  /** How the failing call ended, or the crash that was caught. */
+  thrown: Thrown;
   /** The exercise's id, if it isn't written yet. */
   unwritten?: string;
 }
@@ -47,12 +49,15 @@ export async function findCounterexample(
   const context = contextOf(comparison, symptom, watched);
   const { rows = [], ...finding } = describeSymptom(symptom, context);
   const { facts, story } = accountOf(finding, context);
-  const { place, thrownAt } = placesOf(symptom, Number(finding.about), comparison);
+  const about = Number(finding.about);
+  const thrown = (symptom.kind === 'caught-crash' ? seen.caught : seen.calls[about]) ?? {};
+  const { place, thrownAt } = placesOf(symptom, thrown, comparison.expected.calls[about]);
   if (thrownAt) rows.push(thrownAtRow(thrownAt, context));
   return {
     ...finding,
     testCase,
     outcome: seen,
+    thrown,
     account: symptom.kind === 'leftover' ? { facts: [], story: [] } : { facts: [...rows, ...facts], story },
     context,
     ...(place && { place }),
@@ -119,16 +124,15 @@ function contextOf(
 }
 
 /**
- * @param about the index of the call that shows the symptom; NaN if there's none
+ * @param ours how the same call ended in our solution
  * @returns the line to blame, or else the line that threw an error where our solution throws none
  */
 function placesOf(
   symptom: Symptom,
-  about: number,
-  { seen, expected }: Comparison,
+  { crashed, frames = [] }: Thrown,
+  ours: Thrown | undefined,
 ): { place?: Place | undefined; thrownAt?: Place | undefined } {
   if (symptom.kind === 'leftover' || symptom.kind === 'endless') return { place: symptom.place };
-  const { crashed, frames = [] } = seen.calls[about] ?? {};
   if (crashed) return { place: frames[0] };
-  return expected.calls[about]?.threw ? {} : { thrownAt: frames[0] };
+  return ours?.threw ? {} : { thrownAt: frames[0] };
 }

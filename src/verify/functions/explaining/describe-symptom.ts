@@ -5,8 +5,8 @@ import type { Fact } from '../../outcome.ts';
 import type { Comparison, Difference, Symptom } from '../comparing/symptom.ts';
 import type { Violation } from '../function-check.ts';
 import { formatName } from '../names.ts';
-import type { Ended } from '../test-case.ts';
-import { type CallContext, lastCallOf, titleOf } from './call-text.ts';
+import { type Ended, ownCalls, type Thrown } from '../test-case.ts';
+import { type CallContext, formatCall, lastCallOf, titleOf } from './call-text.ts';
 import {
   collectionIn,
   type FormatOptions,
@@ -23,6 +23,9 @@ const NOTICEABLE_MS = 20;
 
 /** Two results with up to this many characters each are shown whole, even if only a part of them differs. */
 const WHOLE = 64;
+
+/** How many calls are listed if it isn't known which one hangs. */
+const MAX_CALLS = 5;
 
 type Context = Comparison & CallContext;
 
@@ -65,10 +68,16 @@ export function describeSymptom(symptom: Symptom, context: Context): Finding {
     case 'endless': {
       const what = testCase === check.largest ? 'takes too long' : 'is stuck in a loop';
       const where = symptom.place ? ` (${symptom.place.file}:${symptom.place.line})` : '';
-      return { expected: `${check.id} should finish`, seen: what + where };
+      return { ...describeUnfinishedCall(context), expected: `${check.id} should finish`, seen: what + where };
     }
     case 'crash':
-      return describeCrash(symptom.about, context);
+      return {
+        ...describeCrash(context.seen.calls[symptom.about]!, context),
+        about: symptom.about,
+        title: `Crash in ${titleOf(symptom.about, context)}`,
+      };
+    case 'caught-crash':
+      return { ...describeCrash(context.seen.caught!, context), title: 'A crash was caught and printed' };
     case 'never-awaited':
       return {
         about: symptom.about,
@@ -94,13 +103,24 @@ export function describeSymptom(symptom: Symptom, context: Context): Finding {
   }
 }
 
-function describeCrash(about: number, context: Context): Finding {
-  const { threw, frames } = context.seen.calls[about]!;
+/** Names the call that never ended. A thread that hangs records no events, so it can be any of the test case's. */
+function describeUnfinishedCall(context: Context): Pick<Finding, 'title' | 'rows'> {
+  const { testCase, seen } = context;
+  const own = new Set(ownCalls(testCase));
+  const open = testCase.calls.flatMap((call, index) =>
+    own.has(call) && !call.probe && seen.calls[index]?.at === undefined ? index : [],
+  );
+  if (open.length === 0) return {};
+  if (seen.events || open.length === 1) return { title: `No result from ${titleOf(open[0]!, context)}` };
+  const calls = open.slice(0, MAX_CALLS).map((index) => formatCall(index, context).text);
+  if (open.length > MAX_CALLS) calls.push(`... ${open.length - MAX_CALLS} more`);
+  return { rows: [{ label: 'In one of', text: calls.join(', ') }] };
+}
+
+function describeCrash({ threw, frames }: Thrown, context: Context): Finding {
   const error = formatError(threw!, context);
   return {
-    about,
     complaint: { kind: 'crash', subject: `${error} ${frames?.[0]?.line}` },
-    title: `Crash in ${titleOf(about, context)}`,
     expected: "doesn't crash",
     seen: `${throwVerb(context)}s ${error}`,
   };

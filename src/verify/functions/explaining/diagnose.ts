@@ -215,7 +215,7 @@ async function commonMistakeIn(
   const commonMistake = await findCommonMistake(
     culprit,
     versions,
-    { testCase, seen, expected, found, hasCrashed: Boolean(place), called: providedCrash?.called },
+    { testCase, seen, expected, found, threw: place && found.thrown.threw, called: providedCrash?.called },
     resolves,
   );
   if (!commonMistake) return undefined;

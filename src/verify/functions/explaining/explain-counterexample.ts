@@ -41,7 +41,7 @@ export function explainCounterexample(
   };
   // Even in a mixed cluster, hints are only for the language in which the function failed.
   if (hint) outcome.hints = helpWith({ hints: lookUpHint(hintTexts, hint) }, undefined, [language]);
-  if (place || found.complaint?.kind === 'crash') outcome.hasCrashed = true;
+  if (place || !found.complaint || found.complaint.kind === 'crash') outcome.hasCrashed = true;
   if (found.outcome.leftover) outcome.hints = LEFTOVER;
   return { outcome, call: { testCase, language } };
 }

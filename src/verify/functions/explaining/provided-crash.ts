@@ -39,7 +39,7 @@ export async function findProvidedCrash(
   versions: TwoVersions,
   libraryWith: LibraryWith,
 ): Promise<ProvidedCrash | undefined> {
-  const { crashed, frames = [] } = found.outcome.calls[Number(found.about)] ?? {};
+  const { crashed, frames = [] } = found.thrown;
   const own = frames.findIndex((frame) => !isProvided(frame, versions));
   if (!crashed || !frames[0] || own === 0) return undefined;
   const thrownAt = thrownAtRow(frames[0], versions);
