@@ -49,17 +49,11 @@ export const typescript: Variant[] = [
     replace: [
       [
         `  if (a.timestamp !== b.timestamp) return a.timestamp > b.timestamp ? a : b;
-  return a.writer > b.writer ? a : b;
-}
-
-/** The entry with the higher version`,
+  return a.writer > b.writer ? a : b;`,
         `  const [, last] = [a, b].sort(
     (x, y) => x.timestamp - y.timestamp || Number(x.writer > y.writer) - Number(x.writer < y.writer),
   );
-  return last!;
-}
-
-/** The entry with the higher version`,
+  return last!;`,
       ],
     ],
   },
@@ -139,14 +133,8 @@ export const python: Variant[] = [
       [
         `    if a.timestamp != b.timestamp:
         return a if a.timestamp > b.timestamp else b
-    return a if a.writer > b.writer else b
-
-
-def newer`,
-        `    return max(a, b, key=lambda entry: (entry.timestamp, entry.writer))
-
-
-def newer`,
+    return a if a.writer > b.writer else b`,
+        `    return max(a, b, key=lambda entry: (entry.timestamp, entry.writer))`,
       ],
     ],
   },

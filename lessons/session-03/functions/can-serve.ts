@@ -7,7 +7,7 @@ export const canServe: FunctionDescription = {
   id: 'canServe',
   exercise: 'can-serve',
   file: COORDINATOR,
-  property: '`canServe` needs more than half of the owners, or just one in mode ap',
+  property: '`canServe` asks for as many owners as its mode needs, and no more',
   chapter: 'data-store/05-cap-theorem.md#refuse',
   testCases: fc
     .tuple(int(1, 7), int(0, 7), fc.constantFrom('cp', 'ap'))

@@ -21,9 +21,9 @@ interface Replies {
 
 // ANCHOR: can-serve
 /**
- * Whether a request can be served. `cp` would rather refuse than be wrong. It needs more than half of the
- * owners, so that any two requests have an owner in common. `ap` would rather be wrong than refuse, and needs
- * only one.
+ * Whether a request can be served. `cp` would rather refuse than be wrong: any two requests that it serves
+ * must have an owner in common. `ap` would rather be wrong than refuse. Neither refuses more often than it
+ * has to.
  *
  * @param reachable how many of the key's owners have responded
  * @param owners how many owners the key has

@@ -58,3 +58,9 @@ function integer(fields: Record<string, unknown>, name: string): number {
   if (Number.isInteger(value)) return value;
   throw new HttpError(400, 'bad_request', `"${name}" must be a whole number.`);
 }
+
+/** The entry with the higher version. In a tie, it's the one whose writer has the larger id. */
+export function newer(a: Entry, b: Entry): Entry {
+  if (a.version !== b.version) return a.version > b.version ? a : b;
+  return a.writer > b.writer ? a : b;
+}

@@ -1,4 +1,4 @@
-import type { Entry } from './entry.ts';
+import { type Entry, newer } from './entry.ts';
 import type { Mode } from './settings.ts';
 
 /** A write that was acknowledged, and then lost to another one. */
@@ -22,12 +22,6 @@ export function merge(a: Entry, b: Entry): Entry {
   return a.writer > b.writer ? a : b;
 }
 // ANCHOR_END: merge
-
-/** The entry with the higher version. In a tie, it's the one whose writer has the larger id. */
-export function newer(a: Entry, b: Entry): Entry {
-  if (a.version !== b.version) return a.version > b.version ? a : b;
-  return a.writer > b.writer ? a : b;
-}
 
 /**
  * Decides which of two entries for a key to keep. In mode `ap`, it's the one that `merge` chooses, with the

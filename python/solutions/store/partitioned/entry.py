@@ -66,3 +66,10 @@ def _integer(fields: dict[str, Any], name: str) -> int:
     if value == int(value):
         return int(value)
     raise HttpError(400, "bad_request", f'"{name}" must be a whole number.')
+
+
+def newer(a: Entry, b: Entry) -> Entry:
+    """The entry with the higher version. In a tie, it's the one whose writer has the larger id."""
+    if a.version != b.version:
+        return a if a.version > b.version else b
+    return a if a.writer > b.writer else b

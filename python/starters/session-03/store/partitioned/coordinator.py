@@ -27,8 +27,8 @@ class _Replies:
 
 
 def can_serve(reachable: int, owners: int, mode: Mode) -> bool:
-    """Whether a request can be served. `cp` would rather refuse than be wrong. It needs more than half of the owners,
-    so that any two requests have an owner in common. `ap` would rather be wrong than refuse, and needs only one.
+    """Whether a request can be served. `cp` would rather refuse than be wrong: any two requests that it serves must
+    have an owner in common. `ap` would rather be wrong than refuse. Neither refuses more often than it has to.
 
     Args:
         reachable: How many of the key's owners have responded.

@@ -1,6 +1,6 @@
 from dataclasses import dataclass, replace
 
-from store.partitioned.entry import Entry
+from store.partitioned.entry import Entry, newer
 from store.partitioned.settings import Mode
 
 
@@ -24,13 +24,6 @@ def merge(a: Entry, b: Entry) -> Entry:
     # the opposite order. What if their timestamps are equal?
     # Helpers: an Entry has the fields timestamp and writer.
     raise NotImplementedError("not implemented: merge")
-
-
-def newer(a: Entry, b: Entry) -> Entry:
-    """The entry with the higher version. In a tie, it's the one whose writer has the larger id."""
-    if a.version != b.version:
-        return a if a.version > b.version else b
-    return a if a.writer > b.writer else b
 
 
 def resolve(a: Entry, b: Entry, mode: Mode) -> Entry:
