@@ -187,6 +187,16 @@ test('a save waits while the debugger has the terminal', async () => {
   expect(loop.send({ type: 'shown' })).toEqual([{ type: 'plan' }]);
 });
 
+test("a verdict doesn't wait for the compiler, whose error is added later", async () => {
+  const loop = await openLoop();
+  loop.plan();
+  expect(loop.finish({ receive: WRONG_FUNCTION }).map(({ type }) => type)).toContain('find-type-error');
+  expect(loop.state.view.judged?.result.verdict).toBe('fail');
+  const error = { check: 'receive', place: '/course/inbox.ts:7', message: "Cannot find name 'id'." };
+  loop.send({ type: 'type-error', error });
+  expect(loop.state.view.judged?.result.typeError).toEqual(error);
+});
+
 const SEARCH: Effect = { type: 'find-impact', name: 'receive', seed: 1, runs: 'recorded' };
 
 test('the search for damage makes way for the debugger', async () => {

@@ -1,0 +1,70 @@
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { finishedFiles } from '../../../accuracy/finished-projects.ts';
+import { RAFT } from '../../../lessons/shared/projects.ts';
+import { writeTree } from '../../../src/machine/files/files.ts';
+import { observe } from '../../../src/observe/live/observe.ts';
+import { ClusterModel } from '../../../src/observe/model/cluster-model.ts';
+import { findTarget } from '../../../src/session/session-target.ts';
+import { findTypeError } from '../../../src/session/type-error.ts';
+import type { VerifyResult } from '../../../src/verify/result.ts';
+import { courseIn } from '../../support/course-folder.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { projectFolder } from '../../support/projects.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+/** Only the strict compiler rejects the first function, and only the lenient one rejects the second. */
+const HARMLESS = `const same = (value) => value;
+  const why = (result: { ok: true } | { ok: false; why: string }) => (result.ok ? '' : result.why);`;
+
+/** @returns the line on which the new text ends */
+async function edit(file: string, text: string, by: string): Promise<number> {
+  const source = await readFile(file, 'utf8');
+  await writeFile(file, source.replace(text, by));
+  return (source.slice(0, source.indexOf(text)) + by).split('\n').length;
+}
+
+test("a real type error in the failing function is reported, and reaches a panel after the run's end", async () => {
+  const course = await courseIn(await temporaryFolder(), '1', '--lang', 'ts');
+  const file = join(course, 'typescript', 'messaging', 'retry.ts');
+  await edit(file, 'this.attempts = attempts', 'this.elsewhere = attempts');
+  const line = await edit(file, "throw new Error('not implemented: backoff');", `${HARMLESS}\n  return -1;`);
+  const verify = (...flags: string[]) => dsc(['verify', 'backoffMs', '--simulated', ...flags], course);
+  const result = json<VerifyResult>(await verify('--json'));
+  expect([result.verdict, result.typeError]).toEqual(['fail', undefined]);
+
+  const panel = new ClusterModel();
+  const stop = new AbortController();
+  const options = { workspace: course, find: async () => undefined, lastRun: true };
+  const observing = observe(options, (event) => panel.handle(event), stop.signal);
+  try {
+    await expect.poll(() => panel.run?.verdict).toBe('fail');
+    await edit(file, 'return -1', 'return timing.maxMs');
+    await findTypeError({ result, run: panel.run!.id }, await findTarget(course), stop.signal);
+    await expect.poll(() => panel.run?.typeError?.place).toBe(`${file}:${line}`);
+  } finally {
+    stop.abort();
+    await observing;
+  }
+
+  expect((await verify()).stdout).toMatch(
+    new RegExp(`Compiler .*retry.ts:${line}: Property 'maxMs'.*Hint`, 's'),
+  );
+});
+
+test("in a project, it's the first one in the learner's own files", async () => {
+  const { course, program } = await projectFolder(8, 'typescript');
+  await writeTree(program, await finishedFiles('typescript', RAFT));
+  const file = join(program, 'consensus', 'core.ts');
+  const line = await edit(file, '!isUpToDate(node, data)', "isUpToDate(node, data) === 'no'");
+  const check = 'votes-for-newer-logs';
+  const { typeError } = json<VerifyResult>(
+    await dsc(['verify', '8', check, '--simulated', '--json'], course),
+  );
+  expect(typeError).toEqual({
+    check,
+    place: `${file}:${line}`,
+    message: expect.stringContaining('no overlap'),
+  });
+});
