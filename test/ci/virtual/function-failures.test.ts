@@ -255,13 +255,16 @@ async function lineWith(text: string, session: number, language: Language, alter
 test.each([
   ['typescript', 'expireLeases', 'broker.ts', 'entry.task.error = `lease', 'throws ReferenceError'],
   ['python', 'expire_leases', 'broker.py', 'entry.task.error = f"lease', 'raises NameError'],
-] as const)('in %s, a crash that provided code catches has its line', async (language, only, file, text, seen) => {
-  const alteration = change(`workqueue/${file}`, [text, `missing.${text}`]);
-  const { failure } = await screenOf(2, language, only, alteration);
-  expect(failure.seen).toContain(seen);
-  expect(failure.blame.place).toContain(`${file}:${await lineWith(text, 2, language, alteration)}`);
-  expect(failure.hints?.[0]).toContain('"missing"');
-});
+] as const)(
+  'in %s, a crash that provided code catches has its line',
+  async (language, only, file, text, seen) => {
+    const alteration = change(`workqueue/${file}`, [text, `missing.${text}`]);
+    const { failure } = await screenOf(2, language, only, alteration);
+    expect(failure.seen).toContain(seen);
+    expect(failure.blame.place).toContain(`${file}:${await lineWith(text, 2, language, alteration)}`);
+    expect(failure.hints?.[0]).toContain('"missing"');
+  },
+);
 
 test.each([
   ['typescript', 'sendWithRetry', 'retry.ts', 'const deadline', 'for (;;) await sleep(1);'],
@@ -270,7 +273,16 @@ test.each([
   const alteration = change(`messaging/${file}`, [text, `${loop}\n    ${text}`]);
   const { failure } = await screenOf(1, language, only, alteration);
   expect(failure.title).toMatch(/^No result from \w+\(message, attempt, timing, \d+\)$/);
-  expect(failure.seen).toBe(`is stuck in a loop (messaging/${file}:${await lineWith(loop, 1, language, alteration)})`);
+  expect(failure.seen).toBe(
+    `is stuck in a loop (messaging/${file}:${await lineWith(loop, 1, language, alteration)})`,
+  );
+});
+
+test('JSON in a string is called a string, and has no escapes', async () => {
+  const alteration = change('chat/heartbeat.py', ['send({"type": "pong"})', `send('{"type":"pong"}')`]);
+  const { failure, lines } = await screenOf(6, 'python', 'on_ping', alteration);
+  expect(failure.seen).toBe(`['{"type":"pong"}'] (a string instead of a dict)`);
+  expect(lines.join('\n')).not.toContain('\\"');
 });
 
 test("in Python, a fake that isn't awaited doesn't seem to have answered", async () => {

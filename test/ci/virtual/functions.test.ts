@@ -126,7 +126,8 @@ test.each([
   const code = await writtenSolution(1, { languages: [language], change });
   const { results } = await judgeFunctions(code, [backoff!, retry!, backoff!], workers);
   expect(results.map(({ outcome }) => statusOf(outcome) === 'pass')).toEqual([true, false, true]);
-  if (language === 'typescript') expect(outcomeAs('wrong-function', results[1]).seen).toBe('is stuck in a loop');
+  if (language === 'typescript')
+    expect(outcomeAs('wrong-function', results[1]).seen).toBe('is stuck in a loop');
 });
 
 test.each([

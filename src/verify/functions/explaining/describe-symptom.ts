@@ -1,6 +1,8 @@
 /** Words for the title of a function's failure, and for its rows "Expected" and "Yours". */
 import { inLanguage } from '../../../course/derive/stub.ts';
 import type { UncheckedJson } from '../../../machine/json.ts';
+import { parseBody } from '../../../machine/parse-body.ts';
+import { isObject } from '../../../systems/bodies.ts';
 import type { Fact } from '../../outcome.ts';
 import type { Comparison, Difference, Symptom } from '../comparing/symptom.ts';
 import type { Violation } from '../function-check.ts';
@@ -68,7 +70,11 @@ export function describeSymptom(symptom: Symptom, context: Context): Finding {
     case 'endless': {
       const what = testCase === check.largest ? 'takes too long' : 'is stuck in a loop';
       const where = symptom.place ? ` (${symptom.place.file}:${symptom.place.line})` : '';
-      return { ...describeUnfinishedCall(context), expected: `${check.id} should finish`, seen: what + where };
+      return {
+        ...describeUnfinishedCall(context),
+        expected: `${check.id} should finish`,
+        seen: what + where,
+      };
     }
     case 'crash':
       return {
@@ -193,7 +199,8 @@ function describePart(
   const shown = isFieldOfItem ? path : outer;
   const holderOf = (keys: readonly string[]) =>
     holderAt(keys) ?? context.testCase.calls[lastCallOf(context)]?.name;
-  const [expected, seen] = formatBoth(valuesAt(shown, values), context, holderOf(shown));
+  const [expected, value] = formatBoth(valuesAt(shown, values), context, holderOf(shown));
+  const seen = value + noteOnType(valuesAt(path, values), context);
   const places = [isFieldOfItem && `${formatPlace(inItem, context)} in an item`, formatPlace(outer, context)];
   const title = [what, places.filter(Boolean).join(' of ')].filter(Boolean).join(': ');
   if (!isFieldOfItem) return { title, expected, seen };
@@ -203,6 +210,12 @@ function describePart(
     `${holderOf(outer)}[]`,
   );
   return { title, expected, seen, rows: [{ label: 'Your item', text: item }] };
+}
+
+/** JSON in a string looks much like the value that it stands for. Empty for any other difference. */
+function noteOnType([ours, theirs]: readonly unknown[], { language }: FormatOptions): string {
+  if (typeof theirs !== 'string' || !isObject(ours) || !isObject(parseBody(theirs))) return '';
+  return ` (a string instead of ${language === 'python' ? 'a dict' : 'an object'})`;
 }
 
 function valuesAt(path: readonly string[], values: readonly unknown[]): unknown[] {

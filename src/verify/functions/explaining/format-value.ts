@@ -1,5 +1,6 @@
 import type { Language } from '../../../course/lessons/languages.ts';
 import type { UncheckedJson } from '../../../machine/json.ts';
+import { parseBody } from '../../../machine/parse-body.ts';
 import { EPOCH } from '../../../simulator/index.ts';
 import { formatMs } from '../../report/wording.ts';
 import { formatName } from '../names.ts';
@@ -48,7 +49,7 @@ const NEAR_START_MS = 1e10;
  * @param other the value that it's compared with; a long value is shortened to the part around the first difference
  */
 export function formatValue(value: unknown, options: FormatOptions, other?: UncheckedJson): string {
-  if (typeof value === 'string') return formatString(value, other);
+  if (typeof value === 'string') return formatEncoded(value, options) ?? formatString(value, other);
   if (typeof value === 'number') return formatNumber(value);
   if (typeof value !== 'object' || value === null)
     return (options.language === 'python' && PYTHON_WORDS[String(value)]) || String(value);
@@ -194,8 +195,21 @@ function around<T>(items: readonly T[], at: number, format: (item: T, index: num
   return [...more(start), ...shown, ...more(items.length - start - shown.length)];
 }
 
+/** JSON that was encoded a second time, as the call that does so. @returns undefined for any other text */
+function formatEncoded(text: string, { language }: FormatOptions): string | undefined {
+  const decoded = text.startsWith('"{') ? parseBody(text) : text;
+  if (decoded === text) return undefined;
+  return `${language === 'python' ? 'json.dumps' : 'JSON.stringify'}(${formatString(String(decoded))})`;
+}
+
+/** In single quotes if that saves escaping double ones. */
+function quoted(text: string): string {
+  const json = JSON.stringify(text).replace(COMBINING, escaped);
+  if (!text.includes('"') || text.includes("'")) return json;
+  return `'${json.slice(1, -1).replaceAll('\\"', '"')}'`;
+}
+
 function formatString(text: string, other?: unknown): string {
-  const quoted = (part: string) => JSON.stringify(part).replace(COMBINING, escaped);
   if (text.length <= MAX_CHARACTERS) return quoted(text);
   let differs = 0;
   if (typeof other === 'string' && other !== text) while (text[differs] === other[differs]) differs++;

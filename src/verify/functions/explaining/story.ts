@@ -11,6 +11,9 @@ import { answersIn, answerTo, formatLine, type Line, type StoryContext } from '.
 /** The most events in a story, even if the output's height isn't limited. */
 const MAX_EVENTS = 40;
 
+/** A loop's events are all alike, so this many are enough. */
+const MAX_IN_A_LOOP = 5;
+
 /** If a fake's call shows the violation, this many events are shown after it. */
 const AFTER_A_FAKE = 3;
 
@@ -59,7 +62,8 @@ export function storyOf(
   const context = { ...callContext, about: focus.about, argumentRows, answers: answersIn(testCase) };
   const lines = rankEvents(eventsToTell(focus, context), focus, context);
   const ranks = lines.map(({ rank }) => rank).sort((one, other) => one - other);
-  const events = formatBelow(ranks[MAX_EVENTS] ?? Infinity, joinCallsWithEnds(lines), context);
+  const most = context.seen.calls.some(({ spins }) => spins) ? MAX_IN_A_LOOP : MAX_EVENTS;
+  const events = formatBelow(ranks[most] ?? Infinity, joinCallsWithEnds(lines), context);
   return withClockChange(events, testCase);
 }
 
