@@ -2,6 +2,7 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { applyPatch, parsePatch } from 'diff';
+import { projectTree } from '../src/course/derive/derive-tree.ts';
 import {
   exerciseFile,
   formatLanguages,
@@ -63,7 +64,7 @@ export async function finishedFiles(
   return finished;
 }
 
-/** Like `finishedFiles`, but with the patch. @throws Error if it doesn't fit */
+/** Like `finishedFiles`, but with the patch, which can change the plumbing, too. @throws Error if it doesn't fit */
 export async function patchedFiles({
   name,
   language,
@@ -72,9 +73,10 @@ export async function patchedFiles({
   const [folder, patch] = name.split('/');
   const files = await finishedFiles(language, lesson.project!, folder);
   if (!patch) return files;
+  const plumbing = await projectTree(language, lesson.project!);
   for (const change of parsePatch(await readFile(join(PROJECTS, `${name}.patch`), 'utf8'))) {
     const path = change.newFileName!.replace('b/', '');
-    const patched = applyPatch(files.get(path) ?? '', change);
+    const patched = applyPatch(files.get(path) ?? plumbing.get(path) ?? '', change);
     if (patched === false) throw new Error(`${name} doesn't fit ${path}`);
     files.set(path, patched);
   }

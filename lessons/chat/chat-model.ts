@@ -10,6 +10,8 @@ const WITHIN_MS = 15_000;
 const MAX_BUFFER_BYTES = 1024 * 1024;
 /** What a message's frame has besides its content, at most, in bytes. */
 const ENVELOPE_BYTES = 500;
+/** How many windows a failure describes. */
+const MAX_DESCRIBED = 3;
 
 const WHO_IS_ONLINE: Hints = [
   'Follow the user who is missing or left over. When did their connections join, leave, or close, and who was told?',
@@ -24,6 +26,8 @@ export class ChatModel {
   /** The windows that are open, as far as their users know. */
   windows: Window[] = [];
   readonly #context: CheckContext;
+  /** All windows, including those that have ended. */
+  readonly #opened: Window[] = [];
   readonly #clocks: Clock[];
   readonly #opening: Promise<unknown>[] = [];
   #isStormy = false;
@@ -61,6 +65,7 @@ export class ChatModel {
       const timer = setInterval(beat, Number(context.settings.HEARTBEAT_MS)).unref();
       window.send({ type: 'join', room, after });
       this.windows.push(window);
+      this.#opened.push(window);
       return window;
     });
     this.#opening.push(opening);
@@ -227,7 +232,7 @@ export class ChatModel {
     const told = () => brief([...known().online].sort());
     const isRight = () => this.#usersIn(room).join() === [...known().online].sort().join();
     await this.until(window, `knows who is online in ${room.id}: ${brief(this.#usersIn(room))}`, isRight, {
-      seen: () => `it was told: ${told()}`,
+      seen: () => this.#withMoves(`it was told: ${told()}`, room, [...known().online]),
       impact: `${window.user} sees the wrong users online in ${room.id}`,
       about: { nodes: about.nodes, fields: { type: 'presence', roomId: room.id } },
       hints: WHO_IS_ONLINE,
@@ -248,24 +253,41 @@ export class ChatModel {
       await this.#context.eventually(`${server} lists the ${room.last} messages of ${room.id}`, hasAll, {
         seen: () => `it lists ${seen}`,
         impact: `a message in ${room.id} was seen, and then lost`,
+        about: { nodes: [server], values: [room.id] },
       });
+    let online: string[] = [];
     const isRight = async () => {
       seen = await presenceOf(this.#context, server, room.id);
       this.look();
-      const online = [seen].flat().filter((each: UncheckedJson) => each?.status === 'online');
-      return (
-        online
-          .map(({ userId }: UncheckedJson) => userId)
-          .sort()
-          .join() === this.#usersIn(room).join()
-      );
+      online = [seen]
+        .flat()
+        .flatMap((each: UncheckedJson) => (each?.status === 'online' ? [each.userId] : []));
+      return online.toSorted().join() === this.#usersIn(room).join();
     };
     const expected = `over HTTP, ${server} lists who is online in ${room.id}: ${brief(this.#usersIn(room))}`;
     await this.#context.eventually(expected, isRight, {
       withinMs: WITHIN_MS,
-      seen: () => brief(seen),
+      seen: () => this.#withMoves(brief(seen), room, online),
+      about: () => ({
+        nodes: [server, ...this.#misjudged(room, online).map(({ socket }) => socket.name)],
+        values: [room.id],
+      }),
       hints: WHO_IS_ONLINE,
     });
+  }
+
+  /** The latest windows that have been in the room, and whose users are missing from `online`, or left over in it. */
+  #misjudged(room: RoomRecord, online: readonly string[]): Window[] {
+    const expected = this.#usersIn(room);
+    return this.#opened
+      .filter(({ user }) => expected.includes(user) !== online.includes(user))
+      .filter(({ moves }) => moves.some((move) => move.room === room))
+      .slice(-MAX_DESCRIBED);
+  }
+
+  /** Adds what those windows did, which can be too long ago for the timeline. */
+  #withMoves(seen: string, room: RoomRecord, online: readonly string[]): string {
+    return [seen, ...this.#misjudged(room, online).map((window) => window.describeMoves())].join('; ');
   }
 
   #usersIn(room: RoomRecord): string[] {

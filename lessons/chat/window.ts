@@ -9,6 +9,7 @@ import type { Draft, RoomRecord } from './room-record.ts';
 
 /** How many messages a join without `after` gets. */
 const LATEST = 50;
+const MAX_MOVES = 6;
 const RESPONSES = { join: 'joined', leave: 'left', message: 'ack' } as const;
 
 interface Request {
@@ -41,6 +42,8 @@ export class Window {
   readonly rooms = new Map<RoomRecord, Membership>();
   /** The requests that have no response yet, oldest first. */
   readonly pending: Request[] = [];
+  /** Its joins and leaves that have succeeded, oldest first. */
+  readonly moves: Request[] = [];
   /** When the pings that have no pong yet were sent, epoch ms. */
   readonly pings: number[] = [];
   /** The server has heard from it at this time or later, epoch ms. */
@@ -74,6 +77,13 @@ export class Window {
 
   get who(): string {
     return `${this.socket.name} at ${this.socket.node}`;
+  }
+
+  /** Its latest moves in words: `ben/4 joined Attic, left Attic, and disconnected`. */
+  describeMoves(): string {
+    const moves = this.moves.slice(-MAX_MOVES).map(({ type, room }) => `${RESPONSES[type]} ${room.id}`);
+    if (this.socket.ended) moves.push('disconnected');
+    return `${this.socket.name} ${new Intl.ListFormat('en').format(moves)}`;
   }
 
   /** Whether it's in the room, or has asked to be. */
@@ -147,6 +157,7 @@ export class Window {
     this.#expect(request !== undefined, body, expected);
     this.pending.splice(this.pending.indexOf(request), 1);
     const { room, type, draft, after } = request;
+    if (type !== 'message' && body.type !== 'error') this.moves.push(request);
     if (body.type === 'error') this.#early = type === 'join' ? undefined : this.#early;
     else if (draft) room.acknowledge(draft, body.message, this.who);
     else if (type === 'leave') this.rooms.delete(room);

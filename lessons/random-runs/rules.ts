@@ -37,6 +37,8 @@ export class Rules {
   readonly #committed: Entry[] = [];
   /** By value: each write leaves `asked` at most once, when it enters a log, or its client is told that it won't. */
   readonly #writes = new Map<unknown, 'asked' | 'logged' | 'refused'>();
+  /** By a write's value: the number of the event in which it arrived. */
+  readonly #arrivals = new Map<unknown, number>();
   /** How many requests have been sent since a log last changed, or a leader went further back in its log. */
   #idleCalls = 0;
 
@@ -359,6 +361,7 @@ export class Rules {
     const value = this.#writes.size + 1;
     this.#writes.set(value, 'asked');
     this.#cluster.note('note', id, `a write of ${value} arrives`);
+    this.#arrivals.set(value, this.#cluster.events.length);
     return value;
   }
 
@@ -374,6 +377,7 @@ export class Rules {
         'refusal-is-final',
         node,
         `adds the write of ${value} to its log, but also refuses or repeats it`,
+        this.#arrivals.get(value),
       );
     this.#writes.set(value, fate);
   }
@@ -384,7 +388,13 @@ export class Rules {
     const has = (log: readonly Entry[]) =>
       log[index - 1] !== undefined && this.#adapter.valueOf(log[index - 1]!) === value;
     const expect = (holds: boolean, why: string) =>
-      holds || this.#fail('acknowledges', node, `says that the write of ${value} is entry ${index}, ${why}`);
+      holds ||
+      this.#fail(
+        'acknowledges',
+        node,
+        `says that the write of ${value} is entry ${index}, ${why}`,
+        this.#arrivals.get(value),
+      );
     // With ack=one, a write may be lost, even during its own sync.
     if (ack === 'one') expect(has(node.disk.log) || !has(node.log), "before it's on its disk");
     else expect(has(node.log) || has(this.#committed), "but its log doesn't have it there");
@@ -443,8 +453,8 @@ export class Rules {
     return `only ${ids.length} of ${this.#cluster.ids.length} nodes (${ids.toSorted().join(', ') || 'none'})`;
   }
 
-  #fail(rule: RuleName, { id }: Node, act: string): void {
-    this.#cluster.fail(rule, id, `${id} ${act}`);
+  #fail(rule: RuleName, { id }: Node, act: string, cause?: number): void {
+    this.#cluster.fail(rule, id, `${id} ${act}`, { cause });
   }
 }
 

@@ -86,6 +86,7 @@ const ELECTIONS = {
   },
   'one-vote': {
     ...ONE_VOTE,
+    hint: "What has cleared or replaced the node's vote, although its term stayed the same? A candidate's vote for itself counts, too.",
     expected: 'a node grants one vote per term, and only a later term frees it',
     about: 'all',
     raft: 'raft-messages',

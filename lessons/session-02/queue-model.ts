@@ -60,6 +60,8 @@ interface Expected extends Pick<Task, 'id' | 'payload' | 'status' | 'retries' | 
   since: Span;
   /** Whether a crash voided its last lease. If that isn't on disk, the next crash voids the lease again. */
   isVoid?: boolean;
+  /** What has changed its `retries`, in words, oldest first. */
+  setbacks: string[];
 }
 
 /** Sends a broker random requests, one after another, and knows what each response must be. */
@@ -134,7 +136,7 @@ export class QueueModel {
         this.#context.expectStatus(
           retried,
           409,
-          `a retry of ${id}, which is completed`,
+          `a retry of ${id}, which is completed,`,
           `${id} is done twice`,
         );
       }
@@ -185,7 +187,16 @@ export class QueueModel {
       seen: brief(response?.body),
     });
     const since = { from, by: performance.now() };
-    this.#tasks.push({ id, payload, status: 'pending', retries: 0, leases: [], since, result: undefined });
+    this.#tasks.push({
+      id,
+      payload,
+      status: 'pending',
+      retries: 0,
+      leases: [],
+      setbacks: [],
+      since,
+      result: undefined,
+    });
   }
 
   /** An impatient client sends a request that it will repeat. */
@@ -229,13 +240,11 @@ export class QueueModel {
     const ready = this.#tasks.filter(({ status, ends }) => status === 'pending' && !ends);
     for (const response of responses) {
       const task = ready.find(({ id }) => id === response.body?.task?.id);
-      this.#context.expect(response.status === 204 ? ready.length < count : task !== undefined, () => ({
+      if (response.status === 204 && ready.length >= count) await this.#failWithheld(ready, response);
+      this.#context.expect(response.status === 204 || task !== undefined, () => ({
         expected: `a worker that asks gets ${ready.map(({ id }) => id).join(' or ') || 'a 204, because no task is ready'}`,
-        seen: `it got ${response.status === 204 ? 'a 204' : this.#describe(response.body?.task?.id)}`,
-        impact:
-          response.status === 204
-            ? `${ready[0]?.id} is ready, but a worker is told that there's nothing to do`
-            : `a worker gets ${this.#describe(response.body?.task?.id)}`,
+        seen: `it got ${this.#describe(response.body?.task?.id)}`,
+        impact: `a worker gets ${this.#describe(response.body?.task?.id)}`,
         about: { values: [...ready.map(({ id }) => id), response.body?.task?.id] },
         conclusive: true,
       }));
@@ -264,6 +273,30 @@ export class QueueModel {
       task.ends = this.#endOfLease({ from: requestedAt, by: now });
       this.#unsaved.delete(task);
     }
+  }
+
+  /** Fails because a worker got a 204 although these tasks are ready. Only the broker knows what it did with them. */
+  async #failWithheld(ready: readonly Expected[], refusal: NodeResponse): Promise<void> {
+    const ids = ready.map(({ id }) => id);
+    const evidence: string[] = [];
+    for (const task of ready.slice(0, MAX_AT_ONCE)) {
+      const { id, retries, setbacks } = task;
+      const { response } = await this.#broker.try('GET', pathOf(task));
+      const seen = { status: response?.body?.status, retries: response?.body?.retries };
+      if (setbacks.length > 0) evidence.push(`${id} so far: ${setbacks.join(', ')}`);
+      if (response?.status === 200)
+        evidence.push(
+          `${id} should have had ${brief({ status: 'pending', retries })}, and now has ${brief(seen)}`,
+        );
+    }
+    this.#context.broken({
+      expected: `a worker that asks gets ${ids.join(' or ')}`,
+      seen: 'it got a 204',
+      impact: `${ids[0]} is ready, but a worker is told that there's nothing to do`,
+      evidence,
+      about: { values: ids, message: refusal },
+      conclusive: true,
+    });
   }
 
   /** Describes a task that no worker should get now, and says why. */
@@ -303,13 +336,14 @@ export class QueueModel {
   #failed(task: Expected, now: Span): void {
     const { BACKOFF_BASE_MS, BACKOFF_MAX_MS } = this.#settings;
     const pause = Math.min(Number(BACKOFF_BASE_MS) * 2 ** task.retries, Number(BACKOFF_MAX_MS));
-    this.#countRetry(task);
+    this.#countRetry(task, 'a worker failed');
     if (task.status !== 'pending') return;
     task.ends = { from: now.from + pause / 2, by: now.by + pause };
     task.since = task.ends;
   }
 
-  #countRetry(task: Expected): void {
+  #countRetry(task: Expected, why: string): void {
+    task.setbacks.push(why);
     task.retries++;
     delete task.ends;
     task.status = task.retries > Number(this.#settings.MAX_RETRIES) ? 'failed' : 'pending';
@@ -320,6 +354,7 @@ export class QueueModel {
     if (!task) return;
     const from = performance.now();
     await this.#expect([], `${pathOf(task)}/retry`, undefined, 200);
+    task.setbacks.push('it was retried as a dead letter');
     Object.assign(task, { status: 'pending', retries: 0, since: { from, by: performance.now() } });
     this.#unsaved.delete(task);
   }
@@ -354,6 +389,7 @@ export class QueueModel {
   async #adopt(task: Expected): Promise<void> {
     const { body } = await this.#read(task);
     if (body?.retries !== task.retries - 1) return;
+    task.setbacks.pop();
     const since = { from: 0, by: performance.now() };
     Object.assign(task, { status: 'pending', retries: body.retries, error: undefined, since, isVoid: true });
   }
@@ -454,7 +490,7 @@ export class QueueModel {
       const { ends } = task;
       delete task.ends;
       if (task.status !== 'processing') continue;
-      this.#countRetry(task);
+      this.#countRetry(task, 'a lease ran out');
       task.error = EXPIRED;
       task.since = { from: ends.from, by: ends.by + MARGIN_MS };
       this.#unsaved.add(task);

@@ -47,5 +47,8 @@ async function expectGoneSkipped(context: CheckContext, queue: Queue, id: string
   await queue.expectLease('w1', `${id} is waiting`);
   await postAndHangUp(context, 'broker', '/lease', { worker: 'gone', waitMs: WAIT_MS });
   const when = `the lease of ${id} runs out, even if a worker that waited longer has hung up`;
-  await expectWoken(context, queue.lease('w2', WAIT_MS), when);
+  await expectWoken(context, queue.lease('w2', WAIT_MS), when, 0, [
+    'Earlier in this check, a lease that ran out did wake a worker. Since then, other requests were served, timed out, or hung up. Is this worker still in line, and does its turn come?',
+    'A request that ends has to remove only itself from the waiting workers, and only once. After you skip a worker that has hung up, go on to the next.',
+  ]);
 }

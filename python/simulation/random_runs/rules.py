@@ -56,6 +56,8 @@ class Rules:
         self._committed: list[Entry] = []
         # By value: "asked", or whether the write is in a log ("logged"), or its client was told that it isn't.
         self._writes: dict[Any, str] = {}
+        # By a write's value: the number of the event in which it arrived.
+        self._arrivals: dict[Any, int] = {}
         self._idle_calls = 0
 
     @property
@@ -361,6 +363,7 @@ class Rules:
         value = len(self._writes) + 1
         self._writes[value] = "asked"
         self._world.note("note", node.id, f"a write of {value} arrives")
+        self._arrivals[value] = len(self._world.events)
         return value
 
     def on_refused(self, node: Node, value: int) -> None:
@@ -371,7 +374,7 @@ class Rules:
     def _settle_write(self, node: Node, value: Any, fate: str) -> None:
         if self._writes.get(value) != "asked":
             act = f"adds the write of {value} to its log, but also refuses or repeats it"
-            self._fail("refusal-is-final", node, act)
+            self._fail("refusal-is-final", node, act, self._arrivals.get(value, 0))
         self._writes[value] = fate
 
     def on_acknowledged(self, node: Node, value: int, index: int, ack: str) -> None:
@@ -382,7 +385,8 @@ class Rules:
 
         def expect(holds: bool, why: str) -> None:
             if not holds:
-                self._fail("acknowledges", node, f"says that the write of {value} is entry {index}, {why}")
+                act = f"says that the write of {value} is entry {index}, {why}"
+                self._fail("acknowledges", node, act, self._arrivals.get(value, 0))
 
         self.observe(node)
         if ack == "one":
@@ -441,8 +445,8 @@ class Rules:
     def _few(self, ids: list[str]) -> str:
         return f"only {len(ids)} of {len(self._world.ids)} nodes ({', '.join(sorted(ids)) or 'none'})"
 
-    def _fail(self, rule: RuleName, node: Node, act: str) -> None:
-        self._world.fail(rule, node.id, f"{node.id} {act}")
+    def _fail(self, rule: RuleName, node: Node, act: str, cause: int = 0) -> None:
+        self._world.fail(rule, node.id, f"{node.id} {act}", cause=cause)
 
 
 def _words(entry: Entry) -> str:

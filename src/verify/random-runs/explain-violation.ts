@@ -85,10 +85,14 @@ function timelineOf(
   const lastAt = (event: RunEvent) => (event.type === 'message' ? event.changedAt : event.at);
   const relevant = events.filter(isRelevant).sort((one, other) => lastAt(one) - lastAt(other));
   const latest = [...Map.groupBy(relevant, kindOf)].flatMap(([kind, all]) => all.slice(-SHOWN[kind]));
-  const lastOf = (type: RunEvent['type']) => relevant.findLast((event) => event.type === type);
+  // A message that never reached the node can't have made it do anything.
+  const known = relevant.filter(
+    (event) => event.type !== 'message' || event.from === node || kindOf(event) !== 'lost',
+  );
+  const lastOf = (type: RunEvent['type']) => known.findLast((event) => event.type === type);
   const proof = [events[cause - 1], lastOf('state'), lastOf('message')];
   const rowsByEvent = new Map(events.map((event, seq) => [event, rowsOf(eventOf(event, seq))]));
-  for (const event of proof) if (event) rowsByEvent.get(event)!.at(-1)!.isProof = true;
+  for (const row of proof.flatMap((event) => (event ? rowsByEvent.get(event)! : []))) row.isProof = true;
   const shown = events.filter((event) => latest.includes(event) || proof.includes(event));
   const all = [...rowsByEvent.values()].flat().sort((one, other) => one.at - other.at);
   const { rows, earlier } = withGaps(

@@ -2,9 +2,13 @@
 
 import { afterAll, expect, test } from 'vitest';
 import { mutantsOf } from '../../../accuracy/alteration.ts';
+import { finishedProjects } from '../../../accuracy/finished-projects.ts';
 import { reportOf, SCREEN } from '../../../accuracy/screen.ts';
 import { endSimulations, verifySolution } from '../../../accuracy/verify-solution.ts';
+import { FROM_SCRATCH } from '../../../src/course/workspace/track.ts';
 import { decisiveStep, stepsOf } from '../../../src/observe/model/replay.ts';
+import { loadProjectStages } from '../../../src/verify/load-checks.ts';
+import { repeats } from '../../support/repeats.ts';
 
 afterAll(endSimulations);
 
@@ -74,6 +78,29 @@ test.for([
   ['tells-all-is-committed', 'entries-of-earlier-terms', /leaderCommit=2/],
 ] as const)("the deciding field isn't cut off: %s", async ([mutant, check, field]) => {
   expect(await report(9, mutant, check)).toMatch(field);
+});
+
+test.for(
+  repeats([
+    ['store-ts/wrong-11', 'random-runs', /a write of (\d+) arrives.*adds the write of \1 /s],
+    ['consensus-py/wrong-08', 'random-runs', /entries=\[/],
+    ['workqueue-ts/wrong-02', 'bad-day', /"status":"failed"/],
+  ] as const),
+)('the report on %s has its evidence', async ([name, only, evidence]) => {
+  const project = (await finishedProjects()).find((each) => each.name.startsWith(name))!;
+  const session = project.lesson.number;
+  const result = await verifySolution({
+    session,
+    languages: [project.language],
+    project,
+    track: FROM_SCRATCH,
+    checks: await loadProjectStages(session),
+    only,
+    runtime: 'simulated',
+    explains: true,
+    seed: 1,
+  });
+  expect((await reportOf(result)).join('\n')).toMatch(evidence);
 });
 
 test.for(['old-responses-count-for-nothing', 'deposed-leader-says-maybe'])(
