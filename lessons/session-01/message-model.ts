@@ -174,7 +174,7 @@ export class MessageModel {
     context.expectStatus(
       response,
       200,
-      'POST /send of a message that takes two hours, with a deadline of three',
+      'POST /send of a message that takes two hours, with a deadline of three,',
     );
     await this.#messages.expectHandled(to, data.mark, 1, 'its copies arrived while it was being handled');
   }

@@ -257,7 +257,10 @@ export interface CheckContext {
   broken(how: FailureDetails): never;
   /** Calls `broken` unless the condition holds. */
   expect(condition: boolean, how: FailureDetails | (() => FailureDetails)): asserts condition;
-  /** The response's status must be one of these; `what` names the request in a learner's words. */
+  /**
+   * The response's status must be one of these.
+   * @param what names the request in a learner's words. A verb follows, so a clause needs its closing comma.
+   */
   expectStatus(response: NodeResponse, statuses: number | number[], what: string, impact?: string): void;
   /** Deep equality of JSON values. For `about` and `impact`, see `FailureDetails`. */
   expectEqual(actual: unknown, expected: unknown, what: string, about?: Subject, impact?: string): void;

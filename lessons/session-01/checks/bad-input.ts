@@ -46,7 +46,11 @@ export const check: Check = {
       raw: JSON.stringify({ ...envelope, id: context.unique('form') }),
       headers: { 'content-type': 'application/x-www-form-urlencoded' },
     });
-    context.expectStatus(typed, 200, 'POST /message with JSON that claims to be a form, as curl -d sends it');
+    context.expectStatus(
+      typed,
+      200,
+      'POST /message with JSON that claims to be a form, as curl -d sends it,',
+    );
     const after = (await messages.inbox('node2')).length;
     context.expectEqual(after, before + 1, 'the number of messages in the inbox');
     context.fact('node2 refused bad paths, bodies, and fields, and kept running');

@@ -30,7 +30,7 @@ export const check: Check = {
     ]);
     const [original, copy] = await Promise.all([first, messages.message('node2', envelope)]);
     context.expectStatus(original, 200, 'the slow message');
-    context.expectStatus(copy, 200, 'its copy, sent while the first was being handled');
+    context.expectStatus(copy, 200, 'its copy, sent while the first was being handled,');
     context.expectEqual(copy.body, original.body, 'the response to the copy', { message: copy });
     await messages.expectHandled('node2', mark, 1, 'a copy arrived while the first was being handled');
     await expectWorkGoesOn(context, messages);

@@ -28,7 +28,7 @@ export const check: Check = {
     }
     await messages.expectHandled('node2', mark, 0, 'its type is unknown');
     const fixed = await messages.message('node2', { id, type: 'echo', data: { mark } });
-    context.expectStatus(fixed, 200, 'the same id again, now with a type that exists');
+    context.expectStatus(fixed, 200, 'the same id again, now with a type that exists,');
     context.expectEqual(fixed.body?.reply, { mark }, 'the reply');
     await expectPassedOn(context, 'no-such-type', mark, 400, 'unknown_type');
     // Many HTTP libraries treat this status as a reason to try again.

@@ -100,6 +100,6 @@ async function completesOnce(context: CheckContext, queue: Queue, grant: Grant):
       `completing ${id} again under the same lease`,
     );
     const again = await queue.broker.call('POST', '/task', { id, data: payload });
-    context.expectStatus(again, 200, `POST /task of ${id}, which is completed`);
+    context.expectStatus(again, 200, `POST /task of ${id}, which is completed,`);
   });
 }

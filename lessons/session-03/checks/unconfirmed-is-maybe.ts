@@ -46,7 +46,7 @@ export const check: Check = {
     context.expectStatus(
       response,
       504,
-      `PUT /${key} at node1, when no other owner could get the write`,
+      `PUT /${key} at node1, which reached no other owner,`,
       response.status === 200 ? `a write of ${key} is acknowledged, though only node1 has it` : undefined,
     );
     context.expectEqual(response.body?.error, 'timeout', 'the error of that PUT');

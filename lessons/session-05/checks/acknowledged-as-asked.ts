@@ -58,7 +58,7 @@ export const check: Check = {
       ],
     });
     const two = await client.put(leader, context.unique('two'), 'for two', {});
-    context.expectStatus(two, [503, 504], `PUT without ack, which means ack=majority, ${alone}`);
+    context.expectStatus(two, [503, 504], `PUT without ack, which means ack=majority, ${alone},`);
     context.expectStatus(
       await all,
       504,
