@@ -10,7 +10,7 @@ import { ownFiles } from '../course/workspace/plumbing.ts';
 import { programKind } from '../course/workspace/programs.ts';
 import { rethrowIfBug } from '../machine/bugs.ts';
 import { readText } from '../machine/files/files.ts';
-import { addToRun } from '../observe/recording/recorder.ts';
+import { addToLastRun } from '../observe/recording/recorder.ts';
 import { loadFunctions } from '../verify/functions/load-functions.ts';
 import { sameName } from '../verify/functions/names.ts';
 import { blameOf } from '../verify/outcome.ts';
@@ -62,7 +62,7 @@ export async function findTypeError(
   if (!found) return undefined;
   const place = `${join(folder, found.file)}:${found.line}`;
   const error = { check: check.id, place, message: found.message };
-  if (run) await addToRun(target.workspace, run, { type: 'type-error', error }).catch(rethrowIfBug);
+  if (run) await addToLastRun(target.workspace, { type: 'type-error', error }).catch(rethrowIfBug);
   return error;
 }
 

@@ -63,7 +63,8 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
     case 'run-ended':
       return onRunEnded(state, event.result);
     case 'type-error':
-      if (view.judged) view.judged.result = { ...view.judged.result, typeError: event.error };
+      // The search for the bug's impact has the same result, and records it when it ends.
+      if (view.judged) view.judged.result.typeError = event.error;
       return [];
     case 'impact':
       // While the search goes on, each report adds to the earlier ones.

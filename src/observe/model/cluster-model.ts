@@ -56,7 +56,7 @@ export interface RunState {
   checks: CheckState[];
   /** Once it's over, how many checks passed: `all 22 checks passed`. */
   passed?: string;
-  typeError?: CompilerError;
+  typeError?: CompilerError | undefined;
 }
 
 /**
@@ -238,6 +238,7 @@ export class ClusterModel {
     if (event.type === 'finished') {
       const { verdict, results } = event.result;
       run.verdict = statusOfRun(event.result);
+      run.typeError = event.result.typeError;
       run.passed = passedWords(event.result);
       run.checks = results.map((result) => ({
         id: result.id,

@@ -169,8 +169,10 @@ export async function keepRun(
   return id;
 }
 
-/** Adds an event to a recording that has ended. */
-export async function addToRun(workspace: string, id: string, event: RunEvent['event']): Promise<void> {
+/** Adds an event to the newest recording, which has ended. That's the one that the panel shows. */
+export async function addToLastRun(workspace: string, event: RunEvent['event']): Promise<void> {
+  const [id] = await runIds(workspace);
+  if (!id) return;
   const added: RunEvent = { type: 'verify', at: Date.now(), run: id, event };
   await appendFile(runFile(workspace, id), `${withChecksum(added)}\n`);
 }
