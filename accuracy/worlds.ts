@@ -1,8 +1,9 @@
 /**
  * Looks for false verdicts in virtual time. Runs every check on every correct solution (ours in each mix of languages,
  * the variants, and the controls) with one seed after another. A run is one check in a world of its own.
- *   npm run accuracy -- worlds [--seeds 45] [--session n] [--only id] [--every n] [--seed n]
- * The default makes more than 100,000 runs. Exits with 1 if a run doesn't pass.
+ *   npm run accuracy -- worlds [--seeds 45] [--session n] [--only id] [--every n] [--seed n] [--long-runs]
+ * The default makes more than 100,000 runs. `--long-runs` takes the stages' long runs instead. Exits with 1 if a run
+ * doesn't pass.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -30,8 +31,10 @@ const { values: args } = parseArgs({
     only: { type: 'string' },
     every: { type: 'string', default: '1' },
     seed: { type: 'string', default: String(shard()) },
+    'long-runs': { type: 'boolean', default: false },
   },
 });
+const isLongRun = args['long-runs'];
 const sessions = args.session ? [Number(args.session)] : await availableSessions();
 const all = (await Promise.all(sessions.map(correctSolutions))).flat();
 const wanted = all.filter(({ id }) => !args.only || id === args.only);
@@ -80,8 +83,9 @@ async function tryOut(
   const first = nextSeed;
   nextSeed += seeds;
   for (const check of await loadStages(session)) {
+    if (isLongRun && !check.longRun) continue;
     for (let seed = first; seed < first + seeds; seed++) {
-      const { outcome } = await workers.judge({ id: check.id, seed });
+      const { outcome } = await workers.judge({ id: check.id, seed, isLongRun });
       if (outcome.kind === 'not-judged') return console.log(`${name}: ${outcome.why}`);
       counts.runs += 1;
       if (hasPython) counts.inPython += 1;

@@ -19,11 +19,12 @@ export type {
   Frame,
   Hints,
   Invariant,
+  LongRun,
   NodeClient,
   NodeResponse,
   Subject,
 } from './check.ts';
-export { NO_HINTS, withHints } from './context/endings.ts';
+export { NO_HINTS, withHints, withInvariant } from './context/endings.ts';
 export { KeyValueHistory } from './context/history.ts';
 export {
   type Facts,

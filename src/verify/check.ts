@@ -430,8 +430,16 @@ export interface Check extends CheckInfo {
   scenario?: ScenarioPlan;
   /** Set if it runs a project's protocol directly. Other programs don't get it, and `run` is never called. */
   randomRuns?: RandomRuns;
+  /** Follows `run` if that passes, but only for a stage, and only in virtual time. */
+  longRun?: LongRun;
   run(context: CheckContext): Promise<void>;
 }
+
+/**
+ * A check's second part, on new nodes, which can take up to 20 minutes of virtual time. Unlike in a `skip`, the nodes'
+ * timers keep firing, so whatever counts, doubles, leaks, or expires has time to do so. Its fields replace the check's.
+ */
+export type LongRun = Pick<Check, 'run'> & Partial<Pick<Check, 'services' | 'settings'>>;
 
 /** The workload that's measured after a from-scratch program passes: `lessons/session-NN/benchmark.ts`. */
 export interface Benchmark extends Pick<Check, 'services' | 'settings'> {

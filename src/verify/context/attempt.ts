@@ -14,14 +14,25 @@ import { explainPause, PauseMonitor } from './pause-monitor.ts';
 
 /** If a check takes longer than this many ms on an idle machine, it has hung. A bad day gets three times that. */
 const DEADLINE_MS = 60_000;
+const LONG_RUN_DEADLINE_MS = 20 * 60_000;
 
 /**
  * Runs a check once, on a stack of live or simulated nodes, and undoes what it did to them. Unless the run `keepsNodes`,
  * they start with empty data, so nothing that an earlier check left behind can affect it.
  */
-export async function attemptCheck(check: Check, run: Run): Promise<Attempt> {
+export function attemptCheck(check: Check, run: Run): Promise<Attempt> {
+  return attemptWithin((check.deepSeeds ? 3 : 1) * DEADLINE_MS, check, run);
+}
+
+/** Like `attemptCheck`, for the check's `longRun`. */
+export async function attemptLongRun(check: Check, run: Run): Promise<Attempt> {
+  const attempt = await attemptWithin(LONG_RUN_DEADLINE_MS, { ...check, ...check.longRun }, run);
+  // A failure without faults would be tried again on live nodes, which pass it because they get no long run.
+  return { ...attempt, isWithoutFaults: false };
+}
+
+async function attemptWithin(deadlineMs: number, check: Check, run: Run): Promise<Attempt> {
   const { timeoutScale, simulation, signal } = run;
-  const deadlineMs = (check.deepSeeds ? 3 : 1) * DEADLINE_MS;
   const deadline = AbortSignal.timeout(Math.round(timeoutScale.factor * deadlineMs));
   const context = new StackContext(check, run, AbortSignal.any([signal, deadline]));
   const pauses = simulation ? undefined : new PauseMonitor();

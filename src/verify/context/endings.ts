@@ -1,5 +1,5 @@
 /** The errors that end a check early. */
-import type { FailureDetails, Hints } from '../check.ts';
+import type { FailureDetails, Hints, Invariant } from '../check.ts';
 
 /** Thrown inside a check when the nodes broke its property. */
 export class PropertyBroken extends Error {
@@ -21,6 +21,16 @@ export async function withHints<T>(hints: Hints, part: () => T | Promise<T>): Pr
     return await part();
   } catch (error) {
     if (error instanceof PropertyBroken) error.how.hints ??= hints;
+    throw error;
+  }
+}
+
+/** Runs a part of a stage whose failures break this invariant, unless they name their own. */
+export async function withInvariant<T>(invariant: Invariant, part: () => Promise<T>): Promise<T> {
+  try {
+    return await part();
+  } catch (error) {
+    if (error instanceof PropertyBroken) error.how.invariant ??= invariant;
     throw error;
   }
 }

@@ -66,6 +66,8 @@ export interface Job {
   isFunction?: boolean;
   /** Set if it runs `NodeProgram.protocol`. */
   isProtocol?: boolean;
+  /** Set if it runs the check's `longRun`. */
+  isLongRun?: boolean;
   /** Set if the check isn't one of the session's. */
   scenario?: ScenarioPlan | undefined;
   /** How many inputs a function gets. Checks don't have this. */

@@ -9,7 +9,7 @@ import {
 import type { BareStack } from '../../stack/bare-stack.ts';
 import { type ComposeModel, withNodes } from '../../stack/compose/model.ts';
 import type { Check, Simulation } from '../check.ts';
-import { attemptCheck } from '../context/attempt.ts';
+import { attemptCheck, attemptLongRun } from '../context/attempt.ts';
 import { VIRTUAL_TIMEOUT_SCALE } from '../context/timeout-scale.ts';
 import { isFailure } from '../outcome.ts';
 import type { Attempt, VerifyEvent } from '../run.ts';
@@ -19,7 +19,7 @@ import { type Hang, type Job, type JobResult, leftSimulation, type NodeProgram, 
 /** Runs a check once, in a new simulated world. The same seed gives the same run, down to the last byte. */
 export async function judgeCheck(
   given: Check,
-  { seed, record, endless = [], only, size }: Job,
+  { seed, record, endless = [], only, size, isLongRun }: Job,
   setup: Setup & NodeProgram,
   makeNode: MakeNode,
   counter: Int32Array<ArrayBuffer>,
@@ -60,7 +60,7 @@ export async function judgeCheck(
       onRequests: (requests: JobResult['requests']) => record && Object.assign(clients, { requests }),
       signal: new AbortController().signal,
     };
-    return attemptCheck(check, run);
+    return isLongRun ? attemptLongRun(check, run) : attemptCheck(check, run);
   };
   const attempted = await cluster.run(attempt).catch(liveOnly);
   const { outcome } = attempted;

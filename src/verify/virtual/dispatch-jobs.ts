@@ -124,7 +124,7 @@ function fromBothEnds(checks: readonly Check[]): Check[] {
 
 /** @returns the check's first run that failed, or else didn't pass, or its very first one if they all passed */
 async function judgeSeeds(
-  { id, seeds = 1, scenario, randomRuns }: Check,
+  { id, seeds = 1, scenario, randomRuns, stage, longRun }: Check,
   { seed, workers }: Batch,
   signal: AbortSignal,
 ): Promise<FinishedJob> {
@@ -133,7 +133,10 @@ async function judgeSeeds(
     const result = await workers.judge(job, signal);
     return { job, result, verdict: verdictOf(result.outcome) };
   });
-  return worst;
+  if (!stage || !longRun || worst.verdict !== 'pass') return worst;
+  const job = { id, seed, isLongRun: true };
+  const result = await workers.judge(job, signal);
+  return result.outcome.kind === 'passed' ? worst : { job, result };
 }
 
 /**
