@@ -11,9 +11,9 @@ export interface Outage {
   action: keyof typeof FAILURES;
 }
 
-const SECOND_MS = 1_000;
+export const SECOND_MS = 1_000;
 /** Enough for short pauses, even if a node has several requests under way. */
-const MAX_PER_SECOND = 100;
+export const MAX_PER_SECOND = 100;
 
 /**
  * Lets a node's requests to the broker fail for a second, and expects it to pause between them. For a 5xx, the

@@ -1,6 +1,7 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { completion, deliveries, seeAllWorkers } from '../deliveries.ts';
 import { startLoad } from '../load.ts';
+import { brokerIsAway } from '../long-runs/broker-is-away.ts';
 import { Queue } from '../queue.ts';
 import { everyone, working } from '../settings.ts';
 
@@ -18,6 +19,7 @@ export const check: Check = {
   services: everyone,
   settings: working,
   timeLimits: ['LEASE_MS'],
+  longRun: brokerIsAway,
   async run(context: CheckContext) {
     const queue = new Queue(context, working);
     await seeAllWorkers(context, queue);

@@ -1,5 +1,6 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { stageCheck } from '../../shared/stages.ts';
+import { longWork } from '../long-runs/long-work.ts';
 import { ACTIONS, expectPauses, FAILURES, type Outage } from '../outage.ts';
 import { Queue } from '../queue.ts';
 import { longTimeouts } from '../settings.ts';
@@ -16,6 +17,7 @@ export const check = stageCheck({
   services: ['broker', 'worker1'],
   settings,
   timeLimits: ['LEASE_MS'],
+  longRun: longWork,
   async run(context: CheckContext) {
     const queue = new Queue(context, settings);
     await expectExtendingStops(context, queue);

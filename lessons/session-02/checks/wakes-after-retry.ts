@@ -1,5 +1,6 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { stageCheck } from '../../shared/stages.ts';
+import { workersWait } from '../long-runs/workers-wait.ts';
 import { Queue } from '../queue.ts';
 import { longTimeouts } from '../settings.ts';
 import { ARRIVES_MS, expectWoken, WAIT_MS } from '../waiting.ts';
@@ -15,6 +16,7 @@ export const check = stageCheck({
   ],
   services: ['broker'],
   settings,
+  longRun: workersWait,
   async run(context: CheckContext) {
     const queue = new Queue(context, settings);
     const { id } = await queue.add('gets a second chance');

@@ -1,6 +1,7 @@
 import type { CheckContext } from '../../../src/verify/authoring.ts';
 import { postAndHangUp } from '../../shared/hang-up.ts';
 import { stageCheck } from '../../shared/stages.ts';
+import { manyFailures } from '../long-runs/many-failures.ts';
 import { Queue } from '../queue.ts';
 import { expectWoken, WAIT_MS } from '../waiting.ts';
 
@@ -20,6 +21,7 @@ export const check = stageCheck({
   ],
   services: ['broker'],
   settings,
+  longRun: manyFailures,
   async run(context: CheckContext) {
     const queue = new Queue(context, settings);
     const { id } = await queue.add('comes back twice');

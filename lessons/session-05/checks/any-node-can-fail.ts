@@ -5,6 +5,7 @@ import { expectEventually } from '../../store/expect-eventually.ts';
 import { NODES } from '../../store/nodes.ts';
 import { SessionClient } from '../../store/session-client.ts';
 import { withElections } from '../../store/settings.ts';
+import { longRun } from '../long-run.ts';
 
 export const check: Check = {
   id: 'any-node-can-fail',
@@ -16,6 +17,7 @@ export const check: Check = {
   chapter: 'data-store/07-consistency.md#ask-a-majority',
   services: NODES,
   ...withElections,
+  longRun,
   run(context: CheckContext) {
     const requests = async (node: string, when: string) => {
       const client = new SessionClient(context);

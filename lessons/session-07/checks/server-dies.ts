@@ -2,6 +2,7 @@ import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { ChatModel } from '../../chat/chat-model.ts';
 import { ROOM_BY_SEQUENCER, SERVERS } from '../../chat/servers.ts';
 import { longTimeouts } from '../../chat/settings.ts';
+import { longRun } from '../long-run.ts';
 
 const ROUNDS = 20;
 
@@ -18,6 +19,7 @@ export const check: Check = {
   live: 'a real server is killed, and its disk is real',
   services: SERVERS,
   settings: longTimeouts,
+  longRun,
   async run(context: CheckContext) {
     const chat = new ChatModel(context, true);
     const room = chat.addRoom(ROOM_BY_SEQUENCER.chat1);
