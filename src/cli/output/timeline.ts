@@ -10,8 +10,10 @@ import { wrap } from './paragraph.ts';
 const WIDEST_LANE = 12;
 const NARROWEST_LANE = 6;
 
-/** The width of the time and of the gap before the label. */
-const BESIDE = 9;
+const NARROWEST_TIME = 6;
+
+/** The width of the gaps after the time and before the label. */
+const SPACING = 3;
 
 /** The width without a terminal. Labels can contain whole requests. */
 const WIDEST = 96;
@@ -55,7 +57,7 @@ export function renderHead(timeline: Timeline, paint: ChalkInstance, columns: nu
   const hasGaps = timeline.rows.some(({ skipped }) => skipped);
   const note = [timelineNote(timeline), hasGaps && `${GAP} after a gap`].filter(Boolean).join(' · ');
   const names = laneNames(timeline, paint, columns);
-  return note ? [...names, paint.dim(cut(`${''.padStart(6)}  ${note}`, columns))] : names;
+  return note ? [...names, paint.dim(cut(`${''.padStart(timeWidth(timeline))}  ${note}`, columns))] : names;
 }
 
 /** The lines of each row. @param isWhole whether a row's label continues on more lines if it doesn't fit */
@@ -68,12 +70,13 @@ export function renderRows(
   const width = columns === Infinity ? WIDEST : columns;
   const { began, participants } = timeline;
   const lane = laneWidth(timeline, columns);
-  const room = Math.max(0, width - BESIDE - participants.length * lane);
-  const emptyLanes = ''.padStart(8) + drawLanes({ kind: 'note' }, participants, lane);
+  const digits = timeWidth(timeline);
+  const room = Math.max(0, width - digits - SPACING - participants.length * lane);
+  const emptyLanes = ''.padStart(digits + 2) + drawLanes({ kind: 'note' }, participants, lane);
   return timeline.rows.map((row) => {
-    const time = `${String(Math.round(row.at - began)).padStart(6)} ${row.skipped ? GAP : ' '}`;
+    const time = `${String(Math.round(row.at - began)).padStart(digits)} ${row.skipped ? GAP : ' '}`;
     if (row.kind === 'print')
-      return [time + cut(`${row.from} | ${row.label}`, isWhole(row) ? Infinity : width - BESIDE)];
+      return [time + cut(`${row.from} | ${row.label}`, isWhole(row) ? Infinity : width - digits - SPACING)];
     const fitting = row.label.length > room ? (row.shortLabel ?? row.label) : row.label;
     const texts = isWhole(row) && room > 0 ? wrap(row.label, room, { hard: true }).split('\n') : [fitting];
     return texts.map((text, line) => {
@@ -119,12 +122,16 @@ export function renderEnding(
 /** The first lines of `renderTimeline`, which name the participants. */
 export function laneNames(timeline: Timeline, paint: ChalkInstance, columns: number): string[] {
   if (timeline.rows.length === 0) return [];
-  return headers(timeline.participants, laneWidth(timeline, columns)).map((header) => paint.dim(header));
+  return headers(timeline, laneWidth(timeline, columns)).map((header) => paint.dim(header));
+}
+
+function timeWidth({ rows, began }: Timeline): number {
+  return Math.max(NARROWEST_TIME, ...rows.map(({ at }) => String(Math.round(at - began)).length));
 }
 
 function laneWidth({ participants }: Timeline, columns: number): number {
   const width = columns === Infinity ? WIDEST : columns;
-  const fitting = Math.floor((width - BESIDE - LEAST_LABEL) / participants.length);
+  const fitting = Math.floor((width - NARROWEST_TIME - SPACING - LEAST_LABEL) / participants.length);
   return Math.max(NARROWEST_LANE, Math.min(WIDEST_LANE, fitting - (fitting % 2)));
 }
 
@@ -158,7 +165,8 @@ function lastFaults(rows: readonly TimelineRow[]): TimelineRow[] {
 }
 
 /** The names above their lanes. If one is too long for its lane, every other name goes on a second line. */
-function headers(participants: readonly string[], lane: number): string[] {
+function headers(timeline: Timeline, lane: number): string[] {
+  const { participants } = timeline;
   const count = participants.every((name) => name.length < lane || name === CLIENT) ? 1 : 2;
   return Array.from({ length: count }, (_, line) => {
     const cells = [...' '.repeat((participants.length + 1) * lane)];
@@ -168,7 +176,7 @@ function headers(participants: readonly string[], lane: number): string[] {
       const start = Math.max(0, middle - Math.floor(shown.length / 2));
       if (index % count === line) cells.splice(start, shown.length, ...shown);
     }
-    return `${(line === 0 ? 'ms' : '').padStart(6)}  ${cells.join('')}`.trimEnd();
+    return `${(line === 0 ? 'ms' : '').padStart(timeWidth(timeline))}  ${cells.join('')}`.trimEnd();
   });
 }
 

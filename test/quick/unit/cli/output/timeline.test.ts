@@ -114,6 +114,14 @@ test("a response that doesn't fit keeps the fields of the decisive request", () 
   );
 });
 
+test('the lanes stay straight if hours have passed', () => {
+  const timeline = timelineOf([call(1, 'PUT', '/a'), call(36_000_000, 'PUT', '/a')]);
+  const requests = renderTimeline(timeline, new Chalk({ level: 0 }), 80).filter((line) =>
+    line.includes('PUT'),
+  );
+  expect(requests[1]!.indexOf('PUT')).toBe(requests[0]!.indexOf('PUT'));
+});
+
 test('the timeline of a lost task goes on past the crash', () => {
   const kill = fault(5, 'node1 killed', { node: 'node1', fault: { id: '1', kind: 'kill' } });
   const events = [call(1, 'POST', '/task/task-7f31'), kill, call(9, 'GET', '/tasks')];
