@@ -166,7 +166,7 @@ export class ClusterModel {
       if (role === 'leader' && (then.role !== 'leader' || then.term !== term)) {
         this.#mark(at, name, 'leader', `${name} leads${term === undefined ? '' : ` in term ${term}`}`);
       }
-      if (then.role === 'leader' && role && role !== 'leader')
+      if (status === 'running' && then.role === 'leader' && role && role !== 'leader')
         this.#onNews(`${name} no longer leads`, at, name);
     }
   }
