@@ -61,7 +61,7 @@ const queue: Case = {
 
 const ring: Case = {
   wires: 3,
-  write: 'PUT /key value={n}',
+  write: 'PUT /key value:={n}',
   async truth(node, get) {
     const [{ value, version }] = await get('/_local');
     const { mode } = await get('/health');
@@ -74,7 +74,7 @@ const ring: Case = {
 
 const replicas: Case = {
   wires: 3,
-  write: 'PUT /key value={n}',
+  write: 'PUT /key value:={n}',
   async truth(node, get) {
     const { role, term, commitIndex, lastLogIndex } = await get('/health');
     const log: UncheckedJson[] = await get('/_log');
@@ -115,8 +115,8 @@ const CASES: Readonly<Record<number, Case>> = {
   6: { ...chat, wires: 0 },
   7: chat,
   8: raft,
-  9: { ...raft, write: 'POST /command key=key value={n}' },
-  10: { ...raft, write: 'PUT /kv/key value={n}' },
+  9: { ...raft, write: 'POST /command key=key value:={n}' },
+  10: { ...raft, write: 'PUT /kv/key value:={n}' },
 };
 
 /** Slower elections leave time to compare terms. In mode ap, each side of a partition has its own value. */
