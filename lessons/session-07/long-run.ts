@@ -154,6 +154,6 @@ async function expectCrowdServed(context: CheckContext, when: string): Promise<v
   }
   const path = `/rooms/${ROOM}/messages`;
   for (const response of await Promise.all(servers.map((server) => context.node(server).call('GET', path))))
-    context.expectStatus(response, 200, `${when}, each of ${servers.length} requests for ${path} at once`);
+    context.expectStatus(response, 200, `each of ${servers.length} requests for ${path} at once, ${when},`);
   for (const { socket } of crowd) socket.close();
 }
