@@ -43,11 +43,12 @@ export async function present(
   options: OptionsOf<'verify'>,
   context: Context,
 ): Promise<void> {
-  const typeError = plan.solution ? undefined : await findTypeError(delivered, plan.target, context.signal);
-  const result = { ...delivered.result, typeError };
+  const { result } = delivered;
+  // The search for the bug's impact comes next, and records the same result again.
+  if (!plan.solution) result.typeError = await findTypeError(delivered, plan.target, context.signal);
   if (options.reporter && !options.output) context.print(junit(result).trimEnd());
   if (options.json) context.print(JSON.stringify(toJson(result)));
-  if (isForPeople(options)) await summarize({ ...delivered, result }, plan, options, context);
+  if (isForPeople(options)) await summarize(delivered, plan, options, context);
 }
 
 /** Whether the standard output is read by a person, rather than by a program. */

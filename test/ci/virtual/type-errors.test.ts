@@ -3,9 +3,11 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { finishedFiles } from '../../../accuracy/finished-projects.ts';
 import { RAFT } from '../../../lessons/shared/projects.ts';
+import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
 import { observe } from '../../../src/observe/live/observe.ts';
-import { ClusterModel } from '../../../src/observe/model/cluster-model.ts';
+import { ClusterModel, modelAt } from '../../../src/observe/model/cluster-model.ts';
+import { newestOfSession } from '../../../src/observe/recording/runs.ts';
 import { findTarget } from '../../../src/session/session-target.ts';
 import { findTypeError } from '../../../src/session/type-error.ts';
 import type { VerifyResult } from '../../../src/verify/result.ts';
@@ -51,6 +53,17 @@ test("a real type error in the failing function is reported, and reaches a panel
   expect((await verify()).stdout).toMatch(
     new RegExp(`Compiler .*retry.ts:${line}: Property 'maxMs'.*Hint`, 's'),
   );
+});
+
+test("it's also in the recording of the bug's impact, which the panel shows last", async () => {
+  const course = await courseIn(await temporaryFolder(), '8', '--lang', 'ts');
+  await writeSolution(course, 8);
+  const file = join(course, 'typescript', 'consensus', 'election.ts');
+  const line = await edit(file, 'lastIndex(node.log)', 'lastIndex(node)');
+  await dsc(['verify', '--simulated', '--seed', '1'], course);
+  const { run } = modelAt(await newestOfSession(course, 8), Infinity);
+  expect(run?.checks.at(-1)?.result?.impactOf).toBe('onElectionTimeout');
+  expect(run?.typeError?.place).toBe(`${file}:${line}`);
 });
 
 test("in a project, it's the first one in the learner's own files", async () => {
