@@ -1,6 +1,6 @@
 /**
- * What a network or a disk makes of a value: an equal one that shares nothing with it. A node is free to change what it
- * has sent, received, saved, or loaded. This is several times as fast as JSON or `structuredClone`.
+ * A deep copy, as a network or a disk would make, so that a node is free to change what it has sent, received, saved,
+ * or loaded. It skips the encoding, because every message is copied twice.
  */
 export function copyOf<Value>(value: Value): Value {
   if (typeof value !== 'object' || value === null) return value;

@@ -32,7 +32,7 @@ class Raft implements Protocol {
   readonly #state: Core.RaftNode;
   /** By id. */
   readonly #reads: Read[] = [];
-  /** The node's own objects for the entries on its disk. As in the real storage, only other objects are saved. */
+  /** The node's log at its last save. As in the real storage, new entries are recognized by identity. */
   #written: LogEntry[];
   #applied = 0;
   #timers = 0;

@@ -1,4 +1,4 @@
-"""What a network or a disk makes of a value: an equal one that shares nothing with it.
+"""Deep copies, as a network or a disk would make.
 
 A node is free to change what it has sent, received, saved, or loaded.
 """
@@ -9,7 +9,7 @@ _IMMUTABLE = frozenset({int, float, bool, str, type(None)})
 
 
 def copy_of(value: Any) -> Any:
-    """As in JSON, a tuple becomes a list. This is several times as fast as the real encoding, or `deepcopy`."""
+    """As in JSON, a tuple becomes a list. It skips the encoding, because every message is copied twice."""
     kind = type(value)
     if fields := getattr(kind, "__dataclass_fields__", None):
         copy = object.__new__(kind)

@@ -21,7 +21,7 @@ class Raft:
     def __init__(self, world: World, node: Node) -> None:
         core = world.host.load("consensus.core")
         saved = PersistentState(node.disk.term, node.disk.voted_for, copy_of(node.disk.log))
-        # The node's own objects for the entries on its disk. As in the real storage, only other objects are saved.
+        # The node's log at its last save. As in the real storage, new entries are recognized by identity.
         self._written = list(saved.log)
         peers = [peer for peer in world.ids if peer != node.id]
         self._world, self._rules, self._node = world, world.rules, node

@@ -210,7 +210,7 @@ function reusablePass(
   { plan, version, lastRun }: Snapshot,
   { seed, runtime }: LoopState['options'],
 ): VerifyResult | undefined {
-  // The same code can have failed since then, with another seed.
+  // The same code may have failed since then, with another seed.
   if (plan.failure) return undefined;
   const isUsual = plan.whole && plan.phases === 'both' && seed === undefined && runtime === undefined;
   const isSameCode = version !== undefined && lastRun?.version === version;

@@ -63,7 +63,7 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
     case 'run-ended':
       return onRunEnded(state, event.result);
     case 'type-error':
-      // The search for the bug's impact has the same result, and records it when it ends.
+      // The search for the bug's impact shares this object, and records it when it ends.
       if (view.judged) view.judged.result.typeError = event.error;
       return [];
     case 'impact':

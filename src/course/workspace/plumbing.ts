@@ -1,7 +1,8 @@
 /** Looks after a project's plumbing. Those files are the learner's, too, so none that exists is ever changed. */
 import { globSync } from 'node:fs';
-import { join, sep } from 'node:path';
+import { join } from 'node:path';
 import { readText, writeTree } from '../../machine/files/files.ts';
+import { withSlashes } from '../../machine/system.ts';
 import { projectTree } from '../derive/derive-tree.ts';
 import { exerciseFile, type Language } from '../lessons/languages.ts';
 import type { Project, SystemName } from '../lessons/lesson.ts';
@@ -50,7 +51,7 @@ export async function ownFiles(folder: string, project: Project, language: Langu
   const ours = new Set((await projectTree(language, project)).keys());
   for (const file of project.files) ours.delete(exerciseFile(file, language));
   const all = globSync(exerciseFile('**/*', language), { cwd: folder, exclude: NOT_WRITTEN });
-  return all.map((path) => path.replaceAll(sep, '/')).filter((path) => !ours.has(path));
+  return all.map(withSlashes).filter((path) => !ours.has(path));
 }
 
 /** The lines of code in `ownFiles`. */
