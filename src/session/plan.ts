@@ -31,7 +31,7 @@ export interface SessionPlan extends Plan {
   solution: boolean;
   /** Undefined for that of the running nodes, or the last one requested. */
   runtime: RuntimeName | undefined;
-  /** The last one that isn't fixed yet. Without `--seed`, the plan has its seed. */
+  /** The session's latest failure that isn't fixed yet. Without `--seed`, the plan reuses its seed. */
   failure?: OpenFailure | undefined;
   /** Takes the place of `Engine.verify`. */
   verify?(engine: Engine, plan: SessionPlan, client: Client): Promise<Verified>;

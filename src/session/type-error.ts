@@ -37,7 +37,7 @@ interface Diagnostic {
   message: string;
 }
 
-/** Some lines of a file, including the last. */
+/** An inclusive range of lines in a file. */
 interface Lines {
   file: string;
   first: number;
