@@ -109,8 +109,10 @@ function install(target) {
 
 /** Runs the npm that npx belongs to. On Windows, the `npm` command itself would need a shell. */
 function npm(cwd, ...words) {
-  if (!process.env.npm_execpath) throw new Error('Only npx dsc can get it again.');
-  const cli = join(dirname(process.env.npm_execpath), 'npm-cli.js');
+  const cli = process.env.npm_execpath && join(dirname(process.env.npm_execpath), 'npm-cli.js');
+  if (!cli || !stat(cli)) throw new Error('Only npx dsc can get it again.');
+  // npx passes this setting on in a variable, which `npm install` refuses.
+  delete process.env.npm_config_allow_scripts;
   return run(cwd, process.execPath, cli, ...words, '--ignore-scripts', '--no-audit', '--loglevel=error');
 }
 
