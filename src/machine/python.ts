@@ -19,11 +19,6 @@ import { UserError } from './user-error.ts';
 /** How long to wait for another dsc command to install the packages, ms. */
 const INSTALL_WITHIN_MS = 300_000;
 
-/** `py` is the launcher that Python's installer for Windows puts on PATH. By default, it adds nothing else. */
-const CANDIDATES = isWindows
-  ? ['py', 'python', 'python3']
-  : ['python3', 'python3.14', 'python3.13', 'python3.12', 'python3.11', 'python'];
-
 const REQUIREMENTS = 'python/solutions/requirements.txt';
 
 /** The course's code needs Python 3.11. */
@@ -376,6 +371,18 @@ function pathsToSearch(): string[] {
   return [...new Set([others.join(delimiter), PATH])];
 }
 
+/** The names to try, in order. Those with a version, such as `python3.13`, come from PATH, newest first. */
+async function* pythonNames(): AsyncIterable<string> {
+  // `py` is the launcher that Python's installer for Windows puts on PATH. By default, it adds nothing else.
+  yield* isWindows ? ['py', 'python', 'python3'] : ['python3'];
+  const folders = (process.env.PATH ?? '').split(delimiter);
+  // PATH can name folders that are missing, or that this user can't read.
+  const programs = await Promise.all(folders.map((folder) => readdir(folder).catch(() => [])));
+  const minors = programs.flat().flatMap((name) => /^python3\.(\d+)(\.exe)?$/.exec(name)?.[1] ?? []);
+  for (const minor of new Set(minors.map(Number).sort((a, b) => b - a))) yield `python3.${minor}`;
+  if (!isWindows) yield 'python';
+}
+
 /** @returns undefined unless this program is a Python that runs */
 async function askPython(
   program: string,
@@ -400,8 +407,10 @@ export async function findPython(leastMinor = LEAST_MINOR, folder?: string): Pro
   const wanted = process.env.DSC_PYTHON;
   const folders = folder ? [packagePath(), folder] : [packagePath()];
   const places = folders.flatMap((cwd) => pathsToSearch().map((PATH) => ({ cwd, PATH })));
+  const tried = new Set<string>();
   for (const { cwd, PATH } of wanted ? [{ cwd: undefined, PATH: undefined }] : places) {
-    for (const candidate of wanted ? [wanted] : CANDIDATES) {
+    for await (const candidate of wanted ? [wanted] : pythonNames()) {
+      tried.add(candidate);
       const python = await askPython(candidate, cwd, PATH);
       const [major = 0, minor = 0] = python?.version.split('.').map(Number) ?? [];
       if (python && (major > 3 || (major === 3 && minor >= leastMinor))) return python;
@@ -409,7 +418,7 @@ export async function findPython(leastMinor = LEAST_MINOR, folder?: string): Pro
   }
   throw new UserError(`dsc found no Python 3.${leastMinor} or newer.`, {
     code: 'python-missing',
-    why: `Python nodes need it. dsc looked for ${wanted ?? CANDIDATES.join(', ')}.`,
+    why: `Python nodes need it. dsc tried ${[...tried].join(', ')}.`,
     fix: `Install Python 3.${leastMinor} or newer (or set DSC_PYTHON to its path), or use --lang ts.`,
   });
 }

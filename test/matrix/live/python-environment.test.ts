@@ -56,3 +56,13 @@ test("a Python that a version manager offers only in the learner's folder is fou
   await expect(findPython()).rejects.toMatchObject({ code: 'python-missing' });
   expect(await findPython(undefined, folder)).toEqual(python);
 });
+
+test('any python3.N is found next to an old python3', async () => {
+  const python = await findPython();
+  const folder = await temporaryFolder();
+  await writeFile(join(folder, 'python3'), '#!/bin/sh\necho /old; echo 3.9.6', { mode: 0o755 });
+  await symlink(python.path, join(folder, 'python3.99'));
+  vi.stubEnv('PATH', `/missing:${folder}`);
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(await findPython()).toEqual(python);
+});
