@@ -1,13 +1,22 @@
-import { readFile, stat } from 'node:fs/promises';
-import { relative } from 'node:path';
+import { existsSync } from 'node:fs';
+import { mkdir, readFile, stat } from 'node:fs/promises';
+import { join, relative } from 'node:path';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
 import { ifMissing } from '../../machine/files/if-missing.ts';
 import { packagePath } from '../../machine/package-root.ts';
+import { isWindows } from '../../machine/system.ts';
 import { stateFolder } from './workspace.ts';
 import type { GivenFile } from './write-files.ts';
 
 /** Not `dsc.js`: in its folder, cmd would take that file for the command, and open it with Windows Script Host. */
 export const LAUNCHER = 'run-dsc.js';
+
+const NPMRC = '# Otherwise, npm prints two notices before every `npx dsc`.\nloglevel=warn\n';
+
+/** Scripts rather than links, which Windows and some file systems don't allow. */
+const SHIM = isWindows
+  ? { name: 'dsc.cmd', text: `@node "%~dp0..\\..\\${LAUNCHER}" %*\r\n` }
+  : { name: 'dsc', text: `#!/bin/sh\nexec node "\${0%/*}/../../${LAUNCHER}" "$@"\n` };
 
 /**
  * Makes `npx dsc` work in a workspace. npx looks at the commands in the nearest package.json before anything
@@ -17,7 +26,7 @@ export const LAUNCHER = 'run-dsc.js';
  */
 export async function withDscCommand(files: readonly GivenFile[]): Promise<GivenFile[]> {
   const launcher = await readFile(packagePath('bin', LAUNCHER), 'utf8');
-  return files.flatMap((file) => {
+  return files.flatMap((file): GivenFile | GivenFile[] => {
     const folder = /^(.*\/|)package\.json$/.exec(file.path)?.[1];
     if (folder === undefined) return file;
     // npx fails on a package without a name.
@@ -29,8 +38,19 @@ export async function withDscCommand(files: readonly GivenFile[]): Promise<Given
     return [
       { path: file.path, role: file.role, content: `${JSON.stringify(manifest, null, 2)}\n` },
       { path: folder + LAUNCHER, content: script, role: file.role, mode: 0o755 },
+      { path: `${folder}.npmrc`, content: NPMRC, role: { kind: 'optional' } },
     ];
   });
+}
+
+/** Puts `dsc` in node_modules/.bin, where pnpm, Yarn, and bunx look. Otherwise, bunx would ask a registry for it. */
+export async function writeShim(workspace: string): Promise<void> {
+  const folder = join(workspace, 'node_modules', '.bin');
+  const file = join(folder, SHIM.name);
+  if (existsSync(file)) return;
+  await mkdir(folder, { recursive: true });
+  await removeLeftovers(file);
+  await atomicWrite(file, SHIM.text, 0o755);
 }
 
 /**

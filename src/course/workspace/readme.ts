@@ -14,13 +14,14 @@ const CONTENTS: readonly (readonly [names: string[], purpose: string])[] = [
     'your progress, and which dsc made this folder; keep them with the code',
   ],
   [
-    ['package.json', 'run-dsc.js'],
+    ['package.json', 'run-dsc.js', '.npmrc'],
     'what makes `npx dsc` work here; if dsc is gone, it gets the same one again',
   ],
   [
-    ['tsconfig.json', 'node_modules/'],
-    "TypeScript's settings, and the packages that your nodes and your editor use",
+    ['node_modules/'],
+    'the `dsc` command for other package managers, and any npm packages that your code uses',
   ],
+  [['tsconfig.json'], "TypeScript's settings"],
   [['pyproject.toml', '.venv/'], "Python's settings and packages, for your editor"],
   [['AGENTS.md'], 'asks a coding assistant to be your tutor; you can change it or delete it'],
   [['.vscode/'], 'settings for VS Code'],

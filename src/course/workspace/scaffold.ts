@@ -23,7 +23,7 @@ import {
   type IgnoredLine,
   writeComposeEnvironment,
 } from './compose-folder.ts';
-import { rememberInstallation, withDscCommand } from './dsc-command.ts';
+import { rememberInstallation, withDscCommand, writeShim } from './dsc-command.ts';
 import { otherVersion, recordOrigin } from './dsc-origin.ts';
 import { editorFiles, fillNodeModules } from './editor-files.ts';
 import { isOnlyReformatted } from './formatting.ts';
@@ -108,6 +108,7 @@ export async function scaffold(
   await recordOrigin(workspace);
   const ignored = await writeComposeEnvironment(workspace, lesson, languages);
   if (used.includes('typescript')) await fillNodeModules(workspace);
+  await writeShim(workspace);
   await rememberInstallation(workspace);
   return { ...written, ignored, plumbing, backup: backup.folder };
 }
@@ -146,6 +147,7 @@ export async function completeWorkspace(workspace: string, lesson: Lesson): Prom
   const progress = await readProgress(workspace);
   const used = await languagesIn(workspace, trackOf(progress));
   if (used.includes('typescript')) await fillNodeModules(workspace);
+  await writeShim(workspace);
   await mkdir(stateFolder(workspace), { recursive: true });
   if (!(await otherVersion(workspace))) await rememberInstallation(workspace);
   if (await hasOwnEnvironment(workspace, lesson)) return [];
@@ -224,9 +226,8 @@ function readmeOf(
   files: readonly GivenFile[],
   used: readonly Language[],
 ): GivenFile {
-  const coming = ['.dsc', ...files.map(({ path }) => path.split('/')[0])];
+  const coming = ['.dsc', 'node_modules', ...files.map(({ path }) => path.split('/')[0])];
   if (!track.hasProvidedCode) coming.push(lesson.system);
-  if (used.includes('typescript')) coming.push('node_modules');
   if (used.includes('python')) coming.push('.venv');
   const has = (name: string) => coming.includes(name) || existsSync(join(workspace, name));
   return { path: 'README.md', content: readme(track, has), role: { kind: 'optional' } };
