@@ -5,6 +5,9 @@ import { interpolate, type Variables } from './interpolation.ts';
 export const RUN_BY_HAND =
   "Undo that change, or start the nodes yourself. In the file's folder, this runs any valid Compose file:\ndocker compose up --build";
 
+/** A value in single or double quotes, without escapes. Only a comment can follow it. */
+const QUOTED = /^(?:'([^']*)(?<!\\)'|"([^"\\]*)")\s*(?:#|$)/;
+
 /** A variable, and where it's set: `.env:3`. */
 export interface EnvVariable {
   value: string;
@@ -27,11 +30,13 @@ export function parseEnvFile(name: string, text: string, environment: Variables)
     if (key === undefined) throw invalid(place, `"${line.trim()}" isn't NAME=value`);
     // A name without a value gets its value from the shell.
     if (raw === undefined) continue;
-    const [, quote, quoted] = /^(["'])(.*?)\1/.exec(raw) ?? [];
-    const plain = quoted ?? raw.replace(/(^|\s+)#.*$/, '');
+    const [, literal, quoted] = QUOTED.exec(raw) ?? [];
+    if (/^["']/.test(raw) && !QUOTED.test(raw))
+      throw invalid(place, 'dsc supports only one pair of quotes, on one line, and without escapes');
+    const plain = literal ?? quoted ?? raw.replace(/(^|\s+)#.*$/, '');
     try {
       const known = { ...valuesOf(variables), ...environment };
-      const value = quote === "'" ? plain : interpolate(plain, known);
+      const value = literal ?? interpolate(plain, known);
       variables.set(key, { value, place });
     } catch (error) {
       throw invalid(place, (error as Error).message);

@@ -1,6 +1,9 @@
 import type { Variables } from './interpolation.ts';
 import type { ComposeFile, ComposeValue } from './yaml.ts';
 
+/** Every quote is closed, and there are no escapes, or operators of a shell, which Compose treats in its own way. */
+const PLAIN_COMMAND = /^(?:"[^"\\]*"|'[^']*'|[^"'\\;&|<>()`])*$/;
+
 /** Converts the values in Compose files. Each method throws a UserError that names the line. */
 export class ComposeValues {
   readonly file: ComposeFile;
@@ -95,6 +98,8 @@ export class ComposeValues {
   /** A command, either as a list or as a string that's split at spaces outside quotes. */
   words(value: ComposeValue): string[] {
     if (value.kind !== 'text') return this.list(value);
+    if (!PLAIN_COMMAND.test(value.text))
+      this.file.fail(value, `dsc can't split \`${value.path}\` into words, so write it as a list`);
     const words = value.text.match(/(?:"[^"]*"|'[^']*'|[^\s"'])+/g) ?? [];
     return words.map((word) => word.replaceAll(/"([^"]*)"|'([^']*)'/g, (_, a, b) => a ?? b));
   }
