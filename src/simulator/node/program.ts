@@ -149,6 +149,10 @@ async function bundle(
     target: 'esnext',
     // The inspector that looks for endless loops would halt there, and so would an editor's.
     drop: ['debugger'],
+    // esbuild renames classes and functions, and a program can see that in their `name`.
+    keepNames: true,
+    // `withMeta` declares it in each module.
+    define: { 'import.meta': 'import_meta' },
     sourcemap: 'external',
     sourcesContent: false,
     logLevel: 'silent',
@@ -237,7 +241,7 @@ function withMeta(text: string, path: string): string {
   const isMentioned = (name: string) =>
     rest.some((after) => after.startsWith(`.${name}`) || after[0] !== '.');
   const meta = members.flatMap(([name, value]) => (isMentioned(name) ? `${name}: ${value}` : []));
-  return `const import_meta = { ${meta} }; ${text.replace(/^#!/, '//').replaceAll('import.meta', 'import_meta')}`;
+  return `const import_meta = { ${meta} }; ${text.replace(/^#!/, '//')}`;
 }
 
 /** These patterns match the `code` of a statement, which has no layout, comments, or strings. */

@@ -61,6 +61,9 @@ test.each([
     'true true',
   ],
   ['const { filename, main } = import.meta; console.log(filename.slice(-7), main);', 'main.ts false'],
+  ["console.log('import.meta.url', /import.meta/.source);", 'import.meta.url import.meta'],
+  ['class NotLeader { static make = () => new NotLeader(); } console.log(NotLeader.name);', 'NotLeader'],
+  ["import { two as other } from './helper.ts'; function two() {} console.log(two.name, other);", 'two 2'],
   [
     `${SLEEP} performance.mark('a'); await sleep(50); console.log(Math.round(performance.measure('m', 'a').duration), performance.getEntriesByType('mark').length);`,
     '50 1',
