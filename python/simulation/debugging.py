@@ -5,7 +5,6 @@
 The file has a `DebuggedCall` (src/verify/functions/calling/debugged-call.ts), as JSON.
 """
 
-import asyncio
 import contextlib
 import importlib
 import json
@@ -14,9 +13,10 @@ import pdb
 import sys
 import time
 import types
-import warnings
 from pathlib import Path
 from typing import Any
+
+from simulation.other_loops import replace_loops
 
 # An editor's debugger runs in this process, and has to keep the real clock. Later imports get a copy.
 sys.modules["time"] = types.ModuleType("time")
@@ -79,9 +79,7 @@ def perform() -> None:
     chance.install()
     os.getpid = real_getpid
     vars(sys.modules["time"])["sleep"] = calls._sleep
-    with warnings.catch_warnings(action="ignore"):
-        policy: Any = asyncio.get_event_loop_policy()
-    policy._loop_factory = lambda: event_loop.VirtualEventLoop(now, turns, calls, guard)
+    replace_loops(lambda: event_loop.VirtualEventLoop(now, turns, calls, guard))
     now.begin(call["epoch"])
     turns.open(alone.Alone())
     performer = functions.Functions(now, chance)

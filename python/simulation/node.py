@@ -13,7 +13,6 @@ import signal
 import sys
 import tempfile
 import traceback
-import warnings
 from collections.abc import Callable, Sequence
 from types import FrameType, ModuleType
 from typing import IO, TYPE_CHECKING, Any, NoReturn
@@ -28,7 +27,7 @@ from simulation.event_loop import VirtualEventLoop
 from simulation.functions import Functions
 from simulation.identity import number_objects
 from simulation.loading import find_shadowing, forget_modules, load_in_advance
-from simulation.other_loops import replace_other_loops
+from simulation.other_loops import replace_loops
 from simulation.output import Output
 from simulation.packages import direct_package, package_of
 from simulation.sources import use_sources
@@ -77,10 +76,7 @@ class Node:
         self._output.install()
         self._guard.install()
         os._exit = self._exit
-        with warnings.catch_warnings(action="ignore"):
-            policy: Any = asyncio.get_event_loop_policy()
-        policy._loop_factory = self._create_loop
-        replace_other_loops(self._create_loop, type(policy))
+        replace_loops(self._create_loop)
         signal.raise_signal = self._raise_signal
 
     def _raise_signal(self, number: int, /) -> None:

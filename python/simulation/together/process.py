@@ -26,6 +26,7 @@ from typing import Any
 
 from simulation import identity
 from simulation.channel import Ended
+from simulation.other_loops import find_policy
 
 _close = os.close
 
@@ -44,6 +45,21 @@ _OWN: list[tuple[Any, str]] = [
 ]
 # The modules whose other functions and classes programs sometimes replace.
 _WATCHED = "asyncio", "builtins", "datetime", "json", "logging", "os", "random", "socket", "time"
+
+
+class CurrentLoop:
+    """What `asyncio.set_event_loop` has set, as an attribute, for a Python without event loop policies."""
+
+    @property
+    def _loop(self) -> asyncio.AbstractEventLoop | None:
+        try:
+            return asyncio.get_event_loop()
+        except RuntimeError:
+            return None
+
+    @_loop.setter
+    def _loop(self, loop: asyncio.AbstractEventLoop | None) -> None:
+        asyncio.set_event_loop(loop)
 
 
 class Process:
@@ -91,12 +107,10 @@ class Processes:
         self._replace_hooks()
         self._track_files()
         manager = logging.root.manager
-        with warnings.catch_warnings(action="ignore"):
-            policy: Any = asyncio.get_event_loop_policy()
+        policy = find_policy()
+        loops = policy._local if policy else CurrentLoop()
         self._slots = [(owner, name) for owner, names in _OWN for name in names.split()]
-        self._slots += [
-            (policy._local, name) for name in ("_loop", "_set_called") if name in dir(policy._local)
-        ]
+        self._slots += [(loops, name) for name in ("_loop", "_set_called") if name in dir(loops)]
         whole = *objects, manager, logging.root, *manager.loggerDict.values()
         self._slots += [(each, "__dict__") for each in whole]
         self._initial = [_copy(getattr(*slot)) for slot in self._slots]
