@@ -8,7 +8,8 @@ which in turn forks the nodes. A request is a line of JSON with the paths of two
 creates the pipes, and responds with a line that has the id of the new process. Requests for
 programs come from stdin. The folder is for the pipes, and is removed at the end.
 
-A program's process first writes `true`. If it was to load its modules `inAdvance`, it might end instead: see `loading`.
+This process and a program's each write `true` once they're ready. If a program was to load its modules `inAdvance`,
+its process might end instead: see `loading`.
 
 A request with `pin` has the arguments of that function instead. Its response is `null`.
 """
@@ -38,6 +39,8 @@ def main(folder: str) -> None:
     load_packages()
     # What programs leave there is removed at the end.
     tempfile.tempdir = folder
+    responses.write(b"true\n")
+    responses.flush()
     forked = fork_on_request(requests, responses)
     if forked is None:
         shutil.rmtree(folder, ignore_errors=True)

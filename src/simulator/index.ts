@@ -66,7 +66,7 @@ export { buildProgram, type Program } from './node/program.ts';
 export { standStill } from './node/real-work.ts';
 export { currentPlaces, placesOfError } from './node/stack-traces.ts';
 export { PythonProcess } from './python/process.ts';
-export type { Caller, PythonHost, PythonProgram } from './python/program.ts';
+export { type Caller, type PythonHost, type PythonProgram, SimulatorDidNotStart } from './python/program.ts';
 export { startPython } from './python/start.ts';
 export type { MakeNode, Recording, StateChange } from './runtime.ts';
 export { EPOCH } from './world/clock.ts';

@@ -18,6 +18,7 @@ import { PYTHON_SETTINGS } from '../../machine/python.ts';
 import { searchPaths, threadId } from '../../machine/system.ts';
 import { EPOCH } from '../world/clock.ts';
 import type { NodeStart, PythonFiles, PythonHost, PythonProgram } from './program.ts';
+import { SimulatorDidNotStart } from './program.ts';
 
 const NEWLINE = '\n'.charCodeAt(0);
 const buffer = Buffer.alloc(1024 * 1024);
@@ -115,6 +116,8 @@ export class PythonInterpreter implements PythonHost {
   readonly folder: string;
   readonly #process: PythonChild;
   #started = 0;
+  /** Undefined until `load` has waited for Python. */
+  #isReady: boolean | undefined;
 
   private constructor(folder: string, process: PythonChild) {
     this.folder = folder;
@@ -131,6 +134,11 @@ export class PythonInterpreter implements PythonHost {
   }
 
   load(code: string, system: string): PythonProgram {
+    this.#isReady ??= this.#process.receive() === true;
+    if (!this.#isReady) {
+      rmSync(this.folder, { recursive: true, force: true });
+      throw new SimulatorDidNotStart();
+    }
     const folder = realpathSync(code);
     const program = { folder, modules: firstModules(folder, system) };
     let child = this.fork(this.#process, { ...program, inAdvance: true });

@@ -1,11 +1,15 @@
 /** What the simulator needs from a Python: one that forks (interpreter.ts), or one on Windows (windows.ts). */
 
+/** python/simulation has exited without loading any of a learner's code, as it might on a Python that's newer than dsc. */
+export class SimulatorDidNotStart extends Error {}
+
 /** A Python that has the course's packages. */
 export interface PythonHost {
   /**
    * Loads a learner's program, for all its nodes. Close the previous one first.
    * @param folder absolute path of the learner's code
    * @param system the system that runs: `store`
+   * @throws SimulatorDidNotStart
    */
   load(folder: string, system: string): PythonProgram;
 }

@@ -7,6 +7,7 @@ import { backgroundPython } from '../../machine/python.ts';
 import { EPOCH } from '../world/clock.ts';
 import { ENVIRONMENT, firstModules, PythonChild } from './interpreter.ts';
 import type { Caller, NodeStart, PythonFiles, PythonHost, PythonProgram } from './program.ts';
+import { SimulatorDidNotStart } from './program.ts';
 
 /** How often to look for the pipe of a Python that's starting, ms. */
 const POLL_EVERY_MS = 20;
@@ -27,9 +28,13 @@ export class WindowsPython implements PythonHost {
     this.files = { parent: this.#folder, inodeOf };
   }
 
-  /** Also replaces a Python that has crashed. @throws if Python doesn't start */
+  /** Also replaces a Python that has crashed. */
   load(code: string, system: string): PythonProgram {
-    this.#running ??= this.#start();
+    if (!this.#running) {
+      this.#running = this.#start();
+      // Nothing is open yet, so this request only waits until Python is ready.
+      if (this.ask(['close']) === undefined) throw new SimulatorDidNotStart();
+    }
     return new TogetherProgram(this, realpathSync(code), firstModules(code, system));
   }
 
@@ -66,8 +71,8 @@ export class WindowsPython implements PythonHost {
       try {
         const pipe = openSync(name, 'r+');
         return { child: new PythonChild(python.pid!, pipe, pipe), pipe };
-      } catch (cause) {
-        if (!python.pid || !python.kill(0)) throw new Error('Python exited unexpectedly.', { cause });
+      } catch {
+        if (!python.pid || !python.kill(0)) throw new SimulatorDidNotStart();
         Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, POLL_EVERY_MS);
       }
     }

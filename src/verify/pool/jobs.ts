@@ -119,6 +119,17 @@ export function leftSimulation(
   return { kind: 'not-judged', reason, why, next };
 }
 
+/** The result of any job if Python's simulator doesn't start. */
+export function withoutSimulator({ isFunction }: Job): JobResult {
+  const outcome: NotJudged = {
+    kind: 'not-judged',
+    reason: isFunction ? 'not-callable' : 'not-simulated',
+    why: "dsc's simulator doesn't start with this Python.",
+    next: "That isn't your code's fault. To run every check, get a newer dsc, or set DSC_PYTHON to another version of Python.",
+  };
+  return { outcome, ms: 0, virtualMs: 0, events: [] };
+}
+
 /** The result of a job. */
 export interface JobResult extends Attempt {
   /** How long it took, in real ms. */

@@ -11,6 +11,7 @@ import {
   PythonProcess,
   type PythonProgram,
   runningNode,
+  SimulatorDidNotStart,
   startPython,
   stopClockForFiles,
 } from '../../simulator/index.ts';
@@ -21,6 +22,7 @@ import { loadFunctions } from '../functions/load-functions.ts';
 import { loadBenchmark, loadProjectStages } from '../load-checks.ts';
 import { BENCHMARK, measuring } from '../virtual/benchmark.ts';
 import type { FromWorker, Job, JobResult, NodeProgram, Setup, ToWorker } from './jobs.ts';
+import { withoutSimulator } from './jobs.ts';
 import { judgeCheck } from './judge-check.ts';
 import { inMainThread } from './main-thread.ts';
 
@@ -87,7 +89,11 @@ function handle(message: ToWorker): void {
     isCheck = !message.job.isFunction;
     lastJob = judgeJob(message.job, message.lane, cluster).then(
       (result) => send({ type: 'done', result }),
-      (error) => send({ type: 'failed', error }),
+      (error) => {
+        if (error instanceof SimulatorDidNotStart)
+          send({ type: 'done', result: withoutSimulator(message.job) });
+        else send({ type: 'failed', error });
+      },
     );
   }
 }
