@@ -13,6 +13,7 @@ import { floodOf } from './startup/flood.ts';
 import type { ImageProblem } from './startup/image-problem.ts';
 import { PORT_IN_USE } from './startup/known-causes.ts';
 import { NodeDidNotStart } from './startup/node-did-not-start.ts';
+import { findOlderImage, type OlderImage } from './startup/older-image.ts';
 import { OwnCode } from './startup/own-code.ts';
 import { waitForNodes } from './startup/wait-for-nodes.ts';
 
@@ -211,6 +212,11 @@ export class BareStack {
   /** What a node's image lacks, if it has one. @param printed the node's output */
   async imageProblems(name: string, printed: readonly string[]): Promise<ImageProblem[]> {
     return (await this.runtime.imageProblems?.(this.#service(name), printed)) ?? [];
+  }
+
+  /** See `findOlderImage`. */
+  olderImage(name: string, error: CodeError): Promise<OlderImage | undefined> {
+    return findOlderImage(this.runtime, name, error);
   }
 
   readData(name: string): Promise<Map<string, Buffer>> {

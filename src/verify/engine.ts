@@ -85,7 +85,12 @@ export class Engine {
 
     const { notBuilt, verifyLive } = await import('./live-phase.ts');
     const judge = async (stack: Stack) => {
-      const live = await verifyLive({ ...options, checks: phase.checks, stack });
+      const live = await verifyLive({
+        ...options,
+        checks: phase.checks,
+        stack,
+        hasPassedInVirtualTime: phase.canWait,
+      });
       if (!virtual || !doubted || live.verdict === 'fail') return finish(conclude(plan, virtual, live));
       // Live nodes without a verdict, as on a busy machine, say nothing against the failure.
       if (live.verdict !== 'pass') return inVirtualTimeOnly();

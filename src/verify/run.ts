@@ -45,12 +45,15 @@ export interface RunOptions extends NodeCode {
   seed: number;
   /** Continue after the first check that doesn't pass. */
   all: boolean;
+  /** For live nodes: whether the same code has passed these checks in virtual time. */
+  hasPassedInVirtualTime?: boolean;
   onEvent: (event: VerifyEvent) => void;
   signal: AbortSignal;
 }
 
 /** A run on the nodes of a stack. */
-export interface Run extends Pick<RunOptions, 'lesson' | 'seed' | 'onEvent' | 'signal'> {
+export interface Run
+  extends Pick<RunOptions, 'lesson' | 'seed' | 'onEvent' | 'signal' | 'hasPassedInVirtualTime'> {
   stack: BareStack;
   timeoutScale: TimeoutScale;
   /** Whether the check reuses the nodes and the data of the previous check. */

@@ -82,8 +82,12 @@ export async function lookAlikes(variables: Record<string, string>): Promise<Map
   };
   const Env = [PATH, ...Object.entries(variables).map((pair) => pair.join('='))];
   const configs = {
-    node: { Env, Entrypoint: ['docker-entrypoint.sh'], Cmd: ['node'] },
-    python: { Env, Cmd: ['python3'] },
+    node: {
+      Env: [...Env, `NODE_VERSION=${process.versions.node}`],
+      Entrypoint: ['docker-entrypoint.sh'],
+      Cmd: ['node'],
+    },
+    python: { Env: [...Env, 'PYTHON_VERSION=3.13.0'], Cmd: ['python3'] },
     curl: { Env: [...Env, 'LD_LIBRARY_PATH=/usr/local/lib'], Entrypoint: ['curl'] },
     golang: { Env: [...Env, 'GOPATH=/go', 'GOTOOLCHAIN=local'], WorkingDir: '/go', Cmd: ['bash'] },
   };

@@ -20,6 +20,9 @@ import { names, OFFICIAL_IMAGES, ROLE_LABEL } from './names.ts';
 /** How long to wait for the proxy's first response, ms. */
 const PROXY_WITHIN_MS = 20_000;
 
+/** What runc prints if AppArmor doesn't let it start a program with `no-new-privileges` (snapd's bug 1908448). */
+const EXEC_REFUSED = /\bexec .*operation not permitted/;
+
 /**
  * Builds the proxy's image, unless this version already exists. All projects share it.
  * @returns its name
@@ -87,7 +90,7 @@ export function proxyDefinition(
   return { ...definition, Labels: { ...options.labels, [ROLE_LABEL]: 'proxy', 'dsc.hash': hash } };
 }
 
-/** @throws DockerProblem `docker-proxy` with the proxy's output if it exits or doesn't respond */
+/** @throws DockerProblem with the proxy's output if it exits or doesn't respond */
 export async function waitForProxy(container: Dockerode.Container, proxy: ProxyClient): Promise<void> {
   const deadline = performance.now() + PROXY_WITHIN_MS;
   while (!(await proxy.alive())) {
@@ -97,6 +100,14 @@ export async function waitForProxy(container: Dockerode.Container, proxy: ProxyC
       continue;
     }
     const printed = (await readLog(container)).map(({ text }) => text).filter((text) => text.trim() !== '');
+    const refusal = printed.find((line) => EXEC_REFUSED.test(line));
+    if (refusal) {
+      throw new DockerProblem("This Docker engine can't run the course's containers.", {
+        code: 'docker-exec-refused',
+        why: `It says "${refusal.trim()}". Docker from Ubuntu's snap refuses containers with no-new-privileges, like ours.`,
+        fix: 'If yours is that snap, install Docker with apt instead.',
+      });
+    }
     throw new DockerProblem("The proxy between the nodes didn't start.", {
       code: 'docker-proxy',
       why: [State.Running ? "It isn't responding." : 'It exited.', ...printed.slice(-15)].join('\n  '),

@@ -1,5 +1,6 @@
 import type { StartingNode } from './explain-failure.ts';
 import { NodeDidNotStart } from './node-did-not-start.ts';
+import { findOlderImage } from './older-image.ts';
 import { refusedByMachine } from './refused-by-machine.ts';
 import type { StartFailure } from './start-failure.ts';
 import { waitUntilReady } from './wait-until-ready.ts';
@@ -42,13 +43,16 @@ export async function waitForNodes(
   await Promise.allSettled(waiting);
   await Promise.all(waiting);
   failures.sort((a, b) => names.indexOf(a.node) - names.indexOf(b.node));
-  for (const { node } of failures) {
+  for (const failure of failures) {
+    const { node, error } = failure;
     const { runtime, service, output } = await starts.node(node);
     const printed = await output();
     const refusal = refusedByMachine(node, printed);
     if (refusal) throw refusal;
     const problem = (await runtime.imageProblems?.(service, printed))?.find(({ isCause }) => isCause);
     if (problem) throw problem;
+    const older = error && (await findOlderImage(runtime, node, error));
+    if (older) failure.fix = [error.fix, older.why, older.next].filter(Boolean).join(' ');
   }
   if (failures.length > 0) throw new NodeDidNotStart(failures);
 }

@@ -9,7 +9,13 @@ import { explain, findTrouble } from '../report/explain.ts';
 import type { Attempt, Run } from '../run.ts';
 import { StackContext } from './context.ts';
 import { CheckInconclusive, PropertyBroken } from './endings.ts';
-import { checkImages, expectOwnNodes, expectTimeEnough, findReadOnlyFile } from './other-causes.ts';
+import {
+  checkImages,
+  expectOwnNodes,
+  expectTimeEnough,
+  findReadOnlyFile,
+  findTooNewCode,
+} from './other-causes.ts';
 import { explainPause, PauseMonitor } from './pause-monitor.ts';
 
 /** If a check takes longer than this many ms on an idle machine, it has hung. A bad day gets three times that. */
@@ -84,6 +90,11 @@ async function judge(error: unknown, context: StackContext, run: Run): Promise<A
   if (warning) run.onEvent({ type: 'warning', text: warning });
   const problem = await findReadOnlyFile(context);
   if (problem) return inconclusive(problem.why, problem.next);
+  const tooNew = await findTooNewCode(context);
+  if (tooNew && run.hasPassedInVirtualTime) return inconclusive(tooNew.why, tooNew.next);
+  // For a node that didn't start, the report itself has the versions.
+  if (tooNew && error instanceof PropertyBroken)
+    run.onEvent({ type: 'warning', text: `${tooNew.why}\n${tooNew.next}` });
   await expectTimeEnough(error, context, run.timeoutScale);
   const isWithoutFaults = !context.record.hasFaults && !context.proxy.hasInterceptors;
   return { ...(await explain(error, context, run)), isWithoutFaults };

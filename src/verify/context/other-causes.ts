@@ -75,6 +75,24 @@ export async function findReadOnlyFile(
 }
 
 /**
+ * Detects a node whose code might be too new for its container.
+ * @returns undefined unless a node in an older image has printed an error that fits
+ */
+export async function findTooNewCode(
+  context: StackContext,
+): Promise<Pick<Inconclusive, 'why' | 'next'> | undefined> {
+  const { stack } = context;
+  if (stack.runtimeName !== 'docker') return undefined;
+  for (const node of context.services) {
+    const error = await stack.codeError(node, await context.output(node));
+    const older = error && (await stack.olderImage(node, error));
+    if (older)
+      return { ...older, why: `${older.why} In the container, it ran into ${describeCodeError(error)}` };
+  }
+  return undefined;
+}
+
+/**
  * Rules out an overloaded machine as the cause of a timeout.
  * @throws UserError if the check gave up waiting, and this machine is too slow for that to mean anything
  */

@@ -1,8 +1,11 @@
 import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
+import { ensureBaseImages } from '../../../src/stack/docker/base-images.ts';
+import { buildSharedImage } from '../../../src/stack/docker/build.ts';
 import { programs } from '../../suites/programs.ts';
 import { writeTree } from '../../support/course-fixture.ts';
+import { requireEngine } from '../../support/docker-stack.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { runtimesOf, verify } from '../../support/frameworks.ts';
 import { NODE_DOCKERFILE, NODE_SERVER, PYTHON_SERVER, programWith } from '../../support/programs.ts';
@@ -103,3 +106,30 @@ test.for([
     expect(json(started)).toMatchObject({ runtime: 'docker' });
   },
 );
+
+test("code that's too new for its container isn't blamed, and both versions are named", async () => {
+  // As far as this program can tell, the image has Node 20, which lacks Object.groupBy.
+  const older = 'ENV NODE_VERSION=20.0.0 NODE_OPTIONS=--import=data:text/javascript,delete(Object.groupBy)\n';
+  const files = {
+    'main.ts': `Object.groupBy([], String);\n${NODE_SERVER}`,
+    Dockerfile: NODE_DOCKERFILE + older,
+  };
+  const { run } = await programWith(files, 'docker');
+  const versions = expect.stringMatching(`Node.js 20, .* has ${Number.parseInt(process.versions.node, 10)}`);
+  expect(await run('verify', 'listens')).toMatchObject({ exitCode: 5, stdout: versions });
+  expect(await run('start')).toMatchObject({ exitCode: 1, stderr: versions });
+});
+
+test("if the engine refuses to run containers as Ubuntu's snap does, dsc says so", async () => {
+  const { course } = await programWith({ 'main.ts': NODE_SERVER }, 'docker');
+  const engine = await requireEngine();
+  const { variables } = await ensureBaseImages(engine, ['node'], { report: () => {} });
+  const refuse = "throw 'exec /sbin/docker-init: operation not permitted'";
+  const dockerfile = `FROM ${variables.NODE_IMAGE}\nCOPY proxy.cjs /\nENV NODE_OPTIONS=--require=/proxy.cjs`;
+  const files = [{ path: 'proxy.cjs', text: `if (process.env.PROXY_CONFIG) ${refuse};` }];
+  await buildSharedImage(engine, 'dsc-test-snap', files, { what: 'a test', labels: {}, dockerfile });
+  onTestFinished(() => engine.docker.getImage('dsc-test-snap').remove({ force: true }));
+  const { stderr } = await dsc(['start'], course, { NODE_IMAGE: 'dsc-test-snap' });
+  expect(stderr).toContain('no-new-privileges');
+  expect(stderr).not.toContain('Restart Docker');
+});
