@@ -51,6 +51,6 @@ export const lesson: Lesson = {
   },
   withoutLeader: {
     tryNow:
-      'Now run dsc status. Once your code works, write and read a key on another node: a majority of its owners is enough.',
+      'Now run dsc status. Once your code works, write and read a key on another node. A majority of its owners is enough.',
   },
 };

@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { ExitCode } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
+import { runningCode } from '../../observe/live/running-code.ts';
 import { ElectionWatch } from '../../session/faults/election.ts';
 import { type InjectOptions, injectFault, refuseUnusedOptions } from '../../session/faults/inject-fault.ts';
 import { randomFaults } from '../../session/faults/random-faults.ts';
@@ -12,7 +13,10 @@ import { reportElection } from '../faults/report-election.ts';
 import { waiting, warn } from '../output/notices.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { offerSolution } from '../session/offer-solution.ts';
 import { requireOwnNodes, warnAboutCode } from '../session/own-nodes.ts';
+
+const BETWEEN_SENTENCES = /(?<=\.) /;
 
 /**
  * Breaks something in the running stack, or heals it. With `--for`, the command undoes what it broke, no
@@ -29,9 +33,9 @@ export async function run(options: OptionsOf<'chaos'>, context: Context): Promis
     await askAndMeasure({ stack, target, fault, args, lastsMs }, options, context);
     return ExitCode.ok;
   }
-  const say = (text: string) => {
-    if (options.json) context.print(JSON.stringify({ fault, did: text }));
-    else context.say(text);
+  const say = (...lines: string[]) => {
+    if (options.json) context.print(JSON.stringify({ fault, did: lines.join(' ') }));
+    else context.say(...lines);
   };
   // A restart can change whose code runs, so that's said afterward.
   if (fault !== 'restart') await warnAboutCode({ stack, target }, context);
@@ -57,10 +61,13 @@ export async function run(options: OptionsOf<'chaos'>, context: Context): Promis
     const advice = lastsMs === undefined || !revert ? [tryNow ?? [], undo ?? []].flat() : [];
     const report = async () => {
       if (watch) await reportElection(watch, { ...options, did, advice, lastsMs }, context);
+      else if (tryNow) say(...[did, ...advice].flatMap((text) => text.split(BETWEEN_SENTENCES)));
       else say([did, ...advice].join(' '));
     };
     if (lastsMs === undefined || !revert) await report();
     else await Promise.all([report(), sleep(lastsMs, signal)]).finally(async () => say(await revert()));
+    if (fault === 'kill-leader' && !options.json && (await runningCode(stack, target)).kind !== 'solution')
+      context.say(...(await offerSolution(target)));
     if (fault === 'restart') await warnAboutCode({ stack, target }, context);
     return ExitCode.ok;
   } catch (error) {

@@ -23,6 +23,7 @@ import {
   offerProject,
   wayToGuided,
 } from '../session/course-entries.ts';
+import { offerSolution } from '../session/offer-solution.ts';
 import { impactCulprit, impactHeight } from './impact-summary.ts';
 import { loadTaskDetails } from './task-details.ts';
 import { typedCommand } from './typed-command.ts';
@@ -63,9 +64,11 @@ async function summarize(
   context: Context,
 ): Promise<void> {
   const { target, solution, whole } = plan;
+  const offer = solution || result.verdict === 'pass' ? [] : await offerSolution(target);
+  const height = (context.stdout as NodeJS.WriteStream).rows || Infinity;
   const lines = verifySummary(result, target.lesson, {
     ...plainPage(context),
-    height: (context.stdout as NodeJS.WriteStream).rows || Infinity,
+    height: height - offer.length,
     linesBelow: impactCulprit(result, plan, options) ? impactHeight(context) : 0,
     ...typedCommand(options, result.session),
     own: !solution,
@@ -77,7 +80,7 @@ async function summarize(
     run,
     book: (await findServer(target.workspace))?.url,
   });
-  context.print(...lines, ...healedNote(healed, context));
+  context.print(...lines, ...offer, ...healedNote(healed, context));
 }
 
 /** Says that dsc has healed the faults that the learner had injected. Empty if there were none. */

@@ -4,7 +4,7 @@ import { readText } from '../../machine/files/files.ts';
 import { LANGUAGES, type Language } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { loadLessons } from '../lessons/sessions.ts';
-import { type Progress, readLog } from './progress.ts';
+import { type Progress, readLog, readProgress } from './progress.ts';
 import { oldestFirst } from './progress-log.ts';
 import { exercisePaths, trackOf } from './track.ts';
 import { sha256 } from './write-files.ts';
@@ -50,6 +50,12 @@ export async function languagesOfWork(
     return start?.languages ?? (isCurrentEdited ? progress.languages : edited.slice(0, 1));
   }
   return undefined;
+}
+
+/** Whether this is a guided session whose exercises are all as dsc wrote them. */
+export async function isUntouched(workspace: string, lesson: Lesson): Promise<boolean> {
+  const progress = await readProgress(workspace);
+  return trackOf(progress).hasExercises && (await editedLanguages(workspace, lesson, progress)).length === 0;
 }
 
 async function editedLanguages(
