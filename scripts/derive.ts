@@ -1,8 +1,8 @@
 /**
  * Writes the files that are derived from the solutions: the files in each starter that learners edit, and the
  * web pages that servers in both languages use. Also writes how many minutes each chapter takes, estimated
- * from its page, the figures in accuracy/README.md, and the commands' names. With `--check`, writes nothing, and fails if a file is
- * outdated.
+ * from its page, the figures in accuracy/README.md, the sample chapter, and the commands' names. With `--check`,
+ * writes nothing, and fails if a file is outdated.
  */
 
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
@@ -14,6 +14,7 @@ import { LANGUAGES } from '../src/course/lessons/languages.ts';
 import { availableSessions, sessionFolder } from '../src/course/lessons/sessions.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 import { withMeasuredMinutes } from './course/minutes.ts';
+import { SAMPLE_FILE, sampleChapter } from './markdown-edition.ts';
 
 /** Folders that contain only derived files, and perhaps a README. */
 const FOLDERS = ['starters', 'python/starters', 'python/solutions/chat/page'];
@@ -69,6 +70,7 @@ function commandNames(): string {
 const [want, have] = [await wanted(), await present()];
 const partlyDerived = new Map(await withMeasuredMinutes())
   .set(FIGURES_PAGE, await withCurrentFigures())
+  .set(SAMPLE_FILE, await sampleChapter())
   .set('src/observe/model/command-names.ts', commandNames());
 for (const [path, content] of partlyDerived) {
   want.set(path, content);
