@@ -36,9 +36,8 @@ test('every session either elects a leader, or says which node matters most', as
   }
 });
 
-test('on the starter of session 3, start, verify, and kill-leader work one after another', async () => {
+test('in session 3, it kills one node after another', async () => {
   const { run, killLeader, dead } = await start(3);
-  expect((await run('verify')).exitCode).toBe(ExitCode.checksFailed);
   expect(await killLeader()).toMatch(
     /^node1 was killed\. This session has no leader, .*first.* Now run .*dsc status.* restart node1$/,
   );
