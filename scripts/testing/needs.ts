@@ -28,7 +28,7 @@ const NEEDS: readonly Need[] = [
   },
   programs(/\/platforms\/podman\./, 'podman'),
   programs(/\/platforms\/shells\./, 'pwsh', 'zsh'),
-  programs(/\/platforms\/other-laptops\./, 'micromamba'),
+  programs(/\/platforms\/(other-laptops|newest)\./, 'micromamba'),
   programs(/\/platforms\/windows/, 'wine', 'ld', 'micromamba'),
   programs(/\/platforms\/(bad-networks|older-engines)\./, 'apt-get', 'dockerd', 'go', 'ip', 'micromamba'),
   {

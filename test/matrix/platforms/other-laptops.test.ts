@@ -15,7 +15,6 @@ import { sendWithNewIds } from '../../support/new-ids.ts';
 import type { VerifyOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-const NEWEST_PYTHON = '3.15';
 /** The one that comes with Apple's developer tools. */
 const APPLES_PYTHON = '3.9';
 
@@ -110,9 +109,4 @@ test('Python passes all checks without fdatasync, and its packages install with 
   const [packages] = globSync(`${env.XDG_CACHE_HOME}/dsc/python-*/lib/*/site-packages`);
   await writeFile(join(packages!, 'like-a-mac.pth'), "import os; vars(os).pop('fdatasync', None)\n");
   expect(checksPassed(await spawnDsc([...SOLUTION, '--lang', 'py'], '/', env))).toEqual(usual);
-});
-
-test('the newest Python passes all checks', async () => {
-  const DSC_PYTHON = join(await condaPython(NEWEST_PYTHON), 'bin', 'python3');
-  expect(checksPassed(await spawnDsc([...SOLUTION, '--lang', 'py'], '/', { DSC_PYTHON }))).toEqual(usual);
 });
