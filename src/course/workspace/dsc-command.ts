@@ -4,7 +4,6 @@ import { join, relative } from 'node:path';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
 import { ifMissing } from '../../machine/files/if-missing.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { isWindows } from '../../machine/system.ts';
 import { stateFolder } from './workspace.ts';
 import type { GivenFile } from './write-files.ts';
 
@@ -14,9 +13,10 @@ export const LAUNCHER = 'run-dsc.js';
 const NPMRC = '# Otherwise, npm prints two notices before every `npx dsc`.\nloglevel=warn\n';
 
 /** Scripts rather than links, which Windows and some file systems don't allow. */
-const SHIM = isWindows
-  ? { name: 'dsc.cmd', text: `@node "%~dp0..\\..\\${LAUNCHER}" %*\r\n` }
-  : { name: 'dsc', text: `#!/bin/sh\nexec node "\${0%/*}/../../${LAUNCHER}" "$@"\n` };
+const SHIMS = [
+  { name: 'dsc.cmd', text: `@node "%~dp0..\\..\\${LAUNCHER}" %*\r\n` },
+  { name: 'dsc', text: `#!/bin/sh\nexec node "\${0%/*}/../../${LAUNCHER}" "$@"\n` },
+];
 
 /**
  * Makes `npx dsc` work in a workspace. npx looks at the commands in the nearest package.json before anything
@@ -44,13 +44,15 @@ export async function withDscCommand(files: readonly GivenFile[]): Promise<Given
 }
 
 /** Puts `dsc` in node_modules/.bin, where pnpm, Yarn, and bunx look. Otherwise, bunx would ask a registry for it. */
-export async function writeShim(workspace: string): Promise<void> {
+export async function writeShims(workspace: string): Promise<void> {
   const folder = join(workspace, 'node_modules', '.bin');
-  const file = join(folder, SHIM.name);
-  if (existsSync(file)) return;
   await mkdir(folder, { recursive: true });
-  await removeLeftovers(file);
-  await atomicWrite(file, SHIM.text, 0o755);
+  for (const { name, text } of SHIMS) {
+    const file = join(folder, name);
+    if (existsSync(file)) continue;
+    await removeLeftovers(file);
+    await atomicWrite(file, text, 0o755);
+  }
 }
 
 /**

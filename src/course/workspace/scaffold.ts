@@ -23,7 +23,7 @@ import {
   type IgnoredLine,
   writeComposeEnvironment,
 } from './compose-folder.ts';
-import { rememberInstallation, withDscCommand, writeShim } from './dsc-command.ts';
+import { rememberInstallation, withDscCommand, writeShims } from './dsc-command.ts';
 import { otherVersion, recordOrigin } from './dsc-origin.ts';
 import { editorFiles, fillNodeModules } from './editor-files.ts';
 import { isOnlyReformatted } from './formatting.ts';
@@ -108,7 +108,7 @@ export async function scaffold(
   await recordOrigin(workspace);
   const ignored = await writeComposeEnvironment(workspace, lesson, languages);
   if (used.includes('typescript')) await fillNodeModules(workspace);
-  await writeShim(workspace);
+  await writeShims(workspace);
   await rememberInstallation(workspace);
   return { ...written, ignored, plumbing, backup: backup.folder };
 }
@@ -147,7 +147,7 @@ export async function completeWorkspace(workspace: string, lesson: Lesson): Prom
   const progress = await readProgress(workspace);
   const used = await languagesIn(workspace, trackOf(progress));
   if (used.includes('typescript')) await fillNodeModules(workspace);
-  await writeShim(workspace);
+  await writeShims(workspace);
   await mkdir(stateFolder(workspace), { recursive: true });
   if (!(await otherVersion(workspace))) await rememberInstallation(workspace);
   if (await hasOwnEnvironment(workspace, lesson)) return [];
