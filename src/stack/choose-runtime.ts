@@ -1,6 +1,6 @@
 import type { Build } from './compose/model.ts';
 import { readStages, type Stage } from './docker/dockerfile.ts';
-import type { Engine } from './docker/engine.ts';
+import type { DockerEngine } from './docker/engine.ts';
 import { DockerProblem } from './docker/errors.ts';
 import type { BaseLanguage } from './docker/names.ts';
 import type { Guest } from './process/runtime.ts';
@@ -91,7 +91,7 @@ export async function reopenRuntime(name: RuntimeName, project: string, home: st
 }
 
 async function docker(
-  engine: Engine,
+  engine: DockerEngine,
   { home, builds, report, signal }: RuntimeOptions,
   languages: readonly BaseLanguage[],
 ): Promise<RuntimeChoice> {

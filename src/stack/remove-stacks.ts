@@ -2,7 +2,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { folderIdentity } from '../machine/files/files.ts';
 import { UserError } from '../machine/user-error.ts';
-import type { Engine, NoEngine } from './docker/engine.ts';
+import type { DockerEngine, NoEngine } from './docker/engine.ts';
 import { onEngine } from './docker/errors.ts';
 import {
   isInPlace,
@@ -76,7 +76,7 @@ export async function removeRemains(home: string, options: RemoveOptions = {}): 
 /** @returns false if no engine responds; the stack then stays registered */
 async function removeStack(
   stack: RegisteredStack,
-  engine?: Engine | NoEngine,
+  engine?: DockerEngine | NoEngine,
   options: RemoveOptions = {},
 ): Promise<boolean> {
   const { project, home, runtime } = stack;
@@ -98,7 +98,7 @@ export async function removeRecords(home: string): Promise<void> {
  * This user's projects that still have containers or networks; none if no engine responds. On a shared engine, the
  * projects of other users and machines are left out.
  */
-export async function labeledProjects(known?: Engine): Promise<string[]> {
+export async function labeledProjects(known?: DockerEngine): Promise<string[]> {
   const engine = known ?? (await anEngine());
   if (!engine.found) return [];
   const { listContainers, listNetworks } = await import('./docker/listing.ts');
@@ -114,7 +114,7 @@ export async function labeledProjects(known?: Engine): Promise<string[]> {
 /** @returns false if no engine responds */
 async function removeContainers(
   project: string,
-  engine: Engine | NoEngine,
+  engine: DockerEngine | NoEngine,
   options: RemoveOptions = {},
 ): Promise<boolean> {
   if (!engine.found) return false;
@@ -126,7 +126,7 @@ async function removeContainers(
   return true;
 }
 
-async function anEngine(): Promise<Engine | NoEngine> {
+async function anEngine(): Promise<DockerEngine | NoEngine> {
   const { findEngine } = await import('./docker/engine.ts');
   return findEngine(process.env);
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { type BaseImages, ensureBaseImages } from '../../src/stack/docker/base-images.ts';
-import { type Engine, findEngine } from '../../src/stack/docker/engine.ts';
+import { type DockerEngine, findEngine } from '../../src/stack/docker/engine.ts';
 import { DockerRuntime } from '../../src/stack/docker/runtime.ts';
 import { freePorts } from '../../src/stack/ports.ts';
 import { Stack } from '../../src/stack/stack.ts';
@@ -13,7 +13,7 @@ export const COMPOSE_FILE = join(REPOSITORY, 'compose/00-messages/docker-compose
 export const NODES = ['node1', 'node2', 'node3'];
 
 /** The engine for these tests. Throws if there's none. */
-export async function requireEngine(): Promise<Engine> {
+export async function requireEngine(): Promise<DockerEngine> {
   const engine = await findEngine(process.env);
   if (!engine.found) throw new Error(`these tests need a Docker engine: ${engine.why}`);
   return engine;
@@ -28,14 +28,14 @@ export function uniqueProject(): string {
 
 /** A Compose project with the three message nodes, on its own ports. It can be removed without a trace. */
 export class DockerProject {
-  readonly engine: Engine;
+  readonly engine: DockerEngine;
   readonly project = uniqueProject();
   readonly home: string;
   readonly ports: number[];
   readonly variables: Record<string, string>;
   readonly runtime: DockerRuntime;
 
-  private constructor(engine: Engine, images: BaseImages, home: string, ports: number[]) {
+  private constructor(engine: DockerEngine, images: BaseImages, home: string, ports: number[]) {
     this.engine = engine;
     this.home = home;
     this.ports = ports;
@@ -75,7 +75,7 @@ export class DockerProject {
 }
 
 /** The names of a project's containers, networks, volumes, and images. */
-export async function leftoversOf({ docker }: Engine, project: string): Promise<string[]> {
+export async function leftoversOf({ docker }: DockerEngine, project: string): Promise<string[]> {
   const found = await Promise.all(
     [`dsc.project=${project}`, `com.docker.compose.project=${project}`].map(async (label) => {
       const filters = { label: [label] };

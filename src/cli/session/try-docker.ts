@@ -7,7 +7,7 @@ import { asUserError } from '../../machine/system-error.ts';
 import { chosenRuntime } from '../../session/chosen-runtime.ts';
 import { findTarget, type SessionTarget } from '../../session/session-target.ts';
 import { requireCgroups } from '../../stack/docker/cgroups.ts';
-import type { Engine } from '../../stack/docker/engine.ts';
+import type { DockerEngine } from '../../stack/docker/engine.ts';
 import { onEngine } from '../../stack/docker/errors.ts';
 import { forgetFailures } from '../../stack/docker/failed-pulls.ts';
 import type { Report } from '../../stack/runtime.ts';
@@ -20,7 +20,7 @@ import type { Finding } from '../output/finding.ts';
  * @returns at least one finding. None is `bad`, because the course works without Docker.
  */
 export async function tryDocker(
-  engine: Engine,
+  engine: DockerEngine,
   cwd: string,
   report: Report,
   signal: AbortSignal,

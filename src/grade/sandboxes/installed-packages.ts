@@ -6,7 +6,7 @@ import { createTemporaryFolder, removeFolder, writeTree } from '../../machine/fi
 import { runInstaller } from '../../machine/installer.ts';
 import { inEnvironment, isolatingVariables } from '../../machine/python.ts';
 import { buildSharedImage } from '../../stack/docker/build.ts';
-import type { Engine } from '../../stack/docker/engine.ts';
+import type { DockerEngine } from '../../stack/docker/engine.ts';
 import { hasImage } from '../../stack/docker/listing.ts';
 import { removeImages } from '../../stack/docker/remove.ts';
 import { installationOf, type PackagePlace } from './packages.ts';
@@ -25,14 +25,14 @@ const INSTALLER = '10002:10002';
 
 /** Builds an image for each list of packages, for sandboxes that are containers. */
 export class PackageImages {
-  readonly #engine: Engine;
+  readonly #engine: DockerEngine;
   readonly #base: string;
   /** Keeps these images apart from those of another `dsc grade`, which would remove them. */
   readonly #owner = randomUUID();
   readonly #names = new Set<string>();
 
   /** @param base the grader's image */
-  constructor(engine: Engine, base: string) {
+  constructor(engine: DockerEngine, base: string) {
     this.#engine = engine;
     this.#base = base;
   }

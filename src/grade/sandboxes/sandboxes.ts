@@ -13,7 +13,7 @@ import { AS_GROUP, identify, killOrphans } from '../../machine/processes/process
 import { pythonEnvironment } from '../../machine/python.ts';
 import { inheritedEnvironment, withSlashes } from '../../machine/system.ts';
 import { UserError } from '../../machine/user-error.ts';
-import { type Engine, findEngine } from '../../stack/docker/engine.ts';
+import { type DockerEngine, findEngine } from '../../stack/docker/engine.ts';
 import { DSC_IN_IMAGE, gradingImage, type ImageOptions } from '../../stack/docker/grading-image.ts';
 import { removeContainer } from '../../stack/docker/remove.ts';
 import type { Report } from '../../stack/runtime.ts';
@@ -109,7 +109,7 @@ export async function containers(program: string, options: ImageOptions): Promis
   };
 }
 
-function inContainer(engine: Engine, images: PackageImages, onHost: string): Sandboxes['run'] {
+function inContainer(engine: DockerEngine, images: PackageImages, onHost: string): Sandboxes['run'] {
   const program = `/${DSC_IN_IMAGE}/${withSlashes(relative(packagePath(), onHost))}`;
   return async (request, stdout, stderr, signal) => {
     const isLive = request.phase === 'live';

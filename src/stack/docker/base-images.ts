@@ -2,7 +2,7 @@
 import { UserError } from '../../machine/user-error.ts';
 import type { Report } from '../runtime.ts';
 import type { Environment } from './client-config.ts';
-import type { Engine } from './engine.ts';
+import type { DockerEngine } from './engine.ts';
 import { DockerProblem, onEngine } from './errors.ts';
 import { recentFailure, rememberFailure } from './failed-pulls.ts';
 import { ensureHostImage } from './host-image.ts';
@@ -37,7 +37,7 @@ export interface BaseImageOptions {
  * @throws DockerProblem; the signal's reason
  */
 export function ensureBaseImages(
-  engine: Engine,
+  engine: DockerEngine,
   languages: readonly BaseLanguage[],
   { report, signal, environment = process.env }: BaseImageOptions,
 ): Promise<BaseImages> {
@@ -67,7 +67,7 @@ export function ensureBaseImages(
 
 /** @returns undefined if the engine has the image now */
 async function tryToPull(
-  engine: Engine,
+  engine: DockerEngine,
   name: string,
   report: Report,
   signal: AbortSignal | undefined,
@@ -88,7 +88,7 @@ async function tryToPull(
 
 /** @param failure why a fallback image is needed */
 async function makeFallbackImage(
-  engine: Engine,
+  engine: DockerEngine,
   language: BaseLanguage,
   failure: PullFailed,
   report: Report,

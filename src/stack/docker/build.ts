@@ -4,7 +4,7 @@ import { rethrowIfBug } from '../../machine/bugs.ts';
 import type { Report } from '../runtime.ts';
 import { buildNetwork } from './build-network.ts';
 import { neededImages } from './dockerfile.ts';
-import type { Engine } from './engine.ts';
+import type { DockerEngine } from './engine.ts';
 import { DockerProblem, messageOf, statusOf } from './errors.ts';
 import { type FailedStep, findFailedStep } from './failed-step.ts';
 import { type ImageFile, tarOf } from './image-files.ts';
@@ -64,7 +64,11 @@ function shorten(instruction: string): string {
  * Pulls the images that a Dockerfile needs, and builds it: with BuildKit, as `docker build` does, or with Podman's builder.
  * @throws BuildFailed; PullFailed; the signal's reason
  */
-export async function buildImage(engine: Engine, files: ImageFile[], options: BuildOptions): Promise<void> {
+export async function buildImage(
+  engine: DockerEngine,
+  files: ImageFile[],
+  options: BuildOptions,
+): Promise<void> {
   const { what, tags, dockerfile, buildargs = {}, report = () => {}, signal } = options;
   const images = neededImages(dockerfile, buildargs);
   for (const image of images.values()) await requireImage(engine, image, report, signal);
@@ -75,7 +79,7 @@ export async function buildImage(engine: Engine, files: ImageFile[], options: Bu
   );
 }
 
-async function requestBuild(engine: Engine, files: ImageFile[], options: BuildOptions): Promise<void> {
+async function requestBuild(engine: DockerEngine, files: ImageFile[], options: BuildOptions): Promise<void> {
   const { what, tags, labels, dockerfile, buildargs, target, signal } = options;
   const network = await buildNetwork(engine.url, process.env);
   // The engine accepts several tags, although dockerode's types don't.
@@ -107,7 +111,7 @@ async function requestBuild(engine: Engine, files: ImageFile[], options: BuildOp
 }
 
 /** Removes the layers that Podman leaves after a failed build. They have no label, so nothing could find them later. */
-async function removeUnfinished(engine: Engine, messages: readonly EngineMessage[]): Promise<void> {
+async function removeUnfinished(engine: DockerEngine, messages: readonly EngineMessage[]): Promise<void> {
   const output = messages.map(({ stream }) => stream ?? '').join('');
   const lastLayer = output.match(/(?<=^--> )[0-9a-f]+$/gm)?.at(-1);
   if (!lastLayer) return;
@@ -121,7 +125,7 @@ async function removeUnfinished(engine: Engine, messages: readonly EngineMessage
  * @throws like `buildImage`
  */
 export async function buildSharedImage(
-  engine: Engine,
+  engine: DockerEngine,
   name: string,
   files: ImageFile[],
   options: Omit<BuildOptions, 'tags'>,

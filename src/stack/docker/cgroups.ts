@@ -1,11 +1,11 @@
-import type { Engine } from './engine.ts';
+import type { DockerEngine } from './engine.ts';
 import { DockerProblem } from './errors.ts';
 
 /**
  * An engine pauses and slows down containers through cgroups, which a rootless one doesn't always have.
  * @throws DockerProblem if it has none
  */
-export async function requireCgroups({ docker }: Engine): Promise<void> {
+export async function requireCgroups({ docker }: DockerEngine): Promise<void> {
   const { CgroupDriver, CgroupVersion, SecurityOptions } = await docker.info();
   const isRootless = SecurityOptions?.includes('name=rootless');
   if (CgroupDriver !== 'none' && !(isRootless && CgroupVersion === '1')) return;

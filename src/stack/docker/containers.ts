@@ -5,7 +5,7 @@ import { freePorts } from '../ports.ts';
 import { NO_PORT, type NodeContainer, type NodeState } from '../runtime.ts';
 import { requireCgroups } from './cgroups.ts';
 import { containerPort, splitOnce } from './definition.ts';
-import type { Engine } from './engine.ts';
+import type { DockerEngine } from './engine.ts';
 import { isPortTaken, unless } from './errors.ts';
 import { listContainers } from './listing.ts';
 import { nodeName, PROJECT_LABEL, ROLE_LABEL } from './names.ts';
@@ -32,11 +32,11 @@ const SIGNALS: Readonly<Record<number, string>> = {
 
 /** Finds, starts, and stops the containers of one project. All operations are idempotent. */
 export class DockerContainers {
-  readonly #engine: Engine;
+  readonly #engine: DockerEngine;
   readonly #docker: Dockerode;
   readonly #project: string;
 
-  constructor(engine: Engine, project: string) {
+  constructor(engine: DockerEngine, project: string) {
     this.#engine = engine;
     this.#docker = engine.docker;
     this.#project = project;

@@ -2,8 +2,8 @@ import type Dockerode from 'dockerode';
 import type { Environment } from './client-config.ts';
 import { type EngineAddress, engineAddresses, type MissingContext } from './engine-address.ts';
 
-/** A container engine that responded. */
-export interface Engine {
+/** A container engine that responded to Docker's API. */
+export interface DockerEngine {
   found: true;
   docker: Dockerode;
   product: 'Docker' | 'Podman';
@@ -40,7 +40,7 @@ const LOOPBACK = '127.0.0.1';
  * Finds the engine that the docker command would use; see `engineAddresses` for the order. If a setting names
  * an engine, dsc doesn't try any others.
  */
-export async function findEngine(environment: Environment): Promise<Engine | NoEngine> {
+export async function findEngine(environment: Environment): Promise<DockerEngine | NoEngine> {
   const addresses = await engineAddresses(environment);
   if ('missing' in addresses) return missingContext(addresses);
   const { default: Docker } = await import('dockerode');
@@ -72,7 +72,7 @@ async function connect(
   Docker: typeof Dockerode,
   address: EngineAddress,
   environment: Environment,
-): Promise<Engine> {
+): Promise<DockerEngine> {
   const url = new URL(address.url);
   const remoteHost = ['tcp:', 'http:', 'https:', 'ssh:'].includes(url.protocol) ? url.hostname : '';
   const isLocal = ['', 'localhost', LOOPBACK, '[::1]'].includes(remoteHost);

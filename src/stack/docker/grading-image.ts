@@ -13,7 +13,7 @@ import { isLeftOut } from '../code-version.ts';
 import type { Report } from '../runtime.ts';
 import { ensureBaseImages } from './base-images.ts';
 import { buildSharedImage } from './build.ts';
-import type { Engine } from './engine.ts';
+import type { DockerEngine } from './engine.ts';
 import { filesBelow, type ImageFile } from './image-files.ts';
 import { hasImage } from './listing.ts';
 import type { BaseLanguage } from './names.ts';
@@ -46,7 +46,7 @@ export interface ImageOptions {
  * @returns its name
  * @throws UserError if there's no base image, or the build fails
  */
-export async function gradingImage(engine: Engine, options: ImageOptions): Promise<string> {
+export async function gradingImage(engine: DockerEngine, options: ImageOptions): Promise<string> {
   const { compilers, additions, report, signal } = options;
   const languages: BaseLanguage[] = compilers.includes('go') ? ['node', 'python', 'go'] : ['node', 'python'];
   const { variables: bases, warnings } = await ensureBaseImages(engine, languages, { report, signal });
@@ -132,7 +132,7 @@ async function dependenciesOf(
 
 /**
  * The path of esbuild's program for Linux. A Mac or Windows has only its own, so there, npm downloads it.
- * @param architecture see `Engine`
+ * @param architecture see `DockerEngine`
  * @throws UserError `no-esbuild`
  */
 export async function esbuildFor(architecture: string, cancelSignal: AbortSignal): Promise<string> {

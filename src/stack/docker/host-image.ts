@@ -11,7 +11,7 @@ import { pythonEnvironment } from '../../machine/python.ts';
 import { fitsContainers } from '../../machine/system.ts';
 import { UserError } from '../../machine/user-error.ts';
 import type { Report } from '../runtime.ts';
-import type { Engine } from './engine.ts';
+import type { DockerEngine } from './engine.ts';
 import { filesBelow, type ImageFile, tarOf } from './image-files.ts';
 import { hasImage } from './listing.ts';
 import { OperationFailed, readMessages } from './messages.ts';
@@ -57,7 +57,7 @@ interface HostImage {
  * @throws UserError if this machine lacks the language, or its programs can't run in the engine's containers
  */
 export async function ensureHostImage(
-  engine: Engine,
+  engine: DockerEngine,
   language: BaseLanguage,
   report: Report,
   signal?: AbortSignal,

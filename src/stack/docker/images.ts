@@ -6,7 +6,7 @@ import { blameBuild } from './blame.ts';
 import { BuildFailed, type BuildOptions, buildImage } from './build.ts';
 import { buildContext } from './build-context.ts';
 import { readDockerfile, readStages } from './dockerfile.ts';
-import type { Engine } from './engine.ts';
+import type { DockerEngine } from './engine.ts';
 import { unless } from './errors.ts';
 import type { ImageFile } from './image-files.ts';
 import { listImages } from './listing.ts';
@@ -21,7 +21,7 @@ import { removeImages } from './remove.ts';
  * @throws what `blameBuild` returns; the signal's reason
  */
 export async function prepareImages(
-  engine: Engine,
+  engine: DockerEngine,
   { project, services }: ComposeModel,
   labels: Record<string, string>,
   report: Report,
@@ -56,7 +56,7 @@ export async function prepareImages(
 
 /** The id of a service's image, or undefined if it hasn't been built yet. */
 export async function imageId(
-  engine: Engine,
+  engine: DockerEngine,
   project: string,
   service: Service,
 ): Promise<string | undefined> {
@@ -70,7 +70,7 @@ export async function imageId(
  * image that outlives the stack. Then the next start doesn't have to download or compile anything.
  */
 async function keepStages(
-  engine: Engine,
+  engine: DockerEngine,
   project: string,
   build: Build,
   files: ImageFile[],
@@ -85,7 +85,7 @@ async function keepStages(
 }
 
 /** Removes the project's images that newer ones replaced, except those that a container still uses. */
-async function removeReplaced(engine: Engine, project: string): Promise<void> {
+async function removeReplaced(engine: DockerEngine, project: string): Promise<void> {
   const lists = ['dsc.project', 'dsc.build'].map((label) => listImages(engine, [`${label}=${project}`]));
   const images = (await Promise.all(lists)).flat();
   await removeImages(

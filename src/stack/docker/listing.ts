@@ -1,5 +1,5 @@
 import type Dockerode from 'dockerode';
-import type { Engine } from './engine.ts';
+import type { DockerEngine } from './engine.ts';
 import { unless } from './errors.ts';
 import { ROLE_LABEL, SERVICE_LABEL } from './names.ts';
 
@@ -13,7 +13,10 @@ type Labels = readonly string[];
  * Containers that dsc or Compose created, running or not. A container that's made by hand from one of dsc's images
  * inherits that image's labels, so it needs more than those to count.
  */
-export async function listContainers({ docker }: Engine, labels: Labels): Promise<Dockerode.ContainerInfo[]> {
+export async function listContainers(
+  { docker }: DockerEngine,
+  labels: Labels,
+): Promise<Dockerode.ContainerInfo[]> {
   const found = await docker.listContainers({ all: true, filters: { label: [...labels] } });
   const isManaged = ({ Labels }: Dockerode.ContainerInfo) =>
     ROLE_LABEL in Labels || (SERVICE_LABEL in Labels && 'com.docker.compose.oneoff' in Labels);
@@ -21,14 +24,14 @@ export async function listContainers({ docker }: Engine, labels: Labels): Promis
 }
 
 export async function listNetworks(
-  { docker }: Engine,
+  { docker }: DockerEngine,
   labels: Labels,
 ): Promise<Dockerode.NetworkInspectInfo[]> {
   return (await docker.listNetworks({ filters: { label: [...labels] } })).filter(has(labels));
 }
 
 export async function listVolumes(
-  { docker }: Engine,
+  { docker }: DockerEngine,
   labels: Labels,
 ): Promise<Dockerode.VolumeInspectInfo[]> {
   const { Volumes } = await docker.listVolumes({ filters: { label: [...labels] } });
@@ -43,7 +46,7 @@ export interface ListedImage {
   tags: string[];
 }
 
-export async function listImages({ docker }: Engine, labels: Labels): Promise<ListedImage[]> {
+export async function listImages({ docker }: DockerEngine, labels: Labels): Promise<ListedImage[]> {
   const found = await docker.listImages({ filters: { label: [...labels] } });
   return found.filter(has(labels)).map(({ Id, Created, RepoTags }) => ({
     id: Id,
@@ -54,7 +57,7 @@ export async function listImages({ docker }: Engine, labels: Labels): Promise<Li
   }));
 }
 
-export async function hasImage({ docker }: Engine, name: string): Promise<boolean> {
+export async function hasImage({ docker }: DockerEngine, name: string): Promise<boolean> {
   // 400: that isn't a valid name.
   return (await unless([400, 404], docker.getImage(name).inspect())) !== undefined;
 }

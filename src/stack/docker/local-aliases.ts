@@ -4,7 +4,7 @@
  * So during a build, each image has a second name, in a registry that refuses every connection at once.
  */
 import { replaceImages } from './dockerfile.ts';
-import type { Engine } from './engine.ts';
+import type { DockerEngine } from './engine.ts';
 import { removeImages } from './remove.ts';
 
 /** Nothing can listen on port 0. */
@@ -20,7 +20,7 @@ interface AliasOptions {
 
 /** Calls `build` with a Dockerfile that uses such names, and removes them afterward. */
 export async function withLocalAliases(
-  engine: Engine,
+  engine: DockerEngine,
   { dockerfile, images, tag }: AliasOptions,
   build: (dockerfile: string) => Promise<void>,
 ): Promise<void> {

@@ -6,7 +6,7 @@ import { packagePath } from '../../machine/package-root.ts';
 import { downloadWheels } from '../../machine/python.ts';
 import type { Report } from '../runtime.ts';
 import { buildSharedImage } from './build.ts';
-import type { Engine } from './engine.ts';
+import type { DockerEngine } from './engine.ts';
 import { filesBelow, type ImageFile } from './image-files.ts';
 import { hasImage } from './listing.ts';
 import type { BaseLanguage } from './names.ts';
@@ -41,7 +41,7 @@ export async function packageImageName(language: BaseLanguage, base: string): Pr
  * @throws BuildFailed; the signal's reason
  */
 export async function addPackages(
-  engine: Engine,
+  engine: DockerEngine,
   language: BaseLanguage,
   base: string,
   report: Report,
@@ -72,7 +72,11 @@ async function nodeRecipe(): Promise<Recipe> {
  * This machine's pip downloads the packages, because only it knows about a company's mirror and certificates. The
  * image's pip downloads whatever is still missing, through Docker's proxy.
  */
-async function pythonRecipe(engine: Engine, base: string, signal: AbortSignal | undefined): Promise<Recipe> {
+async function pythonRecipe(
+  engine: DockerEngine,
+  base: string,
+  signal: AbortSignal | undefined,
+): Promise<Recipe> {
   const version = /:(\d+\.\d+)/.exec(base)?.[1] ?? '';
   const wheels = await downloadWheels({ version, architecture: engine.architecture }, signal);
   const install =

@@ -3,7 +3,7 @@ import type { ComposeModel } from '../compose/model.ts';
 import type { NamedLink } from '../links.ts';
 import { choosePorts, freePorts, portIsAvailable } from '../ports.ts';
 import type { Placement } from '../runtime.ts';
-import type { Engine } from './engine.ts';
+import type { DockerEngine } from './engine.ts';
 
 /** Ports in the proxy's container: the control API, and the first link. */
 const CONTROL_PORT = 7000;
@@ -14,7 +14,7 @@ const FIRST_LINK_PORT = 7001;
  * @param own host ports of this project's containers, which the new containers can take over
  */
 export async function placeInDocker(
-  engine: Engine,
+  engine: DockerEngine,
   model: ComposeModel,
   named: readonly NamedLink[],
   own: ReadonlySet<number>,
@@ -39,13 +39,13 @@ export async function placeInDocker(
 }
 
 /** The URL of a published port. */
-export function hostUrl(engine: Engine, port: number): string {
+export function hostUrl(engine: DockerEngine, port: number): string {
   return `http://${engine.host}:${port}`;
 }
 
 /**
  * The address to publish ports on: loopback, unless the engine is on another machine.
  */
-export function publishAddress(engine: Engine): string {
+export function publishAddress(engine: DockerEngine): string {
   return engine.isLocal ? '127.0.0.1' : '0.0.0.0';
 }

@@ -10,7 +10,7 @@ import type { ProxyConfig } from '../proxy/protocol.ts';
 import type { Placement } from '../runtime.ts';
 import { buildSharedImage } from './build.ts';
 import { CAPPED_LOG } from './definition.ts';
-import type { Engine } from './engine.ts';
+import type { DockerEngine } from './engine.ts';
 import { DockerProblem } from './errors.ts';
 import { filesBelow, type ImageFile } from './image-files.ts';
 import { hasImage } from './listing.ts';
@@ -27,7 +27,11 @@ const EXEC_REFUSED = /\bexec .*operation not permitted/;
  * Builds the proxy's image, unless this version already exists. All projects share it.
  * @returns its name
  */
-export async function proxyImage(engine: Engine, model: ComposeModel, signal?: AbortSignal): Promise<string> {
+export async function proxyImage(
+  engine: DockerEngine,
+  model: ComposeModel,
+  signal?: AbortSignal,
+): Promise<string> {
   const base =
     model.services.map(({ build }) => build?.args.NODE_IMAGE).find((image) => image) ?? OFFICIAL_IMAGES.node;
   const program = programFile('proxy');

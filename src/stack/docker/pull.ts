@@ -1,5 +1,5 @@
 import type { Report } from '../runtime.ts';
-import type { Engine } from './engine.ts';
+import type { DockerEngine } from './engine.ts';
 import { DockerProblem, messageOf, statusOf } from './errors.ts';
 import { hasImage } from './listing.ts';
 import { findLogin, type Login, registryOf } from './login.ts';
@@ -24,7 +24,7 @@ export class PullFailed extends DockerProblem {
  * @throws DockerProblem; the signal's reason
  */
 export async function requireImage(
-  engine: Engine,
+  engine: DockerEngine,
   name: string,
   report: Report,
   signal?: AbortSignal,
@@ -41,7 +41,12 @@ export async function requireImage(
  * Pulls an image, with the account of `docker login`, and reports how many MB have arrived.
  * @throws PullFailed; the signal's reason
  */
-async function pullImage(engine: Engine, image: string, report: Report, signal?: AbortSignal): Promise<void> {
+async function pullImage(
+  engine: DockerEngine,
+  image: string,
+  report: Report,
+  signal?: AbortSignal,
+): Promise<void> {
   if (process.env.DSC_OFFLINE) {
     throw new PullFailed(image, { why: 'Downloads are turned off.', fix: 'Unset DSC_OFFLINE.' });
   }

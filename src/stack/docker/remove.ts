@@ -1,5 +1,5 @@
 import { until } from '../../machine/wait.ts';
-import type { Engine } from './engine.ts';
+import type { DockerEngine } from './engine.ts';
 import { statusOf, unless } from './errors.ts';
 import { type ListedImage, listContainers, listImages, listNetworks, listVolumes } from './listing.ts';
 import { PROJECT_LABEL } from './names.ts';
@@ -15,7 +15,7 @@ const ROUNDS = 5;
  * or interrupted commands left behind. With `keepData`, the volumes stay.
  */
 export async function removeProject(
-  engine: Engine,
+  engine: DockerEngine,
   project: string,
   { keepData = false } = {},
 ): Promise<void> {
@@ -45,7 +45,7 @@ export async function removeProject(
 }
 
 /** Removes the images that dsc or Compose built for a project. The base images and the build cache stay. */
-export async function removeProjectImages(engine: Engine, project: string): Promise<void> {
+export async function removeProjectImages(engine: DockerEngine, project: string): Promise<void> {
   const images = await listImages(engine, [`${PROJECT_LABEL}=${project}`]);
   // If someone has given an image another name, it stays under that name.
   const isOwn = (tag: string) => tag.startsWith(`${project}-`);
@@ -68,7 +68,7 @@ const SHARED_IMAGES = {
 };
 
 /** The versions of a shared image, newest first, each with only the tags that dsc gave it. */
-async function versionsOf(engine: Engine, name: keyof typeof SHARED_IMAGES): Promise<ListedImage[]> {
+async function versionsOf(engine: DockerEngine, name: keyof typeof SHARED_IMAGES): Promise<ListedImage[]> {
   return (await listImages(engine, [SHARED_IMAGES[name]]))
     .map((image) => ({ ...image, tags: image.tags.filter((tag) => tag.startsWith(`${name}:`)) }))
     .filter(({ tags }) => tags.length > 0)
@@ -83,7 +83,7 @@ const A_WEEK = 7 * 24 * 3600;
  * container uses. Build stages are only a cache, so they all go.
  * @param now epoch seconds
  */
-export async function removeOldImages(engine: Engine, now = Date.now() / 1000): Promise<void> {
+export async function removeOldImages(engine: DockerEngine, now = Date.now() / 1000): Promise<void> {
   for (const name of Object.keys(SHARED_IMAGES) as (keyof typeof SHARED_IMAGES)[]) {
     const isOld = ({ created }: ListedImage, index: number) =>
       name === 'dsc-build' || (index > 0 && now - created > A_WEEK);
@@ -96,7 +96,7 @@ export async function removeOldImages(engine: Engine, now = Date.now() / 1000): 
  * Removes images by id or tag, except those in use. The engine also removes layers that nothing else needs, and reports an
  * error if another removal has just deleted the same layers. That error is ignored, because the image is gone by then.
  */
-export async function removeImages({ docker }: Engine, names: readonly string[]): Promise<void> {
+export async function removeImages({ docker }: DockerEngine, names: readonly string[]): Promise<void> {
   for (const name of names) {
     try {
       // Never by force: Podman would also remove the containers that use it, and the same goes for volumes.
@@ -107,7 +107,7 @@ export async function removeImages({ docker }: Engine, names: readonly string[])
   }
 }
 
-export async function removeContainer(engine: Engine, id: string): Promise<void> {
+export async function removeContainer(engine: DockerEngine, id: string): Promise<void> {
   const container = engine.docker.getContainer(id);
   // 409: it's already being removed.
   await unless([404, 409], container.remove({ force: true, v: true }));
@@ -118,7 +118,7 @@ export async function removeContainer(engine: Engine, id: string): Promise<void>
 }
 
 /** Disconnects other containers first, because a network in use can't be removed. */
-async function removeNetwork(engine: Engine, id: string): Promise<void> {
+async function removeNetwork(engine: DockerEngine, id: string): Promise<void> {
   const network = engine.docker.getNetwork(id);
   const info = await unless([404], network.inspect());
   const strangers = Object.keys((info?.Containers as Record<string, unknown> | undefined) ?? {});

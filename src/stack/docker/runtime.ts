@@ -23,7 +23,7 @@ import type { ImageProblem } from '../startup/image-problem.ts';
 import { DockerContainers, isAlive } from './containers.ts';
 import { dataDirectory, readFolder, writeIntoFolder } from './data.ts';
 import { containerDefinition, containerPort } from './definition.ts';
-import type { Engine } from './engine.ts';
+import type { DockerEngine } from './engine.ts';
 import { isPortTaken, onEngine, unless, unlessPresent } from './errors.ts';
 import { findImageProblems } from './image-problems.ts';
 import { imageId, prepareImages } from './images.ts';
@@ -52,7 +52,7 @@ const SCRATCH = '-dsc-scratch';
 export class DockerRuntime implements Runtime {
   readonly name = 'docker';
   readonly slowness = timeoutScaleFactor;
-  readonly #engine: Engine;
+  readonly #engine: DockerEngine;
   readonly #docker: Dockerode;
   readonly #project: string;
   readonly #labels: Record<string, string>;
@@ -64,7 +64,7 @@ export class DockerRuntime implements Runtime {
    * @param project the Compose project's name
    * @param home directory for the output of replaced containers
    */
-  constructor(engine: Engine, project: string, home: string) {
+  constructor(engine: DockerEngine, project: string, home: string) {
     this.#engine = engine;
     this.#docker = engine.docker;
     this.#project = project;

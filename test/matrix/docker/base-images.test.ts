@@ -2,14 +2,14 @@ import { Readable } from 'node:stream';
 import { pack } from 'tar-stream';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { ensureBaseImages } from '../../../src/stack/docker/base-images.ts';
-import type { Engine } from '../../../src/stack/docker/engine.ts';
+import type { DockerEngine } from '../../../src/stack/docker/engine.ts';
 import { ensureHostImage } from '../../../src/stack/docker/host-image.ts';
 import { hasImage } from '../../../src/stack/docker/listing.ts';
 import { readLog } from '../../../src/stack/docker/logs.ts';
 import { removeOldImages } from '../../../src/stack/docker/remove.ts';
 import { requireEngine, uniqueProject } from '../../support/docker-stack.ts';
 
-let engine: Engine;
+let engine: DockerEngine;
 beforeAll(async () => {
   engine = await requireEngine();
 });

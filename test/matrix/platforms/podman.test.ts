@@ -6,7 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { until } from '../../../src/machine/wait.ts';
-import { type Engine, findEngine } from '../../../src/stack/docker/engine.ts';
+import { type DockerEngine, findEngine } from '../../../src/stack/docker/engine.ts';
 import { removeOldImages } from '../../../src/stack/docker/remove.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import type { CallOutput, StatusOutput } from '../../support/outputs.ts';
@@ -117,7 +117,7 @@ test("on Podman, dsc runs a session, and deletes nothing of anyone else's, whate
 
   await run('stop --all');
   const inAMonth = Date.now() / 1000 + 30 * 24 * 3600;
-  await removeOldImages((await findEngine(env)) as Engine, inAMonth);
+  await removeOldImages((await findEngine(env)) as DockerEngine, inAMonth);
   // Which base image is there depends on whether this machine can reach a registry.
   const isBase = (name: string) => name === 'node' || name === 'dsc-base-node';
   expect((await names()).filter((name) => !isBase(name))).toEqual([

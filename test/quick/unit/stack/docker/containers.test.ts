@@ -4,7 +4,7 @@ import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { tryDocker } from '../../../../../src/cli/session/try-docker.ts';
 import { DockerContainers } from '../../../../../src/stack/docker/containers.ts';
-import { type Engine, findEngine } from '../../../../../src/stack/docker/engine.ts';
+import { type DockerEngine, findEngine } from '../../../../../src/stack/docker/engine.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
 vi.mock('../../../../../src/stack/session-stack.ts', () => ({
@@ -12,7 +12,7 @@ vi.mock('../../../../../src/stack/session-stack.ts', () => ({
 }));
 
 /** An engine that describes itself like this, and fails to pause. */
-async function engineWith(info: object): Promise<Engine> {
+async function engineWith(info: object): Promise<DockerEngine> {
   const server = createServer(({ url = '' }, response) => {
     response.writeHead(url.includes('/pause') ? 500 : 200, { 'content-type': 'application/json' });
     response.end(JSON.stringify({ Version: '28.5.2', message: 'cannot pause', ...info }));
@@ -20,10 +20,10 @@ async function engineWith(info: object): Promise<Engine> {
   onTestFinished(() => server.close().closeAllConnections());
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const { port } = server.address() as AddressInfo;
-  return (await findEngine({ DOCKER_HOST: `tcp://127.0.0.1:${port}` })) as Engine;
+  return (await findEngine({ DOCKER_HOST: `tcp://127.0.0.1:${port}` })) as DockerEngine;
 }
 
-const doctor = async (engine: Engine) =>
+const doctor = async (engine: DockerEngine) =>
   tryDocker(engine, await temporaryFolder(), () => {}, new AbortController().signal);
 
 const ROOTLESS = { SecurityOptions: ['name=rootless'] };
