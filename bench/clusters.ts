@@ -1,9 +1,9 @@
 /** Measures the clusters that run in the book's pages: how much a page gains, and how quick they are in Chromium. */
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { engineForPages, solutionForPages } from '../src/book/clusters/engine.ts';
+import { simulatorForPages, solutionForPages } from '../src/book/clusters/page-scripts.ts';
 import { clusterBytes } from '../test/support/cluster-bytes.ts';
-import { readSetup, type WithEngine } from '../test/support/page-cluster.ts';
+import { readSetup, type WithSimulator } from '../test/support/page-cluster.ts';
 import { type RenderedBook, renderBook } from '../test/support/rendered-book.ts';
 import { median } from './median.ts';
 import { type Figure, figures, seconds, withLimit } from './table.ts';
@@ -61,18 +61,18 @@ async function measureVisits({ browser, folder }: RenderedBook): Promise<Figure[
 /** A cluster that runs for a virtual hour, without a figure. */
 async function measureLongRun({ browser }: RenderedBook): Promise<Figure[]> {
   const page = await browser.newPage();
-  const [engine, program] = [await engineForPages(), await solutionForPages(9)];
-  await page.addScriptTag({ content: `window.engine = ${engine}; window.program = ${program};` });
+  const [simulator, program] = [await simulatorForPages(), await solutionForPages(9)];
+  await page.addScriptTag({ content: `window.simulator = ${simulator}; window.program = ${program};` });
   const { plan } = await readSetup('old-leader');
   await page.evaluate((plan) => {
-    const { engine, program } = window as WithEngine;
-    (window as WithEngine).run = new engine.ClusterRun(program, plan, []);
+    const { simulator, program } = window as WithSimulator;
+    (window as WithSimulator).run = new simulator.ClusterRun(program, plan, []);
   }, plan);
   /** @returns how long it takes to get there, ms */
   const goTo = (moment: number) =>
     page.evaluate(async (moment) => {
       const began = performance.now();
-      await (window as WithEngine).run.goTo(moment);
+      await (window as WithSimulator).run.goTo(moment);
       return performance.now() - began;
     }, moment);
   await goTo(0);

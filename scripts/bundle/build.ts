@@ -2,7 +2,7 @@
 import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
-import { BUNDLED_ENGINE, engineForPages } from '../../src/book/clusters/engine.ts';
+import { BUNDLED_SIMULATOR, simulatorForPages } from '../../src/book/clusters/page-scripts.ts';
 import { panelFile } from '../../src/book/server/panel-files.ts';
 import {
   AUTHORING,
@@ -60,7 +60,7 @@ export async function buildBundle(): Promise<void> {
       .flatMap(({ outputFiles }) => outputFiles)
       .map(({ path, text }) => [basename(path), inAscii(text)] as const),
     ...programs.outputFiles.map(({ path, text }) => [basename(path), text] as const),
-    [basename(BUNDLED_ENGINE), await engineForPages()],
+    [basename(BUNDLED_SIMULATOR), await simulatorForPages()],
     [CHAT_PERSON.bundled, await buildModule(CHAT_PERSON.source)],
     ['panel.js', await panelFile('panel.js')],
     ['panel.css', await panelFile('panel.css')],

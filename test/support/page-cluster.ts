@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { runOf } from '../../src/book/clusters/engine.ts';
+import { runOf } from '../../src/book/clusters/page-scripts.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import type { ClusterRun } from '../../src/observe/playback/cluster-run.ts';
 import { parseFigureScript } from '../../src/web/player/figure-script.ts';
@@ -28,9 +28,9 @@ export function everythingIn({ model, now, actions }: Pick<ClusterRun, 'model' |
   return JSON.stringify({ now, actions, nodes, faults, view, timers, messages, marks, lines });
 }
 
-/** A page's window, once it has the values of `engineForPages` and `solutionForPages`, and perhaps a run of them. */
-export type WithEngine = typeof window & {
-  engine: { ClusterRun: typeof ClusterRun };
+/** A page's window, once it has the values of `simulatorForPages` and `solutionForPages`, and perhaps a run of them. */
+export type WithSimulator = typeof window & {
+  simulator: { ClusterRun: typeof ClusterRun };
   program: ConstructorParameters<typeof ClusterRun>[0];
   run: ClusterRun;
 };

@@ -6,7 +6,7 @@ import { usualNodes } from '../../verify/scenario/scenario-check.ts';
 import { parseAction } from '../../web/player/action-words.ts';
 import { type FigureSetup, setupOf } from '../../web/player/figure-setup.ts';
 import type { Directive } from '../directives/directive.ts';
-import { bundle, programForPages, systemScript } from './engine.ts';
+import { bundle, programForPages, systemScript } from './page-scripts.ts';
 
 /** As in a scenario, node1 leads at first. By then, all nodes have started. */
 const FIRST_ELECTION = '450 timeout node1';

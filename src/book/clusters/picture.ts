@@ -13,7 +13,7 @@ import { sceneSvg } from '../../web/drawing/scene.ts';
 import type { FigureScript } from '../../web/player/figure-script.ts';
 import type { FigureSetup } from '../../web/player/figure-setup.ts';
 import { fence } from '../directives/code.ts';
-import { runOf } from './engine.ts';
+import { runOf } from './page-scripts.ts';
 
 /** The script's most important moment, for readers who can't watch it: as HTML, and as text for the terminal. */
 export async function pictureOf(

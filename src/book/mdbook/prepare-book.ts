@@ -145,7 +145,7 @@ async function provideClusters(
     'cluster scripts',
     JSON.stringify([sourcesHash, sessions, incidents]),
     async () => {
-      const { clusterScripts } = await import('../clusters/engine.ts');
+      const { clusterScripts } = await import('../clusters/page-scripts.ts');
       const { incidentScripts } = await import('../clusters/incident.ts');
       return new Map([...(await clusterScripts(sessions)), ...(await incidentScripts(incidents))]);
     },

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
-import { engineForPages, solutionForPages } from '../../../src/book/clusters/engine.ts';
+import { simulatorForPages, solutionForPages } from '../../../src/book/clusters/page-scripts.ts';
 import { incidentIds, loadIncident } from '../../../src/course/incidents/incidents.ts';
 import { parseDuration } from '../../../src/stack/faults/duration.ts';
 import { clusterBytes } from '../../support/cluster-bytes.ts';
@@ -16,7 +16,7 @@ import {
   seconds,
   states,
 } from '../../support/cluster-page.ts';
-import { everythingIn, readSetup, runTo, type WithEngine } from '../../support/page-cluster.ts';
+import { everythingIn, readSetup, runTo, type WithSimulator } from '../../support/page-cluster.ts';
 import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 import { repeats } from '../../support/repeats.ts';
 
@@ -45,12 +45,12 @@ test.each(['old-leader', 'gap'])('%s has the same events in Chromium as in Node'
   const { plan, actions } = await readSetup(name);
   const context = await book.browser.newContext();
   const page = await context.newPage();
-  const [engine, program] = [await engineForPages(), await solutionForPages(plan.about.session)];
-  await page.addScriptTag({ content: `window.engine = ${engine}; window.program = ${program};` });
+  const [simulator, program] = [await simulatorForPages(), await solutionForPages(plan.about.session)];
+  await page.addScriptTag({ content: `window.simulator = ${simulator}; window.program = ${program};` });
   const events = await page.evaluate(
     async ([given, given2, everything]) => {
-      const { engine, program } = window as WithEngine;
-      const run = new engine.ClusterRun(program, given, given2);
+      const { simulator, program } = window as WithSimulator;
+      const run = new simulator.ClusterRun(program, given, given2);
       await run.goTo(4_500);
       await run.goTo(1_000);
       await run.goTo(4_000);

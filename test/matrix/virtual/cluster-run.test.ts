@@ -1,7 +1,7 @@
 import { createRequire } from 'node:module';
 import { build, type Plugin } from 'esbuild';
 import { expect, test } from 'vitest';
-import { evaluate, runOf, solutionForPages } from '../../../src/book/clusters/engine.ts';
+import { evaluate, runOf, solutionForPages } from '../../../src/book/clusters/page-scripts.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import type { ClusterRun } from '../../../src/observe/playback/cluster-run.ts';
 import { FOR_PAGES } from '../../../src/simulator/browser/bundle.ts';

@@ -12,16 +12,16 @@ import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import { buildPageProgram, FOR_PAGES } from '../../simulator/browser/bundle.ts';
 import type { FigureSetup } from '../../web/player/figure-setup.ts';
 
-/** The build saves `engineForPages` here. The package doesn't have its sources, but the terminal's pictures need it. */
-export const BUNDLED_ENGINE = packagePath(BUNDLE_FOLDER, 'page-engine.js');
+/** The build saves `simulatorForPages` here. The package doesn't have its sources, but the terminal's pictures need it. */
+export const BUNDLED_SIMULATOR = packagePath(BUNDLE_FOLDER, 'page-simulator.js');
 
 /** The code that simulates clusters in pages, as an expression: the module `observe/playback/cluster-run.ts`. */
-export async function engineForPages(): Promise<string> {
-  if (isBundled) return readFile(BUNDLED_ENGINE, 'utf8');
+export async function simulatorForPages(): Promise<string> {
+  if (isBundled) return readFile(BUNDLED_SIMULATOR, 'utf8');
   const { build } = await import('esbuild');
   const entry = packagePath('src/observe/playback/cluster-run.ts');
-  const { outputFiles } = await build({ ...FOR_PAGES, entryPoints: [entry], globalName: 'engine' });
-  return `(() => { ${outputFiles[0]!.text}; return engine; })()`;
+  const { outputFiles } = await build({ ...FOR_PAGES, entryPoints: [entry], globalName: 'simulator' });
+  return `(() => { ${outputFiles[0]!.text}; return simulator; })()`;
 }
 
 /** The value of an expression for pages, in this process. */
@@ -47,16 +47,16 @@ export async function programForPages(code: Sources, system: string): Promise<st
 }
 
 /** Loaded once, because a book has many clusters. */
-let engine: Promise<string> | undefined;
+let simulator: Promise<string> | undefined;
 const programs = new Map<number, Promise<string>>();
 
 /** Runs a figure's cluster in this process, in the same way as a page does. */
 export async function runOf({ plan, actions }: Pick<FigureSetup, 'plan' | 'actions'>): Promise<ClusterRun> {
   const { session } = plan.about;
-  engine ??= engineForPages();
+  simulator ??= simulatorForPages();
   const program = programs.get(session) ?? solutionForPages(session);
   programs.set(session, program);
-  const module = evaluate<typeof import('../../observe/playback/cluster-run.ts')>(await engine);
+  const module = evaluate<typeof import('../../observe/playback/cluster-run.ts')>(await simulator);
   return new module.ClusterRun(evaluate(await program), plan, actions);
 }
 
