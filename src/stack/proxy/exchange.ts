@@ -4,7 +4,7 @@ import { deliver, type WholeRequest, type WholeResponse } from './deliver.ts';
 import type { FakePeerResponse } from './fake-peer-calls.ts';
 import type { Draws, Effect, InterceptorState } from './faults.ts';
 import type { Network } from './network.ts';
-import type { LinkConfig, Outcome, ProxyMessage } from './protocol.ts';
+import type { LinkConfig, MessageOutcome, ProxyMessage } from './protocol.ts';
 
 /** How long to let a callee work on a request after its caller gave up, ms. */
 const ORPHAN_LIVES_MS = 60_000;
@@ -181,7 +181,7 @@ export class Exchange {
     this.#network.fallSilent(this.#response.req.socket, ...direction);
   }
 
-  #breakCaller(outcome: Outcome): void {
+  #breakCaller(outcome: MessageOutcome): void {
     this.#settle(outcome);
     this.#response.req.socket.resetAndDestroy();
   }
@@ -207,7 +207,7 @@ export class Exchange {
     setTimeout(() => this.#giveUp.abort(), ORPHAN_LIVES_MS).unref();
   }
 
-  #settle(outcome: Outcome): void {
+  #settle(outcome: MessageOutcome): void {
     if (this.#message.outcome === 'waiting') this.#message.outcome = outcome;
   }
 }

@@ -78,7 +78,7 @@ export interface ArmedInterceptor {
   interceptor: Interceptor;
 }
 
-export type Outcome =
+export type MessageOutcome =
   | 'waiting'
   | 'responded'
   /** It has arrived, and that's all there is to know: a frame on a WebSocket, or a request from a node's trace. */
@@ -111,7 +111,7 @@ export interface ProxyMessage {
   status: number | null;
   /** The response's body, truncated to 4 KiB. */
   response: string | null;
-  outcome: Outcome;
+  outcome: MessageOutcome;
   /** When the request, or its response, arrives at the latest. Absent if it arrives at once. */
   dueAt?: number;
   /** The longest delay that the proxy added in one direction, ms. */

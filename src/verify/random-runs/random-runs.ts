@@ -4,7 +4,7 @@
  */
 import type { Language } from '../../course/lessons/languages.ts';
 import type { Place } from '../../simulator/index.ts';
-import type { Outcome } from '../../stack/proxy/protocol.ts';
+import type { MessageOutcome } from '../../stack/proxy/protocol.ts';
 
 export interface RandomRuns {
   /** The name of the adapter's module in Python. */
@@ -102,7 +102,7 @@ export interface RunMessage {
   /** As the real nodes would send them. */
   request: object;
   response?: object | null;
-  outcome: Outcome;
+  outcome: MessageOutcome;
   /** When the last thing happened to it. */
   changedAt: number;
   /** What the network did to it, in words. */
