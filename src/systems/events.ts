@@ -6,7 +6,7 @@ import type { FaultReference } from '../stack/faults/faults.ts';
 import type { ProxyMessage } from '../stack/proxy/protocol.ts';
 import { briefFields, isObject, readBody } from './bodies.ts';
 import type { Summary } from './message.ts';
-import type { Protocol } from './protocol.ts';
+import type { MessageReader } from './message-reader.ts';
 import { type TraceLine, verbOf } from './trace-line.ts';
 
 export type NodeEvent = MessageEvent | LogEvent | NoteEvent;
@@ -68,13 +68,13 @@ export interface NoteEvent {
 }
 
 /** A message in words. A client's own requests are never routine, even if it sends what a node often would. */
-export function messageEvent(message: ProxyMessage, protocol: Protocol): MessageEvent {
+export function messageEvent(message: ProxyMessage, messageReader: MessageReader): MessageEvent {
   const { method, path, from } = message;
   const body = readBody(message.body);
   const what = `${method} ${path}`;
   const type = typeOf(body);
   const isCall = from === CLIENT;
-  const frame = method === FRAME ? protocol.describeFrame(body) : undefined;
+  const frame = method === FRAME ? messageReader.describeFrame(body) : undefined;
   return {
     ...message,
     type: 'message',
@@ -83,7 +83,7 @@ export function messageEvent(message: ProxyMessage, protocol: Protocol): Message
     response: message.response?.slice(0, MAX_BODY) ?? null,
     label: frame ?? labelOf(what, body, !isCall),
     topic: isCall ? what : (type ?? what),
-    ...protocol.read(message, { isCall }),
+    ...messageReader.read(message, { isCall }),
   };
 }
 

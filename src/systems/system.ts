@@ -17,7 +17,7 @@ export interface System<View extends { kind: string }> {
   /** The roles that a node goes through. Empty if there are no elections. */
   roles(session: number): readonly Role[];
 
-  // Its messages. Read them through `Protocol`.
+  // Its messages. Read them through `MessageReader`.
 
   /**
    * The topics that a session's timelines leave out, because they come up all the time. A topic is a message's `type`

@@ -8,8 +8,8 @@ import type { NodeStatus } from '../../stack/bare-stack.ts';
 import type { LogLine } from '../../stack/runtime.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { CLIENT, clientEvent, type LogEvent, messageEvent, traceEvent } from '../../systems/events.ts';
+import { MessageReader } from '../../systems/message-reader.ts';
 import type { Probe } from '../../systems/probe.ts';
-import { Protocol } from '../../systems/protocol.ts';
 import { type SystemView, systemNamed } from '../../systems/systems.ts';
 import { parseTrace, type TraceLine } from '../../systems/trace-line.ts';
 import { faultView } from '../fault-view.ts';
@@ -91,7 +91,7 @@ export class StackObserver {
   readonly #options: ObserveOptions;
   /** Both remember earlier responses, so they're replaced once a node might have other code or data. */
   #asking: { asker: HttpAsker; probe: Probe<SystemView> } | undefined;
-  readonly #protocol: Protocol;
+  readonly #messageReader: MessageReader;
   /** The last reported state of each type. */
   readonly #emitted = new Map<string, string>();
   #nodes: NodeView[] | undefined;
@@ -119,7 +119,7 @@ export class StackObserver {
     this.#signal = signal;
     this.#options = options;
     const { system, number } = observed.lesson;
-    this.#protocol = new Protocol(system, number);
+    this.#messageReader = new MessageReader(system, number);
   }
 
   /**
@@ -215,7 +215,7 @@ export class StackObserver {
     for (const message of messages) {
       const nothingNew = message.outcome === 'waiting' && toNotify.has(message.seq);
       if (nothingNew) continue;
-      this.#emit(messageEvent(message, this.#protocol));
+      this.#emit(messageEvent(message, this.#messageReader));
     }
   }
 

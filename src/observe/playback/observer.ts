@@ -3,7 +3,7 @@ import { EPOCH } from '../../simulator/world/clock.ts';
 import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { Note } from '../../systems/display.ts';
 import { type LogEvent, type MessageEvent, messageEvent, type NoteEvent } from '../../systems/events.ts';
-import { Protocol } from '../../systems/protocol.ts';
+import { MessageReader } from '../../systems/message-reader.ts';
 import type { Inside, Inspector } from '../../systems/system.ts';
 import { type SystemView, systemNamed } from '../../systems/systems.ts';
 import type { Cluster, ClusterEvent } from '../model/events.ts';
@@ -24,7 +24,7 @@ export class PageObserver {
   readonly #cluster: PageCluster;
   readonly #nodes: KnownNodes;
   readonly #inspector: Inspector<SystemView>;
-  readonly #protocol: Protocol;
+  readonly #messageReader: MessageReader;
   #lastSeq = 0;
   /** Messages that are on their way, each with what was last reported about it. */
   #open: { message: ProxyMessage; state: string; event: MessageEvent | undefined }[] = [];
@@ -36,7 +36,7 @@ export class PageObserver {
     this.#cluster = cluster;
     this.#nodes = new KnownNodes(about);
     this.#inspector = systemNamed(about.system).inspector(insideOf(plan, cluster));
-    this.#protocol = new Protocol(about.system, about.session);
+    this.#messageReader = new MessageReader(about.system, about.session);
   }
 
   /** The cluster before its nodes have started. */
@@ -134,7 +134,7 @@ export class PageObserver {
 
   #read(message: ProxyMessage): MessageEvent {
     this.#inspector.handle?.(message);
-    const event = messageEvent(message, this.#protocol);
+    const event = messageEvent(message, this.#messageReader);
     const routine = event.routine && !this.#inspector.isNews?.(message);
     return { ...event, routine };
   }

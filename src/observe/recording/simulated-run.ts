@@ -2,7 +2,7 @@ import { type AnyLanguage, languageOf } from '../../course/lessons/languages.ts'
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Recording } from '../../simulator/index.ts';
 import { messageEvent } from '../../systems/events.ts';
-import { Protocol } from '../../systems/protocol.ts';
+import { MessageReader } from '../../systems/message-reader.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import type { Cluster, ClusterEvent } from '../model/events.ts';
 import { KnownNodes, logEvents, roleChanges, statusChange } from '../model/known-nodes.ts';
@@ -35,9 +35,9 @@ export function eventsOf({ lesson, languages, services, events, recording }: Sim
     languages: services.flatMap((name, index) => (involved.has(name) ? [languageOf(languages, index)] : [])),
     proxied: true,
   };
-  const protocol = new Protocol(lesson.system, lesson.number);
+  const messageReader = new MessageReader(lesson.system, lesson.number);
   const happened: ClusterEvent[] = [
-    ...recording.messages.map((message) => messageEvent(message, protocol)),
+    ...recording.messages.map((message) => messageEvent(message, messageReader)),
     ...Object.entries(recording.output).flatMap(([node, lines]) => logEvents(node, lines)),
     ...events.filter((event) => event.type === 'note'),
     ...nodesEvents(cluster, recording),

@@ -3,7 +3,7 @@ import { exerciseFile, languageOf } from '../../course/lessons/languages.ts';
 import { EPOCH, placesOfError, type Recording } from '../../simulator/index.ts';
 import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import { messageEvent, type NodeEvent, type NoteEvent, traceEvent } from '../../systems/events.ts';
-import { Protocol } from '../../systems/protocol.ts';
+import { MessageReader } from '../../systems/message-reader.ts';
 import type { BrokenProperty } from '../outcome.ts';
 import type { JobResult, Setup } from '../pool/jobs.ts';
 import { addShortLabels, rowsOf, type Timeline, withGaps } from '../report/timeline.ts';
@@ -31,9 +31,9 @@ export function explainViolation(
   const places = violation.places ?? placesOfError(violation.error);
   const ownFiles = lesson.project!.files.map((file) => exerciseFile(file, language));
   const [place = places[0], ...callers] = places.filter(({ file }) => ownFiles.includes(file));
-  const protocol = new Protocol(lesson.system, lesson.number);
+  const messageReader = new MessageReader(lesson.system, lesson.number);
   const eventOf = (event: RunEvent, seq: number): NodeEvent =>
-    event.type === 'message' ? messageEvent(proxyMessage(event, seq, path), protocol) : noteEvent(event);
+    event.type === 'message' ? messageEvent(proxyMessage(event, seq, path), messageReader) : noteEvent(event);
   const outcome: BrokenProperty = {
     kind: 'broken',
     invariant: { property, hint, chapter },

@@ -3,7 +3,7 @@ import { describeExit, describeOutOfMemory } from '../../stack/startup/explain-f
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import { describeCodeError } from '../../stack/startup/start-failure.ts';
 import { FRAME, type LogEvent, messageEvent, type NodeEvent, traceEvent } from '../../systems/events.ts';
-import { Protocol } from '../../systems/protocol.ts';
+import { MessageReader } from '../../systems/message-reader.ts';
 import { parseTrace } from '../../systems/trace-line.ts';
 import type { FailureDetails } from '../check.ts';
 import type { CheckRecord, ClientMessage } from '../context/check-record.ts';
@@ -67,7 +67,7 @@ export async function explain(
       began: record.began,
       nodes: stack.services,
       events: [
-        ...(await eventsOf(context, lines, new Protocol(lesson.system, lesson.number))),
+        ...(await eventsOf(context, lines, new MessageReader(lesson.system, lesson.number))),
         ...(simulation ? await printsOf(context) : []),
       ],
       stopped: stack.services.filter((node) => !context.services.includes(node)),
@@ -185,22 +185,22 @@ async function outputsOf(context: StackContext): Promise<Outputs> {
 async function eventsOf(
   { record, proxy, begunAt = 0 }: StackContext,
   lines: readonly { node: string; text: string }[],
-  protocol: Protocol,
+  messageReader: MessageReader,
 ): Promise<NodeEvent[]> {
   const traces = lines.flatMap(({ node, text }) => {
     const trace = parseTrace(text);
     // The nodes' startup isn't part of the timeline.
     if (!trace || !SHOWN_TRACES.includes(trace.event) || trace.ts < begunAt) return [];
     const topic = `${trace.event} ${trace.msg?.type ?? ''}`.trimEnd();
-    return protocol.routineTopics.includes(topic) ? [] : [traceEvent(node, trace)];
+    return messageReader.routineTopics.includes(topic) ? [] : [traceEvent(node, trace)];
   });
   const messages = [
     ...record.messages.map(({ label, ...message }) => ({
-      ...messageEvent(message, protocol),
+      ...messageEvent(message, messageReader),
       ...(label && { label }),
     })),
-    ...(await proxy.messages()).map((message) => messageEvent(message, protocol)),
-  ].filter(({ topic }) => !protocol.routineTopics.includes(topic));
+    ...(await proxy.messages()).map((message) => messageEvent(message, messageReader)),
+  ].filter(({ topic }) => !messageReader.routineTopics.includes(topic));
   const frames = messages.filter(({ method }) => method === FRAME);
   const requests = messages.filter(({ method }) => method !== FRAME);
   return [...record.events, ...frames, ...traces, ...requests];

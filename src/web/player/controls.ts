@@ -1,5 +1,5 @@
 import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
-import type { Protocol } from '../../systems/protocol.ts';
+import type { MessageReader } from '../../systems/message-reader.ts';
 import { button, element, write } from '../widgets/dom.ts';
 import type { News } from './news.ts';
 import type { Player, Speed } from './player.ts';
@@ -32,7 +32,7 @@ export class Controls {
   constructor(
     player: Player,
     playback: ClusterRun,
-    protocol: Protocol,
+    messageReader: MessageReader,
     link: HTMLElement,
     buttons: HTMLElement[],
   ) {
@@ -41,7 +41,7 @@ export class Controls {
     this.#play = button('Run', () => (player.isPlaying ? void player.pause() : player.play()), {
       class: 'ui-main',
     });
-    this.#slider = new TimeSlider(protocol, (moment) => void player.goTo(moment));
+    this.#slider = new TimeSlider(messageReader, (moment) => void player.goTo(moment));
     const options = SPEEDS.map(([name]) => element('option', {}, name));
     const speed: HTMLSelectElement = element(
       'select',

@@ -1,7 +1,7 @@
 import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import type { Action } from '../../observe/playback/playthrough.ts';
 import { parseStep } from '../../scenario/step.ts';
-import type { Protocol } from '../../systems/protocol.ts';
+import type { MessageReader } from '../../systems/message-reader.ts';
 import { element, keyed } from '../widgets/dom.ts';
 
 /** The shortest time that the slider shows, virtual ms. */
@@ -13,11 +13,11 @@ export class TimeSlider {
   readonly #slider: HTMLInputElement;
   readonly #marks = element('ul', { 'aria-label': 'What happens' });
 
-  readonly #protocol: Protocol;
+  readonly #messageReader: MessageReader;
 
   /** @param goTo called with a moment, virtual ms */
-  constructor(protocol: Protocol, goTo: (moment: number) => void) {
-    this.#protocol = protocol;
+  constructor(messageReader: MessageReader, goTo: (moment: number) => void) {
+    this.#messageReader = messageReader;
     const oninput = () => goTo(Number(this.#slider.value));
     this.#slider = element('input', { type: 'range', min: 0, 'aria-label': 'Time', oninput });
     this.body = element('div', { class: 'cluster-time' }, this.#slider, this.#marks);
@@ -47,7 +47,7 @@ export class TimeSlider {
     const step = what === 'call' ? parseStep(words, { nodes: [name], people: [] }) : undefined;
     if (step?.kind === 'call') {
       const call = { ...step.request, body: step.request.body ?? '', status: null, response: null };
-      words = `${this.#protocol.read(call, { isCall: true }).summary.request} at ${name}`;
+      words = `${this.#messageReader.read(call, { isCall: true }).summary.request} at ${name}`;
     }
     return `${(at / 1_000).toFixed(2)} s: ${words}`;
   }

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { messageEvent } from '../../../src/systems/events.ts';
-import { Protocol } from '../../../src/systems/protocol.ts';
+import { MessageReader } from '../../../src/systems/message-reader.ts';
 import type { ClientSocket } from '../../../src/verify/check.ts';
 import { CheckRecord } from '../../../src/verify/context/check-record.ts';
 import { openClientSocket } from '../../../src/verify/context/client-socket.ts';
@@ -134,7 +134,7 @@ test('a timeline shows clients by name, next to each other, before the nodes', a
     nodes: ['chat1', 'chat2'],
     events: [
       ...record.events,
-      ...record.messages.map((message) => messageEvent(message, new Protocol('chat', 6))),
+      ...record.messages.map((message) => messageEvent(message, new MessageReader('chat', 6))),
     ],
   });
   expect(timeline.participants).toEqual(['alice', 'bob', 'chat1']);

@@ -5,15 +5,15 @@ import { MessageRecord } from '../../../../src/stack/proxy/record.ts';
 import { ChatProbe } from '../../../../src/systems/chat/rooms.ts';
 import { RaftProbe } from '../../../../src/systems/consensus/status.ts';
 import { messageEvent } from '../../../../src/systems/events.ts';
+import { MessageReader } from '../../../../src/systems/message-reader.ts';
 import { MessagesProbe } from '../../../../src/systems/messaging/messaging.ts';
 import type { Asker } from '../../../../src/systems/probe.ts';
-import { Protocol } from '../../../../src/systems/protocol.ts';
 import { ReplicasProbe, replicasTable } from '../../../../src/systems/store/replicas.ts';
 import { RingProbe } from '../../../../src/systems/store/ring.ts';
 import { parseTrace, traceWords } from '../../../../src/systems/trace-line.ts';
 import { QueueProbe } from '../../../../src/systems/workqueue/tasks.ts';
 
-const raft = new Protocol('consensus', 8);
+const raft = new MessageReader('consensus', 8);
 
 const proxyMessage: ProxyMessage = {
   seq: 1,

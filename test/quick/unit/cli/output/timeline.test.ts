@@ -10,7 +10,7 @@ import {
   type NoteEvent,
   traceEvent,
 } from '../../../../../src/systems/events.ts';
-import { Protocol } from '../../../../../src/systems/protocol.ts';
+import { MessageReader } from '../../../../../src/systems/message-reader.ts';
 import type { Subject } from '../../../../../src/verify/check.ts';
 import { describeDifference } from '../../../../../src/verify/context/difference.ts';
 import {
@@ -19,7 +19,7 @@ import {
   type TimelineSources,
 } from '../../../../../src/verify/report/timeline.ts';
 
-const raft = new Protocol('consensus', 9);
+const raft = new MessageReader('consensus', 9);
 
 function timelineOf(events: NodeEvent[], about?: Subject, more: Partial<TimelineSources> = {}): Timeline {
   return buildTimeline({ began: 0, nodes: ['node1', 'node2', 'node3'], events, about, ...more });

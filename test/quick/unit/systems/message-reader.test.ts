@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { Protocol } from '../../../../src/systems/protocol.ts';
+import { MessageReader } from '../../../../src/systems/message-reader.ts';
 
-const queue = new Protocol('workqueue', 2);
-const store = new Protocol('store', 3);
-const chat = new Protocol('chat', 7);
-const raft = new Protocol('consensus', 8);
+const queue = new MessageReader('workqueue', 2);
+const store = new MessageReader('store', 3);
+const chat = new MessageReader('chat', 7);
+const raft = new MessageReader('consensus', 8);
 
 function message(method: string, path: string, body: object | '' = '', response: object = {}) {
   return { method, path, body: JSON.stringify(body), status: 200, response: JSON.stringify(response) };
@@ -25,8 +25,8 @@ test.each([
     message('POST', '/_publish', { content: "it's undefined" }),
     "it's undefined",
   ],
-])('a picture says %s', (_, protocol, sent, words) => {
-  expect(protocol.read(sent).summary.request).toBe(words);
+])('a picture says %s', (_, messageReader, sent, words) => {
+  expect(messageReader.read(sent).summary.request).toBe(words);
 });
 
 test("a message that can't be understood has no words", () => {
@@ -41,8 +41,8 @@ test.each([
   [raft, message('POST', '/raft', { type: 'AppendEntries', data: { entries: [{ index: 1 }] } })],
   [raft, message('POST', '/raft', { type: 'RequestVote', term: 1 })],
   [store, message('POST', '/_replica/read', { key: 'soup' })],
-])('an error is never drawn as an answer (%#)', (protocol, sent) => {
-  expect(protocol.read({ ...sent, status: 500 }).summary.response).toBe('500');
+])('an error is never drawn as an answer (%#)', (messageReader, sent) => {
+  expect(messageReader.read({ ...sent, status: 500 }).summary.response).toBe('500');
 });
 
 test("a heartbeat has words only if it's refused, however its JSON is spaced", () => {

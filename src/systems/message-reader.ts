@@ -5,7 +5,7 @@ import { type SystemView, systemNamed } from './systems.ts';
 const NOTHING: Summary = { request: '', response: '' };
 
 /** Reads the messages of a session. They can come from a learner's nodes, so no message makes it throw. */
-export class Protocol {
+export class MessageReader {
   /** The topics that timelines leave out. See `System.routineTopics`. */
   readonly routineTopics: readonly string[];
   readonly #system: System<SystemView>;
