@@ -3,20 +3,20 @@ import type { RunEvent } from '../../src/verify/authoring.ts';
 import { oneOf } from '../shared/rng.ts';
 import { LONG_MS, TIMES } from './mix.ts';
 import type { Call, Cluster, Node, Request, Response } from './node.ts';
-import type { Rules } from './rules.ts';
+import type { RuleChecker } from './rules.ts';
 
 /** A node that has this many requests on their way gets no more. That ends a leader's burst, but not a loop. */
 const MAX_BACKLOG = 40;
 
 export class Network {
   readonly #cluster: Cluster;
-  readonly #rules: Rules;
+  readonly #rules: RuleChecker;
   /** By sender and receiver: when the link works again, ms. */
   readonly #cutUntil = new Map<string, number>();
   /** The responses that are held back. */
   #held: Call[] = [];
 
-  constructor(cluster: Cluster, rules: Rules) {
+  constructor(cluster: Cluster, rules: RuleChecker) {
     this.#cluster = cluster;
     this.#rules = rules;
   }

@@ -1,4 +1,4 @@
-/** What the world and the rules know about a node, in words that fit both Raft and the store. */
+/** What the cluster and the rules know about a node, in words that fit both Raft and the store. */
 import type {
   Host,
   HostProcess,
@@ -11,7 +11,7 @@ import type {
 import type { Mix } from './mix.ts';
 import type { RuleName } from './texts.ts';
 
-/** What the network and the rules need of the world. */
+/** What the network and the rules need of the cluster. */
 export interface Cluster {
   readonly host: Host;
   readonly topic: RandomRuns['topic'];

@@ -5,12 +5,12 @@ import type { Input } from '../../solutions/consensus/inputs.ts';
 import type * as Messages from '../../solutions/consensus/messages.ts';
 import { isPreVote } from '../../src/verify/authoring.ts';
 import { below } from '../shared/rng.ts';
+import type { Adapter, RandomCluster } from './cluster.ts';
 import { copyOf } from './copy.ts';
 import { TIMES } from './mix.ts';
 import type { Call, Node, Protocol, Request, Status } from './node.ts';
 import type { Read } from './rules.ts';
 import type { RuleName } from './texts.ts';
-import type { Adapter, World } from './world.ts';
 
 type LogEntry = Messages.LogEntry;
 type RaftMessage = Messages.RaftMessage;
@@ -21,11 +21,11 @@ export const RAFT: Adapter = {
   entry: (index, term): LogEntry => ({ index, term, command: null }),
   valueOf: (entry) =>
     (entry as LogEntry).command?.key === 'k' ? (entry as LogEntry).command!.value : undefined,
-  start: (world, node, load) => new Raft(world, node, load('consensus/core'), load('consensus/messages')),
+  start: (cluster, node, load) => new Raft(cluster, node, load('consensus/core'), load('consensus/messages')),
 };
 
 class Raft implements Protocol {
-  readonly #world: World;
+  readonly #cluster: RandomCluster;
   readonly #node: Node;
   readonly #step: typeof Core.step;
   readonly #parse: typeof Messages.parseMessage;
@@ -37,16 +37,16 @@ class Raft implements Protocol {
   #applied = 0;
   #timers = 0;
 
-  constructor(world: World, node: Node, core: typeof Core, messages: typeof Messages) {
+  constructor(cluster: RandomCluster, node: Node, core: typeof Core, messages: typeof Messages) {
     const { id, disk } = node;
     const saved = { currentTerm: disk.term, votedFor: disk.votedFor, log: copyOf(disk.log) as LogEntry[] };
-    const peers = world.ids.filter((peer) => peer !== id);
-    this.#world = world;
+    const peers = cluster.ids.filter((peer) => peer !== id);
+    this.#cluster = cluster;
     this.#node = node;
     this.#step = core.step;
     this.#parse = messages.parseMessage;
     this.#written = [...saved.log];
-    this.#state = core.createState(id, peers, saved, world.mix.maxEntries);
+    this.#state = core.createState(id, peers, saved, cluster.mix.maxEntries);
     this.#restartElectionTimer();
     const beat = () => {
       if (this.#state.state === 'leader') this.#handle({ type: 'heartbeatTimeout' });
@@ -78,12 +78,12 @@ class Raft implements Protocol {
       if (!reply) return this.#fail('responds', `has no reply to ${call.sender.id}'s ${message.type}`);
       const body = this.#parse(copyOf(reply), [this.#node.id], call.sender.id);
       const isAccepted = 'success' in body.data ? body.data.success : Object(body.data).voteGranted === true;
-      this.#world.network.respond(this.#node, call, { term: body.term, isAccepted, body });
+      this.#cluster.network.respond(this.#node, call, { term: body.term, isAccepted, body });
     });
   }
 
   write(): void {
-    const { rules } = this.#world;
+    const { rules } = this.#cluster;
     const value = rules.onWrite(this.#node);
     this.#handle({ type: 'propose', command: { key: 'k', value } }, ({ proposed }) => {
       if (proposed) rules.onAcknowledged(this.#node, value, proposed.index, 'log');
@@ -92,14 +92,14 @@ class Raft implements Protocol {
   }
 
   read(): void {
-    if (this.#world.topic !== 'reads') return;
-    const id = this.#reads.push(this.#world.rules.onRead(this.#node, 'strong'));
+    if (this.#cluster.topic !== 'reads') return;
+    const id = this.#reads.push(this.#cluster.rules.onRead(this.#node, 'strong'));
     this.#handle({ type: 'read', id });
   }
 
   /** @param onSaved gets the effects once the state is on disk, before any request leaves */
   #handle(input: Input, onSaved?: (effects: Effects) => void): void {
-    const { rules } = this.#world;
+    const { rules } = this.#cluster;
     if (rules.isFlooded && input.type === 'response') this.#findFlood();
     const effects = this.#step(this.#state, input);
     if (effects.persist) this.#save();
@@ -107,7 +107,7 @@ class Raft implements Protocol {
     onSaved?.(effects);
     for (const message of effects.send) this.#send(message);
     if (effects.resetElectionTimer) this.#restartElectionTimer();
-    if (this.#world.topic === 'elections') return;
+    if (this.#cluster.topic === 'elections') return;
     for (const entry of effects.apply) this.#apply(entry);
     for (const { id, confirmed } of effects.reads) {
       const read = this.#reads[id - 1];
@@ -123,11 +123,11 @@ class Raft implements Protocol {
     disk.votedFor = votedFor;
     disk.log = log.map((entry, n) => (entry === this.#written[n] ? disk.log[n]! : copyOf(entry)));
     this.#written = [...log];
-    this.#world.rules.onSaved(this.#node);
+    this.#cluster.rules.onSaved(this.#node);
   }
 
   #send(message: RaftMessage): void {
-    const { host, mix } = this.#world;
+    const { host, mix } = this.#cluster;
     const { to, term } = message;
     const sent = { ...message };
     let request: Request;
@@ -138,7 +138,7 @@ class Raft implements Protocol {
       // If entries are large, the shell sends fewer.
       const entries = all.slice(
         0,
-        this.#world.happens(mix.duplicates) ? below(host, all.length) : all.length,
+        this.#cluster.happens(mix.duplicates) ? below(host, all.length) : all.length,
       );
       sent.data = { ...sent.data, entries };
       const position = { index: prevLogIndex, term: prevLogTerm };
@@ -157,7 +157,7 @@ class Raft implements Protocol {
       const position = { index: lastLogIndex, term: lastLogTerm };
       request = { kind: isPreVote(sent) ? 'pre-vote' : 'vote', to, term, position, body: copyOf(sent) };
     }
-    this.#world.network.send(this.#node, request, (response) => {
+    this.#cluster.network.send(this.#node, request, (response) => {
       if (response) this.#handle({ type: 'response', sent, message: copyOf(response.body) as RaftMessage });
     });
   }
@@ -174,7 +174,7 @@ class Raft implements Protocol {
     const { electionMinMs, electionMaxMs } = TIMES;
     const timer = ++this.#timers;
     this.#node.process.after(
-      electionMinMs + this.#world.host.random() * (electionMaxMs - electionMinMs),
+      electionMinMs + this.#cluster.host.random() * (electionMaxMs - electionMinMs),
       () => {
         if (timer === this.#timers) this.#handle({ type: 'electionTimeout' });
       },
@@ -184,13 +184,13 @@ class Raft implements Protocol {
   /** `step` only returns its messages. But each one names its sender, so the code that makes it reads the node's id. */
   #findFlood(): void {
     const get = () => {
-      this.#world.rules.failFlood(this.#node, new Error());
+      this.#cluster.rules.failFlood(this.#node, new Error());
       return this.#node.id;
     };
     Object.defineProperty(this.#state, 'id', { get, configurable: true });
   }
 
   #fail(rule: RuleName, act: string): void {
-    this.#world.fail(rule, this.#node.id, `${this.#node.id} ${act}`);
+    this.#cluster.fail(rule, this.#node.id, `${this.#node.id} ${act}`);
   }
 }

@@ -24,7 +24,7 @@ export interface Read {
   status: Status;
 }
 
-export class Rules {
+export class RuleChecker {
   readonly #cluster: Cluster;
   readonly #adapter: Pick<Entries, 'valueOf'>;
   /** By term: its only leader, and that leader's log, which grows but never loses an entry. */

@@ -2,15 +2,15 @@
  * The stage `random-runs` of the Raft and store projects. It runs the learner's protocol in whole clusters, without HTTP
  * or files, which is so fast that it can try hundreds of runs, and check the rules after every step.
  *
- * Read world.ts first, then network.ts, and then rules.ts. raft.ts and store.ts are the adapters.
+ * Read cluster.ts first, then network.ts, and then rules.ts. raft.ts and store.ts are the adapters.
  * python/simulation/random_runs/ has the same files for Python.
  */
 import type { Check, RandomRuns } from '../../src/verify/authoring.ts';
 import { stageCheck } from '../shared/stages.ts';
+import { RandomCluster } from './cluster.ts';
 import { RAFT } from './raft.ts';
 import { STORE, STORE_MODULES } from './store.ts';
 import { rulesOf } from './texts.ts';
-import { World } from './world.ts';
 
 const SYSTEMS = {
   raft: {
@@ -56,7 +56,7 @@ export function randomRunsStage(
       topic,
       runs,
       rules: rulesOf(adapter),
-      play: (host, limits) => new World(host, start, topic, limits).play(),
+      play: (host, limits) => new RandomCluster(host, start, topic, limits).play(),
     },
     run: async () => {},
   });

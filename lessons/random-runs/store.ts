@@ -12,10 +12,10 @@ import type { Replica } from '../../solutions/store/replicated/replica.ts';
 import type { Peers, parseRpc, RpcMessage } from '../../solutions/store/replicated/rpc.ts';
 import { isPreVote } from '../../src/verify/authoring.ts';
 import { below, oneOf } from '../shared/rng.ts';
+import type { Adapter, RandomCluster } from './cluster.ts';
 import { copyOf } from './copy.ts';
 import { TIMES } from './mix.ts';
 import type { Call, Node, Protocol, Request, Response, Status } from './node.ts';
-import type { Adapter, World } from './world.ts';
 
 /** A new leader may begin this many entries before the end of its log. */
 const NEAR_THE_END = 64;
@@ -43,25 +43,25 @@ export const STORE: Adapter = {
   entry: (index, term): ReplicationLogEntry => ({ index, term, key: null, value: null, deleted: false }),
   valueOf: (entry) =>
     (entry as ReplicationLogEntry).key === 'k' ? (entry as ReplicationLogEntry).value : undefined,
-  start: (world, node, load) => new Store(world, node, Object.assign({}, ...STORE_MODULES.map(load))),
+  start: (cluster, node, load) => new Store(cluster, node, Object.assign({}, ...STORE_MODULES.map(load))),
 };
 
 class Store implements Protocol {
-  readonly #world: World;
+  readonly #cluster: RandomCluster;
   readonly #node: Node;
   readonly #code: Code;
   readonly #replica: Replica;
   readonly #protocol: ReplicationProtocol;
   readonly #dispatcher: Dispatcher;
 
-  constructor(world: World, node: Node, code: Code) {
+  constructor(cluster: RandomCluster, node: Node, code: Code) {
     const { id, disk } = node;
-    const { rpcTimeoutMs, maxEntries } = world.mix;
-    const others = new Map(world.ids.filter((peer) => peer !== id).map((peer) => [peer, '']));
+    const { rpcTimeoutMs, maxEntries } = cluster.mix;
+    const others = new Map(cluster.ids.filter((peer) => peer !== id).map((peer) => [peer, '']));
     // Without a format, the trace prints nothing.
     const config = { nodeId: id, peers: others } as Config;
-    const journal = new SimulatedJournal(world, node) as unknown as Journal;
-    this.#world = world;
+    const journal = new SimulatedJournal(cluster, node) as unknown as Journal;
+    this.#cluster = cluster;
     this.#node = node;
     this.#code = code;
     this.#replica = new code.Replica(id, journal, {
@@ -99,7 +99,7 @@ class Store implements Protocol {
 
   /** Followers only apply their logs from session 5 on. */
   hasApplied(index: number): boolean {
-    return this.#world.topic !== 'reads' || this.#replica.keyValues.commitIndex >= index;
+    return this.#cluster.topic !== 'reads' || this.#replica.keyValues.commitIndex >= index;
   }
 
   async receive(call: Call): Promise<void> {
@@ -107,13 +107,13 @@ class Store implements Protocol {
     const reply = await this.#dispatcher.receive(message).catch((error) => void this.#statusOf(error));
     const body = copyOf(reply);
     const isAccepted = Boolean(body?.data.granted ?? body?.data.ok);
-    this.#world.network.respond(this.#node, call, body && { term: body.term, isAccepted, body });
+    this.#cluster.network.respond(this.#node, call, body && { term: body.term, isAccepted, body });
   }
 
   async write(): Promise<void> {
-    const { host, rules, topic } = this.#world;
+    const { host, rules, topic } = this.#cluster;
     const ack =
-      topic === 'reads' && this.#world.happens(0.4) ? oneOf(host, ['one', 'all'] as const) : 'majority';
+      topic === 'reads' && this.#cluster.happens(0.4) ? oneOf(host, ['one', 'all'] as const) : 'majority';
     const value = rules.onWrite(this.#node);
     try {
       const index = await this.#protocol.write('k', { value, deleted: false }, ack);
@@ -125,9 +125,9 @@ class Store implements Protocol {
   }
 
   async read(): Promise<void> {
-    const { host, rules, topic } = this.#world;
+    const { host, rules, topic } = this.#cluster;
     const isWeaker =
-      topic === 'reads' && this.#world.happens(this.#node.status.role === 'leader' ? 0.3 : 0.9);
+      topic === 'reads' && this.#cluster.happens(this.#node.status.role === 'leader' ? 0.3 : 0.9);
     const level = isWeaker ? oneOf(host, ['quorum', 'quorum', 'session', 'eventual'] as const) : 'strong';
     const read = rules.onRead(this.#node, level);
     const token = level === 'session' ? Math.max(0, read.version - below(host, 2)) : 0;
@@ -143,7 +143,7 @@ class Store implements Protocol {
   }
 
   #send(message: RpcMessage): Promise<PeerAnswer> {
-    const { rules, mix, network } = this.#world;
+    const { rules, mix, network } = this.#cluster;
     if (rules.isFlooded) rules.failFlood(this.#node, new Error());
     const request = requestOf(message);
     const { promise, resolve } = Promise.withResolvers<Response | undefined>();
@@ -161,7 +161,7 @@ class Store implements Protocol {
     const { id, led } = this.#node;
     if (index > led.after - NEAR_THE_END || this.#node.peer(to).heardAt >= led.at) return;
     const seen = `${id} was elected with ${led.after} entries, and sends them to ${to} from index ${index}`;
-    this.#world.fail('begins-at-the-end', id, seen);
+    this.#cluster.fail('begins-at-the-end', id, seen);
   }
 }
 
@@ -190,14 +190,14 @@ type Fields = RequestVote & Replicate;
 
 /** As in the real journal, records are written in order, and syncs that are called during a write share the next one. */
 class SimulatedJournal {
-  readonly #world: World;
+  readonly #cluster: RandomCluster;
   readonly #node: Node;
   #unwritten: JournalRecord[] = [];
   #lastWrite = Promise.resolve();
   #isWritePlanned = false;
 
-  constructor(world: World, node: Node) {
-    this.#world = world;
+  constructor(cluster: RandomCluster, node: Node) {
+    this.#cluster = cluster;
     this.#node = node;
   }
 
@@ -214,14 +214,14 @@ class SimulatedJournal {
   }
 
   async #write(): Promise<void> {
-    const { host, mix, rules } = this.#world;
+    const { host, mix, rules } = this.#cluster;
     const node = this.#node;
     const records = this.#unwritten.splice(0);
     this.#isWritePlanned = false;
-    const longestMs = this.#world.happens(mix.slowSyncs) ? oneOf(host, [50, TIMES.electionMaxMs]) : 2;
+    const longestMs = this.#cluster.happens(mix.slowSyncs) ? oneOf(host, [50, TIMES.electionMaxMs]) : 2;
     const ms = host.random() * longestMs;
     if (ms > 2) {
-      this.#world.note('note', node.id, `begins a sync that takes ${Math.round(ms)} ms`);
+      this.#cluster.note('note', node.id, `begins a sync that takes ${Math.round(ms)} ms`);
       node.syncedAt = host.now + ms;
     }
     await new Promise<void>((resolve) => node.process.after(ms, resolve));

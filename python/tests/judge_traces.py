@@ -6,7 +6,7 @@ from types import SimpleNamespace
 from typing import Any, get_args
 
 from simulation.random_runs.node import Call, Disk, Node, Position, Request, Response, RuleName
-from simulation.random_runs.rules import Rules
+from simulation.random_runs.rules import RuleChecker
 
 
 class Memory:
@@ -46,7 +46,7 @@ def judge(trace: list[Any]) -> dict[str, Any] | None:
     )
     cluster.note = lambda *_, **__: cluster.events.append("note")
     cluster.on_transition = lambda *_: None
-    rules = Rules(cluster, lambda entry: getattr(entry, "value", None))
+    rules = RuleChecker(cluster, lambda entry: getattr(entry, "value", None))
 
     def start(id: str) -> Any:
         process: Any = SimpleNamespace(name=id)

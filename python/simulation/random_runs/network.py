@@ -2,15 +2,15 @@
 
 from simulation.random_runs.mix import ELECTION_MIN_MS, HEARTBEAT_MS, LONG_MS
 from simulation.random_runs.node import Call, Cluster, Node, OnEnd, Request, Response
-from simulation.random_runs.rules import Rules
+from simulation.random_runs.rules import RuleChecker
 
 # A node that has this many requests on their way gets no more. That ends a leader's burst, but not a loop.
 MAX_BACKLOG = 40
 
 
 class Network:
-    def __init__(self, world: Cluster, rules: Rules) -> None:
-        self._world, self._host, self._mix, self._rules = world, world.host, world.mix, rules
+    def __init__(self, cluster: Cluster, rules: RuleChecker) -> None:
+        self._cluster, self._host, self._mix, self._rules = cluster, cluster.host, cluster.mix, rules
         # By sender and receiver: when the link works again.
         self._cut_until: dict[tuple[str, str], float] = {}
         # The responses that are held back.
@@ -18,8 +18,8 @@ class Network:
 
     def send(self, sender: Node, request: Request, on_end: OnEnd) -> Call:
         """`on_end` gets the response, or None for an error. After a loss, it's never called."""
-        world = self._world
-        receiver = world.nodes.get(request.to)
+        cluster = self._cluster
+        receiver = cluster.nodes.get(request.to)
         if receiver and receiver.backlog >= MAX_BACKLOG:
             return Call(request, sender, None, 0, 0, 0)
         self._rules.observe(sender)
@@ -27,11 +27,13 @@ class Network:
         self._rules.on_send(sender, request)
         ms = self._request_ms(call)
         self._deliver(call, ms)
-        if world.happens(self._mix.duplicates):
+        if cluster.happens(self._mix.duplicates):
             copy = self._record(sender, request, None)
             copy.faults = ("a copy",)
             # Often, the copy arrives while the original is waiting for the disk.
-            self._deliver(copy, ms + world.up_to(1) if ms and world.happens(0.7) else self._request_ms(copy))
+            self._deliver(
+                copy, ms + cluster.up_to(1) if ms and cluster.happens(0.7) else self._request_ms(copy)
+            )
         return call
 
     def respond(self, node: Node, call: Call, response: Response | None) -> None:
@@ -43,7 +45,7 @@ class Network:
         call.outcome = "response-lost" if ms is None else "waiting"
         if ms is None:
             return
-        if self._world.happens(self._mix.holds):
+        if self._cluster.happens(self._mix.holds):
             self._held.append(call)
         else:
             call.sender.process.after(ms, self._return, call)
@@ -54,8 +56,8 @@ class Network:
             return
         held, self._held = self._held, []
         for call in held:
-            if call.sender is node and self._world.happens(probability):
-                node.process.after(self._world.up_to(2), self._return, call)
+            if call.sender is node and self._cluster.happens(probability):
+                node.process.after(self._cluster.up_to(2), self._return, call)
             else:
                 self._held.append(call)
 
@@ -71,13 +73,13 @@ class Network:
         self._cut_until.clear()
 
     def _record(self, sender: Node, request: Request, on_end: OnEnd | None) -> Call:
-        events = self._world.events
+        events = self._cluster.events
         events.append(call := Call(request, sender, on_end, len(events) + 1, self._host.now, self._host.now))
         return call
 
     def _deliver(self, call: Call, ms: float | None) -> None:
         """`ms` is how long it takes, or None if it's lost."""
-        receiver = self._world.nodes.get(call.request.to)
+        receiver = self._cluster.nodes.get(call.request.to)
         if ms is None:
             call.outcome = "request-lost"
         elif receiver is None:
@@ -108,15 +110,15 @@ class Network:
         ms = self._travel_ms(call.sender.id, call.request.to)
         if ms is None or call.request.kind != "vote":
             return ms
-        if self._mix.has_comebacks and self._rules.is_newcomer(call.sender) and self._world.happens(0.8):
+        if self._mix.has_comebacks and self._rules.is_newcomer(call.sender) and self._cluster.happens(0.8):
             return None
-        return self._world.up_to(ELECTION_MIN_MS) if self._world.happens(self._mix.slow_votes) else ms
+        return self._cluster.up_to(ELECTION_MIN_MS) if self._cluster.happens(self._mix.slow_votes) else ms
 
     def _travel_ms(self, sender: str, receiver: str) -> float | None:
         """Returns None if the message is lost."""
-        world, mix = self._world, self._mix
-        if self._cut_until.get((sender, receiver), 0) > self._host.now or world.happens(mix.losses):
+        cluster, mix = self._cluster, self._mix
+        if self._cut_until.get((sender, receiver), 0) > self._host.now or cluster.happens(mix.losses):
             return None
-        if world.happens(mix.delays):
-            return world.up_to(self._host.random.choice([HEARTBEAT_MS, LONG_MS]))
-        return world.up_to(mix.latency_ms if world.phase == "faults" else 2)
+        if cluster.happens(mix.delays):
+            return cluster.up_to(self._host.random.choice([HEARTBEAT_MS, LONG_MS]))
+        return cluster.up_to(mix.latency_ms if cluster.phase == "faults" else 2)

@@ -1,4 +1,4 @@
-"""What the world and the rules know about a node, in words that fit both Raft and the store.
+"""What the cluster and the rules know about a node, in words that fit both Raft and the store.
 
 lessons/random-runs/node.ts states each field's invariant.
 """
@@ -219,7 +219,7 @@ class Node:
 
 
 class Cluster(typing.Protocol):
-    """What the network and the rules need from the world."""
+    """What the network and the rules need from the cluster."""
 
     host: Host
     topic: str

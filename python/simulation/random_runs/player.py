@@ -5,8 +5,8 @@ import sys
 from types import FrameType
 from typing import Any
 
+from simulation.random_runs.cluster import RandomCluster
 from simulation.random_runs.host import Host
-from simulation.random_runs.world import World
 
 
 class Player:
@@ -14,7 +14,7 @@ class Player:
 
     def __init__(self, host: Host, adapter: str) -> None:
         self._host = host
-        self._world: World | None = None
+        self._cluster: RandomCluster | None = None
         # The adapter imports the learner's plumbing, which all nodes share, and which may have changed.
         self._adapter = f"simulation.random_runs.{adapter}"
         sys.modules.pop(self._adapter, None)
@@ -27,13 +27,13 @@ class Player:
         except Exception as error:
             unplayed = {"rule": "no-exception", "node": "node1", "size": 0, "at": 0, "events": []}
             return {**unplayed, "seen": repr(error), "places": self._host.places_of(error)}
-        self._world = World(self._host, adapter, topic, size, untilMs)
-        return self._world.play()
+        self._cluster = RandomCluster(self._host, adapter, topic, size, untilMs)
+        return self._cluster.play()
 
     def interrupt(self, frame: FrameType) -> Any:
         """Like the end of `play`, if this frame never stops running."""
-        if self._world is None:
+        if self._cluster is None:
             return None
         running = self._host.running
-        self._world.on_endless(running.name if running else "", self._host.places(frame))
-        return self._world.violation
+        self._cluster.on_endless(running.name if running else "", self._host.places(frame))
+        return self._cluster.violation

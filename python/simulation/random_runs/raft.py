@@ -10,23 +10,23 @@ from consensus import inputs
 from consensus.basic_state import PersistentState
 from consensus.effects import Effects
 from consensus.messages import AppendEntries, LogEntry, Message, RaftMessage, message_to_wire
+from simulation.random_runs.cluster import Adapter, RandomCluster
 from simulation.random_runs.copy import copy_of
 from simulation.random_runs.mix import ELECTION_MAX_MS, ELECTION_MIN_MS, HEARTBEAT_MS
 from simulation.random_runs.node import Call, Node, Position, Request, Response, RuleName, is_pre_vote
 from simulation.random_runs.rules import Read
-from simulation.random_runs.world import Adapter, World
 
 
 class Raft:
-    def __init__(self, world: World, node: Node) -> None:
-        core = world.host.load("consensus.core")
+    def __init__(self, cluster: RandomCluster, node: Node) -> None:
+        core = cluster.host.load("consensus.core")
         saved = PersistentState(node.disk.term, node.disk.voted_for, copy_of(node.disk.log))
         # The node's log at its last save. As in the real storage, new entries are recognized by identity.
         self._written = list(saved.log)
-        peers = [peer for peer in world.ids if peer != node.id]
-        self._world, self._rules, self._node = world, world.rules, node
+        peers = [peer for peer in cluster.ids if peer != node.id]
+        self._cluster, self._rules, self._node = cluster, cluster.rules, node
         self._step: Callable[[Any, inputs.Input], Effects] = core.step
-        self._state = core.create_state(node.id, peers, saved, world.mix.max_entries)
+        self._state = core.create_state(node.id, peers, saved, cluster.mix.max_entries)
         # By id.
         self._reads: dict[int, Read] = {}
         self._last_read = self._applied = self._timers = 0
@@ -58,7 +58,7 @@ class Raft:
         effects = self._save(inputs.Request(copy_of(call.request.body)))
         if reply := copy_of(effects.reply):
             is_accepted = getattr(reply.data, "success", None) or getattr(reply.data, "vote_granted", False)
-            self._world.network.respond(self._node, call, Response(reply.term, bool(is_accepted), reply))
+            self._cluster.network.respond(self._node, call, Response(reply.term, bool(is_accepted), reply))
         else:
             self._fail(
                 "responds", f"has no reply to {call.sender.id}'s {type(call.request.body.data).__name__}"
@@ -75,7 +75,7 @@ class Raft:
         self._carry_out(effects)
 
     def read(self) -> None:
-        if self._world.topic == "reads":
+        if self._cluster.topic == "reads":
             self._last_read += 1
             self._reads[self._last_read] = self._rules.on_read(self._node, "strong")
             self._carry_out(self._save(inputs.Read(self._last_read)))
@@ -102,7 +102,7 @@ class Raft:
             self._send(message)
         if effects.reset_election_timer:
             self._restart_election_timer()
-        if self._world.topic == "elections" or not (effects.apply or effects.reads):
+        if self._cluster.topic == "elections" or not (effects.apply or effects.reads):
             return
         self._rules.observe(self._node)
         for entry in effects.apply:
@@ -112,16 +112,16 @@ class Raft:
                 self._rules.on_served(self._node, read, "strong", self._rules.version_at(self._applied))
 
     def _send(self, sent: RaftMessage) -> None:
-        mix, data = self._world.mix, sent.data
+        mix, data = self._cluster.mix, sent.data
         if isinstance(data, AppendEntries):
             if len(data.entries) > mix.max_entries:
                 self._fail(
                     "few-entries", f"sends {len(data.entries)} entries, but the limit is {mix.max_entries}"
                 )
             # If entries are large, the shell sends fewer.
-            if data.entries and self._world.happens(mix.duplicates):
+            if data.entries and self._cluster.happens(mix.duplicates):
                 data = replace(
-                    data, entries=data.entries[: self._world.host.random.randrange(len(data.entries))]
+                    data, entries=data.entries[: self._cluster.host.random.randrange(len(data.entries))]
                 )
                 sent = replace(sent, data=data)
             body = copy_of(sent)
@@ -135,7 +135,7 @@ class Raft:
             )
             if is_pre_vote(type(data).__name__, asdict(data)):
                 request.kind = "pre-vote"
-        self._world.network.send(self._node, request, partial(self._hear, sent))
+        self._cluster.network.send(self._node, request, partial(self._hear, sent))
 
     def _hear(self, sent: RaftMessage, response: Response | None) -> None:
         if response is None:
@@ -162,7 +162,7 @@ class Raft:
 
     def _restart_election_timer(self) -> None:
         self._timers += 1
-        ms = self._world.host.random.uniform(ELECTION_MIN_MS, ELECTION_MAX_MS)
+        ms = self._cluster.host.random.uniform(ELECTION_MIN_MS, ELECTION_MAX_MS)
         self._node.process.after(ms, self._time_out, self._timers)
 
     def _time_out(self, timer: int) -> None:
@@ -174,7 +174,7 @@ class Raft:
 
         def watch(frame: Any, event: str, _: object) -> None:
             if event == "call" and frame.f_code is Message.__init__.__code__:
-                self._rules.fail_flood(self._node, self._world.host.places(frame))
+                self._rules.fail_flood(self._node, self._cluster.host.places(frame))
 
         sys.setprofile(watch)
         try:
@@ -184,7 +184,7 @@ class Raft:
         self._carry_out(effects)
 
     def _fail(self, rule: RuleName, act: str) -> None:
-        self._world.fail(rule, self._node.id, f"{self._node.id} {act}")
+        self._cluster.fail(rule, self._node.id, f"{self._node.id} {act}")
 
 
 ADAPTER = Adapter(

@@ -42,9 +42,9 @@ class Read:
     status: Status
 
 
-class Rules:
-    def __init__(self, world: Cluster, value_of: Callable[[Entry], Any]) -> None:
-        self._world = world
+class RuleChecker:
+    def __init__(self, cluster: Cluster, value_of: Callable[[Entry], Any]) -> None:
+        self._cluster = cluster
         self._value_of = value_of
         # By term: its leader, and the log that it had.
         self._leaders: dict[int, Node] = {}
@@ -66,7 +66,7 @@ class Rules:
 
     def fail_flood(self, node: Node, places: Sequence[object] = ()) -> None:
         """Ends the run. `places` has the code that sends the messages."""
-        self._world.fail(
+        self._cluster.fail(
             "no-flood", node.id, f"the nodes have sent {FLOOD} requests that changed nothing", places
         )
 
@@ -88,17 +88,17 @@ class Rules:
             node.status = Status(*now)
             self._check_role(node, before)
         self._check_log(node)
-        if node.status.commit_index != before.commit_index and self._world.topic != "elections":
+        if node.status.commit_index != before.commit_index and self._cluster.topic != "elections":
             self._check_commit(node, before.commit_index)
 
     def _check_role(self, node: Node, before: Status) -> None:
         role, term, voted_for, leader, _, _ = node.status
         has_changed = (role, term, leader) != (before.role, before.term, before.leader)
         if has_changed:
-            self._world.note("state", node.id, "", role=role, term=term, leader=leader)
+            self._cluster.note("state", node.id, "", role=role, term=term, leader=leader)
             other = "deposed" if before.role == "leader" else "changed"
-            self._world.on_transition(node, "elected" if role == "leader" else other)
-            node.active_at = node.changed_at = self._world.host.now
+            self._cluster.on_transition(node, "elected" if role == "leader" else other)
+            node.active_at = node.changed_at = self._cluster.host.now
         if term < before.term:
             self._fail("remembers", node, f"goes back from term {before.term} to {term}")
         if term < node.seen_term:
@@ -126,13 +126,13 @@ class Rules:
         if known is node:
             return
         voters = self._agreeing(node, lambda peer: term in peer.votes)
-        if len(voters) < self._world.majority:
+        if len(voters) < self._cluster.majority:
             rule: RuleName = "majority-votes" if node.status.role == "leader" else "only-the-leader"
             self._fail(rule, node, f"{act} in term {term}, with the votes of {self._few(voters)}")
         elif known:
             self._fail("one-leader", node, f"{act} in term {term}, which {known.id} has won")
         self._leaders[term], self._leader_logs[term] = node, node.log
-        node.led_term, node.led_after, node.led_at = term, len(node.log), self._world.host.now
+        node.led_term, node.led_after, node.led_at = term, len(node.log), self._cluster.host.now
         for peer in node.peers.values():
             peer.stored, peer.lowest_sent = 0, math.inf
 
@@ -143,7 +143,7 @@ class Rules:
             same -= 1
         if same == last_index == len(node.log):
             return
-        if self._world.topic == "elections":
+        if self._cluster.topic == "elections":
             node.log = list(node.protocol.entries_from(1))
             return
         if same < len(node.log):
@@ -180,7 +180,7 @@ class Rules:
 
     def _check_commit(self, node: Node, before: int) -> None:
         role, term, _, _, _, index = node.status
-        self._world.note("note", node.id, f"commitIndex={index}")
+        self._cluster.note("note", node.id, f"commitIndex={index}")
         is_new = index > len(self._committed)
         if index < before:
             self._fail("commit-grows", node, f"lowers its commit index from {before} to {index}")
@@ -193,7 +193,7 @@ class Rules:
         elif is_new:
             is_saved = has_entry(node.disk.log, node.log[index - 1])
             holders = self._agreeing(node, lambda peer: peer.stored >= index)[0 if is_saved else 1 :]
-            if len(holders) < self._world.majority:
+            if len(holders) < self._cluster.majority:
                 act = f"commits entry {index}, but knows that it's on the disks of {self._few(holders)}"
                 unsaved = "" if is_saved else ". It hasn't saved the entry itself"
                 self._fail("majority-commits", node, act + unsaved)
@@ -205,29 +205,29 @@ class Rules:
                     "follower-commit", node, f"commits {_words(entry)}, but the leader's is another one"
                 )
         if is_new:
-            self._world.on_transition(node, "committed")
+            self._cluster.on_transition(node, "committed")
             self.on_saved(node)
 
     def on_saved(self, node: Node) -> None:
         """If all nodes lost power now, no node that lacks a committed entry could be elected (Raft paper, 5.4)."""
-        entry, disks = end_of(self._committed), self._world.disks
+        entry, disks = end_of(self._committed), self._cluster.disks
         for id, disk in disks.items():
             if has_entry(disk.log, entry):
                 continue
             votes = sum(not is_behind(end_of(disk.log), end_of(other.log)) for other in disks.values())
-            if votes >= self._world.majority:
+            if votes >= self._cluster.majority:
                 seen = f"entry {entry.index} is committed, but after a power failure, {id} could be elected without it"
-                self._world.fail("committed-stays", node.id, seen)
+                self._cluster.fail("committed-stays", node.id, seen)
 
     def check_timers(self, node: Node) -> None:
         """A correct timer can take two timeouts to notice, and a node can wait for a response first."""
-        ms = 2 * ELECTION_MAX_MS + self._world.mix.rpc_timeout_ms
-        since = self._world.host.now - ms
+        ms = 2 * ELECTION_MAX_MS + self._cluster.mix.rpc_timeout_ms
+        since = self._cluster.host.now - ms
         if node.active_at > since or node.synced_at > since:
             return
         if node.status.role != "leader":
             self._fail("keeps-trying", node, f"has heard from no leader for {ms} ms, but asks for no votes")
-        elif len(self._agreeing(node, lambda peer: peer.heard_at > since)) < self._world.majority:
+        elif len(self._agreeing(node, lambda peer: peer.heard_at > since)) < self._cluster.majority:
             self._fail("steps-down", node, f"still leads, although no majority has responded for {ms} ms")
 
     # Messages
@@ -239,7 +239,7 @@ class Rules:
         if self._idle_calls > 2 * FLOOD:
             self.fail_flood(node)
         if kind in ("vote", "pre-vote"):
-            node.active_at = self._world.host.now
+            node.active_at = self._cluster.host.now
         if kind == "vote":
             self._check_vote(node, term, node.id)
             end = end_of(node.log)
@@ -257,7 +257,7 @@ class Rules:
             return
         if self._leaders.get(term) is not node:
             self._check_leader(node, term, f"acts as {to}'s leader")
-        if self._world.topic == "elections":
+        if self._cluster.topic == "elections":
             return
         if request.commit_index > len(self._committed):
             act = f"tells {to} that entry {request.commit_index} is committed, which it isn't"
@@ -275,10 +275,10 @@ class Rules:
             self._fail("true-entries", node, act)
 
     def on_request(self, node: Node, call: Call) -> None:
-        call.arrived_at = self._world.host.now
+        call.arrived_at = self._cluster.host.now
         call.arrival_term, call.arrival_end = node.status.term, end_of(node.log)
         if call.request.kind in ("heartbeat", "append") and call.request.term >= node.status.term:
-            node.active_at = self._world.host.now
+            node.active_at = self._cluster.host.now
 
     def on_respond(self, node: Node, call: Call, response: Response) -> None:
         request, sender = call.request, call.sender.id
@@ -303,14 +303,14 @@ class Rules:
             self._fail("remembers", node, f"responds before term {response.term} is on its disk")
         if not response.is_accepted:
             return
-        node.active_at = self._world.host.now
+        node.active_at = self._cluster.host.now
         if kind == "vote":
             is_first = (node.id, term) not in self._votes
             if is_first and is_behind(position, call.arrival_end) and is_behind(position, end_of(node.log)):
                 act = f"has {_words(call.arrival_end)}, but votes for {sender}, whose log ends with {_words(position)}"
                 self._fail("up-to-date", node, act)
             self._check_vote(node, term, sender)
-            self._world.on_transition(node, "voted")
+            self._cluster.on_transition(node, "voted")
         elif response.term == term:
             # During a slow sync, a node can lose its leader again.
             is_following = node.status.role == "follower" and node.status.leader == sender
@@ -319,7 +319,7 @@ class Rules:
                     "follows", node, f"accepts {sender}'s message in term {term}, but doesn't follow it"
                 )
             last = request.entries[-1] if request.entries else position
-            if last is None or self._world.topic == "elections":
+            if last is None or self._cluster.topic == "elections":
                 return
             if not has_entry(node.log, last):
                 self._fail(
@@ -334,7 +334,7 @@ class Rules:
         """Call this right before the sender gets the response."""
         node, kind, term = call.sender, call.request.kind, call.request.term
         peer = node.peers[call.request.to]
-        peer.heard_at = self._world.host.now
+        peer.heard_at = self._cluster.host.now
         peer.answered = max(peer.answered, call.number)
         if kind == "pre-vote":
             return
@@ -362,8 +362,8 @@ class Rules:
         """Returns a value that no other write has."""
         value = len(self._writes) + 1
         self._writes[value] = "asked"
-        self._world.note("note", node.id, f"a write of {value} arrives")
-        self._arrivals[value] = len(self._world.events)
+        self._cluster.note("note", node.id, f"a write of {value} arrives")
+        self._arrivals[value] = len(self._cluster.events)
         return value
 
     def on_refused(self, node: Node, value: int) -> None:
@@ -397,7 +397,7 @@ class Rules:
         if ack == "majority":
             expect(has(self._committed), "before it's committed")
         if ack == "all":
-            expect(all(has(disk.log) for disk in self._world.disks.values()), "before it's on all disks")
+            expect(all(has(disk.log) for disk in self._cluster.disks.values()), "before it's on all disks")
 
     def version_at(self, index: int) -> int:
         """The index of the latest committed write, up to this index."""
@@ -405,14 +405,14 @@ class Rules:
         return next((entry.index for entry in writes), 0)
 
     def on_read(self, node: Node, level: str) -> Read:
-        self._world.note("note", node.id, f"a {level} read arrives")
-        return Read(len(self._world.events), self.version_at(len(self._committed)), node.status)
+        self._cluster.note("note", node.id, f"a {level} read arrives")
+        return Read(len(self._cluster.events), self.version_at(len(self._committed)), node.status)
 
     def on_served(self, node: Node, read: Read, level: str, version: int) -> None:
         """`version` is the index of the write that the read returns."""
 
         def fail(rule: RuleName, how: str) -> None:
-            self._world.fail(rule, node.id, f"{node.id} serves this read {how}", cause=read.number)
+            self._cluster.fail(rule, node.id, f"{node.id} serves this read {how}", cause=read.number)
 
         def has_confirmed(peer: Peer) -> bool:
             return (peer.agreed if level == "strong" else peer.answered) > read.number
@@ -425,13 +425,13 @@ class Rules:
         still_leads = role == read.status.role == "leader" and term == read.status.term
         if level == "strong" and still_leads and end_of(node.log[:commit_index]).term != term:
             fail("new-leader-reads", f"before it has committed an entry of term {term}")
-        if self._world.topic != "reads" or level == "eventual":
+        if self._cluster.topic != "reads" or level == "eventual":
             return
         asked = self._agreeing(node, has_confirmed)
         # A read can also be an entry in the log, which a later leader may commit.
         later = self._committed[read.status.last_index :]
         is_in_log = bool(later) and later[0].term == read.status.term
-        if level != "session" and len(asked) < self._world.majority and not is_in_log:
+        if level != "session" and len(asked) < self._cluster.majority and not is_in_log:
             rule: RuleName = "strong-reads" if level == "strong" else "quorum-reads"
             fail(rule, f"after {self._few(asked)} have confirmed it")
         if version < read.version:
@@ -443,10 +443,10 @@ class Rules:
         return [node.id, *(id for id, peer in node.peers.items() if counts(peer))]
 
     def _few(self, ids: list[str]) -> str:
-        return f"only {len(ids)} of {len(self._world.ids)} nodes ({', '.join(sorted(ids)) or 'none'})"
+        return f"only {len(ids)} of {len(self._cluster.ids)} nodes ({', '.join(sorted(ids)) or 'none'})"
 
     def _fail(self, rule: RuleName, node: Node, act: str, cause: int = 0) -> None:
-        self._world.fail(rule, node.id, f"{node.id} {act}", cause=cause)
+        self._cluster.fail(rule, node.id, f"{node.id} {act}", cause=cause)
 
 
 def _words(entry: Entry) -> str:

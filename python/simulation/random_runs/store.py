@@ -9,10 +9,10 @@ from typing import Any
 from shared.http_error import HttpError
 from shared.rpc_client import NoAnswer, PeerAnswer
 from shared.trace import Trace
+from simulation.random_runs.cluster import Adapter, RandomCluster
 from simulation.random_runs.copy import copy_of
 from simulation.random_runs.mix import ELECTION_MAX_MS, ELECTION_MIN_MS, HEARTBEAT_MS, REQUEST_TIMEOUT_MS
 from simulation.random_runs.node import Call, Node, Position, Request, Response, is_pre_vote
-from simulation.random_runs.world import Adapter, World
 from store.replicated.entry import Change, ReplicationLogEntry
 from store.replicated.journal import JournalRecord, Remembered
 from store.replicated.replica import Replica
@@ -24,29 +24,29 @@ NEAR_THE_END = 64
 
 
 class Store:
-    def __init__(self, world: World, node: Node) -> None:
-        dispatcher = world.host.load("store.replicated.dispatcher")
+    def __init__(self, cluster: RandomCluster, node: Node) -> None:
+        dispatcher = cluster.host.load("store.replicated.dispatcher")
         disk = node.disk
         # Without a format, the trace prints nothing.
         config: Any = SimpleNamespace(
-            node_id=node.id, peers=[id for id in world.ids if id != node.id], trace=None
+            node_id=node.id, peers=[id for id in cluster.ids if id != node.id], trace=None
         )
-        journal: Any = SimulatedJournal(world, node)
+        journal: Any = SimulatedJournal(cluster, node)
         times = {
             "HEARTBEAT_MS": HEARTBEAT_MS,
             "ELECTION_MIN_MS": ELECTION_MIN_MS,
             "ELECTION_MAX_MS": ELECTION_MAX_MS,
-            "RPC_TIMEOUT_MS": world.mix.rpc_timeout_ms,
+            "RPC_TIMEOUT_MS": cluster.mix.rpc_timeout_ms,
             "REQUEST_TIMEOUT_MS": REQUEST_TIMEOUT_MS,
         }
         settings = read_settings({name: str(ms) for name, ms in times.items()})
-        self._world, self._rules, self._node = world, world.rules, node
+        self._cluster, self._rules, self._node = cluster, cluster.rules, node
         replica = Replica(
             node.id, journal, Remembered(copy_of(disk.log), disk.term, disk.voted_for, disk.commit_index)
         )
         self._state, self._log, self._key_values = replica.state, replica.log, replica.key_values
         # If values are large, fewer entries fit in a message.
-        vars(self._log)["batch_from"] = lambda index: self._log.entries_from(index)[: world.mix.max_entries]
+        vars(self._log)["batch_from"] = lambda index: self._log.entries_from(index)[: cluster.mix.max_entries]
         peers = Peers(config, self._send, lambda term: self._protocol.on_term(term))
         self._protocol = dispatcher.ReplicationProtocol(replica, peers, settings, Trace(config))
         self._dispatcher = dispatcher.Dispatcher(replica, self._protocol)
@@ -66,7 +66,7 @@ class Store:
 
     def has_applied(self, index: int) -> bool:
         """Followers only apply their logs from session 5 on."""
-        return self._world.topic != "reads" or self._key_values.commit_index >= index
+        return self._cluster.topic != "reads" or self._key_values.commit_index >= index
 
     def receive(self, call: Call) -> None:
         self._node.process.create_task(self._receive(call))
@@ -81,11 +81,11 @@ class Store:
         reply, _ = await self._attempt(self._dispatcher.receive, copy_of(call.request.body))
         body = copy_of(reply)
         is_accepted = body is not None and bool(body.data.get("granted") or body.data.get("ok"))
-        self._world.network.respond(self._node, call, body and Response(body.term, is_accepted, body))
+        self._cluster.network.respond(self._node, call, body and Response(body.term, is_accepted, body))
 
     async def _write(self) -> None:
-        is_unusual = self._world.topic == "reads" and self._world.happens(0.4)
-        ack = self._world.host.random.choice(["one", "all"]) if is_unusual else "majority"
+        is_unusual = self._cluster.topic == "reads" and self._cluster.happens(0.4)
+        ack = self._cluster.host.random.choice(["one", "all"]) if is_unusual else "majority"
         value = self._rules.on_write(self._node)
         index, status = await self._attempt(self._protocol.write, "k", Change(value, False), ack)
         if index is not None:
@@ -94,8 +94,8 @@ class Store:
             self._rules.on_refused(self._node, value)
 
     async def _read(self) -> None:
-        chance = self._world.host.random
-        is_weaker = self._world.topic == "reads" and self._world.happens(
+        chance = self._cluster.host.random
+        is_weaker = self._cluster.topic == "reads" and self._cluster.happens(
             0.3 if self._state.role == "leader" else 0.9
         )
         level = chance.choice(["quorum", "quorum", "session", "eventual"]) if is_weaker else "strong"
@@ -114,21 +114,21 @@ class Store:
         except HttpError as error:
             return None, error.status
         except Exception as error:
-            self._world.on_error(self._node.id, error)
+            self._cluster.on_error(self._node.id, error)
             return None, 500
 
     async def _send(self, message: RpcMessage) -> PeerAnswer:
         process = self._node.process
         if self._rules.is_flooded:
-            self._rules.fail_flood(self._node, self._world.host.places(sys._getframe()))
+            self._rules.fail_flood(self._node, self._cluster.host.places(sys._getframe()))
         ended = process.create_future()
 
         def end(response: Response | None) -> None:
             if not ended.done():
                 ended.set_result(response)
 
-        process.after(self._world.mix.rpc_timeout_ms, end, None)
-        call = self._world.network.send(self._node, _request_of(message), end)
+        process.after(self._cluster.mix.rpc_timeout_ms, end, None)
+        call = self._cluster.network.send(self._node, _request_of(message), end)
         if message.type == "Replicate":
             self._check_beginning(message.to, call.request.body.data["prevIndex"] + 1)
         try:
@@ -145,7 +145,7 @@ class Store:
         node = self._node
         if index <= node.led_after - NEAR_THE_END and node.peers[to].heard_at < node.led_at:
             seen = f"{node.id} was elected with {node.led_after} entries, and sends them to {to} from index {index}"
-            self._world.fail("begins-at-the-end", node.id, seen)
+            self._cluster.fail("begins-at-the-end", node.id, seen)
 
 
 def _request_of(message: RpcMessage) -> Request:
@@ -166,8 +166,8 @@ def _request_of(message: RpcMessage) -> Request:
 class SimulatedJournal:
     """As in the real journal, records are written in order, and syncs that are called during a write share the next."""
 
-    def __init__(self, world: World, node: Node) -> None:
-        self._world, self._node = world, node
+    def __init__(self, cluster: RandomCluster, node: Node) -> None:
+        self._cluster, self._node = cluster, node
         self._unwritten: list[JournalRecord] = []
         self._appended = self._written = 0
         self._is_writing = False
@@ -188,15 +188,17 @@ class SimulatedJournal:
         await synced
 
     def _begin_write(self) -> None:
-        world, node = self._world, self._node
+        cluster, node = self._cluster, self._node
         records, self._unwritten, self._is_writing = self._unwritten, [], True
         longest_ms = (
-            world.host.random.choice([50, ELECTION_MAX_MS]) if world.happens(world.mix.slow_syncs) else 2
+            cluster.host.random.choice([50, ELECTION_MAX_MS])
+            if cluster.happens(cluster.mix.slow_syncs)
+            else 2
         )
-        ms = world.host.random.random() * longest_ms
+        ms = cluster.host.random.random() * longest_ms
         if ms > 2:
-            world.note("note", node.id, f"begins a sync that takes {round(ms)} ms")
-            node.synced_at = world.host.now + ms
+            cluster.note("note", node.id, f"begins a sync that takes {round(ms)} ms")
+            node.synced_at = cluster.host.now + ms
         node.process.after(ms, self._end_write, records)
 
     def _end_write(self, records: list[JournalRecord]) -> None:
@@ -212,7 +214,7 @@ class SimulatedJournal:
                 case {"term": term, "votedFor": voted_for}:
                     disk.term, disk.voted_for = term, voted_for
         self._written, self._is_writing = self._written + len(records), False
-        self._world.rules.on_saved(self._node)
+        self._cluster.rules.on_saved(self._node)
         for count, synced in self._waiting:
             if count <= self._written and not synced.done():
                 synced.set_result(None)

@@ -1,7 +1,7 @@
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { type Call, type Cluster, type Disk, Node } from '../../../../../lessons/random-runs/node.ts';
-import { type Read, type ReadLevel, Rules } from '../../../../../lessons/random-runs/rules.ts';
+import { type Read, type ReadLevel, RuleChecker } from '../../../../../lessons/random-runs/rules.ts';
 import { rulesOf } from '../../../../../lessons/random-runs/texts.ts';
 import { packagePath } from '../../../../../src/machine/package-root.ts';
 import { pythonEnvironment } from '../../../../../src/machine/python.ts';
@@ -31,7 +31,7 @@ function judge(trace: TraceStep[]): Verdict {
     note: () => events.push('note'),
     onTransition: () => {},
   } as unknown as Cluster;
-  const rules = new Rules(cluster, { valueOf: ({ value }: TraceEntry) => value });
+  const rules = new RuleChecker(cluster, { valueOf: ({ value }: TraceEntry) => value });
   const start = (id: string) => {
     const node = new Node(id, undefined as never, disks.get(id)!, host.now);
     const memory: Memory = { ...node.disk, role: 'follower', leader: null };

@@ -23,7 +23,7 @@ import {
   type Protocol,
   type Transition,
 } from './node.ts';
-import { Rules } from './rules.ts';
+import { RuleChecker } from './rules.ts';
 import type { RuleName } from './texts.ts';
 
 /** A healthy majority gets this long for an election, ms. Even bad luck takes only a fraction of it. */
@@ -44,15 +44,15 @@ const RELEASE: Record<Transition, number> = {
   committed: 0,
 };
 
-/** Connects one system's protocol to the world. */
+/** Connects one system's protocol to the cluster. */
 export interface Adapter extends Entries {
   /** How long a leader may need for each entry that a follower lacks, ms. */
   catchUpMs: number;
   /** Starts the learner's code with what's on the node's disk. */
-  start(world: World, node: Node, load: <Module>(name: string) => Module): Protocol;
+  start(cluster: RandomCluster, node: Node, load: <Module>(name: string) => Module): Protocol;
 }
 
-export class World implements Cluster {
+export class RandomCluster implements Cluster {
   readonly host: Host;
   readonly topic: RandomRuns['topic'];
   readonly mix: Mix;
@@ -61,7 +61,7 @@ export class World implements Cluster {
   readonly nodes = new Map<string, Node>();
   readonly disks = new Map<string, Disk>();
   readonly events: RunEvent[] = [];
-  readonly rules: Rules;
+  readonly rules: RuleChecker;
   readonly network: Network;
   phase: Cluster['phase'] = 'faults';
   readonly #adapter: Adapter;
@@ -73,7 +73,7 @@ export class World implements Cluster {
     this.mix = chooseMix(host);
     this.ids = Array.from({ length: size ?? this.mix.size }, (_, n) => `node${n + 1}`);
     this.majority = Math.floor(this.ids.length / 2) + 1;
-    this.rules = new Rules(this, adapter);
+    this.rules = new RuleChecker(this, adapter);
     this.network = new Network(this, this.rules);
     this.#adapter = adapter;
     if (untilMs !== undefined) host.after(untilMs, () => this.#end(undefined));

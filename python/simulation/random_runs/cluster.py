@@ -12,7 +12,7 @@ from simulation.random_runs.host import Host, Process
 from simulation.random_runs.mix import HEARTBEAT_MS, LONG_MS, Mix
 from simulation.random_runs.network import Network
 from simulation.random_runs.node import Call, Disk, Entry, Node, Protocol, RuleName, end_of
-from simulation.random_runs.rules import Rules
+from simulation.random_runs.rules import RuleChecker
 
 # A healthy majority gets this long for an election, in ms. Even bad luck takes only a fraction of it.
 ELECTION_MS = 60_000
@@ -27,7 +27,7 @@ RELEASE = {"elected": 0.7, "deposed": 0.3, "voted": 0, "changed": 0.1, "committe
 
 @dataclass
 class Adapter:
-    """Connects one system's protocol to the world."""
+    """Connects one system's protocol to the cluster."""
 
     catch_up_ms: int
     """How long a leader may need for each entry that a follower lacks."""
@@ -36,7 +36,7 @@ class Adapter:
     value_of: Callable[[Entry], Any]
     """What a client wrote in this entry. None if none did."""
     to_wire: Callable[[Any], Any]
-    start: Callable[["World", Node], Protocol]
+    start: Callable[["RandomCluster", Node], Protocol]
     """Starts the learner's code with what's on the node's disk."""
 
 
@@ -44,7 +44,7 @@ class _Over(Exception):
     """Ends the run's script."""
 
 
-class World:
+class RandomCluster:
     def __init__(
         self, host: Host, adapter: Adapter, topic: str, size: int | None, until_ms: float | None
     ) -> None:
@@ -58,7 +58,7 @@ class World:
         self.disks: dict[str, Disk] = {}
         self.events: list[Call | dict[str, Any]] = []
         self.phase = "faults"
-        self.rules = Rules(self, adapter.value_of)
+        self.rules = RuleChecker(self, adapter.value_of)
         self.network = Network(self, self.rules)
         self.violation: dict[str, Any] | None = None
         self._adapter = adapter
