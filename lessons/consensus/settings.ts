@@ -1,6 +1,6 @@
 import type { CheckContext } from '../../src/verify/authoring.ts';
 
-export const ELECTION_MIN_MS = 300;
+const ELECTION_MIN_MS = 300;
 /** As short as possible, but on a busy machine, a late heartbeat must not start an election. */
 export const ELECTION_MAX_MS = 600;
 

@@ -14,7 +14,7 @@ export interface Delivery {
   reports: Report[];
 }
 
-export interface Report {
+interface Report {
   action: string;
   sentAt: number;
   /** Null while there's no response. */

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 
 /** The contract's hash: the first 8 hex digits of SHA-256 as an unsigned 32-bit integer. */
-export function hash(text: string): number {
+function hash(text: string): number {
   return Number.parseInt(createHash('sha256').update(text).digest('hex').slice(0, 8), 16);
 }
 

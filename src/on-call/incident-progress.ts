@@ -43,7 +43,7 @@ export async function solvedIncidents(cwd: string): Promise<string[]> {
  * @returns undefined if the incident hasn't been started in this folder
  * @throws UserError like `readProgress`
  */
-export async function readIncident(folder: string, id: string): Promise<IncidentProgress | undefined> {
+async function readIncident(folder: string, id: string): Promise<IncidentProgress | undefined> {
   const { session, sessions } = await readProgressWithRuns(folder);
   const own = sessions[session];
   return own && { id, session, ...own };

@@ -28,7 +28,7 @@ export type Deployment =
   | { state: 'done' };
 
 /** What a running node's `PEERS` lacks. */
-export interface PeersGap {
+interface PeersGap {
   node: string;
   /** `node4=http://node4:8080` */
   lacks: string[];

@@ -22,7 +22,7 @@ export interface NodeResponse {
  * No complete response arrived. Only `refused` means that nothing happened. Otherwise, the request might have
  * been carried out.
  */
-export interface Silence {
+interface Silence {
   /** Which of the check's requests it belongs to. */
   seq: number;
   kind: 'refused' | 'timeout' | 'broken';
@@ -448,7 +448,7 @@ export interface Benchmark extends Pick<Check, 'services' | 'settings'> {
   clients(context: CheckContext): BenchmarkClients;
 }
 
-export interface BenchmarkClients {
+interface BenchmarkClients {
   /** Makes the nth request, and returns whether it was served. Several can be under way at once. */
   request(number: number): Promise<boolean>;
   /** Picks the node to kill. `isNeeded` means that no other node can take its place, so it has to be restarted. */

@@ -16,7 +16,7 @@ export interface CheckResult extends CheckInfo {
 }
 
 /** Part of a run, either in virtual time or on live nodes. */
-export interface Phase {
+interface Phase {
   runtime: string;
   /** How many checks were judged. */
   checks: number;

@@ -12,7 +12,7 @@ const PROGRAM = fileURLToPath(new URL('../../src/stack/proxy/main.ts', import.me
 const TOKEN = 'the right token';
 
 /** A request as the node received it. */
-export interface Received {
+interface Received {
   method: string;
   path: string;
   headers: Record<string, string | string[] | undefined>;
@@ -25,7 +25,7 @@ export type Handler = (
   received: Received,
 ) => Promise<HandlerResponse | undefined> | HandlerResponse | undefined;
 
-export interface HandlerResponse {
+interface HandlerResponse {
   status?: number;
   headers?: Record<string, string>;
   body?: string | Buffer;

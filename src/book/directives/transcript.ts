@@ -13,7 +13,7 @@ export interface Transcript {
   commands: RecordedCommand[];
 }
 
-export interface RecordedCommand {
+interface RecordedCommand {
   command: string;
   mark: '$' | '+' | '%';
   /** What readers do instead of a hidden command. Markdown. */

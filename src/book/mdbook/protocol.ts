@@ -17,7 +17,7 @@ export interface Book {
   items: BookItem[];
 }
 
-export type BookItem = 'Separator' | { PartTitle: string } | { Chapter: BookChapter };
+type BookItem = 'Separator' | { PartTitle: string } | { Chapter: BookChapter };
 
 export interface BookChapter {
   name: string;

@@ -40,7 +40,7 @@ export interface LoopState {
 /** Why there's a run: the learner has come to this session, saved a file, or asked for it. */
 export type RunTrigger = 'arrived' | 'saved' | 'asked';
 
-export type RunPhase =
+type RunPhase =
   | { phase: 'idle' }
   | { phase: 'planning'; occasion: RunTrigger }
   /** A resumed run leaves out the stages before `stuckAt`. */

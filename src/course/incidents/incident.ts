@@ -46,7 +46,7 @@ export interface Incident {
 }
 
 /** A recent commit. */
-export interface RecentChange extends Edits {
+interface RecentChange extends Edits {
   title: string;
   /** Why it looked like a good idea. For the cause, neither this nor the title names the fault that triggers the bug. */
   reason: string;
@@ -78,21 +78,21 @@ export interface Bulk {
   skipMs: number;
 }
 
-export interface Choice {
+interface Choice {
   /** A choice that works, made after all of the changes. */
   ours: Edits;
   needs: readonly Need[];
 }
 
 /** Something that the business needs, and a scenario that shows whether it gets it. */
-export interface Need {
+interface Need {
   id: string;
   property: string;
   scenario: readonly string[];
   impact: ImpactDetector;
 }
 
-export interface Question {
+interface Question {
   question: string;
   answer: string;
 }

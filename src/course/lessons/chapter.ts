@@ -19,14 +19,14 @@ export interface Chapter {
   goingFurther: Question[];
 }
 
-export interface Objective {
+interface Objective {
   id: string;
   /** Completes "After this chapter you can". */
   text: string;
 }
 
 /** Questions about real lines of the solution. */
-export interface Annotation {
+interface Annotation {
   /** The ANCHOR whose lines the questions are about. */
   region: string;
   intro: string;
@@ -40,7 +40,7 @@ interface Located {
 
 const TextSchema = v.pipe(v.string(), v.trim(), v.nonEmpty('is empty'));
 
-export type Note = v.InferOutput<typeof NoteSchema> & Located;
+type Note = v.InferOutput<typeof NoteSchema> & Located;
 const NoteSchema = v.object({
   /** Text that occurs on exactly one line of the region. */
   typescript: TextSchema,

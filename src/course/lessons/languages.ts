@@ -3,7 +3,7 @@ import { ExitCode, UserError } from '../../machine/user-error.ts';
 export type Language = 'typescript' | 'python';
 
 /** These exist only from scratch, and only live nodes can judge them. */
-export type LiveLanguage = (typeof LIVE_LANGUAGES)[number];
+type LiveLanguage = (typeof LIVE_LANGUAGES)[number];
 
 const LIVE_LANGUAGES = ['go', 'java', 'rust', 'other'] as const;
 

@@ -55,14 +55,14 @@ export interface Project {
   survived: [string, string, string];
 }
 
-export interface ToTry {
+interface ToTry {
   /** A few sentences. `{chat1}` stands for that node's address. */
   text: string;
   /** What Enter runs, in order. Spaces separate the words, so there are no quotes. */
   commands: string[];
 }
 
-export interface ToDeploy {
+interface ToDeploy {
   /** What to change in the Compose file: `add a fourth worker`. */
   edit: string;
   /** All nodes after that edit. */

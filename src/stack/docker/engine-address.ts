@@ -9,7 +9,7 @@ import { homeFolder } from '../../machine/this-user.ts';
 import { configFolder, type Environment, readClientConfig } from './client-config.ts';
 
 /** Certificates and key, in PEM format. */
-export interface EngineTls {
+interface EngineTls {
   ca?: Buffer;
   cert?: Buffer;
   key?: Buffer;

@@ -135,7 +135,7 @@ async function dependenciesOf(
  * @param architecture see `DockerEngine`
  * @throws UserError `no-esbuild`
  */
-export async function esbuildFor(architecture: string, cancelSignal: AbortSignal): Promise<string> {
+async function esbuildFor(architecture: string, cancelSignal: AbortSignal): Promise<string> {
   const name = `@esbuild/linux-${architecture.replace('amd64', 'x64')}`;
   const esbuild = findPackage('esbuild', packagePath())!;
   const { version } = manifestOf(esbuild);

@@ -9,7 +9,7 @@ const MAX_BODY_BYTES = 8 * 1024 * 1024;
 export const MAX_HEADER_BYTES = 64 * 1024;
 
 /** A complete request or response. */
-export interface Whole {
+interface Whole {
   /** Alternating names and values. */
   headers: string[];
   body: Buffer;

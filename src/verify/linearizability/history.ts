@@ -42,7 +42,7 @@ export interface SentRequest {
   seq?: number;
 }
 
-export interface Response {
+interface Response {
   /** When the whole response had arrived, in ms, by the same clock as `called`. */
   readonly at: number;
   readonly output: KeyValueOutput;

@@ -11,7 +11,7 @@ import type { NodeClient } from '../check.ts';
  */
 export type Predict = (cluster: ProbedCluster) => Promise<Prediction | undefined>;
 
-export interface Prediction {
+interface Prediction {
   questions: PredictionQuestion[];
   /**
    * Injects the fault, waits, undoes it, and measures the answers along the way.

@@ -44,7 +44,7 @@ export interface PlayedStep {
 }
 
 /** A learner reproduces an incident, narrows the scenario down to the faults that matter, and then fixes the cause. */
-export type IncidentPhase = 'reproduce' | 'narrow' | 'fix' | 'solved';
+type IncidentPhase = 'reproduce' | 'narrow' | 'fix' | 'solved';
 
 /** How far a learner has come with an incident. */
 export interface IncidentReport {

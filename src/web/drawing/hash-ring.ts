@@ -12,7 +12,7 @@ const KEY_LABEL = 56;
 const WHOLE = 2 ** 32;
 
 /** A point on the ring: clockwise, from 0 to 1. */
-export interface Place {
+interface Place {
   name: string;
   at: number;
 }

@@ -33,7 +33,7 @@ export type Unfinished =
   | { kind: 'endless'; place: Place | undefined };
 
 /** The code ran, and did something wrong. `about` is the index of a call, or a fake's call. */
-export type Misbehavior =
+type Misbehavior =
   | { kind: 'crash'; about: number }
   /** See `CallResults.caught`. */
   | { kind: 'caught-crash' }
