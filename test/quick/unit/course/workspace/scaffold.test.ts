@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { cp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -165,7 +166,7 @@ test.each([
 });
 
 test.each<[AnyLanguage, 'guided' | 'from scratch', string[]]>([
-  ['typescript', 'guided', ['node_modules', 'tsconfig.json']],
+  ['typescript', 'guided', ['node_modules/ws', 'tsconfig.json']],
   ['python', 'guided', ['pyproject.toml']],
   ['python', 'from scratch', ['pyproject.toml']],
   ['go', 'from scratch', []],
@@ -179,7 +180,8 @@ test.each<[AnyLanguage, 'guided' | 'from scratch', string[]]>([
     await scaffold(workspace, lesson, [language]);
     await completeWorkspace(workspace, lesson);
     const present = (await readdir(workspace)).filter((name) => !['.git', 'README.md'].includes(name)).sort();
-    expect(present.filter((name) => /^(node_modules|tsconfig|pyproject)/.test(name))).toEqual(needed);
+    const possible = ['node_modules/ws', 'tsconfig.json', 'pyproject.toml'];
+    expect(possible.filter((path) => existsSync(join(workspace, path)))).toEqual(needed);
     const readme = await readFile(join(workspace, 'README.md'), 'utf8');
     const listed = readme.match(/(?<=^\| (`\S+`, )*`)[\w.-]+(?=\/?`)/gm)!;
     // `dsc start` creates the .venv next.
