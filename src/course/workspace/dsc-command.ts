@@ -10,7 +10,7 @@ import type { GivenFile } from './write-files.ts';
 /** Not `dsc.js`: in its folder, cmd would take that file for the command, and open it with Windows Script Host. */
 export const LAUNCHER = 'run-dsc.js';
 
-const NPMRC = '# Otherwise, npm prints two notices before every `npx dsc`.\nloglevel=warn\n';
+const NPMRC = '# Otherwise, npm prints its own notices before every `npx dsc`.\nloglevel=error\n';
 
 /** Scripts rather than links, which Windows and some file systems don't allow. */
 const SHIMS = [
