@@ -6,7 +6,7 @@ import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
-import { readText, removeFolder } from '../../../src/machine/files/files.ts';
+import { readText } from '../../../src/machine/files/files.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { ExitCode } from '../../../src/machine/user-error.ts';
 import type { VerifyResult } from '../../../src/verify/result.ts';
@@ -63,7 +63,8 @@ beforeAll(async () => {
   ]);
   return async () => {
     await run('npx dsc stop');
-    await removeFolder(folder);
+    // dsc might still be pruning its cache in the background.
+    await rm(folder, { recursive: true, maxRetries: 5 });
   };
 });
 
