@@ -18,7 +18,10 @@ const SKELETON = /[-_]skeleton\.\w+$/;
 
 type Tree = ReadonlyMap<string, string>;
 
-/** The trees that were derived from this package's solutions, which don't change while dsc runs. */
+/** This package's solutions, which don't change while dsc runs. */
+const solutions = new Map<Language, Promise<Tree>>();
+
+/** The trees that were derived from those solutions. */
 const derived = new Map<string, Promise<Tree>>();
 
 /**
@@ -147,11 +150,17 @@ export async function deriveRegions(language: Language): Promise<Map<string, Cod
   return regions;
 }
 
-/** The text of every file in a language's solutions, except for skeletons, by path (with `/`), sorted by path. */
-export async function solutionFiles(
-  language: Language,
-  source = packagePath(),
-): Promise<Map<string, string>> {
+/**
+ * The text of every file in a language's solutions, except for skeletons, by path (with `/`), sorted by path.
+ * @param source the folder that has the solutions. This package's own are read only once.
+ */
+export function solutionFiles(language: Language, source = packagePath()): Promise<Tree> {
+  if (source !== packagePath()) return readSolutions(language, source);
+  if (!solutions.has(language)) solutions.set(language, readSolutions(language, source));
+  return solutions.get(language)!;
+}
+
+async function readSolutions(language: Language, source: string): Promise<Tree> {
   const folder = join(source, solutionsFolder(language));
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   const paths = entries
