@@ -6,7 +6,7 @@ import { dsc } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('dsc stop removes the files of temporary nodes that a killed dsc verify left behind, and no others', async () => {
-  const course = await courseIn(await temporaryFolder(), 'session-1');
+  const course = await courseIn(await temporaryFolder(), '1');
   const before = await readTree(course);
   await writeTree(join(course, '.dsc'), {
     'verify/logs/node1.log': '',
