@@ -1,6 +1,6 @@
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { packagePath } from '../../../../../src/machine/package-root.ts';
+import { packagePath } from '../../../src/machine/package-root.ts';
 
 /** Calls the preprocessor the way mdBook does. */
 const mdbook = (words: string[], input = '') =>

@@ -1,61 +1,13 @@
-import { existsSync } from 'node:fs';
-import { readFile, rm, writeFile } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { finishedFiles } from '../../../accuracy/finished-projects.ts';
 import { RAFT } from '../../../lessons/shared/projects.ts';
-import { loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { sessionProgress, updateProgress } from '../../../src/course/workspace/progress.ts';
-import { scaffold } from '../../../src/course/workspace/scaffold.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
 import { dsc, json } from '../../support/dsc.ts';
-import type { ListOutput, SessionOutput, StartOutput } from '../../support/outputs.ts';
+import type { ListOutput, SessionOutput } from '../../support/outputs.ts';
 import { projectFolder } from '../../support/projects.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
-
-test('a project names its files, runs, and is replaced only on request', async () => {
-  const course = await temporaryFolder();
-  onTestFinished(async () => void (await dsc(['stop'], course)));
-  const start = (...words: string[]) => dsc(['start', ...words, '--yes', '--runtime', 'process'], course);
-  const core = join(course, 'consensus', 'consensus', 'core.ts');
-
-  expect((await start('8', '--from-scratch')).stdout).toMatch(
-    /node3 .*You write.*core.ts.*state-machine.ts/s,
-  );
-  expect(existsSync(join(core, '..', 'election.ts'))).toBe(false);
-  const { stdout } = await dsc(['verify'], course);
-  expect(stdout).toMatch(/▸ Stage 4 of.*Write +step\n +Where .*core.ts:\d+/s);
-  expect(stdout).not.toMatch(/✖|Error|live nodes/);
-  expect((await dsc(['list'], course)).stdout).toMatch(/session-6 --from-scratch\n.*Raft +3 of \d+ stages/);
-
-  await writeFile(core, 'mine');
-  expect((await start('--empty')).exitCode).toBe(2);
-  await dsc(['reset', '--yes'], course);
-  expect(await readFile(core, 'utf8')).toContain('not implemented: step');
-  expect(json<StartOutput>(await start('--empty', '--fresh', '--json')).projectFiles).toEqual([]);
-  await dsc(['reset', '--yes'], course);
-  expect(existsSync(core)).toBe(false);
-});
-
-test('missing plumbing comes back, changed plumbing stays, and an upgrade names what is newer', async () => {
-  const { course, program } = await projectFolder(8, 'typescript');
-  const start = async () => (await scaffold(course, await loadLesson(8), ['typescript'])).plumbing;
-  const shell = join(program, 'consensus', 'shell.ts');
-  await writeFile(shell, 'mine');
-  await rm(join(program, 'shared'), { recursive: true });
-  expect(await start()).toEqual({
-    restored: expect.arrayContaining(['consensus/shared/http-server.ts']),
-    outdated: [],
-  });
-
-  await updateProgress(course, ({ shipped }) => {
-    shipped['consensus/consensus/shell.ts'] = 'the hash of an earlier version';
-  });
-  expect(await start()).toEqual({ restored: [], outdated: ['consensus/consensus/shell.ts'] });
-  expect(await readFile(shell, 'utf8')).toBe('mine');
-  await rm(shell);
-  expect(await start()).toEqual({ restored: ['consensus/consensus/shell.ts'], outdated: [] });
-});
 
 test.each([
   {

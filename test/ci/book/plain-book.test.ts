@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { listPages } from '../../../../../src/book/pages/list-pages.ts';
-import { PlainBook } from '../../../../../src/book/server/plain-book.ts';
+import { listPages } from '../../../src/book/pages/list-pages.ts';
+import { PlainBook } from '../../../src/book/server/plain-book.ts';
 
 const book = new PlainBook();
 const paths = (await listPages()).map(({ path }) => `/${path.replace('.md', '.html')}`);

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -60,4 +61,28 @@ test('a program goes with the learner, and only --fresh replaces it, with a back
   const again = json<StartOutput>(await start(own, '10', '--lang', 'other', '--fresh'));
   expect(again).toMatchObject({ fromScratch: true, languages: ['other'] });
   expect(Object.values(await readTree(join(own, 'backups')))).toContain('mine');
+});
+
+test('a project names its files, runs, and is replaced only on request', async () => {
+  const course = await temporaryFolder();
+  onTestFinished(async () => void (await dsc(['stop'], course)));
+  const startHere = (...words: string[]) => dsc(['start', ...words, '--yes', '--runtime', 'process'], course);
+  const core = join(course, 'consensus', 'consensus', 'core.ts');
+
+  expect((await startHere('8', '--from-scratch')).stdout).toMatch(
+    /node3 .*You write.*core.ts.*state-machine.ts/s,
+  );
+  expect(existsSync(join(core, '..', 'election.ts'))).toBe(false);
+  const { stdout } = await dsc(['verify'], course);
+  expect(stdout).toMatch(/▸ Stage 4 of.*Write +step\n +Where .*core.ts:\d+/s);
+  expect(stdout).not.toMatch(/✖|Error|live nodes/);
+  expect((await dsc(['list'], course)).stdout).toMatch(/session-6 --from-scratch\n.*Raft +3 of \d+ stages/);
+
+  await writeFile(core, 'mine');
+  expect((await startHere('--empty')).exitCode).toBe(2);
+  await dsc(['reset', '--yes'], course);
+  expect(await readFile(core, 'utf8')).toContain('not implemented: step');
+  expect(json<StartOutput>(await startHere('--empty', '--fresh', '--json')).projectFiles).toEqual([]);
+  await dsc(['reset', '--yes'], course);
+  expect(existsSync(core)).toBe(false);
 });

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { packagePath } from '../../../../src/machine/package-root.ts';
+import { packagePath } from '../../../src/machine/package-root.ts';
 
 function accuracy(...words: string[]) {
   return execa(process.execPath, [packagePath('accuracy/run.ts'), ...words], { reject: false });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { ClusterRun } from '../../../../../src/observe/playback/cluster-run.ts';
-import type { ChatView } from '../../../../../src/systems/chat/rooms.ts';
-import { readSetup, runTo } from '../../../../support/page-cluster.ts';
+import type { ClusterRun } from '../../../src/observe/playback/cluster-run.ts';
+import type { ChatView } from '../../../src/systems/chat/rooms.ts';
+import { readSetup, runTo } from '../../support/page-cluster.ts';
 
 /** Each figure of the chat shows what its question, its caption, and the text around it say. */
 

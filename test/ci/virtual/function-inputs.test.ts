@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { loadLesson } from '../../../../src/course/lessons/sessions.ts';
-import { prepareFunctions } from '../../../../src/verify/functions/calling/prepare-functions.ts';
-import { TypeScriptLibrary } from '../../../../src/verify/functions/calling/typescript-library.ts';
-import { loadFunctions } from '../../../../src/verify/functions/load-functions.ts';
-import type { CallResults, Ended } from '../../../../src/verify/functions/test-case.ts';
-import { prepareCode } from '../../../../src/verify/pool/prepare.ts';
+import { loadLesson } from '../../../src/course/lessons/sessions.ts';
+import { prepareFunctions } from '../../../src/verify/functions/calling/prepare-functions.ts';
+import { TypeScriptLibrary } from '../../../src/verify/functions/calling/typescript-library.ts';
+import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
+import type { CallResults, Ended } from '../../../src/verify/functions/test-case.ts';
+import { prepareCode } from '../../../src/verify/pool/prepare.ts';
 
 /** How many inputs to count. */
 const INPUTS = 300;

@@ -1,14 +1,14 @@
 import { readdir } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
-import { packagePath } from '../../../../../src/machine/package-root.ts';
-import type { ClusterRun } from '../../../../../src/observe/playback/cluster-run.ts';
-import { EPOCH } from '../../../../../src/simulator/world/clock.ts';
-import type { RaftView } from '../../../../../src/systems/consensus/status.ts';
-import type { RingView } from '../../../../../src/systems/store/ring.ts';
-import { nodeWords } from '../../../../../src/web/drawing/ring.ts';
-import { sceneSvg } from '../../../../../src/web/drawing/scene.ts';
-import { readSetup, runTo } from '../../../../support/page-cluster.ts';
+import { packagePath } from '../../../src/machine/package-root.ts';
+import type { ClusterRun } from '../../../src/observe/playback/cluster-run.ts';
+import { EPOCH } from '../../../src/simulator/world/clock.ts';
+import type { RaftView } from '../../../src/systems/consensus/status.ts';
+import type { RingView } from '../../../src/systems/store/ring.ts';
+import { nodeWords } from '../../../src/web/drawing/ring.ts';
+import { sceneSvg } from '../../../src/web/drawing/scene.ts';
+import { readSetup, runTo } from '../../support/page-cluster.ts';
 
 /** Each figure shows what its question, its caption, and the text around it say. */
 
