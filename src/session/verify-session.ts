@@ -225,7 +225,7 @@ class SessionRun {
       await stack.restore(0);
     } else {
       const problem = await stack.restore();
-      if (problem) onEvent({ type: 'warning', text: notRestoredWords(problem, result.session) });
+      if (problem) onEvent({ type: 'warning', text: notRestoredWords(problem, result) });
     }
   }
 
@@ -252,10 +252,13 @@ class SessionRun {
   }
 }
 
-function notRestoredWords({ message, why }: UserError, session: number): string {
+function notRestoredWords({ message, why }: UserError, { verdict, session }: VerifyResult): string {
+  const problem = [message, why].filter(Boolean).join(' ');
+  // Without a verdict, nothing shows that the code would start with empty disks.
+  if (verdict !== 'pass' && verdict !== 'fail') return `After the checks, ${problem}`;
   return [
     "Your code doesn't start with the data and settings that your nodes have. That doesn't change the verdict.",
-    [message, why].filter(Boolean).join(' '),
+    problem,
     `To start empty, with the default settings: npx dsc start session-${session}`,
   ].join('\n');
 }
