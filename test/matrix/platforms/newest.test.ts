@@ -29,7 +29,8 @@ const env = {
   NODE_ENV: 'production',
   npm_config_userconfig: join(folder, 'npmrc'),
   npm_config_prefix: folder,
-  // `npm test` has passed this checkout's .npmrc on.
+  // `npm test` has passed on its own settings, and this checkout's.
+  npm_config_user_agent: undefined,
   npm_config_loglevel: undefined,
   npm_config_include: undefined,
   npm_config_allow_scripts: undefined,
@@ -84,7 +85,7 @@ test('npx prints nothing of its own, and other package managers find dsc', async
   for (const cwd of [course, join(course, 'typescript')])
     expect(await succeed('npx dsc --version', cwd)).toMatchObject({ stdout: version, stderr: '' });
   for (const manager of ['yarn', 'pnpm'])
-    expect((await succeed(`${manager} dsc list`)).stdout).toContain('Raft');
+    expect((await succeed(`${manager} dsc chaos kill node1`)).stdout).toContain('npx dsc chaos restart');
 });
 
 test("session 3 passes in TypeScript, with a package of the learner's", async () => {
