@@ -22,20 +22,21 @@ export interface Program {
  * Bundles a system's code, with everything that it imports, for the simulated world.
  * @param folder the learner's code in TypeScript
  * @param system the system that the program starts
- * @param others more systems that it can start
- * @param main the file that it starts with
+ * @param options.others more systems that it can start
+ * @param options.main the file that it starts with
+ * @param options.keepNames whether classes and functions keep their `name` if esbuild renames them
  * @returns if the code can't be bundled, a program that only leaves the simulation
  */
 export function buildProgram(
   folder: string,
   system: string,
-  others: readonly string[] = [],
-  main = 'main.ts',
+  { others = [] as readonly string[], main = 'main.ts', keepNames = true } = {},
 ): Promise<Program> {
   // Like Node, esbuild names modules by their real paths.
   const real = realpathSync(folder);
   const file = join(real, 'program.js');
-  return bundle(file, entry(real, [system, ...others], main)).catch((error) => leaving(file, error));
+  const contents = entry(real, [system, ...others], main);
+  return bundle(file, contents, { keepNames }).catch((error) => leaving(file, error));
 }
 
 /**
@@ -131,7 +132,7 @@ function withCycles(code: string): string {
 async function bundle(
   file: string,
   contents: string,
-  { footer = '', read = readText } = {},
+  { footer = '', read = readText, keepNames = true } = {},
   assigned: readonly Location[] = [],
 ): Promise<Program> {
   const { build } = await import('esbuild');
@@ -149,8 +150,7 @@ async function bundle(
     target: 'esnext',
     // The inspector that looks for endless loops would halt there, and so would an editor's.
     drop: ['debugger'],
-    // esbuild renames classes and functions, and a program can see that in their `name`.
-    keepNames: true,
+    keepNames,
     // `withMeta` declares it in each module.
     define: { 'import.meta': 'import_meta' },
     sourcemap: 'external',
@@ -170,7 +170,7 @@ async function bundle(
   } catch (error) {
     const found = errorsIn(error).flatMap(({ text, location }) => (TO_CONSTANT.test(text) && location) || []);
     if (found.length === 0 || assigned.length > 0) throw error;
-    return bundle(file, contents, { footer, read }, found);
+    return bundle(file, contents, { footer, read, keepNames }, found);
   }
 }
 

@@ -53,7 +53,7 @@ export async function prepareCluster(source: Code, signal?: AbortSignal): Promis
   const { code, lesson } = source;
   const [printed, program] = await Promise.all([
     whyNodeCannotLoad(code.typescript, lesson.system, signal, mains.typescript),
-    buildProgram(code.typescript, lesson.system, [], mains.typescript),
+    buildProgram(code.typescript, lesson.system, { main: mains.typescript }),
   ]);
   if (printed !== undefined) throw await didNotStart(printed, model, code.typescript);
   return { model, mains, program };
