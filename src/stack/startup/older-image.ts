@@ -5,7 +5,13 @@ import type { Runtime } from '../runtime.ts';
 import type { CodeError } from './code-error.ts';
 
 /** The errors that code can get for a syntax, a module, a name, or a parameter that doesn't exist yet. */
-const MISSING_FEATURE = /^(Syntax|Import|ModuleNotFound|Name|Reference|Attribute|Type)Error\b/;
+const MISSING_FEATURE = [
+  /^(Import|ModuleNotFound|Name|Reference)Error/,
+  /^SyntaxError(?!.*JSON)/,
+  /^AttributeError(?!.*NoneType)/,
+  /^TypeError.*(is not a function|is not a constructor|keyword argument|type '\S+' is not subscriptable)/,
+  /No such built-in module/,
+];
 
 const INTERPRETERS = [
   { name: 'Node.js', variable: 'NODE_VERSION', release: /^(\d+)/, local: async () => process.versions.node },
@@ -27,7 +33,7 @@ export async function findOlderImage(
   node: string,
   error: CodeError,
 ): Promise<OlderImage | undefined> {
-  if (!MISSING_FEATURE.test(error.message)) return undefined;
+  if (!MISSING_FEATURE.some((pattern) => pattern.test(error.message))) return undefined;
   const container = (await runtime.containers?.())?.find(({ name }) => name === node);
   for (const { name, variable, release, local } of INTERPRETERS) {
     const inImage = release.exec(container?.environment[variable] ?? '');
