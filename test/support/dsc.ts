@@ -22,6 +22,8 @@ const ANY_PORTS = Object.fromEntries(
 
 // Vitest sets this variable, but the store also uses it.
 delete process.env.MODE;
+// dsc's suggestions depend on the package manager that started it.
+delete process.env.npm_config_user_agent;
 
 /** The environment for dsc in tests. */
 export const TEST_ENVIRONMENT: Readonly<Record<string, string>> = { NO_COLOR: '1', ...ANY_PORTS };

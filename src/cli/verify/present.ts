@@ -80,7 +80,8 @@ async function summarize(
     run,
     book: (await findServer(target.workspace))?.url,
   });
-  context.print(...lines, ...offer, ...healedNote(healed, context));
+  context.print(...lines, ...healedNote(healed, context));
+  context.say(...offer);
 }
 
 /** Says that dsc has healed the faults that the learner had injected. Empty if there were none. */

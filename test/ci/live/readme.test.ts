@@ -7,7 +7,7 @@ import { dsc, json, type Run } from '../../support/dsc.ts';
 import { readStart } from '../../support/readme.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-const OFFER = 'dsc start session-3 --solution';
+const OFFER = 'npx dsc start session-3 --solution';
 
 // test/matrix/platforms/newest.test.ts runs them in a real clone, through npm and a shell.
 test("the README's commands do what it says, in its order", async () => {
@@ -17,8 +17,9 @@ test("the README's commands do what it says, in its order", async () => {
   const clone = await temporaryFolder();
   await writeFile(join(clone, 'package.json'), '{}');
   const withoutDocker = { DOCKER_HOST: `unix://${clone}/missing.sock` };
+  const throughNpx = { npm_lifecycle_event: 'npx', npm_lifecycle_script: 'dsc' };
   const run = (command: string, cwd: string) =>
-    dsc(command.replace(/^(npx )?dsc /, '').split(' '), cwd, withoutDocker);
+    dsc(command.replace(/^(npx )?dsc /, '').split(' '), cwd, { ...withoutDocker, ...throughNpx });
   onTestFinished(async () => void (await run('dsc stop', clone)));
 
   let cwd = clone;

@@ -29,8 +29,7 @@ const env = {
   NODE_ENV: 'production',
   npm_config_userconfig: join(folder, 'npmrc'),
   npm_config_prefix: folder,
-  // `npm test` has passed on its own settings, and this checkout's.
-  npm_config_user_agent: undefined,
+  // `npm test` has passed this checkout's .npmrc on.
   npm_config_loglevel: undefined,
   npm_config_include: undefined,
   npm_config_allow_scripts: undefined,
@@ -62,6 +61,7 @@ beforeAll(async () => {
     execa`micromamba create --yes --quiet --prefix ${python} --channel conda-forge python`,
     execa`git clone --quiet ${packagePath()} ${clone}`,
   ]);
+  console.log((await succeed('node --version; npm --version; python3 --version', clone)).stdout);
   return async () => {
     await run('npx dsc stop');
     // dsc might still be pruning its cache in the background.
