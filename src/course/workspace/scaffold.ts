@@ -34,7 +34,7 @@ import { readme } from './readme.ts';
 import { sessionLanguages } from './session-languages.ts';
 import { exercisePaths, type Track, trackOf } from './track.ts';
 import { codeFolder, stateFolder } from './workspace.ts';
-import { type GivenFile, type WrittenFiles, writeFiles } from './write-files.ts';
+import { type GivenFile, removeIfUntouched, type WrittenFiles, writeFiles } from './write-files.ts';
 import { writeProgram } from './write-program.ts';
 
 export interface ScaffoldOptions {
@@ -90,6 +90,11 @@ export async function scaffold(
 
   await mkdir(stateFolder(workspace), { recursive: true });
   const backup = new Backup(workspace);
+  for (const [folder, part] of parts) {
+    // Someone who has only looked at a later session would otherwise keep our solutions of those in between.
+    const goesBack = part.lesson.number < (progress.setUpFor[folder] ?? 0);
+    if (goesBack) await removeIfUntouched(workspace, folder);
+  }
   if (options.fresh) {
     for (const path of track.workPaths(lesson, languages)) await backup.move(path);
   }

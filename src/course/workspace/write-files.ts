@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { mkdir } from 'node:fs/promises';
-import { dirname, join } from 'node:path';
+import { mkdir, rm } from 'node:fs/promises';
+import { dirname, join, posix } from 'node:path';
 import * as v from 'valibot';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
 import { readText } from '../../machine/files/files.ts';
@@ -82,6 +82,20 @@ export async function writeFiles(
   await atomicWrite(originalsFile, JSON.stringify(originals));
   await updateProgress(workspace, (progress) => Object.assign(progress.shipped, shipped));
   return written;
+}
+
+/**
+ * Deletes the files that dsc has written into a folder, unless the learner has changed any of them.
+ * @param folder its path in the workspace: `typescript/consensus`
+ */
+export async function removeIfUntouched(workspace: string, folder: string): Promise<void> {
+  const { shipped } = await readProgress(workspace);
+  const paths = Object.keys(shipped).filter((path) => posix.normalize(path).startsWith(`${folder}/`));
+  for (const path of paths) {
+    const text = await readText(join(workspace, path));
+    if (text !== undefined && sha256(text) !== shipped[path]) return;
+  }
+  for (const path of paths) await rm(join(workspace, path), { force: true });
 }
 
 /** The hash that `shipped` has for a text, in hex. */

@@ -271,3 +271,17 @@ test("node_modules has Node's types, and the dsc command works anywhere in the w
   });
   expect(JSON.parse(stdout)).toMatchObject({ workspace, session: 1 });
 });
+
+test("going back removes a later session's files, unless the learner has worked on that system", async () => {
+  const workspace = await createWorkspace(await temporaryFolder(), ['typescript']);
+  const start = async (session: number) => scaffold(workspace, await loadLesson(session), ['typescript']);
+  const ofSession9 = join(workspace, 'typescript/consensus/replication.ts');
+  await start(10);
+  await start(8);
+  expect(existsSync(ofSession9)).toBe(false);
+
+  await start(10);
+  await writeFile(join(workspace, 'typescript/consensus/reads.ts'), '// mine', { flag: 'a' });
+  await start(8);
+  expect(existsSync(ofSession9)).toBe(true);
+});
