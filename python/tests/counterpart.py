@@ -79,6 +79,8 @@ class Host:
         self._program: tuple[IO[bytes], IO[bytes]] = io.BytesIO(), io.BytesIO()
         self._ask = partial(_exchange, self._interpreter.stdin, self._interpreter.stdout)
         self._started: list[int] = []
+        if not TOGETHER:
+            assert self._interpreter.stdout and self._interpreter.stdout.readline() == b"true\n"
         self.load(folder, modules)
 
     def load(self, folder: Path, modules: Sequence[str]) -> None:
