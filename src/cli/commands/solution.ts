@@ -8,9 +8,9 @@ import { chooseSession, loadLesson, sessionFolder } from '../../course/lessons/s
 import { Backup } from '../../course/workspace/backup.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { sessionLanguages } from '../../course/workspace/session-languages.ts';
+import { sha256 } from '../../course/workspace/shipped-hash.ts';
 import { exercisePaths, trackOf } from '../../course/workspace/track.ts';
 import { codeFolder, requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
-import { sha256 } from '../../course/workspace/write-files.ts';
 import { readText, writeTree } from '../../machine/files/files.ts';
 import { ifMissing } from '../../machine/files/if-missing.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';

@@ -8,7 +8,7 @@ import { exerciseFile, type Language } from '../lessons/languages.ts';
 import type { Project, SystemName } from '../lessons/lesson.ts';
 import { countLinesOfCode } from '../source/words.ts';
 import { readProgress, updateProgress } from './progress.ts';
-import { sha256 } from './write-files.ts';
+import { sha256 } from './shipped-hash.ts';
 
 /** Packages and the output of builds. Hidden folders are left out anyway. */
 const NOT_WRITTEN = ['**/node_modules', '**/venv', 'dist'];

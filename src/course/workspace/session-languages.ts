@@ -6,8 +6,8 @@ import type { Lesson } from '../lessons/lesson.ts';
 import { loadLessons } from '../lessons/sessions.ts';
 import { type Progress, readLog, readProgress } from './progress.ts';
 import { oldestFirst } from './progress-log.ts';
+import { sha256 } from './shipped-hash.ts';
 import { exercisePaths, trackOf } from './track.ts';
-import { sha256 } from './write-files.ts';
 
 /**
  * The current session stays in the languages that it was started in. Any other is in those of the learner's work, or

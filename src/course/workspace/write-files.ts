@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { mkdir, rm } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
 import * as v from 'valibot';
@@ -10,6 +9,7 @@ import type { Backup } from './backup.ts';
 import { isOnlyReformatted } from './formatting.ts';
 import { readProgress, updateProgress } from './progress.ts';
 import { install, type Reconciled, type Role, reconcile } from './reconcile.ts';
+import { sha256 } from './shipped-hash.ts';
 import { stateFolder } from './workspace.ts';
 
 /** A file that dsc puts into a workspace. */
@@ -96,11 +96,6 @@ export async function removeIfUntouched(workspace: string, folder: string): Prom
     if (text !== undefined && sha256(text) !== shipped[path]) return;
   }
   for (const path of paths) await rm(join(workspace, path), { force: true });
-}
-
-/** The hash that `shipped` has for a text, in hex. */
-export function sha256(text: string): string {
-  return createHash('sha256').update(text).digest('hex');
 }
 
 /**
