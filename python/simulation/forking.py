@@ -8,8 +8,8 @@ which in turn forks the nodes. A request is a line of JSON with the paths of two
 creates the pipes, and responds with a line that has the id of the new process. Requests for
 programs come from stdin. The folder is for the pipes, and is removed at the end.
 
-This process and a program's each write `true` once they're ready. If a program was to load its modules `inAdvance`,
-its process might end instead: see `loading`.
+This process writes `true` once it's ready, and so does each program's process. One that loads its modules
+`inAdvance` might end instead: see `loading`.
 
 A request with `pin` has the arguments of that function instead. Its response is `null`.
 """

@@ -1,7 +1,7 @@
 import type { Variables } from './interpolation.ts';
 import type { ComposeFile, ComposeValue } from './yaml.ts';
 
-/** Every quote is closed, and there are no escapes, or operators of a shell, which Compose treats in its own way. */
+/** Every quote is closed, and there are no escapes or shell operators, which Compose treats in its own way. */
 const PLAIN_COMMAND = /^(?:"[^"\\]*"|'[^']*'|[^"'\\;&|<>()`])*$/;
 
 /** Converts the values in Compose files. Each method throws a UserError that names the line. */
