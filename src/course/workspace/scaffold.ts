@@ -92,8 +92,9 @@ export async function scaffold(
   const backup = new Backup(workspace);
   for (const [folder, part] of parts) {
     // Someone who has only looked at a later session would otherwise keep our solutions of those in between.
-    const goesBack = part.lesson.number < (progress.setUpFor[folder] ?? 0);
-    if (goesBack) await removeIfUntouched(workspace, folder);
+    // Nothing else is worth a deletion, which git reports as a conflict if another laptop has changed the file.
+    const hasSessionsBetween = (progress.setUpFor[folder] ?? 0) > part.lesson.number + 1;
+    if (hasSessionsBetween) await removeIfUntouched(workspace, folder);
   }
   if (options.fresh) {
     for (const path of track.workPaths(lesson, languages)) await backup.move(path);

@@ -157,7 +157,9 @@ const pull = (side: 'ours' | 'theirs') =>
     await git(folder, 'pull', '--no-rebase', '--no-edit', other.folder, 'main').catch(async () => {
       const conflicts = (await git(folder, 'diff', '--name-only', '--diff-filter=U')).split('\n');
       expect(conflicts.filter((path) => path.startsWith('dsc'))).toEqual([]);
-      await git(folder, 'checkout', `--${side}`, '--', ...conflicts);
+      // Unlike `checkout --theirs`, this also works if that side has deleted the file.
+      await git(folder, 'add', '--all');
+      await git(folder, 'restore', '--source', side === 'ours' ? 'HEAD' : 'MERGE_HEAD', '--', ...conflicts);
       await commit(folder);
     });
     // What the learner drops in a conflict isn't dsc's doing.
@@ -297,6 +299,13 @@ const KNOWN_WALKS: [string, number, Language, Step[]][] = [
   ['going back to the first store', 4, 'typescript', [move(-1)]],
   ['Ruff', 6, 'python', [format, move(1)]],
   ['laptops that go opposite ways', 9, 'python', [move(-1), pass, switchLaptop, move(1), pull('theirs')]],
+  [
+    'work on files that the other laptop removed',
+    10,
+    'typescript',
+    [move(-2), switchLaptop, pass, pull('ours')],
+  ],
+  ['pulling the removal of files', 10, 'python', [move(-2), switchLaptop, pass, pull('theirs'), start(10)]],
 ];
 
 test.each(repeats(KNOWN_WALKS))('the same is true after %s', (_, session, language, steps) =>

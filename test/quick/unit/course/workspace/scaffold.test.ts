@@ -272,10 +272,14 @@ test("node_modules has Node's types, and the dsc command works anywhere in the w
   expect(JSON.parse(stdout)).toMatchObject({ workspace, session: 1 });
 });
 
-test("going back removes a later session's files, unless the learner has worked on that system", async () => {
+test('going back removes files only if they give away a later session, and the system is untouched', async () => {
   const workspace = await createWorkspace(await temporaryFolder(), ['typescript']);
   const start = async (session: number) => scaffold(workspace, await loadLesson(session), ['typescript']);
   const ofSession9 = join(workspace, 'typescript/consensus/replication.ts');
+  await start(9);
+  await start(8);
+  expect(existsSync(ofSession9)).toBe(true);
+
   await start(10);
   await start(8);
   expect(existsSync(ofSession9)).toBe(false);
