@@ -10,6 +10,7 @@ import { readText } from '../../../src/machine/files/files.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { ExitCode } from '../../../src/machine/user-error.ts';
 import type { VerifyResult } from '../../../src/verify/result.ts';
+import { checksPassed, checksPassedHere, VERIFY } from '../../support/checks-passed.ts';
 import { json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
 import { readStart } from '../../support/readme.ts';
 
@@ -99,6 +100,14 @@ test('session 3 passes in Python', async () => {
   await succeed('npx dsc start session-3 --lang py');
   await writeSolution(course, 3);
   expect(json(await succeed('npx dsc verify --json'))).toMatchObject({ passed: true });
+});
+
+test('as many checks pass in virtual time and on live nodes as with the usual versions', async () => {
+  const usual = await checksPassedHere();
+  for (const lang of ['ts', 'py']) {
+    const verified = await succeed(`npx dsc ${VERIFY.join(' ')} --solution --lang ${lang}`);
+    expect(checksPassed(verified), lang).toEqual(usual);
+  }
 });
 
 test('the simulator works without event loop policies, which Python has deprecated', async () => {
