@@ -21,6 +21,11 @@ test.each([
   expect(asTyped(text, NPX)).toBe(text);
 });
 
+test.each(['pnpm', 'yarn', 'bun'])('with %s, suggestions start with npx, too', (manager) => {
+  const env = { npm_config_user_agent: `${manager}/1.0.0 npm/? node/v24.0.0 linux x64` };
+  expect(asTyped('Next: dsc verify', env)).toBe('Next: npx dsc verify');
+});
+
 test.each([{}, { npm_lifecycle_event: 'npx', npm_lifecycle_script: 'vitest run' }])(
   "if dsc is on PATH, suggestions don't start with npx",
   (env) => {
