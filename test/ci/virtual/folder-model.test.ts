@@ -183,7 +183,10 @@ async function cloneOf(laptop: Laptop): Promise<Laptop> {
   await git(root, 'clone', '--config=core.autocrlf=true', laptop.folder, folder);
   await completeWorkspace(folder, (await placeOf(laptop)).lesson);
   expect(await git(folder, 'status', '--porcelain')).toBe('');
-  return { ...structuredClone(laptop), folder };
+  // Git ignores backups/, so what's only in there stays on the first laptop.
+  const inCode = await Promise.all(LANGUAGES.map((language) => learnersWords(join(laptop.folder, language))));
+  const written = new Set(inCode.flatMap((words) => [...words]));
+  return { folder, written, passed: new Set(laptop.passed) };
 }
 
 async function addLine(model: Model, path: string, kind: 'comment' | 'code'): Promise<void> {
@@ -297,6 +300,7 @@ const KNOWN_WALKS: [string, number, Language, Step[]][] = [
   ['a note in provided files, and reset', 8, 'typescript', [pass, edit('comment', 1), move(1), startOver]],
   ['Prettier, and going back', 8, 'typescript', [format, move(1), pass, move(-1), move(1)]],
   ['going back to the first store', 4, 'typescript', [move(-1)]],
+  ['reset, and a clone', 1, 'typescript', [pass, startOver, edit('code', 3), clone]],
   ['Ruff', 6, 'python', [format, move(1)]],
   ['laptops that go opposite ways', 9, 'python', [move(-1), pass, switchLaptop, move(1), pull('theirs')]],
   [
