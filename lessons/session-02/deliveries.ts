@@ -138,6 +138,6 @@ async function someDone(queue: Queue, ids: string[]): Promise<boolean> {
 export function bypassesProxy(context: CheckContext, workers: readonly string[]): never {
   return context.inconclusive(
     `tasks were completed, but the proxy saw no request from ${workers.join(', ')}`,
-    'A worker must reach the broker by its URL in PEERS, and by no other. See dsc logs.',
+    'A worker must reach the broker by its URL in PEERS, and by no other. See dsc logs --verbose.',
   );
 }

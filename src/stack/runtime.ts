@@ -70,6 +70,13 @@ export interface LogLine {
 
 const HEADING = '--- dsc: ';
 
+/** What a heading can say about the start of a node. */
+export const HEADINGS = {
+  checksBegin: 'the checks begin',
+  checksEnd: 'the checks have ended',
+  newCode: 'new code from here on',
+};
+
 /** A line of dsc's own in a node's log, about the output that follows. */
 export function logHeading(words: string): string {
   return `${HEADING}${words} ---`;

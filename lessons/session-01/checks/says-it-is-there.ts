@@ -6,7 +6,7 @@ export const check: Check = {
   property: 'Every node responds to /health, without asking another node',
   hints: [
     'Does the node start at all? Its output tells you.',
-    'GET /health is provided. If it fails, something goes wrong at startup: dsc logs shows what.',
+    'GET /health is provided. If it fails, something goes wrong at startup: dsc logs --verbose shows what.',
   ],
   chapter: 'fundamentals/01-what-is-ds.md#partial-failure',
   services: NODES,

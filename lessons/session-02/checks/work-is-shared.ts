@@ -10,8 +10,8 @@ export const check: Check = {
   property: 'Several workers share the tasks and work at the same time until the queue is empty',
   hints: [
     'The whole system is running now. If a task is unfinished, where is it stuck: is it pending, or processing?',
-    "dsc logs shows what each worker does, and GET /tasks shows each task's retries and error. The code of the workers is provided. It needs your lease, complete, and fail.",
-    "`dsc logs` shows what each worker does, and `GET /tasks` shows each task's retries and error. A task whose retries keep growing is losing its leases.",
+    "dsc logs --verbose shows what each worker does, and GET /tasks shows each task's retries and error. The code of the workers is provided. It needs your lease, complete, and fail.",
+    "`dsc logs --verbose` shows what each worker does, and `GET /tasks` shows each task's retries and error. A task whose retries keep growing is losing its leases.",
   ],
   chapter: 'fundamentals/03-queue-system.md#workers',
   services: everyone,

@@ -9,8 +9,8 @@ export const check: Check = {
     'If a worker dies in the middle of a task, another one completes it, and the rest of the work goes on',
   hints: [
     'The worker is gone and sends nothing more. What does the broker still believe, and for how long?',
-    'Look at expireLeases: nothing else takes a task away from a dead worker. Then run dsc logs broker, and look at GET /task/:id.',
-    'Only the end of its lease takes a task away from a dead worker. `GET /task/:id` shows whether that has happened, and `dsc logs` shows what the others did.',
+    'Look at expireLeases: nothing else takes a task away from a dead worker. Then run dsc logs broker --verbose, and look at GET /task/:id.',
+    'Only the end of its lease takes a task away from a dead worker. `GET /task/:id` shows whether that has happened, and `dsc logs --verbose` shows what the others did.',
   ],
   chapter: 'fundamentals/03-queue-system.md#when-the-timer-rings',
   live: 'a real worker dies in the middle of its work',

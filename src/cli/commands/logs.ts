@@ -2,31 +2,57 @@ import { once } from 'node:events';
 import type { Writable } from 'node:stream';
 import type { ChalkInstance } from 'chalk';
 import { ExitCode } from '../../machine/user-error.ts';
+import { CheckOutputFilter, mergeByTime } from '../../session/merged-logs.ts';
 import { findStack, findTarget, requireStack } from '../../session/session-target.ts';
+import { type LogLine, logHeading } from '../../stack/runtime.ts';
+import { isLentNow } from '../../stack/stack-record.ts';
 import { parseTrace, traceWords } from '../../systems/trace-line.ts';
 import type { Context } from '../context.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { clock } from '../top/frame.ts';
 
-/** `dsc logs`: shows the nodes' output, with each node's name in front. Trace lines become sentences. */
+const FOLDED = logHeading('the checks ran here; --verbose shows what the nodes printed');
+
+/**
+ * `dsc logs`: shows the nodes' output in the order in which it was printed, with each node's name in front. Trace lines
+ * become sentences.
+ */
 export async function run(options: OptionsOf<'logs'>, context: Context): Promise<ExitCode> {
+  const { paint, verbose } = context;
+  const target = await findTarget(context.cwd);
   // After a reboot, nothing is running, but the output is still there.
-  const stack = (await findStack(await findTarget(context.cwd))) ?? (await requireStack(context.cwd)).stack;
+  const stack = (await findStack(target)) ?? (await requireStack(context.cwd)).stack;
   const nodes = options.node === undefined ? stack.services : [options.node];
-  for (const node of nodes) stack.url(node);
   const width = Math.max(...nodes.map((node) => node.length));
-  const show = async (node: string, index: number) => {
-    const name = nameColor(context.paint, index)(node.padEnd(width));
-    const following = options.follow ? { follow: true, signal: context.signal } : {};
-    for await (const { text, afterGap } of stack.logs(node, following)) {
-      if (afterGap) context.print(`${name} | ${context.paint.dim('... some output was left out ...')}`);
-      context.print(`${name} | ${readable(text)}`);
-      if ((context.stdout as Writable).writableNeedDrain) await once(context.stdout, 'drain');
+  const filter = new CheckOutputFilter(() => isLentNow(target.home));
+  const show = async (line: LogLine) => {
+    const shown = verbose ? line : filter.take(line);
+    if (shown === 'folded') context.print(paint.dim(FOLDED));
+    else if (shown) {
+      const name = nameColor(paint, nodes.indexOf(shown.node))(shown.node.padEnd(width));
+      if (shown.afterGap) context.print(`${name} | ${paint.dim('... some output was left out ...')}`);
+      context.print(`${name} | ${readable(shown.text)}`);
+    }
+    if ((context.stdout as Writable).writableNeedDrain) await once(context.stdout, 'drain');
+  };
+
+  const earlier = await Promise.all(nodes.map((node) => collect(stack.logs(node))));
+  for (const line of mergeByTime(earlier)) await show(line);
+  const follow = async (node: string, index: number) => {
+    let alreadyShown = earlier[index]!.length;
+    for await (const line of stack.logs(node, { follow: true, signal: context.signal })) {
+      if (alreadyShown > 0) alreadyShown -= 1;
+      else await show(line);
     }
   };
-  if (options.follow) await Promise.all(nodes.map(show));
-  else for (const [index, node] of nodes.entries()) await show(node, index);
+  if (options.follow) await Promise.all(nodes.map(follow));
   return ExitCode.ok;
+}
+
+async function collect(lines: AsyncIterable<LogLine>): Promise<LogLine[]> {
+  const all: LogLine[] = [];
+  for await (const line of lines) all.push(line);
+  return all;
 }
 
 /** A trace line as a sentence, and anything else unchanged. */

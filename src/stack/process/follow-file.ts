@@ -19,6 +19,8 @@ const LINE_FEED = 10;
 
 export interface FollowedLine {
   text: string;
+  /** Where the line begins in the file, bytes. */
+  offset: number;
   /** Lines before this one were skipped. */
   afterGap?: boolean;
 }
@@ -76,7 +78,8 @@ async function* readToItsEnd(
         const { bytesRead } = await file.read(block, 0, block.length, position);
         if (bytesRead === 0) break;
         position += bytesRead;
-        const lines = linesOf(Buffer.concat([rest, block.subarray(0, bytesRead)]));
+        const read = Buffer.concat([rest, block.subarray(0, bytesRead)]);
+        const lines = linesOf(read);
         // The last line might continue. Keeps it for the next block unless it's too long.
         rest = lines.at(-1)!.length < BLOCK_BYTES ? lines.pop()! : Buffer.alloc(0);
         if (looks > 0 && lines.length > MAX_LINES) {
@@ -84,7 +87,8 @@ async function* readToItsEnd(
           afterGap = true;
         }
         for (const line of lines) {
-          yield { text: line.toString('utf8').replace(/\r$/, ''), ...(afterGap && { afterGap }) };
+          const offset = position - read.length + line.byteOffset - read.byteOffset;
+          yield { text: line.toString('utf8').replace(/\r$/, ''), offset, ...(afterGap && { afterGap }) };
           afterGap = false;
         }
       }
@@ -94,7 +98,7 @@ async function* readToItsEnd(
     if (!follow) break;
     await sleep(FOLLOW_EVERY_MS, signal);
   }
-  if (rest.length > 0) yield { text: rest.toString('utf8') };
+  if (rest.length > 0) yield { text: rest.toString('utf8'), offset: position - rest.length };
 }
 
 /** Splits text into lines. The last one is whatever follows the last newline, and can be empty. */

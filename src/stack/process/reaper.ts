@@ -4,6 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import type { ProcessIdentity } from '../../machine/processes/process-control.ts';
 import { killOrphans, stillRuns } from '../../machine/processes/processes.ts';
 import { registerStack, unregisterStack } from '../registry.ts';
+import { recordLogTimes } from './log-times.ts';
 import { readProcessRecords } from './records.ts';
 import { enforceThrottle } from './throttle.ts';
 
@@ -21,6 +22,7 @@ const RECORDED_WITHIN_MS = 10_000;
  * - When a node dies, its child processes are killed, because they could hold its port.
  * - Nodes that are slowed down get only their share of the time.
  * - Logs that grow too large are emptied, so they can't fill the disk.
+ * - The times of the logs' lines are noted.
  * - The registry is kept up to date, so `dsc stop --all` finds the stack even after its home has been moved.
  *
  * The reaper's working directory is the stack's home, so it notices when the home is renamed.
@@ -31,6 +33,7 @@ export async function runReaper(project: string): Promise<never> {
   const ended = new Set<string>();
   const enforcing = new Set<string>();
   let isRecorded = false;
+  void recordLogTimes('logs');
   for (let waitedMs = 0; ; waitedMs += REAPER_INTERVAL_MS) {
     await pause(REAPER_INTERVAL_MS);
     const home = workingDirectory();

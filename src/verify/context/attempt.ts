@@ -103,7 +103,10 @@ async function judge(error: unknown, context: StackContext, run: Run): Promise<A
 async function tookTooLong(context: StackContext): Promise<Attempt> {
   const trouble = (await findTrouble(context)).map((text) => `${text}.`);
   const why = ['The check took longer than any check needs.', ...trouble].join(' ');
-  return inconclusive(why, "Run it again. If that doesn't help, look at what the nodes print: dsc logs.");
+  return inconclusive(
+    why,
+    "Run it again. If that doesn't help, look at what the nodes print: dsc logs --verbose.",
+  );
 }
 
 /**

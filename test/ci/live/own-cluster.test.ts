@@ -70,9 +70,18 @@ test.each(repeats(SYSTEMS))(
     // Session 1's nodes would forget their data, so they aren't restarted.
     expect(stdout.includes("don't have your last edit")).toBe(session === 1);
     const marks = /dsc: the checks begin.*dsc: the checks have ended.*new code from here on/s;
-    expect(marks.test((await run('logs')).stdout)).toBe(session !== 1);
+    expect(marks.test((await run('logs --verbose')).stdout)).toBe(session !== 1);
+    expect((await run('logs')).stdout.includes('dsc: the checks ran here')).toBe(session !== 1);
   },
 );
+
+test("the logs have a task's deliveries in order, although each worker prints them without a time", async () => {
+  const { run } = await solvedCourse(2, '--runtime process');
+  await run('call broker POST /task id=poison data.op=fail data.times:=99');
+  const retries = async () => [...(await run('logs')).stdout.matchAll(/starts task poison .* retries (\d)/g)];
+  await expect.poll(retries).toHaveLength(4);
+  expect((await retries()).map(([, count]) => count)).toEqual(['0', '1', '2', '3']);
+});
 
 test('a chat that has outlived a dsc start holds its messages until the checks end', async () => {
   const { course, run, spawn, status } = await solvedCourse(7, '--runtime process');
