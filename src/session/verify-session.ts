@@ -1,8 +1,14 @@
 /** Runs the engine in a course folder: it provides the learner's nodes, records the run, and saves their progress. */
 
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { writeSolution } from '../course/derive/write-solution.ts';
-import { courseLanguages, formatLanguages, isCourseLanguage } from '../course/lessons/languages.ts';
+import {
+  courseLanguages,
+  foldersOfNodes,
+  formatLanguages,
+  isCourseLanguage,
+} from '../course/lessons/languages.ts';
 import { composeFile, type IgnoredLine, serviceNames } from '../course/workspace/compose-folder.ts';
 import { protectFromGitClean } from '../course/workspace/own-repository.ts';
 import { FIRST_FILES, programKind } from '../course/workspace/programs.ts';
@@ -16,8 +22,10 @@ import { sleep } from '../machine/wait.ts';
 import { withPendingRun } from '../observe/recording/pending-run.ts';
 import { keepRun, RunRecorder } from '../observe/recording/recorder.ts';
 import { eventsOf } from '../observe/recording/simulated-run.ts';
+import { codeVersion } from '../stack/code-version.ts';
 import { whyNotStartable } from '../stack/compose/read-compose.ts';
 import { unlessDockerFails } from '../stack/docker/errors.ts';
+import { readPassedCode, writePassedCode } from '../stack/passed-code.ts';
 import { CHECKS_USE_NODES, type Stack } from '../stack/stack.ts';
 import type { Client, Engine, Verified } from '../verify/engine.ts';
 import { causeOf } from '../verify/outcome.ts';
@@ -136,10 +144,13 @@ class SessionRun {
   readonly #client: SessionClient;
   #recorder: RunRecorder | undefined;
   #isDelivered = false;
+  /** The `codeVersion` of each of the nodes' folders, as the run found it. */
+  readonly #versions: Promise<string[]>;
 
   constructor(plan: SessionPlan, client: SessionClient) {
     this.#plan = plan;
     this.#client = client;
+    this.#versions = codeVersionsOf(plan.target);
   }
 
   async run(engine: Engine): Promise<VerifyResult> {
@@ -246,6 +257,7 @@ class SessionRun {
     if (this.#plan.solution) return;
     try {
       await saveProgress(delivered.result, this.#plan);
+      await updatePassedCode(delivered.result, this.#plan.target, await this.#versions);
     } catch (error) {
       this.#client.onEvent({ type: 'not-saved', error });
     }
@@ -284,4 +296,22 @@ async function saveProgress(result: VerifyResult, { target, whole, phases }: Ses
     session.passedAt ??= new Date().toISOString();
     session.passedIn = [...new Set([...(session.passedIn ?? []), formatLanguages(target.languages)])];
   });
+}
+
+/** Remembers the code that has passed the session, and forgets it if it fails later. @param judged its versions */
+async function updatePassedCode(
+  result: VerifyResult,
+  target: SessionTarget,
+  judged: string[],
+): Promise<void> {
+  if (!result.passed && result.verdict !== 'fail') return;
+  // After an edit during the run, it isn't known which version got the verdict.
+  if (!isDeepStrictEqual(judged, await codeVersionsOf(target))) return;
+  const earlier = await readPassedCode(target.home, result.session);
+  const others = earlier.filter((version) => !judged.includes(version));
+  await writePassedCode(target.home, result.session, result.passed ? [...others, ...judged] : others);
+}
+
+function codeVersionsOf(target: SessionTarget): Promise<string[]> {
+  return Promise.all(foldersOfNodes(target).map(codeVersion));
 }

@@ -29,6 +29,8 @@ const StackRecordSchema = v.object({
   built: v.exactOptional(StringsSchema),
   /** For each service, the `codeVersion` of the code that it was started with. */
   code: v.exactOptional(StringsSchema),
+  /** The `codeVersion` of all code that has run on the learner's data since that was last empty. */
+  ranOnData: v.exactOptional(v.array(v.string())),
   /** For each service, whether it was last started on the checks' disk. */
   onScratch: v.exactOptional(v.record(v.string(), v.boolean())),
   /** See `Stack.isLent`. */

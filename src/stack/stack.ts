@@ -1,6 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { basename, dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import type { Lesson } from '../course/lessons/lesson.ts';
 import { serviceNames } from '../course/workspace/compose-folder.ts';
 import { cacheFolder } from '../machine/files/cache-folder.ts';
 import { ifMissing } from '../machine/files/if-missing.ts';
@@ -12,10 +13,12 @@ import { type ComposeModel, defaultService, type Service } from './compose/model
 import { isAlive } from './faults/in-force.ts';
 import { LedgerFile } from './faults/ledger-file.ts';
 import { findLinks } from './links.ts';
+import { readPassedCode } from './passed-code.ts';
 import { portIsLost } from './ports.ts';
 import { registerStack, unregisterStack } from './registry.ts';
 import { removeRecords, removeRemains } from './remove-stacks.ts';
 import {
+  HEADINGS,
   logHeading,
   NO_PORT,
   type NodeContainer,
@@ -53,7 +56,7 @@ export const CHECKS_USE_NODES = 'The checks are using your nodes right now.';
 
 /** The part of the record that only `Stack` uses. */
 type State = Required<
-  Pick<StackRecord, 'settings' | 'nodeSettings' | 'built' | 'code' | 'onScratch' | 'isLent'>
+  Pick<StackRecord, 'settings' | 'nodeSettings' | 'built' | 'code' | 'ranOnData' | 'onScratch' | 'isLent'>
 >;
 
 /** The live cluster described by a Compose file. It has a home folder, where later commands find it. */
@@ -88,7 +91,7 @@ export class Stack extends BareStack {
     const runtime = await options.runtime(model.project);
     const built = await versionsOf(model.services);
     const earlier = await readStackRecord(home);
-    const nodeSettings = keepData ? (earlier?.nodeSettings ?? {}) : {};
+    const { nodeSettings, ranOnData } = stateOf((keepData && earlier) || {});
     for (const [node, own] of Object.entries(nodeSettings))
       await fillIn(model, node, { ...settings, ...own });
     try {
@@ -114,7 +117,7 @@ export class Stack extends BareStack {
         const stack = new Stack(
           home,
           model,
-          { placement, started: {}, settings, nodeSettings, built },
+          { placement, started: {}, settings, nodeSettings, built, ranOnData },
           runtime,
         );
         await stack.save();
@@ -229,6 +232,27 @@ export class Stack extends BareStack {
     const changed = this.services.filter((name) => name in code && code[name] !== now[name]);
     const states = changed.length > 0 ? await this.runtime.states() : {};
     return changed.filter((name) => isAlive(states[name]));
+  }
+
+  /**
+   * Whether the current code has passed this session, but code that hadn't has run on the nodes' data. What a bug has
+   * written can make correct code look broken.
+   */
+  async hasSuspectData({ number, inMemory }: Lesson): Promise<boolean> {
+    if (inMemory) return false;
+    const passed = await readPassedCode(this.#home, number);
+    const hasPassed = (version: string) => passed.includes(version);
+    if (passed.length === 0 || this.#state.ranOnData.every(hasPassed)) return false;
+    return Object.values(await versionsOf(this.model.services)).every(hasPassed);
+  }
+
+  /** Kills these nodes, and then deletes their data. */
+  async wipe(names: readonly string[]): Promise<void> {
+    await Promise.all(names.map((name) => this.runtime.kill(name)));
+    await Promise.all(names.map((name) => this.runtime.wipeData(name, this.disk)));
+    // A node that keeps its data can copy it back to the others.
+    if (this.services.every((name) => names.includes(name))) this.#state.ranOnData = [];
+    await this.save();
   }
 
   override async hasLostPort(name: string): Promise<boolean> {
@@ -368,14 +392,15 @@ export class Stack extends BareStack {
     // A process reads its files when it starts, but a container gets those of the last build.
     const versions = this.runtimeName === 'process' ? await versionsOf([service]) : this.#state.built;
     const { name } = service;
-    const { code, onScratch } = this.#state;
+    const { code, ranOnData, onScratch } = this.#state;
     const version = versions[name];
     const isChecked = this.disk === 'scratch';
     const news: string[] = [];
-    if (isChecked && !onScratch[name]) news.push('the checks begin');
-    if (!isChecked && onScratch[name]) news.push('the checks have ended');
-    if (name in code && code[name] !== version) news.push('new code from here on');
+    if (isChecked && !onScratch[name]) news.push(HEADINGS.checksBegin);
+    if (!isChecked && onScratch[name]) news.push(HEADINGS.checksEnd);
+    if (name in code && code[name] !== version) news.push(HEADINGS.newCode);
     if (version) code[name] = version;
+    if (version && !isChecked && !ranOnData.includes(version)) ranOnData.push(version);
     onScratch[name] = isChecked;
     return news.length > 0 ? logHeading(news.join('; ')) : undefined;
   }
@@ -394,10 +419,11 @@ function stateOf({
   nodeSettings = {},
   built = {},
   code = {},
+  ranOnData = [],
   onScratch = {},
   isLent = false,
 }: Partial<State>): State {
-  return { settings, nodeSettings, built, code, onScratch, isLent };
+  return { settings, nodeSettings, built, code, ranOnData, onScratch, isLent };
 }
 
 /** Gives one node of the model the environment that the Compose file has with these settings. */

@@ -9,7 +9,7 @@ import type { Context } from '../context.ts';
 import { exitCodeOf, showError } from '../output/error.ts';
 import { waiting } from '../output/notices.ts';
 import type { OptionsOf } from '../program/program.ts';
-import { requireOwnNodes, warnAboutCode } from '../session/own-nodes.ts';
+import { requireOwnNodes, warnAboutCode, warnAboutData } from '../session/own-nodes.ts';
 
 /** Longer than any deadline or long poll of the course's nodes, ms. */
 const TIMEOUT_MS = 60_000;
@@ -35,19 +35,24 @@ export async function run(options: OptionsOf<'call'>, context: Context): Promise
   const { signal } = context;
   setMaxListeners(0, signal);
   let exitCode: ExitCode = ExitCode.ok;
-  const calls: Promise<void>[] = [];
+  const calls: Promise<number | undefined>[] = [];
   for (let n = 1; n <= (options.repeat ?? 1) && !signal.aborted; n++) {
     if (n > 1) await (everyMs === undefined ? calls.at(-1) : sleep(everyMs, signal));
     await stack.waitForChecks(waiting(context, signal));
     const call = send(origin, n === 1 ? first : requestOf(options, n), options, context).catch((error) => {
-      if (signal.aborted) return;
+      if (signal.aborted) return undefined;
       showError(error, context, options.json === true);
       exitCode = exitCodeOf(error);
+      return undefined;
     });
     calls.push(call);
   }
-  await Promise.all(calls);
+  const statuses = await Promise.all(calls);
   signal.throwIfAborted();
+  const hasFailed = statuses.some((status) => status === undefined || status >= 500);
+  // A fault is the likelier cause.
+  if (hasFailed && (await stack.faults.inForce()).length === 0)
+    await warnAboutData({ stack, target }, context);
   return exitCode;
 }
 
@@ -65,13 +70,17 @@ function requestOf({ method, path, items, data, repeat }: OptionsOf<'call'>, n: 
   });
 }
 
-/** Sends a request, and prints the response. @throws UserError if there's none */
+/**
+ * Sends a request, and prints the response.
+ * @returns its status
+ * @throws UserError if there's none
+ */
 async function send(
   origin: string,
   request: Request,
   options: OptionsOf<'call'>,
   context: Context,
-): Promise<void> {
+): Promise<number> {
   const { method, path } = request;
   const { node, only } = options;
   const began = performance.now();
@@ -97,16 +106,19 @@ async function send(
   const whole = parseBody(text);
   // A response without any of the fields is probably an error, which the learner needs to see.
   const value = (only && onlyFields(whole, only)) ?? whole;
-  if (options.json)
-    return context.print(JSON.stringify({ node, method, path, status, ms, headers, body: value }));
+  if (options.json) {
+    context.print(JSON.stringify({ node, method, path, status, ms, headers, body: value }));
+    return status;
+  }
   const token = headers['x-session-token'] ? `, X-Session-Token: ${headers['x-session-token']}` : '';
   context.stderr.write(
     context.paintError.dim(`${method} ${origin}${path} -> ${status} in ${ms} ms${token}\n`),
   );
-  if (text === '') return;
+  if (text === '') return status;
   context.print(
     typeof value === 'string' ? text.trimEnd() : showJson(value, Math.min(context.width, MAX_COLUMNS)),
   );
+  return status;
 }
 
 /**

@@ -14,7 +14,7 @@ import { waiting, warn } from '../output/notices.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { offerSolution } from '../session/offer-solution.ts';
-import { requireOwnNodes, warnAboutCode } from '../session/own-nodes.ts';
+import { requireOwnNodes, warnAboutCode, warnAboutData } from '../session/own-nodes.ts';
 
 const BETWEEN_SENTENCES = /(?<=\.) /;
 
@@ -60,8 +60,10 @@ export async function run(options: OptionsOf<'chaos'>, context: Context): Promis
     progress.stop();
     const advice = lastsMs === undefined || !revert ? [tryNow ?? [], undo ?? []].flat() : [];
     const report = async () => {
-      if (watch) await reportElection(watch, { ...options, did, advice, lastsMs }, context);
-      else if (tryNow) say(...[did, ...advice].flatMap((text) => text.split(BETWEEN_SENTENCES)));
+      if (watch) {
+        const { result } = await reportElection(watch, { ...options, did, advice, lastsMs }, context);
+        if (result.kind === 'no-leader') await warnAboutData({ stack, target }, context);
+      } else if (tryNow) say(...[did, ...advice].flatMap((text) => text.split(BETWEEN_SENTENCES)));
       else say([did, ...advice].join(' '));
     };
     if (lastsMs === undefined || !revert) await report();

@@ -8,16 +8,23 @@ import type { OptionsOf } from '../program/program.ts';
 type Report = OptionsOf<'chaos'> & { did: string; advice: string[]; lastsMs: number | undefined };
 
 /** Says what a fault did, and how the election went. After Ctrl-C, it reports what it has seen so far. */
-export async function reportElection(watch: ElectionWatch, report: Report, context: Context): Promise<void> {
+export async function reportElection(
+  watch: ElectionWatch,
+  report: Report,
+  context: Context,
+): Promise<Election> {
   const { fault, json, did, advice, lastsMs } = report;
   const { signal } = context;
   if (!json) context.say(did);
   const progress = await ProgressLine.create(context, json || !context.isTTY);
   progress.step('waiting for a new leader');
   const election = await watch.finish(signal, lastsMs).finally(() => progress.stop());
-  if (json) return context.print(JSON.stringify({ fault, did: [did, ...advice].join(' '), election }));
-  context.print(...changeLines(election));
-  context.say(resultWords(election), ...advice);
+  if (json) context.print(JSON.stringify({ fault, did: [did, ...advice].join(' '), election }));
+  else {
+    context.print(...changeLines(election));
+    context.say(resultWords(election), ...advice);
+  }
+  return election;
 }
 
 /** A line for each change of a role, with its time after the fault. */

@@ -53,6 +53,8 @@ export interface Activity {
 const READ_BEFOREHAND =
   "Read its first chapter beforehand, because the session's 90 minutes don't include it. Press r to open it.";
 
+const STARTED_EMPTY = 'Your nodes are running your latest code, with empty data.';
+
 const ADDRESS = /\{(\w+)\}/g;
 
 /**
@@ -96,28 +98,32 @@ async function useIt(target: SessionTarget, done: Done): Promise<Content> {
   const title = 'Use what you built';
   const nodes = await findNodes(target);
   const first = preparationWords(nodes, target);
+  const prepare = (context: Context) => prepareNodes(target, nodes, context);
   if (!text.match(ADDRESS)) {
     return {
       title,
       lines: linesOf(text, ...first),
-      enter: running('send the requests', commands, done, target),
+      enter: running('send the requests', commands, done, prepare),
     };
   }
   if (nodes.state !== 'ready') {
-    const enter = running('start your nodes', [], async () => {}, target);
-    return { title, lines: linesOf('Your nodes have to be running your latest code.', ...first), enter };
+    const enter = running('start your nodes', [], async () => {}, prepare);
+    const needed = first.length > 0 ? first : ['Your nodes have to be running your latest code.'];
+    return { title, lines: linesOf(...needed), enter };
   }
   const lines = linesOf(text.replace(ADDRESS, (_, node) => nodes.stack.url(node)));
-  return { title, lines, enter: running('join from here', commands, done, target) };
+  return { title, lines, enter: running('join from here', commands, done, prepare) };
 }
 
 async function breakIt(target: SessionTarget, done: Done): Promise<Content> {
   const { text, commands } = target.lesson.breakIt;
+  const nodes = await findNodes(target);
+  const prepare = (context: Context) => prepareNodes(target, nodes, context);
   const lines = linesOf(
     `${text} Predict what will happen, and then try it on your nodes. They're healed afterward.`,
-    ...preparationWords(await findNodes(target), target),
+    ...preparationWords(nodes, target),
   );
-  return { title: 'Break it', lines, enter: running('predict', commands, done, target) };
+  return { title: 'Break it', lines, enter: running('predict', commands, done, prepare) };
 }
 
 async function deployIt(target: SessionTarget): Promise<Content> {
@@ -246,11 +252,16 @@ function linesOf(...texts: string[]): Activity['lines'] {
 /**
  * Shows and runs each command, until one fails or is interrupted.
  * @param done called if all of them succeed
- * @param nodes the session whose nodes the commands need
+ * @param prepare gets the nodes ready for the commands
  */
-function running(label: string, commands: readonly string[], done: Done, nodes?: SessionTarget) {
+function running(
+  label: string,
+  commands: readonly string[],
+  done: Done,
+  prepare?: (context: Context) => Promise<void>,
+) {
   const run = async (context: Context) => {
-    if (nodes) await prepareNodes(nodes, context);
+    await prepare?.(context);
     for (const [index, command] of commands.entries()) {
       if (index > 0) context.print('');
       const words = command.split(' ');
@@ -264,7 +275,7 @@ function running(label: string, commands: readonly string[], done: Done, nodes?:
 
 /** What a step finds, if it needs all nodes to run the learner's latest code without a fault. */
 type FoundNodes =
-  | { state: 'ready' | 'faulty' | 'old'; stack: Stack }
+  | { state: 'ready' | 'faulty' | 'old' | 'suspect-data'; stack: Stack }
   /** `other` nodes run our solution, or the code in another language. */
   | { state: 'none' | 'other' };
 
@@ -274,6 +285,7 @@ async function findNodes(target: SessionTarget): Promise<FoundNodes> {
   // Nodes from `docker compose up` are the learner's to restart.
   if (stack.isByHand) return { state: 'ready', stack };
   if (!fits(stack, target, undefined)) return { state: 'other' };
+  if (await stack.hasSuspectData(target.lesson)) return { state: 'suspect-data', stack };
   const { kind } = await runningCode(stack, target);
   if (kind === 'old' || (await stack.isGone())) return { state: 'old', stack };
   // The step's commands wait for the checks, which leave the nodes ready.
@@ -292,18 +304,23 @@ function preparationWords({ state }: FoundNodes, { lesson: { inMemory } }: Sessi
     none: [],
     faulty: [],
     old: [`Enter first restarts your nodes with your latest code. ${effect}`],
+    'suspect-data': ["Enter first deletes your nodes' data, which earlier code might have damaged."],
     other: ['Enter first replaces the running nodes with empty ones that run your code.'],
   }[state];
 }
 
-/** Gets the nodes ready, and waits for a leader if they elect one. */
-async function prepareNodes(target: SessionTarget, context: Context): Promise<void> {
+/**
+ * Gets the nodes ready, and waits for a leader if they elect one.
+ * @param shown what the step's text was written for. Data is deleted only if that text has said so.
+ */
+async function prepareNodes(target: SessionTarget, shown: FoundNodes, context: Context): Promise<void> {
   const { lesson, workspace } = target;
   const found = await findNodes(target);
+  if (found.state === 'suspect-data' && shown.state !== 'suspect-data') found.state = 'old';
   if (!('stack' in found)) {
     const { run: start } = await import('../commands/start.ts');
     await start({ session: String(lesson.number), book: false }, changed(context, { print: () => {} }));
-    context.say('Your nodes are running your latest code, with empty data.', '');
+    context.say(STARTED_EMPTY, '');
   } else if (found.state !== 'ready') {
     const progress = await ProgressLine.create(context);
     const repair = async () => {
@@ -312,11 +329,13 @@ async function prepareNodes(target: SessionTarget, context: Context): Promise<vo
       await stack.undisturbed('chaos heal', async () => {
         await stack.faults.heal();
         if (found.state === 'old') await stack.run([]);
+        if (found.state === 'suspect-data') await stack.wipe(stack.services);
         await stack.run(stack.services);
       });
     };
     await withLock(workspace, 'start', repair).finally(() => progress.stop());
-    context.say('Your nodes are all running your latest code, and any faults are undone.', '');
+    const repaired = 'Your nodes are all running your latest code, and any faults are undone.';
+    context.say(found.state === 'suspect-data' ? STARTED_EMPTY : repaired, '');
   }
-  if (!lesson.withoutLeader) await findLeader((await requireStack(workspace)).stack, lesson.number);
+  if (!lesson.withoutLeader) await findLeader((await requireStack(workspace)).stack, lesson);
 }

@@ -2,6 +2,7 @@
 
 import { FINALE } from '../../course/incidents/incidents.ts';
 import { incidentOf, titleOf } from '../../course/workspace/track.ts';
+import { codeNotes } from '../../observe/live/running-code.ts';
 import { stageNumber } from '../../verify/report/wording.ts';
 import { firstToExplain, subjectOf } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
@@ -18,6 +19,9 @@ import type { Frame } from './terminal.ts';
 
 /** With fewer empty rows than this, the learner has to scroll to a bug's events anyway, so they aren't shortened. */
 const LEAST_FOR_EVENTS = 3;
+
+const WAITING = 'dsc checks your code whenever you save it.';
+const WAITING_BESIDE_SOLUTION = 'The nodes run our solution, but dsc checks your code whenever you save it.';
 
 export function frameOf(state: LoopState, context: Context): Frame {
   const { judged, previous, activity, page, error, busy, impact, link } = state.view;
@@ -36,13 +40,13 @@ export function frameOf(state: LoopState, context: Context): Frame {
     fromEnd: page ? page.content.name === 'impact' : Boolean(error || link || activity || endsWithTimeline),
     busy,
     notice: impact && !page ? impactNotice(impact, context) : undefined,
-    aboutNodes: busy || !state.code || state.code.kind === 'yours' ? undefined : state.code.what,
+    waiting: state.code?.kind === 'solution' ? WAITING_BESIDE_SOLUTION : WAITING,
     keys: keysOf(state).map(({ name, does }) => [name, does]),
   };
 }
 
 function bodyOf(state: LoopState, room: number, context: Context): string[] {
-  const { view, lastingNotes, options } = state;
+  const { view, lastingNotes, options, code } = state;
   const { paint, width, cwd, verbose } = context;
   const { judged, error, impact, activity, page, notes, link } = view;
   const text = (sentence: string) => paragraph('', sentence, width);
@@ -50,9 +54,10 @@ function bodyOf(state: LoopState, room: number, context: Context): string[] {
   const top = judged
     ? verdictLines(judged, options, room, context)
     : linesWhileChecking(state, room, context);
+  const aboutData = activity && !view.hasMovedOn && code?.kind === 'suspect-data' ? codeNotes(code) : [];
   const lines = stacked(
     activity ? summaryOfPass(top, view) : top,
-    ...[...new Set([...lastingNotes, ...notes])].map((note) => [paint.yellow(text(note))]),
+    ...[...new Set([...lastingNotes, ...notes, ...aboutData])].map((note) => [paint.yellow(text(note))]),
     activity ? [stepsLine(activity, context)] : [],
     activity ? [paint.bold(activity.title), ...activity.lines(context)] : [],
     link ? [text(link)] : [],

@@ -21,8 +21,8 @@ export interface Frame {
   busy?: string | undefined;
   /** A sentence that stays in view, above the keys. */
   notice?: string | undefined;
-  /** A short sentence before it, if the nodes don't run the learner's latest code. */
-  aboutNodes?: string | undefined;
+  /** The sentence in its place while dsc is waiting for the learner. */
+  waiting: string;
   /** Each key's name, and what it does. */
   keys: [string, string][];
 }
@@ -40,8 +40,6 @@ const CONTINUED = '\0';
 /** At least this many lines are left for what scrolls. */
 const LEAST_SCROLLING = 2;
 
-const WAITING = 'dsc checks your code whenever you save it.';
-
 function keysLine({ keys }: Frame, { paint, width }: Context): string {
   const each = keys.map(([key, does]) => unbroken(`${paint.bold(key)} ${does}`));
   return paragraph('', each.join(`${unbroken(' ·')} `), width);
@@ -49,14 +47,13 @@ function keysLine({ keys }: Frame, { paint, width }: Context): string {
 
 /** On a tall screen, it takes at least two lines, so that the body doesn't move when a long text follows a short one. */
 function statusLines(
-  { busy, notice, aboutNodes }: Frame,
+  { busy, notice, waiting }: Frame,
   { width, height }: Size,
   { paint }: Context,
 ): string[] {
   if (height < TALL && busy) return [paint.dim(cut(busy, width))];
-  const status = notice ?? paint.dim(busy ?? WAITING);
-  const text = aboutNodes ? `${paint.yellow(aboutNodes)} ${status}` : status;
-  const lines = wrap(text, width, { hard: true }).split('\n');
+  const status = notice ?? paint.dim(busy ?? waiting);
+  const lines = wrap(status, width, { hard: true }).split('\n');
   return height < TALL || lines.length > 1 ? lines : ['', ...lines];
 }
 
@@ -149,13 +146,12 @@ export function appendedLines(context: Context, current: () => Frame): Terminal 
     const frame = current();
     const lines = frame.body(Infinity).map((line) => line.replace(FOLD, ''));
     if (frame.notice) lines.push('', paragraph('', frame.notice, context.width));
-    if (frame.aboutNodes) lines.push('', frame.aboutNodes);
     const firstNew = lines.findIndex((line, index) => line !== printed[index]);
     const title = frame.title === lastTitle ? [] : ['', frame.title];
     const added = [...title, ...(firstNew < 0 ? [] : lines.slice(firstNew))];
     const help = stdin.isTTY ? `Keys: ${keysLine(frame, context)}` : 'Ctrl-C quits.';
     const keys = frame.busy ? '' : help;
-    print(...added, ...(keys && (added.length > 0 || keys !== lastKeys) ? ['', WAITING, keys] : []));
+    print(...added, ...(keys && (added.length > 0 || keys !== lastKeys) ? ['', frame.waiting, keys] : []));
     printed = lines;
     lastTitle = frame.title;
     lastKeys = keys;

@@ -17,7 +17,7 @@ import { waiting } from '../output/notices.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
-import { warnAboutCode } from '../session/own-nodes.ts';
+import { warnAboutCode, warnAboutData } from '../session/own-nodes.ts';
 import { Checklist } from './checklist.ts';
 import { printImpact } from './impact-summary.ts';
 import { EXIT_CODES, isForPeople, prepareReport, present, writeReport } from './present.ts';
@@ -50,11 +50,13 @@ export async function verifyInMode(
   return EXIT_CODES[tried.worst.verdict];
 }
 
-/** After a pass, the learner expects their nodes to run the code that has passed. */
+/** After a pass, the learner expects their nodes to run the code that has passed, and to work. */
 async function warnAboutOtherCode(workspace: string, context: Context): Promise<void> {
   const target = await findTarget(workspace);
   const stack = await unlessDockerFails(openStack(target.home));
-  if (stack) await warnAboutCode({ stack, target }, context);
+  if (!stack) return;
+  await warnAboutCode({ stack, target }, context);
+  await warnAboutData({ stack, target }, context);
 }
 
 async function verifyAndPrint(

@@ -9,6 +9,12 @@ export function solutionFolder(workspace: string): string {
   return stateFolder(workspace, 'given-nodes');
 }
 
+/** What to say if `Stack.hasSuspectData`. Together, they fit on one line of 80 columns. */
+export const SUSPECT_DATA = {
+  what: "Code that hadn't passed ran on your nodes' data.",
+  next: 'To start empty: dsc start',
+};
+
 /** Whose code a course folder's nodes run, and whether the checks are using them. Every screen asks this function. */
 export async function runningCode(
   stack: Stack,
@@ -37,7 +43,11 @@ export async function runningCode(
     };
   }
   const nodes = await stack.withOldCode();
-  if (nodes.length === 0) return { kind: 'yours' };
+  if (nodes.length === 0) {
+    if (!(await stack.hasSuspectData(lesson))) return { kind: 'yours' };
+    const title = 'Your nodes, with data from earlier code';
+    return { kind: 'suspect-data', nodes: stack.services, title, ...SUSPECT_DATA };
+  }
   const isAll = nodes.length === stack.services.length;
   const who = isAll ? 'The nodes' : new Intl.ListFormat('en').format(nodes);
   const effect = lesson.inMemory ? `but a node forgets ${lesson.inMemory.what}` : 'and keeps the data';

@@ -63,8 +63,7 @@ export function parseChaosStep(
 async function withNodesForRoles(args: readonly string[], stack: Stack, lesson: Lesson): Promise<string[]> {
   const nodes = new Map<string, string>();
   for (const role of new Set(args.join(' ').match(ROLE))) {
-    const node =
-      role === 'leader' ? (await findLeader(stack, lesson.number)).node : await findFollower(stack);
+    const node = role === 'leader' ? (await findLeader(stack, lesson)).node : await findFollower(stack);
     nodes.set(role, node);
   }
   return args.map((word) => word.replace(ROLE, (role) => nodes.get(role) ?? role));

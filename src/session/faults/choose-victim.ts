@@ -1,6 +1,7 @@
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
+import { SUSPECT_DATA } from '../../observe/live/running-code.ts';
 import type { NodeStatus } from '../../stack/bare-stack.ts';
 import { isAlive } from '../../stack/faults/in-force.ts';
 import { FROM_DSC, httpRequest } from '../../stack/http.ts';
@@ -26,8 +27,9 @@ export interface Victim {
  * matters most.
  * @throws UserError `no-leader` if no node is running, or if there should be a leader but there's none
  */
-export async function chooseVictim(stack: Stack, { number, withoutLeader }: Lesson): Promise<Victim> {
-  if (!withoutLeader) return findLeader(stack, number);
+export async function chooseVictim(stack: Stack, lesson: Lesson): Promise<Victim> {
+  const { withoutLeader } = lesson;
+  if (!withoutLeader) return findLeader(stack, lesson);
   const nodes = await stack.status();
   const alive = nodes.filter(({ state }) => isAlive(state));
   const first = alive.find(isRunning) ?? alive[0];
@@ -75,7 +77,7 @@ export function leaderAmong(nodes: readonly NodeStatus[]): Leader | undefined {
  * Waits for an election that's under way.
  * @throws UserError `no-leader`
  */
-export async function findLeader(stack: Stack, session: number): Promise<Victim> {
+export async function findLeader(stack: Stack, lesson: Lesson): Promise<Victim> {
   const deadline = performance.now() + ELECTED_WITHIN_MS;
   for (;;) {
     const isLast = performance.now() >= deadline;
@@ -109,9 +111,11 @@ export async function findLeader(stack: Stack, session: number): Promise<Victim>
       'Try again once dsc status shows a leader.',
     );
   }
+  if (await stack.hasSuspectData(lesson))
+    throw noLeader(`${waited}. ${SUSPECT_DATA.what}`, SUSPECT_DATA.next);
   throw noLeader(
     `${waited}. Maybe your code for elections isn't finished yet.`,
-    `dsc verify shows what's missing, and dsc start session-${session} --solution runs our code.`,
+    `dsc verify shows what's missing, and dsc start session-${lesson.number} --solution runs our code.`,
   );
 }
 

@@ -172,10 +172,11 @@ async function restart(
   }
   // Restarting the first one kills it.
   await Promise.all(nodes.slice(1).map((node) => stack.faults.inject({ kind: 'kill', node })));
+  if (wipe) await stack.wipe(nodes);
   const sentences: string[] = [];
   for (const node of nodes) {
     const moves = stack.placement.moved.length;
-    await stack.restart(node, { wipe: wipe === true });
+    await stack.restart(node);
     const [moved] = stack.placement.moved.slice(moves);
     const port = moved ? ` Port ${moved.wanted} is taken, so it's now listening on ${moved.got}.` : '';
     const responding = stack.url(node) === NO_PORT ? '' : ' and is responding';

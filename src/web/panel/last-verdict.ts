@@ -1,4 +1,5 @@
 import type { RunState } from '../../observe/model/cluster-model.ts';
+import type { RunningCode } from '../../observe/model/events.ts';
 import { stepsOf } from '../../observe/model/replay.ts';
 import { withNpx } from '../../observe/model/with-npx.ts';
 import { statusOf } from '../../verify/outcome.ts';
@@ -12,12 +13,15 @@ export class LastVerdict {
   readonly body = element('div', { class: 'ui-verdict' });
   #shown = '';
 
-  show(run: RunState | undefined): void {
-    const state = `${run?.id} ${run?.verdict} ${run?.typeError?.place}`;
+  show(run: RunState | undefined, code: RunningCode): void {
+    const aboutData =
+      run?.verdict === 'pass' && code.kind === 'suspect-data' ? `${code.what} ${code.next}` : '';
+    const state = `${run?.id} ${run?.verdict} ${run?.typeError?.place} ${aboutData}`;
     if (state === this.#shown) return;
     this.#shown = state;
     const [first = element('p'), ...more] = run ? lines(run) : [];
     if (run?.typeError) more.unshift(element('p', {}, `Compiler: ${typeErrorWords(run.typeError)}`));
+    if (aboutData) more.push(element('p', {}, withNpx(aboutData)));
     const folded = () => element('details', {}, element('summary', {}, ...first.childNodes), ...more);
     this.body.replaceChildren(more.length > 0 ? folded() : first);
     this.body.dataset.verdict = run?.verdict ?? '';
