@@ -26,7 +26,7 @@ export class RoomCopy {
   // ANCHOR: room-copy
   /**
    * Brings the copy up to date, and subscribes to new messages. Throws NoAnswer if the sequencer doesn't
-   * respond.
+   * respond, and an Error if the next message doesn't come.
    */
   async refresh(): Promise<void> {
     // A fetch that began earlier might miss the latest message. All callers that wait for it share the next one.
@@ -39,13 +39,16 @@ export class RoomCopy {
 
   async #fetch(): Promise<void> {
     for (;;) {
+      const after = this.#buffer.last;
       const { messages, sequenceNumber } = await this.#servers.subscribe(
         this.#sequencer,
         this.#roomId,
-        this.#buffer.last,
+        after,
       );
       this.#take(messages);
       if (messages.length === 0 || this.#buffer.last >= sequenceNumber) return;
+      // Asking again would only get the same response.
+      if (this.#buffer.last <= after) throw this.#stuck(after, messages);
     }
   }
 
@@ -71,9 +74,19 @@ export class RoomCopy {
     try {
       await this.refresh();
     } catch (error) {
-      if (!(error instanceof NoAnswer)) throw error;
+      // There's no client to tell.
+      if (!(error instanceof NoAnswer)) console.error(error);
     } finally {
       this.#asking = false;
     }
+  }
+
+  /** Either the messages have the wrong numbers, or the buffer has a bug. */
+  #stuck(after: number, messages: readonly ChatMessage[]): Error {
+    const numbers = messages.map(({ sequenceNumber }) => sequenceNumber).join(', ');
+    return new Error(
+      `The ordering buffer of "${this.#roomId}" is stuck at ${after}. ` +
+        `Asked for later messages, ${this.#sequencer} sent these numbers: ${numbers}.`,
+    );
   }
 }

@@ -1,4 +1,5 @@
 import asyncio
+import traceback
 from collections.abc import Callable, Sequence
 
 from chat.message import ChatMessage
@@ -31,7 +32,7 @@ class RoomCopy:
     # ANCHOR: room-copy
     async def refresh(self) -> None:
         """Brings the copy up to date, and subscribes to new messages. Raises NoAnswer if the sequencer
-        doesn't respond.
+        doesn't respond, and RuntimeError if the next message doesn't come.
         """
         # A fetch that began earlier might miss the latest message. All callers that wait for it share the next one.
         if self._fetching is not None and not self._fetching.done():
@@ -43,10 +44,14 @@ class RoomCopy:
 
     async def _fetch(self) -> None:
         while True:
-            excerpt = await self._servers.subscribe(self._sequencer, self._room_id, self._buffer.last)
+            after = self._buffer.last
+            excerpt = await self._servers.subscribe(self._sequencer, self._room_id, after)
             self._take(excerpt.messages)
             if not excerpt.messages or self._buffer.last >= excerpt.sequence_number:
                 return
+            # Asking again would only get the same response.
+            if self._buffer.last <= after:
+                raise self._stuck(after, excerpt.messages)
 
     def on_deliver(self, messages: Sequence[ChatMessage]) -> None:
         """Called when messages arrive. If earlier ones are missing, asks for them."""
@@ -70,5 +75,16 @@ class RoomCopy:
             await self.refresh()
         except NoAnswer:
             pass
+        except Exception:
+            # There's no client to tell.
+            traceback.print_exc()
         finally:
             self._asking = False
+
+    def _stuck(self, after: int, messages: Sequence[ChatMessage]) -> RuntimeError:
+        """Either the messages have the wrong numbers, or the buffer has a bug."""
+        numbers = ", ".join(str(message.sequence_number) for message in messages)
+        return RuntimeError(
+            f'The ordering buffer of "{self._room_id}" is stuck at {after}. '
+            f"Asked for later messages, {self._sequencer} sent these numbers: {numbers}."
+        )
