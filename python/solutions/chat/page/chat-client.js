@@ -245,7 +245,7 @@ export class ChatClient extends EventTarget {
   }
 
   /** @param {Refusal} frame */
-  #onError({ code, message, clientMessageId = '', retryAfterMs = 0 }) {
+  #onError({ code, message, clientMessageId = '', retryAfterMs = BACKOFF_BASE_MS }) {
     const content = this.#outbox.get(clientMessageId);
     if (code === 'room_unavailable') {
       // It might have been sent. Even so, the id keeps it from becoming two messages.

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { packagePath } from '../../../../../../src/machine/package-root.ts';
 
@@ -60,4 +60,17 @@ test.each(['the room is unavailable', 'the connection breaks'])(
 
 test("a refused message doesn't hold up the next ones", async () => {
   expect(await numberedAfter('it is refused')).toEqual(['two', 'three']);
+});
+
+test("pauses before it joins again, even if the server doesn't say for how long", () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const socket = Object.assign(new EventTarget(), { readyState: 1, send: vi.fn() });
+  new ChatClient({ server: 'chat1', userId: 'alice', roomId: 'den' }, () => socket as never).start();
+  const data = JSON.stringify({ type: 'error', code: 'room_unavailable' });
+  socket.dispatchEvent(new MessageEvent('message', { data }));
+  vi.advanceTimersByTime(100);
+  expect(socket.send).not.toHaveBeenCalled();
+  vi.advanceTimersByTime(1000);
+  expect(socket.send).toHaveBeenCalledOnce();
 });
