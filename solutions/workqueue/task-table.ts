@@ -126,6 +126,7 @@ export class TaskTable {
   }
 
   #ring(): void {
+    const now = nowMs();
     try {
       this.#onDue();
       this.#reschedule();
@@ -133,5 +134,8 @@ export class TaskTable {
       // There's no request to respond to. The next change sets the timer again.
       console.error(error);
     }
+    // If `onDue` has left an expired lease in place, the timer would fire again at once, forever.
+    const due = nextDue(this.unfinished(), now);
+    if (due !== undefined && due < now) clearTimeout(this.#alarm);
   }
 }

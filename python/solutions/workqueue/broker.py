@@ -137,8 +137,9 @@ class Broker:
     async def lease_within(self, worker: str, wait_ms: float, gone: Callable[[], bool]) -> Grant | None:
         """Like `lease`, but waits up to `wait_ms` for a task. Gives nothing to a client that has hung up."""
         until = time.monotonic() * 1000 + wait_ms
+        # During the wait, the table's timer takes care of this.
+        self.expire_due()
         while not gone():
-            self.expire_due()
             changes = self._tasks.changes
             grant = await self.lease(worker)
             time_left = until - time.monotonic() * 1000

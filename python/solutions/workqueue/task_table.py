@@ -121,9 +121,14 @@ class TaskTable:
         self._alarm = asyncio.get_running_loop().call_later(delay_ms / 1000, self._ring)
 
     def _ring(self) -> None:
+        now = now_ms()
         try:
             self._on_due()
             self._reschedule()
         except Exception:
             # There's no request to respond to. The next change sets the timer again.
             traceback.print_exc()
+        # If `on_due` has left an expired lease in place, the timer would fire again at once, forever.
+        due = next_due(self.unfinished(), now)
+        if due is not None and due < now and self._alarm is not None:
+            self._alarm.cancel()

@@ -109,8 +109,9 @@ export class Broker {
   /** Like `lease`, but waits up to `waitMs` for a task. Gives nothing to a client that has hung up. */
   async leaseWithin(worker: string, waitMs: number, gone: () => boolean): Promise<Grant | undefined> {
     const until = performance.now() + waitMs;
+    // During the wait, the table's timer takes care of this.
+    this.expireDue();
     while (!gone()) {
-      this.expireDue();
       const { changes } = this.#tasks;
       const grant = await this.lease(worker);
       const timeLeft = until - performance.now();
