@@ -4,6 +4,8 @@ import type { Worker } from './worker.ts';
 
 /** How long the broker can hold a request while no task is ready. */
 const WAIT_MS = 2000;
+/** The shortest time between two requests that find no task, in case the broker doesn't hold them. */
+const MIN_POLL_MS = 100;
 const ANSWER_TIMEOUT_MS = 2000;
 /** Pauses between attempts while the broker isn't responding. */
 const RECONNECT = { backoffBaseMs: 100, backoffMaxMs: 2000 };
@@ -12,11 +14,14 @@ const RECONNECT = { backoffBaseMs: 100, backoffMaxMs: 2000 };
 export async function workLoop(worker: Worker): Promise<void> {
   while (!worker.stopping) {
     const request = { worker: worker.id, waitMs: WAIT_MS };
+    const askedAt = performance.now();
     const answer = await repeat(worker, '/lease', request, WAIT_MS + ANSWER_TIMEOUT_MS);
     if (answer?.status === 200) {
       await worker.finishBeforeExit(workOn(worker, answer.body as Grant));
     } else if (answer !== undefined && answer.status !== 204) {
       await worker.pause(RECONNECT.backoffMaxMs);
+    } else if (performance.now() - askedAt < MIN_POLL_MS) {
+      await worker.pause(MIN_POLL_MS);
     }
   }
 }

@@ -1,4 +1,5 @@
 import asyncio
+import time
 from typing import Any
 from urllib.parse import quote
 
@@ -9,6 +10,8 @@ from workqueue.worker import Worker
 
 # How long the broker can hold a request while no task is ready.
 WAIT_MS = 2000
+# The shortest time between two requests that find no task, in case the broker doesn't hold them.
+MIN_POLL_MS = 100
 ANSWER_TIMEOUT_MS = 2000
 # Pauses between attempts while the broker isn't responding.
 RECONNECT = RetryTiming(backoff_base_ms=100, backoff_max_ms=2000)
@@ -18,12 +21,15 @@ async def work_loop(worker: Worker) -> None:
     """Gets tasks from the broker, and does one after another."""
     while not worker.stopping:
         request = {"worker": worker.id, "waitMs": WAIT_MS}
+        asked_at = time.monotonic()
         answer = await _repeat(worker, "/lease", request, WAIT_MS + ANSWER_TIMEOUT_MS)
         if answer is not None and answer.status == 200:
             task = task_from_wire(answer.body["task"])
             await worker.finish_before_exit(_work_on(worker, task, answer.body["leaseId"]))
         elif answer is not None and answer.status != 204:
             await worker.pause(RECONNECT.backoff_max_ms)
+        elif (time.monotonic() - asked_at) * 1000 < MIN_POLL_MS:
+            await worker.pause(MIN_POLL_MS)
 
 
 async def _work_on(worker: Worker, task: Task, lease_id: str) -> None:
