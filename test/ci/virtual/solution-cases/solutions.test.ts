@@ -4,6 +4,7 @@ import { mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { alter } from '../../../../accuracy/alteration.ts';
 import { deriveTree } from '../../../../src/course/derive/derive-tree.ts';
 import { type Language, parseLanguages } from '../../../../src/course/lessons/languages.ts';
 import { loadLesson } from '../../../../src/course/lessons/sessions.ts';
@@ -58,8 +59,12 @@ async function setUp(group: CaseGroup, languages: readonly Language[]): Promise<
   return { ...(await prepareCode(source)), cluster: { model, mains, program } };
 }
 
-async function filesOf({ session, kind, solved }: CaseGroup, language: Language) {
+async function filesOf({ title, session, kind, solved, bug }: CaseGroup, language: Language) {
   const files = await deriveTree(language, { session, kind });
+  if (bug) {
+    const { file, replace } = bug[language];
+    return new Map([...files, [file, alter({ id: title, file, replace }, String(files.get(file)))]]);
+  }
   if (!solved) return files;
   const solution = await deriveTree(language, { session, kind: 'snapshot' });
   const replaced = [...solution].filter(([path]) => path.startsWith(`${solved}.`));
