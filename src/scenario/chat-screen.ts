@@ -17,7 +17,8 @@ export interface ChatEvents {
   outbox: { clientMessageId: string; content: string }[];
   presence: { userId: string; status: 'online' | 'offline' }[];
   missed: number;
-  refused: { message: string };
+  /** `content` is that of the refused message, if it was about one. */
+  refused: { content: string | undefined; message: string };
 }
 
 /** What a person in a chat sees. */

@@ -91,7 +91,11 @@ function talk(
         `the server no longer has ${count === 1 ? 'a message' : `${count} messages`} that you missed`,
       ),
     );
-    on('refused', ({ message }) => screen.note('refused', { message }, `not sent: ${message}`));
+    on('refused', ({ content, message }) => {
+      // Without content, it was another frame, such as the join.
+      const what = content === undefined ? 'the server reports an error' : 'not sent';
+      screen.note('refused', { message }, `${what}: ${message}`);
+    });
     on('outbox', (unsent) => screen.outbox(unsent));
     on('status', (status) => {
       if (status.state === 'ended') reject(refused(status.reason));
