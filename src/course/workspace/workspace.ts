@@ -1,7 +1,6 @@
 import { createHash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { mkdir, realpath } from 'node:fs/promises';
-import { hostname } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { folderIdentity } from '../../machine/files/files.ts';
 import { readCache } from '../../machine/files/json-file.ts';
@@ -145,7 +144,7 @@ export function stateFolder(workspace: string, ...parts: string[]): string {
  * several machines share a Docker engine.
  */
 export function projectName(workspace: string, system: string): string {
-  const key = `${hostname()} ${folderIdentity(workspace)}`;
+  const key = folderIdentity(workspace) ?? workspace;
   return `dsc-${createHash('sha256').update(key).digest('hex').slice(0, 8)}-${system}`;
 }
 

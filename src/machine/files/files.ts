@@ -1,9 +1,10 @@
-import { mkdtempSync, realpathSync, statSync } from 'node:fs';
+import { type BigIntStats, mkdtempSync, realpathSync, statSync } from 'node:fs';
 import { mkdir, readFile, rename, rm, statfs, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { isLinux, isWindows } from '../system.ts';
+import { machineId } from '../this-machine.ts';
 
 /*
  * Windows refuses to rename or delete a file while another program has it open. Virus scanners and search
@@ -63,13 +64,33 @@ export async function isRemote(folders: readonly string[]): Promise<boolean> {
 }
 
 /**
- * Identifies a folder by its inode number, which stays the same when the folder is renamed. A copy has a
- * different one.
+ * Identifies a folder on this machine, even after a rename, a reboot, or a change of network. A copy has a different
+ * identity, and so does the same folder on another machine.
  * @returns undefined if there's no such folder
  */
 export function folderIdentity(folder: string): string | undefined {
+  const inode = inodeIdentity(folder);
+  return inode && `${machineId()}-${inode}`;
+}
+
+/** Like `folderIdentity`, but the same on all machines that share the folder. */
+export function inodeIdentity(folder: string): string | undefined {
   const found = statSync(folder, { bigint: true, throwIfNoEntry: false });
-  return found && `${found.dev}-${found.ino}`;
+  return found && `${found.ino}-${tieBreaker(found)}`;
+}
+
+/** Tells equal inode numbers on different disks apart. Only on Windows does the device number survive a reboot. */
+function tieBreaker({ dev, birthtimeNs }: BigIntStats): bigint {
+  if (isWindows) return dev;
+  return hasFixedBirthTimes() ? birthtimeNs : 0n;
+}
+
+/**
+ * On macOS, programs can change a birth time. On Linux without statx(2), Node reports the time of the last change
+ * instead, even for /proc, which has no birth time.
+ */
+function hasFixedBirthTimes(): boolean {
+  return isLinux && statSync('/proc', { throwIfNoEntry: false })?.birthtimeMs === 0;
 }
 
 /** Writes files into a folder that nothing else uses. @param tree content by path */

@@ -8,15 +8,19 @@ import { parseJson } from '../json.ts';
 import { identify, processState } from '../processes/processes.ts';
 import { shellWord } from '../shell-word.ts';
 import { isWindows } from '../system.ts';
+import { machineId } from '../this-machine.ts';
 import { UserError } from '../user-error.ts';
 import { temporaryName } from './atomic-write.ts';
-import { folderIdentity, nameFile, readText } from './files.ts';
+import { inodeIdentity, nameFile, readText } from './files.ts';
 
 /** The process that holds a lock. */
 type Holder = v.InferOutput<typeof HolderSchema>;
 
 const HolderSchema = v.object({
   pid: v.number(),
+  /** See `machineId`. */
+  machine: v.string(),
+  /** That machine's name at the time, for messages. */
   host: v.string(),
   /** Empty if unknown. Distinguishes the process from a later one with the same id. */
   processStart: v.string(),
@@ -103,7 +107,7 @@ export async function waitForHolder(
   let holder = await liveHolder(file);
   if (holder?.notice) onWait?.(holder.notice);
   while (holder?.notice) {
-    if (holder.host !== hostname() || isSuspended(holder)) throw busy(file, holder);
+    if (holder.machine !== machineId() || isSuspended(holder)) throw busy(file, holder);
     await pause(RETRY_MS, undefined, { signal });
     holder = await liveHolder(file);
   }
@@ -142,9 +146,10 @@ async function create(file: string, command: string, notice: string | undefined)
   const aside = join(file, '..', temporaryName(basename(file)));
   const holder: Holder = {
     pid: process.pid,
+    machine: machineId(),
     host: hostname(),
     processStart: startOf(process.pid) ?? '',
-    folder: folderIdentity(dirname(file)),
+    folder: inodeIdentity(dirname(file)),
     command,
     notice,
     since: new Date().toISOString(),
@@ -202,11 +207,11 @@ async function removeDead(file: string, dead: Holder | 'damaged', command: strin
 }
 
 function isCopied(file: string, { folder }: Holder): boolean {
-  return folder !== undefined && folder !== folderIdentity(dirname(file));
+  return folder !== undefined && folder !== inodeIdentity(dirname(file));
 }
 
 function isAlive(holder: Holder): boolean {
-  if (holder.host !== hostname()) return true;
+  if (holder.machine !== machineId()) return true;
   try {
     process.kill(holder.pid, 0);
   } catch (error) {
@@ -242,8 +247,8 @@ function busy(file: string, holder: Holder): UserError {
   );
 }
 
-function wayOut(file: string, { pid, host, notice }: Holder): string {
-  if (host !== hostname())
+function wayOut(file: string, { pid, machine, host, notice }: Holder): string {
+  if (machine !== machineId())
     return `It's running on ${host}. Wait until it's done, or if it no longer exists: ${isWindows ? 'del' : 'rm'} ${shellWord(file)}`;
   // A suspended process doesn't notice a SIGTERM until it continues.
   if (isSuspended({ pid }))

@@ -1,5 +1,5 @@
-import { hostname } from 'node:os';
 import { dirname } from 'node:path';
+import { machineId } from '../../machine/this-machine.ts';
 import { userName } from '../../machine/this-user.ts';
 import type { ComposeModel, Service } from '../compose/model.ts';
 
@@ -84,5 +84,5 @@ export function ownedByThisUser(labels: Readonly<Record<string, string>>): boole
 }
 
 function thisUser(): string {
-  return `${userName()}@${hostname()}`;
+  return `${userName()}@${machineId()}`;
 }

@@ -1,15 +1,16 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
-import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { withLock } from '../../../../../src/machine/files/lock.ts';
 import { packagePath } from '../../../../../src/machine/package-root.ts';
 import { identify, processState } from '../../../../../src/machine/processes/processes.ts';
+import { machineId } from '../../../../../src/machine/this-machine.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
-const holder = { pid: process.pid, host: hostname(), processStart: '', command: 'verify' };
+// The machine has had another name since, as a Mac can on another network.
+const holder = { pid: process.pid, machine: machineId(), host: 'yesterday', processStart: '', command: 'verify' };
 const since = new Date(2026, 0, 31, 14, 2, 11).toISOString();
 
 function writeLock(folder: string, content: object | string, name = '.dsc.lock'): Promise<void> {
@@ -77,7 +78,7 @@ test("a later process with the same id doesn't hold the lock, if start times are
 
 test('a lock held on another machine is left alone, and the file to delete is named', async () => {
   const folder = await temporaryFolder();
-  await writeLock(folder, { ...holder, pid: 2 ** 22, host: 'elsewhere' });
+  await writeLock(folder, { ...holder, pid: 2 ** 22, machine: 'elsewhere' });
   await expect(withLock(folder, 'verify', async () => {})).rejects.toMatchObject({
     fix: expect.stringContaining(join(folder, '.dsc.lock')),
   });
