@@ -32,7 +32,7 @@ const NEEDS: readonly Need[] = [
   programs(/\/platforms\/windows/, 'wine', 'ld', 'micromamba'),
   programs(/\/platforms\/(bad-networks|older-engines)\./, 'apt-get', 'dockerd', 'go', 'ip', 'micromamba'),
   {
-    files: /\/docker\/(builds|compose-up|docker-project|docker-runtime)\./,
+    files: /\/docker\/(builds|compose-up|docker-project|docker-runtime|next-day)\./,
     async missing() {
       const { failed } = await execa({ reject: false })`docker compose version`;
       return failed ? 'docker compose' : undefined;

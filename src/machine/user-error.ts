@@ -44,3 +44,8 @@ export class UserError extends Error {
     this.exitCode = options.exitCode ?? ExitCode.environment;
   }
 }
+
+/** What happened and what to do next, for a screen that goes on. */
+export function inOneLine({ message, fix }: UserError): string {
+  return fix ? `${message} ${fix}` : message;
+}

@@ -17,7 +17,7 @@ import type { Stack } from '../stack/stack.ts';
 import { readServices } from '../verify/pool/launch.ts';
 import { chosenRuntime } from './chosen-runtime.ts';
 import { courseSettings } from './learners-compose.ts';
-import { findStack, openStack, type SessionTarget } from './session-target.ts';
+import { findDockerProject, findStack, openStack, type SessionTarget } from './session-target.ts';
 
 /** How long a node may take to list its data, ms. */
 const LIST_WITHIN_MS = 5_000;
@@ -113,6 +113,8 @@ async function findNodes(
     if (own && (own.isByHand || !fits(own, target, runtime) || (await hasDataInMemory(own, target))))
       return startAside();
     if (own) return { stack: await bringUpToDate(own, target, progress, signal), afterward: 'restore' };
+    // `docker compose down` leaves the learner's volumes, which new nodes in the same project would delete.
+    if (wanted !== 'process' && (await findDockerProject(target))) return startAside();
   } catch (error) {
     if (!(error instanceof DockerProblem)) throw error;
     // Their engine has stopped, or can't rebuild them. New nodes get new base images, or else run as processes.

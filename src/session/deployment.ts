@@ -10,7 +10,7 @@ import { askHealth } from '../stack/health.ts';
 import { isInPlace, type RegisteredStack, registeredStacks, registerStack } from '../stack/registry.ts';
 import type { NodeContainer } from '../stack/runtime.ts';
 import { readStackRecord } from '../stack/stack-record.ts';
-import { findContainers, type SessionTarget } from './session-target.ts';
+import { findDockerProject, type SessionTarget } from './session-target.ts';
 
 /** How long a node or Compose gets to respond, ms. */
 const TIMEOUT_MS = 5_000;
@@ -90,7 +90,7 @@ async function findGaps(
 }
 
 async function respondingByHand(target: SessionTarget): Promise<DeployedNode[]> {
-  const runtime = await findContainers(target);
+  const runtime = await findDockerProject(target);
   if (!runtime?.containers) return [];
   const states = await runtime.states();
   const byHand = (await runtime.containers()).filter(({ createdBy }) => createdBy === 'compose');

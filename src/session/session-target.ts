@@ -25,9 +25,9 @@ import { packagePath } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import type { Observed } from '../observe/live/stack-observer.ts';
 import { reopenRuntime } from '../stack/choose-runtime.ts';
-import type { Runtime } from '../stack/runtime.ts';
+import type { Placement, Report, Runtime } from '../stack/runtime.ts';
 import { runningLanguages } from '../stack/session-stack.ts';
-import { Stack } from '../stack/stack.ts';
+import { nodesStopped, Stack } from '../stack/stack.ts';
 import { throwLostRecord } from '../stack/stack-record.ts';
 import type { Target } from '../verify/engine.ts';
 
@@ -127,6 +127,7 @@ export async function requireStack(cwd: string): Promise<{ target: SessionTarget
   const target = await findTarget(cwd);
   const stack = await findStack(target);
   if (stack && !(await stack.isGone())) return { target, stack };
+  if (stack) throw nodesStopped();
   // While another command replaces the nodes, they have no record for a moment.
   const isChanging = await isLocked(target.workspace);
   const start = `dsc start session-${target.lesson.number}`;
@@ -138,14 +139,25 @@ export async function requireStack(cwd: string): Promise<{ target: SessionTarget
   const fix = isEmpty
     ? `Your program is empty. Run npx dsc to begin, or try ours: ${start} --solution`
     : start;
-  const why =
-    stack && 'They have stopped, as they do when the machine restarts. New ones begin with empty data.';
-  throw new UserError('No nodes are running here.', { code: 'no-stack', ...(why && { why }), fix });
+  throw new UserError('No nodes are running here.', { code: 'no-stack', fix });
+}
+
+/**
+ * Starts the proxy of the workspace's stack again if it's gone, as after a reboot, so that nodes can be restarted.
+ * @returns the nodes that have lost their ports in the meantime; undefined if there was nothing to do
+ */
+export async function reviveProxy(cwd: string, report: Report): Promise<Placement['moved'] | undefined> {
+  const stack = await ownStack(stateFolder(await requireWorkspace(cwd)));
+  // A proxy that's stuck isn't gone, and doesn't keep a node from being restarted.
+  if (!stack || stack.isByHand || (await stack.proxyResponds().catch(() => true))) return undefined;
+  const moves = stack.placement.moved.length;
+  await stack.undisturbed('chaos restart', () => stack.reviveProxy(report));
+  return stack.placement.moved.slice(moves);
 }
 
 /** The workspace's stack if it was started with `docker compose up`. */
 async function adoptStack(target: SessionTarget): Promise<Stack | undefined> {
-  const runtime = await findContainers(target);
+  const runtime = await findDockerProject(target);
   const containers = (await runtime?.containers?.()) ?? [];
   if (!runtime || containers.length === 0) return undefined;
   const stack = await Stack.adopt(target.home, { ...target, file: target.composeFile }, runtime, containers);
@@ -154,14 +166,14 @@ async function adoptStack(target: SessionTarget): Promise<Stack | undefined> {
 }
 
 /**
- * The containers of the workspace's Compose project, even if dsc didn't start them. Undefined if there are
- * none.
+ * The workspace's Compose project, even if dsc didn't start it. Undefined if it has neither containers nor volumes.
  */
-export async function findContainers(target: SessionTarget): Promise<Runtime | undefined> {
+export async function findDockerProject(target: SessionTarget): Promise<Runtime | undefined> {
   const { findEngine } = await import('../stack/docker/engine.ts');
   if (!(await findEngine(process.env)).found) return undefined;
   const runtime = await reopenRuntime('docker', target.project, target.home);
-  return Object.keys(await runtime.states()).length > 0 ? runtime : undefined;
+  const hasContainers = Object.keys(await runtime.states()).length > 0;
+  return hasContainers || (await runtime.hasVolumes?.()) ? runtime : undefined;
 }
 
 /**

@@ -83,7 +83,7 @@ export async function reopenRuntime(name: RuntimeName, project: string, home: st
     throw new DockerProblem('The Docker engine that runs your nodes has stopped responding.', {
       code: 'docker-gone',
       why: engine.why,
-      fix: `${engine.fix} Or run dsc start to go on without Docker.`,
+      fix: `${engine.fix} Then dsc chaos restart brings your nodes back. Or run dsc start to go on without Docker, with empty data.`,
     });
   }
   const { DockerRuntime } = await import('./docker/runtime.ts');

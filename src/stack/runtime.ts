@@ -185,6 +185,9 @@ export interface Runtime {
   /** The nodes that exist, running or not, sorted by name. Only containers can be started by hand. */
   containers?(): Promise<NodeContainer[]>;
 
+  /** Whether the nodes have volumes, which outlast their containers after `docker compose down`. */
+  hasVolumes?(): Promise<boolean>;
+
   /**
    * The node's output, oldest first, across restarts of the current stack. With `follow`, it continues until the
    * signal aborts, even across restarts. With `tail`, it starts about this many lines before the end.

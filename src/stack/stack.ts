@@ -54,6 +54,14 @@ const BREAKING = { name: '.breaking.lock', waitMs: 1_000 };
 
 export const CHECKS_USE_NODES = 'The checks are using your nodes right now.';
 
+/** The error for a stack that `isGone`. */
+export function nodesStopped(): UserError {
+  return new UserError('Your nodes have stopped, as they do when the machine restarts.', {
+    code: 'nodes-stopped',
+    fix: 'dsc chaos restart brings them back with their settings, and the data on their disks.',
+  });
+}
+
 /** The part of the record that only `Stack` uses. */
 type State = Required<
   Pick<StackRecord, 'settings' | 'nodeSettings' | 'built' | 'code' | 'ranOnData' | 'onScratch' | 'isLent'>
@@ -104,8 +112,8 @@ export class Stack extends BareStack {
     }
     if (earlier) report('stopping the earlier nodes');
     const registered = { project: model.project, home, runtime: runtime.name };
-    // Nodes that were started by hand have no record, and might include some that the model doesn't.
-    if ((await runtime.containers?.())?.length) await registerStack(registered);
+    // Containers and volumes from `docker compose up` have no record, so this is how `removeRemains` finds them.
+    if (runtime.name === 'docker') await registerStack(registered);
     await removeRemains(home, {
       keepData,
       ...(runtime.name === 'docker' && { keepImagesOf: model.project }),
@@ -202,11 +210,30 @@ export class Stack extends BareStack {
     return this.#state.isLent;
   }
 
-  /** Whether only its record is left, as after a reboot. If its proxy still runs, killed nodes can be restarted. */
+  /** Whether its nodes and its proxy have all stopped, as after a reboot. The data and the settings are still there. */
   async isGone(): Promise<boolean> {
     const states = Object.values(await this.runtime.states());
     if (this.isByHand || states.some(isAlive)) return false;
     return !(await this.proxyResponds());
+  }
+
+  /**
+   * Starts the proxy again if it's gone, as after a reboot, but no nodes. Open the stack again afterward,
+   * because the proxy might have another address.
+   * @throws UserError if the code can't be built, or the proxy doesn't start
+   */
+  async reviveProxy(report: Report): Promise<void> {
+    // Something else might have removed the images in the meantime.
+    await this.prepare(report);
+    report('starting the proxy between the nodes');
+    await this.runtime.startProxy(this.model, this.placement);
+    for (const name of this.services) {
+      if (!isAlive(await this.state(name))) await this.faults.forget(name);
+      // Its peers mustn't talk to the program that has its port by now.
+      if (await this.hasLostPort(name)) await this.runtime.move?.(name, this.placement);
+    }
+    await this.faults.forgetLinks();
+    await this.save();
   }
 
   /** Rebuilds the code after a change. Running nodes keep the old code until they're restarted. */

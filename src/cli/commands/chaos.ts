@@ -14,7 +14,7 @@ import { waiting, warn } from '../output/notices.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { offerSolution } from '../session/offer-solution.ts';
-import { requireOwnNodes, warnAboutCode, warnAboutData } from '../session/own-nodes.ts';
+import { requireOwnNodes, reviveOwnProxy, warnAboutCode, warnAboutData } from '../session/own-nodes.ts';
 
 const BETWEEN_SENTENCES = /(?<=\.) /;
 
@@ -27,6 +27,7 @@ export async function run(options: OptionsOf<'chaos'>, context: Context): Promis
   refuseUnusedOptions(fault, args, options);
   const lasts = options.for ?? (fault === 'random' ? '30s' : undefined);
   const lastsMs = lasts === undefined ? undefined : parseDuration(lasts);
+  if (fault === 'restart') await reviveOwnProxy(context);
   const { stack, target } = await requireOwnNodes(context);
   if (options.predict) {
     const { askAndMeasure } = await import('../faults/ask-and-measure.ts');

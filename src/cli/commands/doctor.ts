@@ -15,6 +15,7 @@ import { requireUsableCode } from '../../session/usable-code.ts';
 import { findEngine } from '../../stack/docker/engine.ts';
 import { isInPlace, registeredStacks } from '../../stack/registry.ts';
 import { labeledProjects, removeRemains } from '../../stack/remove-stacks.ts';
+import { nodesStopped } from '../../stack/stack.ts';
 import type { Context } from '../context.ts';
 import { type Finding, findingLines } from '../output/finding.ts';
 import { unbroken } from '../output/paragraph.ts';
@@ -131,7 +132,8 @@ async function workspace(cwd: string): Promise<Finding[]> {
   } catch (error) {
     const known = asUserError(error);
     if (!known) throw error;
-    const state = known.exitCode === ExitCode.usage || known.code === 'workspace-busy' ? 'note' : 'bad';
+    const isHarmless = ['workspace-busy', 'nodes-stopped'].includes(known.code);
+    const state = known.exitCode === ExitCode.usage || isHarmless ? 'note' : 'bad';
     const text = `${folder}; ${known.message}`;
     return [{ subject: 'Course', state, text, ...(known.fix && { fix: known.fix }) }];
   }
@@ -148,6 +150,7 @@ async function course(folder: string): Promise<Finding[]> {
   await requireUsableCode(target);
   const stack = await findStack(target);
   if (!stack) return [good('Course', `${folder}; no nodes running`)];
+  if (await stack.isGone()) throw nodesStopped();
   const active = await stack.faults.inForce();
   if (active.length === 0) return [good('Course', `${folder}; ${stack.project} on ${stack.runtimeName}`)];
   await stack.faults.heal();

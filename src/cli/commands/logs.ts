@@ -1,13 +1,15 @@
 import { once } from 'node:events';
 import type { Writable } from 'node:stream';
 import type { ChalkInstance } from 'chalk';
-import { ExitCode } from '../../machine/user-error.ts';
+import { ExitCode, inOneLine } from '../../machine/user-error.ts';
 import { CheckOutputFilter, mergeByTime } from '../../session/merged-logs.ts';
 import { findStack, findTarget, requireStack } from '../../session/session-target.ts';
 import { type LogLine, logHeading } from '../../stack/runtime.ts';
+import { nodesStopped } from '../../stack/stack.ts';
 import { isLentNow } from '../../stack/stack-record.ts';
 import { parseTrace, traceWords } from '../../systems/trace-line.ts';
 import type { Context } from '../context.ts';
+import { warn } from '../output/notices.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { clock } from '../top/frame.ts';
 
@@ -22,6 +24,7 @@ export async function run(options: OptionsOf<'logs'>, context: Context): Promise
   const target = await findTarget(context.cwd);
   // After a reboot, nothing is running, but the output is still there.
   const stack = (await findStack(target)) ?? (await requireStack(context.cwd)).stack;
+  if (await stack.isGone()) warn(inOneLine(nodesStopped()), context);
   const nodes = options.node === undefined ? stack.services : [options.node];
   const width = Math.max(...nodes.map((node) => node.length));
   const filter = new CheckOutputFilter(() => isLentNow(target.home));

@@ -5,7 +5,7 @@ import { findWorkspace, requireWorkspace, stateFolder } from '../../course/works
 import { removeFolder } from '../../machine/files/files.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode } from '../../machine/user-error.ts';
-import { findContainers, findTarget, openStack } from '../../session/session-target.ts';
+import { findDockerProject, findTarget, openStack } from '../../session/session-target.ts';
 import { registeredStacks } from '../../stack/registry.ts';
 import { removeAllStacks, removeRemains } from '../../stack/remove-stacks.ts';
 import type { Context } from '../context.ts';
@@ -52,9 +52,9 @@ async function stopHere(context: Context, progress: ProgressLine): Promise<strin
     const remains = await removeRemains(home);
     if (remains.length > 0) return remains;
     const target = await findTarget(cwd);
-    const containers = await findContainers(target);
-    await containers?.remove();
-    return containers ? [target.project] : [];
+    const byHand = await findDockerProject(target);
+    await byHand?.remove();
+    return byHand ? [target.project] : [];
   };
   const work = async () => {
     try {

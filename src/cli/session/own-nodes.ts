@@ -2,10 +2,11 @@
 import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { waitForHolder } from '../../machine/files/lock.ts';
 import { codeNotes, runningCode, SUSPECT_DATA } from '../../observe/live/running-code.ts';
-import { requireStack, type SessionTarget } from '../../session/session-target.ts';
+import { requireStack, reviveProxy, type SessionTarget } from '../../session/session-target.ts';
 import type { Stack } from '../../stack/stack.ts';
 import type { Context } from '../context.ts';
 import { waiting, warn } from '../output/notices.ts';
+import { ProgressLine } from '../output/progress.ts';
 
 interface OwnNodes {
   target: SessionTarget;
@@ -24,6 +25,17 @@ export async function requireOwnNodes(context: Context): Promise<OwnNodes> {
   await nodes.stack.waitForChecks(waiting(context));
   // Nodes that were started only for the checks are gone now.
   return requireStack(context.cwd);
+}
+
+/** After a reboot, starts the proxy again, and says so. Waits for a run of the loop, which might be doing that. */
+export async function reviveOwnProxy(context: Context): Promise<void> {
+  await waitForHolder(await requireWorkspace(context.cwd), waiting(context));
+  const progress = await ProgressLine.create(context, context.json);
+  const moved = await reviveProxy(context.cwd, progress.step).finally(() => progress.stop());
+  if (!moved || context.json) return;
+  context.say('The proxy between the nodes is running again.');
+  for (const { service, wanted, got } of moved)
+    context.say(`Port ${wanted} is taken, so ${service} gets ${got}.`);
 }
 
 /** Says whose code the nodes run, unless it's the learner's latest. @param node the only one that matters */

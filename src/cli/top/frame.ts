@@ -13,9 +13,9 @@ import { leaderWords } from '../../observe/model/node-view.ts';
 import { isLost } from '../../systems/events.ts';
 import { withCount } from '../../systems/streaks.ts';
 import { STATUSES } from '../../verify/report/wording.ts';
-import { asTyped } from '../output/as-typed.ts';
 import { cut } from '../output/cut.ts';
 import { inline } from '../output/inline.ts';
+import { paragraph } from '../output/paragraph.ts';
 import { TALL } from '../output/rows.ts';
 import { colorOfStatus } from '../output/status-mark.ts';
 import type { NodeKey } from './node-keys.ts';
@@ -40,8 +40,10 @@ export function renderFrame(model: ClusterModel, options: FrameOptions): string[
   const { width, height, paint, keys, notice } = options;
   const { cluster, code } = model;
   if (!cluster) {
-    const words = cluster === null ? asTyped('No nodes are running here: dsc start') : 'Looking ...';
-    return [paint.bold('dsc top'), '', cut(words, width), '', cut('q quit', width)];
+    const words =
+      cluster === null ? (model.stopped ?? 'No nodes are running here: dsc start') : 'Looking ...';
+    const lines = paragraph('', words, width).split('\n');
+    return [paint.bold('dsc top'), '', ...lines, '', cut('q quit', width)].slice(0, height);
   }
   const title = cut(`Session ${cluster.session}: ${cluster.title} · ${cluster.runtime}`, width);
   const aboutCode = code.kind === 'yours' ? '' : paint.yellow(cut(code.what, width));

@@ -63,7 +63,7 @@ export class PlainLines {
       case 'cluster':
         this.#nodes.clear();
         this.#faults = [];
-        if (event.cluster === null) return ['No nodes are running here.'];
+        if (event.cluster === null) return [asTyped(event.stopped ?? 'No nodes are running here.')];
         return [
           `Session ${event.cluster.session}: ${event.cluster.title} · runtime ${event.cluster.runtime}`,
         ];

@@ -2,7 +2,10 @@ import { readFile, stat } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { rethrowIfBug } from '../../machine/bugs.ts';
+import { isLocked } from '../../machine/files/lock.ts';
+import { inOneLine, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
+import { nodesStopped } from '../../stack/stack.ts';
 import { recordFile } from '../../stack/stack-record.ts';
 import type { Cluster, ClusterEvent, RunEvent, RunningCode } from '../model/events.ts';
 import { readPendingRun } from '../recording/pending-run.ts';
@@ -83,16 +86,29 @@ class StackWatch {
 
   async poll(): Promise<void> {
     if (!(await this.#mayHaveChanged())) return;
-    const found = await this.#options.find();
-    await this.#observe(found);
+    const { found, stopped } = await this.#find();
+    await this.#observe(found, stopped);
     if (!found) return;
     const code = await runningCode(found.stack, { ...found, workspace: this.#options.workspace });
     if (!isDeepStrictEqual(code, this.#code)) this.#listener.emit({ type: 'code', at: Date.now(), code });
     this.#code = code;
   }
 
-  async #observe(found: Observed | undefined): Promise<void> {
-    const identity = found ? identityOf(found) : 'nothing';
+  async #find(): Promise<{ found?: Observed | undefined; stopped?: string }> {
+    const { find, workspace } = this.#options;
+    try {
+      const found = await find();
+      // While `dsc start` is at work, a new stack has no proxy for a moment.
+      const hasStopped = (await found?.stack.isGone()) && !(await isLocked(workspace));
+      return hasStopped ? { stopped: inOneLine(nodesStopped()) } : { found };
+    } catch (error) {
+      if (error instanceof UserError && error.code === 'docker-gone') return { stopped: inOneLine(error) };
+      throw error;
+    }
+  }
+
+  async #observe(found: Observed | undefined, stopped: string | undefined): Promise<void> {
+    const identity = found ? identityOf(found) : (stopped ?? 'nothing');
     if (identity === this.#identity) return;
     await this.end();
     this.#identity = identity;
@@ -100,7 +116,7 @@ class StackWatch {
     this.project = found?.stack.project;
     this.session = found?.lesson.number;
     const { emit, onBug } = this.#listener;
-    if (!found) return emit({ type: 'cluster', at: Date.now(), cluster: null });
+    if (!found) return emit({ type: 'cluster', at: Date.now(), cluster: null, ...(stopped && { stopped }) });
     const stop = new AbortController();
     const signal = AbortSignal.any([stop.signal, this.#signal]);
     const { maxMessages } = this.#options;

@@ -66,6 +66,8 @@ export interface RunState {
 export class ClusterModel {
   /** Null if nothing is running; undefined before the first event. */
   cluster: Cluster | null | undefined;
+  /** If the nodes have stopped but can be brought back, the sentences that say how. */
+  stopped: string | undefined;
   code: RunningCode = { kind: 'yours' };
   /** In the order of the Compose file. */
   nodes: NodeView[] = [];
@@ -95,6 +97,7 @@ export class ClusterModel {
     switch (event.type) {
       case 'cluster':
         this.#takeCluster(event.cluster, event.at);
+        this.stopped = event.stopped;
         break;
       case 'code':
         this.code = event.code;

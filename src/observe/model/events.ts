@@ -12,8 +12,8 @@ import type { NodeView } from './node-view.ts';
  * `message` is repeated, with the same `seq`, when more is known about it.
  */
 export type ClusterEvent =
-  /** State: what's running in this workspace; null if nothing is. */
-  | (Moment & { type: 'cluster'; cluster: Cluster | null })
+  /** State: what's running in this workspace; null if nothing is. If nodes can be brought back, `stopped` says how. */
+  | (Moment & { type: 'cluster'; cluster: Cluster | null; stopped?: string })
   | NodesEvent
   /** State: whose code the nodes run. */
   | (Moment & { type: 'code'; code: RunningCode })

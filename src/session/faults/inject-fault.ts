@@ -101,7 +101,7 @@ async function perform(stack: Stack, step: ChaosStep['step'], options: InjectOpt
       return { did, revert: () => undoAndTell(stack, () => stack.proxy.removeInterceptor(id)) };
     }
     case 'restart': {
-      const nodes = step.names.length > 0 ? step.names : await deadNodes(stack);
+      const nodes = step.names.length > 0 ? step.names : await nodesToBringBack(stack);
       if (nodes.length === 0)
         return {
           did: `No node is dead, so nothing was restarted. To restart one anyway: dsc chaos restart ${stack.services[0]}`,
@@ -214,6 +214,12 @@ async function describeChange(stack: Stack, earlier: readonly FaultInForce[]): P
 async function deadNodes(stack: Stack): Promise<string[]> {
   const states = await Promise.all(stack.services.map((node) => stack.state(node)));
   return stack.services.filter((_, index) => states[index]?.status === 'exited');
+}
+
+/** The dead nodes, or all of them if none is left, as after `docker compose down`. */
+async function nodesToBringBack(stack: Stack): Promise<string[]> {
+  const states = await Promise.all(stack.services.map((node) => stack.state(node)));
+  return states.every(({ status }) => status === 'absent') ? stack.services : deadNodes(stack);
 }
 
 /**

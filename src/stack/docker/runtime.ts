@@ -242,6 +242,12 @@ export class DockerRuntime implements Runtime {
     return onEngine('checking the nodes', () => this.#containers.describeNodes());
   }
 
+  hasVolumes(): Promise<boolean> {
+    return onEngine("looking for the nodes' data", async () => {
+      return (await listVolumes(this.#engine, [`${PROJECT_LABEL}=${this.#project}`])).length > 0;
+    });
+  }
+
   async *logs(service: string, options: LogOptions): AsyncIterable<LogLine> {
     const { follow, signal, tail } = options;
     const asLine = ({ stamp, ...line }: StampedLine) => ({ node: service, at: Date.parse(stamp), ...line });

@@ -126,9 +126,13 @@ export class Faults {
     await this.#strike((fault) => nodeOf(fault) === node);
   }
 
+  /** Call this when the proxy has just started: it has no rules. */
+  async forgetLinks(): Promise<void> {
+    await this.#strike(isOnLinks);
+  }
+
   /** Call this for a stack that was started by hand. Faults on links have ended, as have those from before a node's start. */
   async forgetReplaced(nodes: readonly NodeContainer[]): Promise<void> {
-    const isOnLinks = (fault: Fault) => nodeOf(fault) === undefined;
     // The proxy is still running, and would apply its rules to nodes that dsc starts later.
     if ((await this.ledger()).some(isOnLinks)) await this.#proxy?.heal().catch(rethrowIfBug);
     const isInForce = (fault: InjectedFault) =>
@@ -160,6 +164,10 @@ function entry(fault: Fault, id: string, at: number): InjectedFault {
 function nodeOf(fault: Fault): string | undefined {
   const definition = definitionOf(fault);
   return 'rules' in definition ? undefined : definition.nodes(fault)[0];
+}
+
+function isOnLinks(fault: Fault): boolean {
+  return nodeOf(fault) === undefined;
 }
 
 /** @throws UserError always: link faults need the proxy */

@@ -2,10 +2,10 @@ import { readdir, stat, truncate } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ProcessIdentity } from '../../machine/processes/process-control.ts';
-import { killOrphans, stillRuns } from '../../machine/processes/processes.ts';
+import { killOrphans, processState, stillRuns } from '../../machine/processes/processes.ts';
 import { registerStack, unregisterStack } from '../registry.ts';
 import { recordLogTimes } from './log-times.ts';
-import { readProcessRecords } from './records.ts';
+import { keyOf, readProcessRecords } from './records.ts';
 import { enforceThrottle } from './throttle.ts';
 
 /** How often the reaper checks the stack, ms. */
@@ -30,7 +30,9 @@ const RECORDED_WITHIN_MS = 10_000;
  */
 export async function runReaper(project: string): Promise<never> {
   const running = new Map<string, ProcessIdentity>();
-  const ended = new Set<string>();
+  // After a reboot, the earlier nodes' ids can belong to other programs, which mustn't be killed as orphans.
+  const earlier = (await readProcessRecords('.')).filter((record) => processState(record) === 'gone');
+  const ended = new Set(earlier.map(keyOf));
   const enforcing = new Set<string>();
   let isRecorded = false;
   void recordLogTimes('logs');
@@ -41,9 +43,9 @@ export async function runReaper(project: string): Promise<never> {
     const own = records.some(({ pid }) => pid === process.pid);
     if (!home || (!own && (isRecorded || waitedMs > RECORDED_WITHIN_MS))) break;
     isRecorded = own;
-    for (const { service, pid, startedAt } of records) {
-      const key = `${pid} ${startedAt}`;
-      if (service !== 'dsc-proxy' && !ended.has(key)) running.set(key, { pid, startedAt });
+    for (const record of records) {
+      const key = keyOf(record);
+      if (record.service !== 'dsc-proxy' && !ended.has(key)) running.set(key, record);
     }
     for (const [key, node] of running) {
       if (stillRuns(node)) continue;

@@ -31,6 +31,11 @@ export async function writeProcessRecord(home: string, record: ProcessRecord): P
   else await writeFile(file, '');
 }
 
+/** A process as a key for a map. */
+export function keyOf({ pid, startedAt }: ProcessIdentity): string {
+  return `${pid} ${startedAt}`;
+}
+
 function recordsFolder(home: string): string {
   return join(home, 'run', folderIdentity(home) ?? 'nowhere');
 }

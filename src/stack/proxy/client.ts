@@ -179,7 +179,7 @@ function proxySilent(url: string, cause: NoResponse): UserError {
   return new UserError("The proxy isn't responding.", {
     code: 'proxy-silent',
     why: `To break links, dsc uses a proxy between the nodes. Its control address is ${url}. ${cause.message}.`,
-    fix: 'dsc stop, then dsc start.',
+    fix: cause.kind === 'timeout' ? 'dsc stop, then dsc start.' : 'dsc chaos restart starts it again.',
     cause,
   });
 }

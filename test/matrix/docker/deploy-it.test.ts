@@ -7,7 +7,7 @@ import { piecesOf } from '../../../src/book/pages/page.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { checkDeployment } from '../../../src/session/deployment.ts';
-import { findContainers, findTarget } from '../../../src/session/session-target.ts';
+import { findDockerProject, findTarget } from '../../../src/session/session-target.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
 import type { StartOutput, StatusOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -28,7 +28,7 @@ test('the queue gets a fourth worker, and the next session removes a stack that 
   await reader.deploy();
   await reader.playUntilCleanup();
   expect(await dsc(['start', '3'], reader.target.workspace)).toMatchObject({ exitCode: 0 });
-  expect(await findContainers(reader.target)).toBeUndefined();
+  expect(await findDockerProject(reader.target)).toBeUndefined();
   await reader.cleanUp();
 });
 

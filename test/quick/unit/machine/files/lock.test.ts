@@ -10,7 +10,13 @@ import { machineId } from '../../../../../src/machine/this-machine.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
 // The machine has had another name since, as a Mac can on another network.
-const holder = { pid: process.pid, machine: machineId(), host: 'yesterday', processStart: '', command: 'verify' };
+const holder = {
+  pid: process.pid,
+  machine: machineId(),
+  host: 'yesterday',
+  processStart: '',
+  command: 'verify',
+};
 const since = new Date(2026, 0, 31, 14, 2, 11).toISOString();
 
 function writeLock(folder: string, content: object | string, name = '.dsc.lock'): Promise<void> {

@@ -22,6 +22,7 @@ test('the live view asks a busy engine again, but a bug in a poll ends it', asyn
   const stack = {
     services: [],
     model: { services: [] },
+    isGone: async () => false,
     withOldCode: async () => [],
     placement: {},
     faults: { inForce: async () => [] },
