@@ -414,6 +414,19 @@ describe('without a cluster', () => {
     expect(await page.getByRole('button', { name: 'Verify' }).isVisible()).toBe(false);
   });
 
+  test("once its server is gone, the panel doesn't show what it last saw, and names a command", async () => {
+    const stopped = 'Your nodes have stopped. dsc chaos restart brings them back.';
+    cluster.begin([{ type: 'cluster', at: Date.now(), cluster: null, stopped }]);
+    const own = await serveBook(book.folder, 0, cluster);
+    const { page } = await visit(book.browser, `${own.url}/${PLAIN_PAGE}`);
+    await toggle(page).click();
+    await page.getByText('npx dsc chaos restart').waitFor();
+    await own.close();
+    await page.getByText("This page can't see your nodes").waitFor();
+    await page.getByText('run npx dsc book').waitFor();
+    await page.context().close();
+  });
+
   test("a book opened as a file has no panel, and doesn't request one", async () => {
     const context = await book.browser.newContext();
     const page = await context.newPage();
