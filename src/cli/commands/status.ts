@@ -91,7 +91,10 @@ function settingsTexts(settings: Environments, count: number): string[] {
 
 function remediesFor(nodes: readonly NodeStatus[], faults: readonly FaultInForce[]): string[] {
   const remedies = faults.some(({ kind }) => kind !== 'kill') ? ['Undo: dsc chaos heal'] : [];
-  const dead = nodes.filter(({ state }) => state.status === 'exited').map(({ name }) => name);
+  const areAllRemoved = nodes.every(({ state }) => state.status === 'absent');
+  const dead = nodes
+    .filter(({ state }) => areAllRemoved || state.status === 'exited')
+    .map(({ name }) => name);
   if (dead.length > 0) remedies.push(`To bring back ${dead.join(', ')}: dsc chaos restart`);
   return remedies;
 }
