@@ -73,7 +73,7 @@ function report({ name }: Transcript, line: number, command: string, book: strin
 }
 
 /** @returns what each command printed */
-async function runTranscript({ name, session, commands }: Transcript): Promise<string[]> {
+async function runTranscript({ name, session, start, commands }: Transcript): Promise<string[]> {
   const folder = await realpath(await mkdtemp(join(tmpdir(), `dsc-transcript-${name}-`)));
   const workspace = join(folder, 'dsc-course');
   const ports = await defaultPorts(session);
@@ -99,12 +99,13 @@ async function runTranscript({ name, session, commands }: Transcript): Promise<s
     const { exitCode, all } = await run(command, cwd);
     if (exitCode !== 0) throw new Error(`${name}: ${command} ended with ${exitCode}:\n${all}`);
   };
-  const start = `dsc start session-${session} --lang ${args.lang} --runtime process --dir ${workspace} --yes --no-book`;
   try {
     await createWorkspace(workspace, languages);
     await scaffold(workspace, await loadLesson(session), languages);
     await writeSolution(workspace, session);
-    await must(start, folder);
+    // The folder's own code is our solution. With `--solution`, every output would begin with a reminder of that.
+    const ownCode = start.replace(' --solution', '');
+    await must(`${ownCode} --lang ${args.lang} --runtime process --dir ${workspace} --yes --no-book`, folder);
     const { stdout } = await run('dsc status --json', workspace);
     const { nodes } = JSON.parse(stdout) as { nodes: { name: string; url: string }[] };
     const real = new Map(nodes.map(({ name, url }) => [ports.get(name)!, new URL(url).port]));

@@ -15,7 +15,15 @@ import { example } from './example.ts';
 import { interviews, steps } from './on-call.ts';
 import { quiz } from './quiz.ts';
 import { plan, schedule } from './schedule.ts';
-import { fileOf, howToRepeat, parseArgument, shownText, type Transcript } from './transcript.ts';
+import {
+  fileOf,
+  generalNotes,
+  howToRepeat,
+  parseArgument,
+  shownText,
+  type Transcript,
+  textWithSetup,
+} from './transcript.ts';
 import { write } from './write.ts';
 
 const objectives: Directive = {
@@ -64,7 +72,7 @@ const transcript: Directive = {
   terminal(use) {
     const recorded = recordOf(use);
     if (!recorded) return '';
-    return `${fence('console', shownText(recorded))}\n\n**Repeat this yourself.** ${howToRepeat(recorded)}`;
+    return [fence('console', textWithSetup(recorded)), ...generalNotes(recorded)].join('\n\n');
   },
 };
 

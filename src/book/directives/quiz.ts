@@ -4,7 +4,7 @@ import { escapeHtml } from '../../web/drawing/escape-html.ts';
 import { inlineHtml } from '../../web/drawing/figure.ts';
 import { folded } from './code.ts';
 import { chapterOf, type Directive, type Use } from './directive.ts';
-import { fileOf } from './transcript.ts';
+import { fileOf, type Transcript } from './transcript.ts';
 
 /**
  * The chapter's questions, followed by its optional ones. Without JavaScript, a click shows all answers. With it, each
@@ -51,9 +51,13 @@ function checkExperiment({ try: experiment, line }: Question, { sources, report 
   if (!recorded) report(`there is no ${fileOf(experiment.transcript)}`, line);
   else if (!recorded.commands.some(({ output }) => output.includes(experiment.shows))) {
     report(`no output in ${fileOf(experiment.transcript)} shows ${experiment.shows}`, line);
-  } else if (!recorded.commands.some(({ command }) => command.includes(experiment.command))) {
+  } else if (!commandsOf(recorded).some((command) => command.includes(experiment.command))) {
     report(`${fileOf(experiment.transcript)} does not run "${experiment.command}"`, line);
   }
+}
+
+function commandsOf({ start, commands }: Transcript): string[] {
+  return [start, ...commands.map(({ command }) => command)];
 }
 
 function formHtml(questions: readonly Question[], first: number): string {

@@ -1,5 +1,7 @@
 /**
- * A recorded terminal session: `book/transcripts/*.console`. Each command has a mark:
+ * A recorded terminal session: `book/transcripts/*.console`. Its first line starts the nodes, with any settings:
+ * `+ npx dsc start session-3 --solution --set MODE=ap`. If readers have written the code by then, it has no
+ * `--solution`. Each command has a mark:
  * - `$` is shown, with its output. It has to work in every shell.
  * - `+` is preparation, which appears only in the instructions for repeating it. It has to work in every shell, too.
  * - `%` is for `sh`, so readers get the line above it instead. A caption, `(Alice types: hello)`, is shown with the
@@ -8,8 +10,9 @@
  */
 export interface Transcript {
   name: string;
-  /** The commands run in a fresh cluster with this session's complete solution. */
   session: number;
+  /** The `dsc start` that gives the commands a fresh cluster. */
+  start: string;
   commands: RecordedCommand[];
 }
 
@@ -31,11 +34,11 @@ interface RecordedCommand {
 /** Matches a command's caption. */
 export const CAPTION = /^\(.+\)$/;
 
-/** @throws Error with `file:line` if the session's number is missing */
+/** @throws Error with `file:line` if the first line doesn't start a session */
 export function parseTranscript(name: string, text: string): Transcript {
   const [head = '', ...lines] = text.split('\n');
-  const session = Number(/^# session (\d+)$/.exec(head)?.[1]);
-  if (!session) throw new Error(`${fileOf(name)}:1: the first line must be "# session <number>"`);
+  const [, start, session] = /^\+ (npx dsc start session-(\d+).*)$/.exec(head) ?? [];
+  if (!start) throw new Error(`${fileOf(name)}:1: the first line must be "+ npx dsc start session-<number>"`);
   const commands: RecordedCommand[] = [];
   const captionAt = (index: number) =>
     CAPTION.test(lines[index] ?? '') && lines[index + 1]?.startsWith('% ') ? lines[index] : undefined;
@@ -61,42 +64,67 @@ export function parseTranscript(name: string, text: string): Transcript {
     else if (text !== '') throw new Error(`${fileOf(name)}:${index + 2}: output before the first command`);
   }
   for (const recorded of commands) recorded.output = recorded.output.trimEnd();
-  return { name, session, commands };
+  return { name, session: Number(session), start, commands };
 }
 
 /** The transcript as the text of its file. */
-export function writeTranscript({ session, commands }: Transcript): string {
+export function writeTranscript({ start, commands }: Transcript): string {
   const lines = commands.flatMap(({ command, mark, shown, caption, instruction, output }) => [
     ...(instruction ? [`# ${instruction}`] : []),
     ...(caption ? [caption] : []),
     `${mark} ${command}`,
     ...(shown && output ? [output] : []),
   ]);
-  return `# session ${session}\n${lines.join('\n')}\n`;
+  return `+ ${start}\n${lines.join('\n')}\n`;
 }
 
 /** The commands that the book shows, and from the first of those on, what a reader does in between. */
 export function shownText({ commands }: Transcript): string {
-  const lines = commands.slice(commands.findIndex(({ shown }) => shown)).flatMap((recorded) => {
-    if (recorded.shown) return [recorded.caption ?? `$ ${recorded.command}`, recorded.output];
-    return recorded.instruction ? `(${recorded.instruction.replaceAll('`', '')})` : [];
+  const fromFirstShown = commands.slice(commands.findIndex(({ shown }) => shown));
+  return consoleText(fromFirstShown.filter(({ mark }) => mark !== '+'));
+}
+
+/** The same with its preparation, for the terminal, which can't fold the instructions away. */
+export function textWithSetup({ start, commands }: Transcript): string {
+  return `$ ${start}\n${consoleText(commands)}`;
+}
+
+function consoleText(commands: readonly RecordedCommand[]): string {
+  const lines = commands.flatMap(({ mark, command, caption, instruction, output }) => {
+    if (instruction) return `(${instruction.replaceAll('`', '')})`;
+    return [mark === '%' ? caption : `$ ${command}`, output];
   });
   return lines.filter(Boolean).join('\n');
 }
 
-const FRESH_START = 'The first command replaces your nodes with empty ones that run our solution.';
+const WHY_TIMERS =
+  'We set the election timeouts so that we decide who leads, and when. If another node wins, start over.';
+const IN_TERMINAL =
+  '**You can repeat every experiment.** Its first command replaces your nodes with empty ones. With `--solution`, they run our code until you start them without it. A pause between two commands can change the result, and so can a very busy computer, so have the commands ready. (In the browser, `npx dsc book` has them in blocks that you can paste.) `npx dsc status` shows the nodes and their roles.';
 const TIMING =
   'Paste each block as a whole, because a pause between two commands can change the result. So can a very busy computer. `npx dsc status` shows the nodes and their roles.';
-const WHY_WIPE =
-  "The restarts with `--wipe` set the nodes' timers so that we decide who leads. If another node wins, start over.";
 
-/** Everything that a reader has to do to get the same output, and then their own code back, as Markdown. */
-export function howToRepeat({ session, commands }: Transcript): string {
-  const start = `npx dsc start session-${session}`;
-  const parts = [FRESH_START];
+/** The paragraphs that apply to many experiments. The terminal shows each of them only once on a page. */
+export const GENERAL_NOTES = [IN_TERMINAL, WHY_TIMERS];
+
+/** Those of `GENERAL_NOTES` that apply to this experiment. */
+export function generalNotes(transcript: Transcript): string[] {
+  return setsTimers(transcript) ? GENERAL_NOTES : [IN_TERMINAL];
+}
+
+function setsTimers({ start }: Transcript): boolean {
+  return start.includes('--set ELECTION_MIN_MS=');
+}
+
+/** Everything that a reader has to do to get the same output, and then their usual nodes back, as Markdown. */
+export function howToRepeat(transcript: Transcript): string {
+  const { session, start, commands } = transcript;
+  const isOurs = start.includes('--solution');
+  const code = isOurs ? 'our solution' : 'your code';
+  const parts = [`The first command replaces your nodes with empty ones that run ${code}.`];
   if (commands.length > 1) parts.push(TIMING);
-  if (commands.some(({ mark, command }) => mark === '+' && command.includes('--wipe'))) parts.push(WHY_WIPE);
-  let block = [`${start} --solution`];
+  if (setsTimers(transcript)) parts.push(WHY_TIMERS);
+  let block = [start];
   const endBlock = () => {
     if (block.length > 0) parts.push(['```bash', ...block, '```'].join('\n'));
     block = [];
@@ -109,7 +137,9 @@ export function howToRepeat({ session, commands }: Transcript): string {
     }
   }
   endBlock();
-  parts.push(`Our solution keeps running afterward. To go back to your own code, run \`${start}\`.`);
+  const plainStart = `npx dsc start session-${session}`;
+  const usual = isOurs ? 'your own code' : 'the default settings';
+  if (start !== plainStart) parts.push(`To go back to ${usual} afterward, run \`${plainStart}\`.`);
   return parts.join('\n\n');
 }
 
@@ -137,7 +167,7 @@ const VARIES: readonly [RegExp, string][] = [
   [/[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g, '<id>'],
   [/\b\d{2}:\d{2}:\d{2}\.\d{3}\b/g, '<time>'],
   [/\b1\d{12}(\.\d+)?\b/g, '<time>'],
-  [/("uptimeMs": ?)\d+(\.\d+)?/g, '$1<ms>'],
+  [/("(?:uptime|silent)Ms": ?)\d+(\.\d+)?/g, '$1<ms>'],
   [/^ +[\d.]+ s {2}\S+ starts an election for term \d+\n/gm, ''],
   [/\b\d+(\.\d+)? (ms|s)\b/g, '<duration>'],
   [/(?<=, X-Session-Token: )\d+/g, '<index>'],

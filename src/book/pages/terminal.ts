@@ -5,6 +5,7 @@ import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { howToSeeSolution } from '../directives/code.ts';
 import type { TerminalReader } from '../directives/directive.ts';
 import { DIRECTIVES } from '../directives/directives.ts';
+import { GENERAL_NOTES } from '../directives/transcript.ts';
 import { writesIn } from '../directives/write.ts';
 import { commonMarkdown } from './common-markdown.ts';
 import { headingsOf } from './links.ts';
@@ -32,7 +33,13 @@ export async function terminalPage(
     .map((text) => proseInLanguage(text, options.language, names))
     .join('\n');
   const markdown = task || options.anchor === undefined ? whole : sectionOf(whole, options.anchor);
-  return markdown.replace(/^(#+ .*?) \{ #[\w-]+ \}$/gm, '$1');
+  return GENERAL_NOTES.reduce(withoutRepeats, markdown).replace(/^(#+ .*?) \{ #[\w-]+ \}$/gm, '$1');
+}
+
+/** Keeps only the first occurrence of a paragraph. */
+function withoutRepeats(markdown: string, paragraph: string): string {
+  const first = markdown.indexOf(paragraph);
+  return markdown.replaceAll(paragraph, (_, offset: number) => (offset === first ? paragraph : ''));
 }
 
 /** From the start of a function's explanation to its task, without other tasks. Undefined if the anchor isn't a task's. */

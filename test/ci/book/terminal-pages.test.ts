@@ -2,6 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { Chalk } from 'chalk';
 import widthOf from 'fast-string-width';
 import { expect, test } from 'vitest';
+import { GENERAL_NOTES } from '../../../src/book/directives/transcript.ts';
 import { listPages } from '../../../src/book/pages/list-pages.ts';
 import { readSources } from '../../../src/book/pages/sources.ts';
 import { terminalPage } from '../../../src/book/pages/terminal.ts';
@@ -26,6 +27,16 @@ test.each(pages)('%s fits the terminal', async (path) => {
     }
   }
 });
+
+test.each([undefined, 'repairing-a-log'])(
+  'an experiment appears once, with its setup, and so do the general notes (section: %s)',
+  async (anchor) => {
+    const reader = { language: 'typescript', withSolution: false, anchor } as const;
+    const markdown = await terminalPage('consensus/14-log-replication.md', reader, sources);
+    const once = ['restart node2 --set ELECTION_MIN_MS=9000', 'POST /command key=draft', ...GENERAL_NOTES];
+    for (const text of once) expect(markdown.split(text), text).toHaveLength(2);
+  },
+);
 
 test('the terminal shows what learners write only if they ask for it', async () => {
   const page = 'fundamentals/02-message-passing.md';

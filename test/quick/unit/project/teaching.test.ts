@@ -42,8 +42,15 @@ test('all that a transcript hides from its readers is waiting', () => {
   expect(hidden.filter(({ command }) => !command.startsWith('until '))).toEqual([]);
 });
 
+test.for(chapters)('once the checks have run, $page experiments on your own code', async ({ page }) => {
+  const text = await readFile(packagePath('book/src', page), 'utf8');
+  const afterVerify = /^## Running the Example$.*?^\$ npx dsc verify$(.*)/ms.exec(text)?.[1] ?? '';
+  const names = afterVerify.match(/(?<=\{\{#transcript )[\w-]+/g) ?? [];
+  expect(names.filter((name) => transcripts.get(name)!.start.includes('--solution'))).toEqual([]);
+});
+
 test('the instructions for a transcript have its preparation, its waits, its commands, and the way back', () => {
-  const text = '# session 4\n+ prepare\n# Wait for it.\n% until it\n$ ask\nanswer\n';
+  const text = '+ npx dsc start session-4 --solution\n+ prepare\n# Wait for it.\n% until it\n$ ask\nanswer\n';
   const transcript = parseTranscript('x', text);
   expect(howToRepeat(transcript)).toMatch(
     /session-4 --solution\nprepare\n```\n\nWait for it\.\n\n```bash\nask\n```\n\n.*`npx dsc start session-4`\.$/,

@@ -53,6 +53,7 @@ test('commands are found in sentences, blocks, and transcripts, and a note count
   ];
   expect(commandsOn(page.join('\n')).map(({ text, line, hasNote }) => [text, line, hasNote])).toEqual([
     ['npx dsc status', 2, false],
+    ['npx dsc start session-1 --solution', 4, false],
     ['npx dsc call node1 GET /health', 4, false],
     ['# not a heading', 7, true],
     ['ls', 8, true],

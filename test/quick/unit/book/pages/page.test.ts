@@ -131,7 +131,7 @@ describe('a fence', () => {
 });
 
 describe('a transcript', () => {
-  const text = '# session 1\n% sleep 1\n$ dsc a\none\n\ntwo\n$ dsc b\n';
+  const text = '+ npx dsc start session-1\n% sleep 1\n$ dsc a\none\n\ntwo\n$ dsc b\n';
 
   test('can be read and written', () => {
     const transcript = parseTranscript('x', text);
@@ -148,7 +148,8 @@ describe('a transcript', () => {
   });
 
   test('can describe a command in words, and show only its output', () => {
-    const told = "# session 6\n$ dsc a\n(output)\n(Bob's terminal shows:)\n% cat bob.txt\nhello\n% sleep 1\n";
+    const told =
+      "+ npx dsc start session-6\n$ dsc a\n(output)\n(Bob's terminal shows:)\n% cat bob.txt\nhello\n% sleep 1\n";
     const transcript = parseTranscript('x', told);
     expect(shownText(transcript)).toBe("$ dsc a\n(output)\n(Bob's terminal shows:)\nhello");
     expect(transcript.commands.map(({ output }) => output)).toEqual(['(output)', 'hello', '']);
@@ -157,13 +158,15 @@ describe('a transcript', () => {
 
   test('shows a wait between its commands, but not one that only prepares them', () => {
     const waits =
-      '# session 4\n# Wait for node1.\n% until a\n$ dsc a\n# Wait for node2.\n% until b\n$ dsc b\n';
+      '+ npx dsc start session-4\n# Wait for node1.\n% until a\n$ dsc a\n# Wait for node2.\n% until b\n$ dsc b\n';
     expect(shownText(parseTranscript('x', waits))).toBe('$ dsc a\n(Wait for node2.)\n$ dsc b');
   });
 
   test('is refused with file and line if it has no session, or output before the first command', () => {
     expect(() => parseTranscript('x', '$ a')).toThrow('book/transcripts/x.console:1: ');
-    expect(() => parseTranscript('x', '# session 1\nout')).toThrow('book/transcripts/x.console:2: ');
+    expect(() => parseTranscript('x', '+ npx dsc start session-1\nout')).toThrow(
+      'book/transcripts/x.console:2: ',
+    );
   });
 
   test('can differ between runs only in times, ids, and ports', () => {
