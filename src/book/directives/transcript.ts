@@ -164,6 +164,8 @@ export function fileOf(name: string): string {
  * generated ids, and how many elections a cluster went through, which `dsc chaos` lists, and a session token reflects.
  */
 const VARIES: readonly [RegExp, string][] = [
+  // curl prints HTTP's line ends, which git doesn't keep.
+  [/\r$/gm, ''],
   [/[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g, '<id>'],
   [/\b\d{2}:\d{2}:\d{2}\.\d{3}\b/g, '<time>'],
   [/\b1\d{12}(\.\d+)?\b/g, '<time>'],
