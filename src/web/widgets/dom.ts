@@ -50,6 +50,15 @@ export function write(target: Element, text: string): void {
   if (target.textContent !== text) target.textContent = text;
 }
 
+const writtenHtml = new WeakMap<Element, string>();
+
+/** The same for our own markup, in which text from nodes is escaped. */
+export function writeHtml(target: Element, html: string): void {
+  if (writtenHtml.get(target) === html) return;
+  writtenHtml.set(target, html);
+  target.innerHTML = html;
+}
+
 /** Shows only some of the buttons in a card. If that hides the focused one, the focus moves to the first one that's left. */
 export function showButtons(card: Element, isPossible: (each: HTMLButtonElement) => boolean): void {
   const buttons = [...card.querySelectorAll('button')];
@@ -70,18 +79,17 @@ export function keyed<Item, Made extends HTMLElement>(
   make: (item: Item) => Made,
   update?: (child: Made, item: Item) => void,
 ): void {
-  const children = [...parent.children] as Made[];
-  const present = new Map(children.map((child) => [child.dataset.key, child]));
+  // Several items can have the same key.
+  const present = Map.groupBy([...parent.children] as Made[], (child) => child.dataset.key);
   let before: Made | undefined;
   for (const item of items) {
     const key = String(keyOf(item));
-    const child = present.get(key) ?? make(item);
+    const child = present.get(key)?.shift() ?? make(item);
     child.dataset.key = key;
-    present.delete(key);
     const place = before ? before.nextSibling : parent.firstChild;
     if (child !== place) parent.insertBefore(child, place);
     update?.(child, item);
     before = child;
   }
-  for (const gone of present.values()) gone.remove();
+  for (const gone of [...present.values()].flat()) gone.remove();
 }
