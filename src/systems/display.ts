@@ -22,10 +22,36 @@ export function shorten(text: string, most: number): string {
   return text.length > most ? `${text.slice(0, most - 1)}…` : text;
 }
 
+/** `node1 and node2`, or `node1, node2, and node3`. */
+export function listWords(names: readonly string[]): string {
+  return new Intl.ListFormat('en').format(names);
+}
+
+/** A rule that the nodes' own answers prove to be broken. */
+export interface Violation {
+  /** One sentence: `node1 and node3 both lead in term 4.` */
+  text: string;
+  /** What gets a mark: a node itself, or with `at`, one of its keys, or a position in its log. */
+  places: { node: string; at?: string | number }[];
+}
+
+/** Whether a violation is about this place. Without `at`, that's the node itself. */
+export function isViolatedAt(violations: readonly Violation[], node: string, at?: string | number): boolean {
+  return violations.some(({ places }) => places.some((place) => place.node === node && place.at === at));
+}
+
+/** What's put before a marked text, so that no mark depends on color. */
+export const SIGNS: Partial<Record<EntryMark, string>> = { differs: '≠', violation: '✖' };
+
+/** Explains the mark for a difference. Empty if no item has it. */
+export function differenceLegend({ rows }: SystemTable): string {
+  const isUsed = rows.flat(2).some((cell) => typeof cell === 'object' && cell.mark === 'differs');
+  return isUsed ? `${SIGNS.differs} another node has another value right now` : '';
+}
+
 export interface Item {
   text: string | number;
-  /** Whether it's final, like a committed entry. Such items are drawn filled. */
-  solid?: boolean;
+  mark?: Extract<EntryMark, 'differs' | 'violation'>;
   /** More about it, for a tooltip. */
   title?: string;
 }
@@ -50,6 +76,8 @@ export interface KeyRing {
 export interface Logs {
   /** By the name of a node or a person. Empty if there's nothing to compare yet. */
   byOwner: Map<string, Log>;
+  /** The index of each column, if the entries are aligned by index. */
+  indexes?: number[];
   /** What the marks mean. */
   legend: Partial<Record<EntryMark, string>>;
 }
@@ -60,6 +88,8 @@ export interface Log {
   /** The index of the first entry that's shown, if readers need to know it. */
   start?: number;
   entries: LogEntry[];
+  /** Whether the log goes on after those entries. */
+  hasMore?: boolean;
   /** What's shown if there are no entries. */
   empty?: string;
   /** The entries for a terminal, where there's only text. */
@@ -70,14 +100,19 @@ export interface LogEntry {
   text: string;
   /** A few words below the text. */
   about: string;
+  /** Both in as few characters as possible, for a terminal: `roof=slate (2)`. */
+  brief?: string;
   /** More about it, for a tooltip. */
   title?: string;
   /** An entry without any looks `open`. */
   marks: EntryMark[];
 }
 
-/** How an entry looks (`.cluster-log` in the style sheets). `last` is the last one that's committed. */
-export type EntryMark = 'committed' | 'last' | 'open' | 'unknown' | 'differs';
+/**
+ * How an entry looks (`.cluster-log` in the style sheets). `last` is the last one that's committed. `differs` is a
+ * difference that correct code can have, and `violation` is one that it can't.
+ */
+export type EntryMark = 'committed' | 'last' | 'open' | 'unknown' | 'differs' | 'violation';
 
 /** Someone in a figure who is connected to a node. */
 export interface Person {

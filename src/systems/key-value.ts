@@ -16,9 +16,17 @@ export function changeWords(change: unknown): string {
   return words`${key}${op === 'append' ? '+=' : '='}${valueText(value)}${condition}`;
 }
 
-/** As JSON, but a string has quotes only if it could be mistaken for another value. */
+/**
+ * As JSON, but a string has quotes only if it could be mistaken for another value. Fields are sorted, so that equal
+ * values have the same text.
+ */
 export function valueText(value: unknown): string {
-  return typeof value === 'string' && parseBody(value) === value ? value : JSON.stringify(value);
+  return typeof value === 'string' && parseBody(value) === value ? value : JSON.stringify(value, sortFields);
+}
+
+function sortFields(_name: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)));
 }
 
 /** `PUT roof=slate`, or `GET roof, strong`: what a client of the store or of Raft wants to change or read. */

@@ -55,6 +55,18 @@ export function number<Name extends string>(
   return typeof value === 'number' ? ({ [name]: value } as Record<Name, number>) : {};
 }
 
+/** What a node has said where a number belongs. Any other value is JSON, so that `"3"` doesn't look like `3`. */
+export type Reported = number | string;
+
+/** A field of a response that should be a number; nothing if it's missing. */
+export function reported<Name extends string>(
+  name: Name,
+  value: unknown,
+): Record<Name, Reported> | Record<never, never> {
+  if (value === undefined) return {};
+  return { [name]: typeof value === 'number' ? value : JSON.stringify(value) } as Record<Name, Reported>;
+}
+
 /** The running leader with the latest term. */
 export function latestLeader(nodes: readonly NodeState[]): NodeState | undefined {
   return nodes
@@ -72,8 +84,8 @@ export function committedWords({
   commitIndex,
   lastLogIndex,
 }: {
-  commitIndex?: number;
-  lastLogIndex?: number;
+  commitIndex?: Reported;
+  lastLogIndex?: Reported;
 }): string {
   return commitIndex === undefined ? UNKNOWN : `${commitIndex}/${lastLogIndex ?? UNKNOWN}`;
 }

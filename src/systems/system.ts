@@ -1,7 +1,7 @@
 import type { Wait } from '../simulator/browser/page-process.ts';
 import type { SimulatedService } from '../simulator/runtime.ts';
 import type { ProxyMessage } from '../stack/proxy/protocol.ts';
-import type { KeyRing, Logs, Note, Person, SystemTable, TimerView } from './display.ts';
+import type { KeyRing, Logs, Note, Person, SystemTable, TimerView, Violation } from './display.ts';
 import type { Fields, ParsedMessage, Summary } from './message.ts';
 import type { NodeState, PolledCluster, Probe, Role } from './probe.ts';
 
@@ -42,14 +42,22 @@ export interface System<View extends { kind: string }> {
   /** For nodes that run in a page. */
   inspector(inside: Inside): Inspector<View>;
 
+  /**
+   * The rules that these answers prove to be broken, with one sentence for each rule. The nodes answered at different
+   * moments, so only what can never happen counts, and not what can't happen at the same time.
+   * @param view undefined if there's none yet
+   */
+  violations(view: View | undefined, nodes: readonly NodeState[]): Violation[];
+
   // What's shown of it. A figure shows the ring or the logs, if there are any, and otherwise the table.
 
-  table(view: View): SystemTable;
+  /** @param violations those to mark */
+  table(view: View, violations: readonly Violation[]): SystemTable;
   /** What matters about a node, in up to three short lines that fit its circle. What's unknown is left out. */
   nodeWords(view: View, node: NodeState, situation: Situation): string[];
   ring?(view: View): KeyRing | undefined;
   /** @param count how many of the latest entries fit */
-  logs?(view: View, nodes: readonly NodeState[], count: number): Logs | undefined;
+  logs?(view: View, count: number, violations: readonly Violation[]): Logs | undefined;
   /** The people who use it in a figure. */
   people?(view: View): Person[];
   /** The program of such a person, which is started like a node. */

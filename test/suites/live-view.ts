@@ -41,7 +41,7 @@ const SYSTEMS = [
     session: 10,
     asks: [['node1', 'PUT', '/kv/key', '-d', '{"value":1}']],
     title: 'Terms, votes, and logs',
-    shows: /leader\d+node\d[2-9]\/[2-9]/,
+    shows: /\d+node\d[2-9]\/[2-9].*key=1term \d.*entry 2/,
   },
 ] as const;
 

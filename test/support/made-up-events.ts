@@ -114,9 +114,9 @@ const VIEWS: { [Kind in SystemKind]: ViewOf<Kind> } = {
             currentTerm: 4,
             votedFor: at === 4 ? null : 'node2',
             commitIndex: 16 - at,
-            lastApplied: 16 - at,
             lastLogIndex: 18 - at,
             entries: Array.from({ length: 18 - at }, (_, index) => ({
+              position: index + 1,
               index: index + 1,
               term: index < 9 ? 2 : 4,
             })),

@@ -37,7 +37,7 @@ function details(model: ClusterModel): string[] {
   const ring = system.ring?.(view);
   if (ring) return [keyRingHtml(ring)];
   const logs = logsIn(model);
-  if (!logs) return [tableHtml(system.table(view))];
+  if (!logs) return [tableHtml(system.table(view, []))];
   if (logs.byOwner.size === 0) return [];
   const items = [...logs.byOwner].map(([name, log]) => {
     const node = nodes.find((candidate) => candidate.name === name);

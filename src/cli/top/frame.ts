@@ -10,6 +10,8 @@ import {
 } from '../../observe/model/cluster-model.ts';
 import { type NodeSign, signOf } from '../../observe/model/node-sign.ts';
 import { leaderWords } from '../../observe/model/node-view.ts';
+import { violationsIn } from '../../observe/model/violations.ts';
+import { isViolatedAt, SIGNS } from '../../systems/display.ts';
 import { isLost } from '../../systems/events.ts';
 import { withCount } from '../../systems/streaks.ts';
 import { STATUSES } from '../../verify/report/wording.ts';
@@ -55,7 +57,7 @@ export function renderFrame(model: ClusterModel, options: FrameOptions): string[
   let room = height - head.length - foot.length;
   // A low screen has room for only one of them, and after a fault, the events matter more than the table.
   const hasTable = height >= TALL || model.faults.length === 0;
-  const view = model.view && hasTable ? systemLines(model.view, width) : [];
+  const view = model.view && hasTable ? systemLines(model.view, violationsIn(model), width) : [];
   const parts = [
     part('System', view, Math.min(view.length, Math.ceil(room / 2)), paint),
     checkLines(model, Math.floor(room / 3), options),
@@ -76,15 +78,21 @@ function part(title: string, lines: readonly string[], most: number, paint: Chal
   return ['', paint.bold(title) + hidden, ...lines.slice(0, most)];
 }
 
-/** A line for each node: whether it's selected, its symbol and state, and what it says about itself. */
+/**
+ * A line for each node: whether it's selected, its symbol and state, and what it says about itself. A sentence for each
+ * broken rule follows.
+ */
 export function nodeLines(
-  { nodes, faults }: Pick<ClusterModel, 'nodes' | 'faults'>,
+  model: Pick<ClusterModel, 'cluster' | 'nodes' | 'faults' | 'view'>,
   { width, paint, selected }: Pick<FrameOptions, 'width' | 'paint' | 'selected'>,
 ): string[] {
+  const { nodes, faults } = model;
+  const violations = violationsIn(model);
   const longest = Math.max(0, ...nodes.map(({ name }) => name.length));
-  return nodes.map((node, index) => {
+  const lines = nodes.map((node, index) => {
     const { name, role, term, more } = node;
     const parts = [
+      isViolatedAt(violations, name) ? SIGNS.violation : undefined,
       role?.padEnd(9),
       term === undefined ? undefined : `term ${term}`.padEnd(8),
       [...leaderWords(node), ...more].join(' · '),
@@ -96,6 +104,10 @@ export function nodeLines(
     const line = `${mark}${index + 1} ${glyphOf(sign)} ${name.padEnd(longest)}  ${state.padEnd(8)} ${details}`;
     return colorOf(sign, paint)(cut(line.trimEnd(), width));
   });
+  return [
+    ...lines,
+    ...violations.map(({ text }) => paint.red.bold(cut(`${SIGNS.violation} ${text}`, width))),
+  ];
 }
 
 const GLYPHS = { leader: '●', candidate: '◐', follower: '○', dead: '✕' };

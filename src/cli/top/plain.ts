@@ -1,7 +1,9 @@
 import { codeNotes } from '../../observe/live/running-code.ts';
-import { isNoteworthy, markWords, stateWords } from '../../observe/model/cluster-model.ts';
+import { type ClusterModel, isNoteworthy, markWords, stateWords } from '../../observe/model/cluster-model.ts';
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
+import { violationsIn } from '../../observe/model/violations.ts';
+import { SIGNS } from '../../systems/display.ts';
 import type { LogEvent, MessageEvent } from '../../systems/events.ts';
 import { type Streak, Streaks } from '../../systems/streaks.ts';
 import { statusOf } from '../../verify/outcome.ts';
@@ -21,6 +23,13 @@ const COUNT_EVERY_MS = 10_000;
 export class PlainLines {
   #nodes = new Map<string, string>();
   #faults: string[] = [];
+  /** What `violationsIn` needs, and the sentences that it had last time. */
+  readonly #answers: Pick<ClusterModel, 'cluster' | 'nodes' | 'view'> = {
+    cluster: undefined,
+    nodes: [],
+    view: undefined,
+  };
+  #violations: string[] = [];
   /** The system's summary as it was last printed, and as it is now. */
   #view = '';
   #latestView = '';
@@ -63,6 +72,7 @@ export class PlainLines {
       case 'cluster':
         this.#nodes.clear();
         this.#faults = [];
+        Object.assign(this.#answers, { cluster: event.cluster, nodes: [], view: undefined });
         if (event.cluster === null) return [asTyped(event.stopped ?? 'No nodes are running here.')];
         return [
           `Session ${event.cluster.session}: ${event.cluster.title} · runtime ${event.cluster.runtime}`,
@@ -70,12 +80,14 @@ export class PlainLines {
       case 'code':
         return codeNotes(event.code).map((note) => asTyped(note));
       case 'nodes':
-        return event.nodes.flatMap((node) => this.#node(node));
+        this.#answers.nodes = event.nodes;
+        return [...event.nodes.flatMap((node) => this.#node(node)), ...this.#newViolations()];
       case 'faults':
         return this.#takeFaults([...new Set(event.faults.map(({ what }) => what))]);
       case 'system':
-        this.#latestView = event.view ? systemSummary(event.view) : this.#view;
-        return [];
+        this.#answers.view = event.view;
+        this.#latestView = event.view ? systemSummary(event.view, violationsIn(this.#answers)) : this.#view;
+        return this.#newViolations();
       case 'message':
         return event.outcome === 'waiting' ? [] : this.#happening(event);
       case 'left-out':
@@ -100,6 +112,12 @@ export class PlainLines {
     if (this.#nodes.get(name) === words) return [];
     this.#nodes.set(name, words);
     return [`${name}: ${words}`];
+  }
+
+  #newViolations(): string[] {
+    const earlier = this.#violations;
+    this.#violations = violationsIn(this.#answers).map(({ text }) => `${SIGNS.violation} ${text}`);
+    return this.#violations.filter((text) => !earlier.includes(text));
   }
 
   #takeFaults(faults: string[]): string[] {

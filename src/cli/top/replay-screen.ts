@@ -1,6 +1,7 @@
 import type { ClusterEvent, FaultView } from '../../observe/model/events.ts';
 import { decisiveStep, messageParts, placeOfRun, stepsOf } from '../../observe/model/replay.ts';
 import { clusterAtStep } from '../../observe/model/replayed-cluster.ts';
+import { violationsIn } from '../../observe/model/violations.ts';
 import type { BrokenProperty } from '../../verify/outcome.ts';
 import type { TimelineRow } from '../../verify/report/timeline.ts';
 import type { CheckResult } from '../../verify/result.ts';
@@ -96,7 +97,10 @@ export class ReplayScreen {
     const nodes = [
       ...nodeLines(model, { width, paint }),
       paint.yellow(cut(this.#faultWords(model.faults), width)),
-      ...(model.view ? systemLines(model.view, width) : []).slice(0, Math.floor(height / 4)),
+      ...(model.view ? systemLines(model.view, violationsIn(model), width) : []).slice(
+        0,
+        Math.floor(height / 4),
+      ),
       ...(tableAge ? [paint.dim(cut(tableAge, width))] : []),
     ];
     const foot = [

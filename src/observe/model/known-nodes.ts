@@ -39,7 +39,10 @@ export class KnownNodes {
       // A line with a role can be dated after the end of its process.
       if (view.status === 'exited' && !now.status) return view;
       // A new process doesn't know the role of the one before it.
-      return view.status === 'exited' ? { ...this.#absent[index]!, ...now } : { ...view, ...now };
+      if (view.status === 'exited') return { ...this.#absent[index]!, ...now };
+      // A role belongs to the term that came with it.
+      const { term: _earlier, ...withoutTerm } = view;
+      return { ...(now.role ? withoutTerm : view), ...now };
     });
     return { type: 'nodes', at, nodes: this.#nodes };
   }

@@ -21,9 +21,16 @@ const SHOWN_ELSEWHERE = new Set(['id', 'status', 'uptimeMs', 'role', 'term', 'le
 /** The value of `NodeView.more`. A field that's empty is left out. */
 export function moreIn(health: Record<string, unknown>): string[] {
   return Object.entries(health).flatMap(([name, value]) => {
+    if (isUnusable(name, value)) return `${name} ${JSON.stringify(value)}`;
     const words = SHOWN_ELSEWHERE.has(name) ? '' : valueWords(value);
     return words === '' ? [] : `${name} ${words}`;
   });
+}
+
+/** Whether a field can't take its usual place on a screen, because of its type. */
+function isUnusable(name: string, value: unknown): boolean {
+  if (name === 'term') return typeof value !== 'number';
+  return name === 'leader' && typeof value !== 'string' && value !== null;
 }
 
 /** `12`, or for an object, `garden (chat2), attic (chat1)`. */

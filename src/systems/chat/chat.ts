@@ -34,12 +34,14 @@ export const chat = {
     isNews: isCatchUp,
     messageNotes,
   }),
+  // A server may be behind with a room's messages, and with who is there.
+  violations: () => [],
   table: chatTable,
   nodeWords({ rooms }, { name }, { state }) {
     const isSequencer = rooms.some(({ sequencer }) => sequencer === name);
     return state.length === 0 && isSequencer ? ['numbers', 'messages'] : state;
   },
-  logs: ({ details }, _, count) => details && roomLogs(details, count),
+  logs: ({ details }, count) => details && roomLogs(details, count),
   people: peopleIn,
   personAt,
   diagramMs: 1_200,

@@ -25,7 +25,7 @@ export function personAt(server: SimulatedService, name: string): SimulatedServi
 export async function findDetails({ rooms }: ChatView, asker: Asker, inside: Inside): Promise<ChatDetails> {
   const { roomId, sequencer } = rooms[0] ?? {};
   const copies = rooms.flatMap(({ server, sequenceNumber: last }) =>
-    last === undefined ? [] : { server, last, early: earlyAt(server, last, inside.messages()) },
+    typeof last !== 'number' ? [] : { server, last, early: earlyAt(server, last, inside.messages()) },
   );
   const screens = inside.people.map(async ({ name }) => {
     const screen = await asker.ask<Screen>(name, '/screen');

@@ -1,6 +1,6 @@
 import type { ChatMessage, Screen } from '../../scenario/chat-screen.ts';
 import { type SystemTable, shorten, UNKNOWN } from '../display.ts';
-import { type Asker, number, type PolledCluster, type Probe } from '../probe.ts';
+import { type Asker, type PolledCluster, type Probe, type Reported, reported } from '../probe.ts';
 
 /** Sessions 6 and 7. */
 export interface ChatView {
@@ -21,7 +21,7 @@ interface RoomView {
   server: string;
   /** The server that numbers its messages. */
   sequencer?: string;
-  sequenceNumber?: number;
+  sequenceNumber?: Reported;
   present?: { userId: string; status: string }[];
 }
 
@@ -84,7 +84,7 @@ async function withPeople(room: Room & { server: string }, asker: Asker): Promis
     roomId: String(roomId),
     server,
     ...(sequencer && { sequencer }),
-    ...number('sequenceNumber', sequenceNumber),
+    ...reported('sequenceNumber', sequenceNumber),
     ...(Array.isArray(present) && { present: present.map(({ userId, status }) => ({ userId, status })) }),
   };
 }

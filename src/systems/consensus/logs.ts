@@ -1,15 +1,30 @@
-import type { EntryMark, Log, LogEntry, Logs } from '../display.ts';
+import {
+  type EntryMark,
+  isViolatedAt,
+  type Log,
+  type LogEntry,
+  type Logs,
+  shorten,
+  UNKNOWN,
+  type Violation,
+} from '../display.ts';
 import type { Fields } from '../message.ts';
-import { latestLeader, type NodeState, type PolledCluster } from '../probe.ts';
+import type { PolledCluster } from '../probe.ts';
 import { logIn } from '../replicated-log.ts';
 import type { Inside } from '../system.ts';
-import type { RaftNode, RaftView } from './status.ts';
+import { isCommitted, isSameEntry, type RaftEntry, type RaftNode, type RaftView } from './status.ts';
 
 const LEGEND = {
-  committed: 'committed: on a majority of the disks, as far as the node knows',
+  committed: 'committed, as far as the node knows',
   open: 'not committed yet',
   differs: "not the latest leader's entry",
 };
+
+/** How many characters of a command a terminal shows. */
+const BRIEF_LENGTH = 14;
+
+/** An entry before the end of its log, which is all that's read. */
+const NOT_READ: LogEntry = { text: UNKNOWN, about: 'not read', marks: ['unknown'] };
 
 /** Lets a dead node's disk answer in its place. */
 export function withDisks({ nodes, health, asker }: PolledCluster, inside: Inside): PolledCluster {
@@ -30,41 +45,85 @@ function responseTo(path: string, journal: readonly Fields[]): unknown {
 }
 
 /**
- * The ends of all logs; none if all are empty.
+ * The same part of all logs; none if all are empty. That's their end, unless a rule is broken before it, or a log is
+ * much longer than the leader's.
  * An entry is filled if its node knows that it's committed, and it stands out if the latest leader doesn't have it.
  * A dead node can't say what's committed, so its entries aren't marked.
  */
-export function raftLogs(view: RaftView, nodes: readonly NodeState[], count: number): Logs {
-  const last = Math.max(0, ...view.nodes.map(({ lastLogIndex = 0 }) => lastLogIndex));
-  const start = Math.max(1, last - count + 1);
-  const leads = latestLeader(nodes)?.name;
-  const leader = view.nodes.find(({ name }) => name === leads);
-  const owners = last === 0 ? [] : view.nodes;
-  return { byOwner: new Map(owners.map((node) => [node.name, logOf(node, start, leader)])), legend: LEGEND };
+export function raftLogs({ nodes }: RaftView, count: number, violations: readonly Violation[]): Logs {
+  const last = Math.max(0, ...nodes.map(lengthOf));
+  const [leader] = nodes
+    .filter(({ state }) => state === 'leader')
+    .sort((one, other) => Number(other.currentTerm) - Number(one.currentTerm));
+  const violated = violations.flatMap(({ places }) => places.flatMap(({ at }) => (at ? Number(at) : [])));
+  const inView = Math.min(...violated, leader?.entries ? lengthOf(leader) : last);
+  const start = Math.max(1, Math.min(last - count + 1, inView - Math.floor((count - 1) / 2)));
+  const indexes = Array.from({ length: Math.min(count, last - start + 1) }, (_, at) => start + at);
+  const owners = last === 0 ? [] : nodes;
+  const byOwner = new Map(owners.map((node) => [node.name, logOf(node, indexes, leader, violations)]));
+  return { byOwner, indexes, legend: LEGEND };
 }
 
 function logOf(
-  { name, entries = [], commitIndex }: RaftNode,
-  start: number,
+  node: RaftNode,
+  indexes: readonly number[],
   leader: RaftNode | undefined,
+  violations: readonly Violation[],
 ): Log {
-  const shown = entries
-    .filter(({ index }) => index >= start)
-    .map(({ index, term, command }): LogEntry => {
-      const isCommitted = index <= (commitIndex ?? 0);
-      const marks: EntryMark[] = isCommitted ? ['committed'] : [];
-      if (index === commitIndex) marks.push('last');
-      if (commitIndex === undefined) marks.push('unknown');
-      if (leader && !hasEntry(leader, index, term)) marks.push('differs');
-      const title = `Entry ${index}, term ${term}: ${command ?? 'no command'}${isCommitted ? ', committed' : ''}`;
-      return { text: command ?? 'new leader', about: `term ${term}`, title, marks };
+  const { name, entries } = node;
+  const shown = indexes
+    .filter((position) => position <= lengthOf(node))
+    .map((position) => {
+      const entry = entryAt(node, position);
+      if (!entry) return NOT_READ;
+      const marks: EntryMark[] = isCommitted(entry, node) ? ['committed'] : [];
+      if (position === node.commitIndex) marks.push('last');
+      if (node.commitIndex === undefined) marks.push('unknown');
+      if (isViolatedAt(violations, name, position)) marks.push('violation');
+      else if (leader && lacks(leader, entry)) marks.push('differs');
+      return { ...entryWords(entry, marks.includes('committed')), marks };
     });
-  const words = entries.map(({ term, command }) => `${command ?? '-'} (${term})`);
-  return { label: `Log of ${name}`, start, entries: shown, empty: 'empty log', words };
+  const words = (entries ?? []).map(({ term, command }) => `${command ?? '-'} (${term})`);
+  const hasMore = lengthOf(node) > indexes.at(-1)!;
+  return {
+    label: `Log of ${name}`,
+    start: indexes[0]!,
+    entries: shown,
+    hasMore,
+    empty: emptyWords(node),
+    words,
+  };
 }
 
-/** Only the end of a log is known: the leader has what comes before it. */
-function hasEntry({ entries = [] }: RaftNode, index: number, term: number): boolean {
-  const first = entries[0]?.index ?? 1;
-  return index < first || entries.some((entry) => entry.index === index && entry.term === term);
+/** If an entry's own index isn't its place in the log, that's shown in place of its term. */
+function entryWords({ position, index = UNKNOWN, term = UNKNOWN, command }: RaftEntry, isFinal: boolean) {
+  const isInPlace = index === position;
+  const misplaced = isInPlace ? '' : `, index ${index}`;
+  return {
+    text: command ?? 'new leader',
+    about: isInPlace ? `term ${term}` : `index ${index}`,
+    brief: `${shorten(command ?? 'no-op', BRIEF_LENGTH)} (${term}${misplaced})`,
+    title: `Entry ${index}, term ${term}: ${command ?? 'no command'}${isFinal ? ', committed' : ''}`,
+  };
+}
+
+function emptyWords(node: RaftNode): string {
+  if (!node.entries) return 'unknown';
+  return node.entries.length === 0 ? 'empty log' : `ends at entry ${lengthOf(node)}`;
+}
+
+function lengthOf({ entries }: RaftNode): number {
+  return entries?.at(-1)?.position ?? 0;
+}
+
+function entryAt({ entries }: RaftNode, position: number): RaftEntry | undefined {
+  return entries?.find((entry) => entry.position === position);
+}
+
+/** Only the end of a log is known, and the leader might have added entries of its own term since it answered. */
+function lacks(leader: RaftNode, entry: RaftEntry): boolean {
+  const own = entryAt(leader, entry.position);
+  if (own) return !isSameEntry(own, entry);
+  const isBeyond = leader.entries !== undefined && entry.position > lengthOf(leader);
+  return isBeyond && Number(entry.term) < Number(leader.currentTerm);
 }

@@ -1,111 +1,102 @@
 import { type SystemTable, UNKNOWN } from '../display.ts';
-import { changeWords } from '../key-value.ts';
-import { type Asker, committedWords, number, type PolledCluster, type Probe } from '../probe.ts';
+import { changeWords, valueText } from '../key-value.ts';
+import type { Fields } from '../message.ts';
+import {
+  type Asker,
+  committedWords,
+  type PolledCluster,
+  type Probe,
+  type Reported,
+  reported,
+} from '../probe.ts';
 
 /** Sessions 8 to 10. A node that doesn't respond has only its name. */
 export interface RaftView {
   kind: 'raft';
-  nodes: {
-    name: string;
-    state?: string;
-    currentTerm?: number;
-    votedFor?: string | null;
-    commitIndex?: number;
-    lastApplied?: number;
-    lastLogIndex?: number;
-    /** The last twenty or so, oldest first. Commands are in words: `roof=slate`. */
-    entries?: { index: number; term: number; command?: string }[];
-  }[];
+  nodes: RaftNode[];
 }
 
-export type RaftNode = RaftView['nodes'][number];
-type Entries = NonNullable<RaftNode['entries']>;
+export interface RaftNode {
+  name: string;
+  state?: string;
+  currentTerm?: Reported;
+  votedFor?: string | null;
+  commitIndex?: Reported;
+  lastLogIndex?: Reported;
+  /** The last twenty or so, oldest first. */
+  entries?: RaftEntry[];
+}
+
+export interface RaftEntry {
+  /** Its place in the log, from 1. In correct code, that's its index. */
+  position: number;
+  index?: Reported;
+  term?: Reported;
+  /** In words: `roof=slate`. */
+  command?: string;
+}
 
 const MAX_ENTRIES = 20;
 
+export function isCommitted({ position }: RaftEntry, { commitIndex }: RaftNode): boolean {
+  return typeof commitIndex === 'number' && position <= commitIndex;
+}
+
+export function isSameEntry(one: RaftEntry, other: RaftEntry): boolean {
+  return one.term === other.term && one.command === other.command;
+}
+
 /**
- * Each node's term, vote, and commit index, and the end of its log, which is requested only after a change.
+ * Each node's term, vote, and commit index, and the end of its log. That's read every time, because with a bug, a log
+ * can change while its last index and term don't.
  */
 export class RaftProbe implements Probe<RaftView> {
   readonly askGivenCodeOnly = true;
-  readonly #logs = new Map<string, { state: string; entries: Entries }>();
 
   async poll({ nodes, asker }: PolledCluster): Promise<RaftView> {
-    const rows = nodes.map(({ name, responds }) => (responds ? this.#node(name, asker) : { name }));
+    const rows = nodes.map(({ name, responds }) => (responds ? askNode(name, asker) : { name }));
     return { kind: 'raft', nodes: await Promise.all(rows) };
-  }
-
-  async #node(name: string, asker: Asker): Promise<RaftNode> {
-    const status = await asker.ask<Record<string, unknown>>(name, '/status');
-    if (!status) return { name };
-    const { state, votedFor, currentTerm, commitIndex, lastApplied, lastLogIndex, lastLogTerm } = status;
-    const entries = await this.#log(name, Number(lastLogIndex ?? 0), Number(lastLogTerm ?? 0), asker);
-    return {
-      name,
-      ...(typeof state === 'string' && { state }),
-      ...number('currentTerm', currentTerm),
-      ...((typeof votedFor === 'string' || votedFor === null) && { votedFor }),
-      ...number('commitIndex', commitIndex),
-      ...number('lastApplied', lastApplied),
-      ...number('lastLogIndex', lastLogIndex),
-      ...(entries && { entries }),
-    };
-  }
-
-  /** Two logs with the same last index and term are identical. */
-  async #log(name: string, lastIndex: number, lastTerm: number, asker: Asker): Promise<Entries | undefined> {
-    const state = `${lastIndex} ${lastTerm}`;
-    const known = this.#logs.get(name);
-    if (known?.state === state) return known.entries;
-    const from = Math.max(1, lastIndex - MAX_ENTRIES + 1);
-    const path = `/log?from=${from}&limit=${MAX_ENTRIES}`;
-    const response =
-      lastIndex === 0
-        ? []
-        : await asker.ask<{ index?: number; term?: number; command?: unknown }[]>(name, path, 'log');
-    if (!Array.isArray(response)) return undefined;
-    const entries = response.map(({ index, term, command }, at) => ({
-      index: index ?? from + at,
-      term: Number(term),
-      ...(command != null && { command: changeWords(command) }),
-    }));
-    this.#logs.set(name, { state, entries });
-    return entries;
   }
 }
 
-/** How many entries of each log fit beside the other columns. */
-const SHOWN_ENTRIES = 12;
-
-/**
- * Each node with its term, its vote, and the end of its log. The logs start at the same index, so that you
- * can compare them.
- */
-export function raftTable({ nodes }: RaftView): SystemTable {
-  const last = Math.max(0, ...nodes.map(({ lastLogIndex }) => lastLogIndex ?? 0));
-  const first = Math.max(1, last - SHOWN_ENTRIES + 1);
-  const rows = nodes.map((node) => {
-    const {
-      name,
-      state = UNKNOWN,
-      currentTerm = UNKNOWN,
-      votedFor = UNKNOWN,
-      commitIndex,
-      entries = [],
-    } = node;
-    const log = entries
-      .filter(({ index }) => index >= first)
-      .map(({ index, term, command }) => ({
-        text: term,
-        solid: commitIndex !== undefined && index <= commitIndex,
-        title: `entry ${index}, term ${term}${command ? `: ${command}` : ''}`,
-      }));
-    return [name, state, currentTerm, votedFor ?? 'nobody', committedWords(node), log];
-  });
-  const ofLog = first === 1 ? 'Terms in the log' : `Terms from entry ${first} on`;
+async function askNode(name: string, asker: Asker): Promise<RaftNode> {
+  const status = await asker.ask<Record<string, unknown>>(name, '/status');
+  if (!status) return { name };
+  const { state, votedFor, currentTerm, commitIndex, lastLogIndex } = status;
+  const entries = await askLog(name, lastLogIndex, asker);
   return {
-    title: 'Terms, votes, and logs',
-    heads: ['Node', 'State', 'Term', 'Vote', 'Committed', last === 0 ? '' : ofLog],
-    rows,
+    name,
+    ...(typeof state === 'string' && { state }),
+    ...reported('currentTerm', currentTerm),
+    ...(votedFor !== undefined && { votedFor: votedFor === null ? null : valueText(votedFor) }),
+    ...reported('commitIndex', commitIndex),
+    ...reported('lastLogIndex', lastLogIndex),
+    ...(entries && { entries }),
   };
+}
+
+async function askLog(name: string, lastIndex: unknown, asker: Asker): Promise<RaftEntry[] | undefined> {
+  // Before session 9, a node doesn't have to show its log.
+  if (!lastIndex) return [];
+  const from = Math.max(1, (Math.floor(Number(lastIndex)) || 0) - MAX_ENTRIES + 1);
+  const log = await asker.ask<Fields[]>(name, `/log?from=${from}&limit=${MAX_ENTRIES}`, 'log');
+  if (!Array.isArray(log)) return undefined;
+  return log.slice(0, MAX_ENTRIES).map((entry, at) => {
+    const { index, term, command } = Object(entry) as Fields;
+    return {
+      position: from + at,
+      ...reported('index', index),
+      ...reported('term', term),
+      ...(command != null && { command: changeWords(command) || valueText(command) }),
+    };
+  });
+}
+
+/** Each node's term and vote. The list of nodes has their roles, which it gets more often. */
+export function raftTable({ nodes }: RaftView): SystemTable {
+  const rows = nodes.map((node) => {
+    const { name, currentTerm = UNKNOWN, votedFor = UNKNOWN } = node;
+    return [name, currentTerm, votedFor ?? 'nobody', committedWords(node)];
+  });
+  return { title: 'Terms, votes, and logs', heads: ['Node', 'Term', 'Vote', 'Committed'], rows };
 }

@@ -1,4 +1,4 @@
-import { type SystemTable, UNKNOWN } from '../display.ts';
+import { type SystemTable, shorten, UNKNOWN, type Violation } from '../display.ts';
 import {
   type Fields,
   type ParsedMessage,
@@ -20,6 +20,7 @@ export const messaging = {
   views: ['messages'],
   probe: () => new MessagesProbe(),
   inspector: () => new MessagesProbe(),
+  violations: (view) => (view ? handledTwice(view) : []),
   table: messagesTable,
   nodeWords({ nodes }, node, { state }) {
     const counter = nodes.find(({ name }) => name === node.name)?.counter;
@@ -49,10 +50,18 @@ function contentOf({ type, data }: Fields): string {
 /** Numbers are absent if the node doesn't respond. */
 export interface MessagesView {
   kind: 'messages';
-  nodes: { name: string; handled?: number; counter?: number; last?: string }[];
+  nodes: {
+    name: string;
+    handled?: number;
+    counter?: number;
+    last?: string;
+    /** The latest id that its inbox has more than once. */
+    repeatedId?: string;
+  }[];
 }
 
 interface Handled {
+  id: string;
   type: string;
   from: string;
   data?: { n?: number };
@@ -60,6 +69,9 @@ interface Handled {
 
 /** How many messages a node remembers. If it has handled more, its counter is unknown. */
 const INBOX_SIZE = 10_000;
+
+/** How many characters of an id a sentence shows. */
+const ID_LENGTH = 9;
 
 /** What each node has handled. */
 export class MessagesProbe implements Probe<MessagesView> {
@@ -70,15 +82,38 @@ export class MessagesProbe implements Probe<MessagesView> {
       const inbox = responds ? await asker.ask<Handled[]>(name, '/inbox') : undefined;
       if (!Array.isArray(inbox)) return { name };
       const last = inbox.at(-1);
+      const isComplete = inbox.length < INBOX_SIZE;
+      const repeatedId = isComplete ? repeatedIn(inbox) : undefined;
       return {
         name,
         handled: inbox.length,
-        ...(inbox.length < INBOX_SIZE && { counter: counterOf(inbox) }),
+        ...(isComplete && { counter: counterOf(inbox) }),
+        ...(repeatedId !== undefined && { repeatedId }),
         ...(last && { last: `${last.type} from ${last.from}` }),
       };
     });
     return { kind: 'messages', nodes: await Promise.all(rows) };
   }
+}
+
+/** Only the first copy of a message is handled. */
+function handledTwice({ nodes }: MessagesView): Violation[] {
+  const guilty = nodes.filter(({ repeatedId }) => repeatedId !== undefined);
+  const [first] = guilty;
+  if (!first) return [];
+  const text = `${first.name} has handled the message ${shorten(first.repeatedId!, ID_LENGTH)} more than once.`;
+  return [{ text, places: guilty.map(({ name }) => ({ node: name })) }];
+}
+
+/** A message whose handling has failed may be handled again, so only those that can't fail count. */
+function repeatedIn(inbox: readonly Handled[]): string | undefined {
+  const ids = inbox.filter((message) => message?.type === 'echo' || isAddition(message)).map(({ id }) => id);
+  const copies = [...Map.groupBy(ids, (id) => id).values()];
+  return copies.findLast((same) => same.length > 1 && typeof same[0] === 'string')?.[0];
+}
+
+function isAddition(message: Handled): boolean {
+  return message?.type === 'add' && typeof message.data?.n === 'number';
 }
 
 function messagesTable({ nodes }: MessagesView): SystemTable {
@@ -93,5 +128,5 @@ function messagesTable({ nodes }: MessagesView): SystemTable {
 }
 
 function counterOf(inbox: readonly Handled[]): number {
-  return inbox.reduce((sum, { type, data }) => (type === 'add' ? sum + (data?.n ?? 0) : sum), 0);
+  return inbox.filter(isAddition).reduce((sum, { data }) => sum + data!.n!, 0);
 }

@@ -1,5 +1,6 @@
 import type { Held } from '../key-value.ts';
 import type { Fields } from '../message.ts';
+import type { Reported } from '../probe.ts';
 import { electionsIn, logIn } from '../replicated-log.ts';
 import type { Inside, Inspector } from '../system.ts';
 import type { ReplicasProbe, ReplicasView } from './replicas.ts';
@@ -49,7 +50,7 @@ function entriesIn(journal: readonly Fields[]): Held[] {
  * The committed part of `replication.log`, which `solutions/store/replicated/journal.ts` writes.
  * @param commitIndex according to the node, because its disk can be behind. Undefined if the node can't respond
  */
-function appliedIn(journal: readonly Fields[], commitIndex?: number): Held[] {
+function appliedIn(journal: readonly Fields[], commitIndex?: Reported): Held[] {
   const committed = commitIndex ?? journal.findLast((record) => 'commitIndex' in record)?.commitIndex ?? 0;
   const held = new Map<string, Held>();
   for (const entry of logIn(journal).slice(0, committed)) put(held, entry, entry.index);

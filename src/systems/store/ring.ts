@@ -16,7 +16,6 @@ export interface RingView {
 
 /** What a node says about itself. Whatever it hasn't said is absent. */
 export interface RingNode extends WithValues {
-  name: string;
   /** `cp` or `ap`. */
   mode?: string;
   /** How many owners each key has. */

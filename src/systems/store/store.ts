@@ -3,8 +3,9 @@ import { lastSegment, type ParsedMessage, resultWords, type Summary, words } fro
 import { ROLES, roleWords } from '../probe.ts';
 import { isHeartbeat, isRefused, peerSummary } from '../replicated-log.ts';
 import type { System } from '../system.ts';
+import { twoLeaders } from '../two-leaders.ts';
 import { replicasInspector, ringInspector } from './disk.ts';
-import { ReplicasProbe, type ReplicasView, replicasTable } from './replicas.ts';
+import { divergence, ReplicasProbe, type ReplicasView, replicasTable } from './replicas.ts';
 import { keyRing, type RingNode, RingProbe, type RingView, ringTable } from './ring.ts';
 
 /** From this session on, the store has a leader and replicas. */
@@ -35,7 +36,9 @@ export const store = {
     inside.session < REPLICATED_SINCE
       ? ringInspector(inside)
       : replicasInspector(inside, replicasProbe(inside.session)),
-  table: (view) => (view.kind === 'ring' ? ringTable(view) : replicasTable(view)),
+  // On a ring, a copy may be behind, or in conflict with another.
+  violations: (view, nodes) => [...twoLeaders(nodes), ...(view?.kind === 'replicas' ? divergence(view) : [])],
+  table: (view, violations) => (view.kind === 'ring' ? ringTable(view) : replicasTable(view, violations)),
   nodeWords(view, node, { state }) {
     const isNode = ({ name }: { name: string }) => name === node.name;
     if (view.kind === 'ring') return [...state, ...view.nodes.filter(isNode).flatMap(heldLines)];

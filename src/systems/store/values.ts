@@ -1,5 +1,5 @@
 /** The values that each node of the store has. Live nodes show them only while they have few keys. */
-import { type Item, shorten } from '../display.ts';
+import { type Item, isViolatedAt, shorten, type Violation } from '../display.ts';
 import { changeWords, type Held, valueText } from '../key-value.ts';
 import type { Fields } from '../message.ts';
 
@@ -10,6 +10,7 @@ const KEPT_LENGTH = 200;
 const SHOWN_LENGTH = 24;
 
 export interface WithValues {
+  name: string;
   /** Undefined if they aren't known, which isn't the same as having none. */
   held: Held[] | undefined;
 }
@@ -24,17 +25,24 @@ export function put(held: Map<string, Held>, { key, value, deleted }: Fields, ve
 }
 
 /** A table's last column, with a list for each node. The keys on which nodes differ come first, so they aren't cut off. */
-export function valuesColumn(head: string, nodes: readonly WithValues[]): { head: string; lists: Item[][] } {
+export function valuesColumn(
+  head: string,
+  nodes: readonly WithValues[],
+  violations: readonly Violation[] = [],
+): { head: string; lists: Item[][] } {
   const known = nodes.flatMap(({ held }) => (held ? [held] : []));
+  /** The different values of a key, including undefined if a node lacks it. */
   const variants = ({ key }: Held) =>
-    new Set(known.map((held) => valueText(held.find((each) => each.key === key)?.value))).size;
+    new Set(known.map((held) => valueText(held.find((each) => each.key === key)?.value)));
   const inOrder = (one: Held, other: Held) =>
-    variants(other) - variants(one) || (one.key < other.key ? -1 : 1);
-  const lists = nodes.map(({ held }) => held?.toSorted(inOrder).map(itemOf) ?? []);
+    variants(other).size - variants(one).size || (one.key < other.key ? -1 : 1);
+  const itemOf = (held: Held, node: string): Item => {
+    const words = changeWords(held);
+    const item = { text: shorten(words, SHOWN_LENGTH), title: `${words}, version ${held.version}` };
+    if (isViolatedAt(violations, node, held.key)) return { ...item, mark: 'violation' };
+    const differs = [...variants(held)].filter((text) => text !== undefined).length > 1;
+    return differs ? { ...item, mark: 'differs' } : item;
+  };
+  const lists = nodes.map(({ name, held = [] }) => held.toSorted(inOrder).map((each) => itemOf(each, name)));
   return { head: lists.flat().length > 0 ? head : '', lists };
-}
-
-function itemOf(held: Held): Item {
-  const words = changeWords(held);
-  return { text: shorten(words, SHOWN_LENGTH), title: `${words}, version ${held.version}` };
 }

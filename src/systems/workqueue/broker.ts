@@ -65,7 +65,7 @@ export class BrokerInspector implements Inspector<QueueView> {
     if (!lease || this.#isVoid(lease)) return { ...task, status: 'pending' };
     return lease.until > this.#inside.now()
       ? task
-      : { ...task, status: 'pending', retries: task.retries + 1 };
+      : { ...task, status: 'pending', retries: Number(task.retries) + 1 };
   }
 
   /** After a crash, all earlier leases are void. */

@@ -1,5 +1,5 @@
 import { type Item, type SystemTable, UNKNOWN } from '../display.ts';
-import type { Asker, PolledCluster, Probe } from '../probe.ts';
+import { type Asker, type PolledCluster, type Probe, type Reported, reported } from '../probe.ts';
 
 /** The broker's name. */
 export const BROKER = 'broker';
@@ -20,7 +20,7 @@ export interface QueueView {
 export interface Task {
   id: string;
   status: string;
-  retries: number;
+  retries: Reported;
   worker?: string;
 }
 
@@ -68,9 +68,14 @@ export class QueueProbe implements Probe<QueueView> {
     if (stats.completed > FEW_COMPLETED) await this.#follow(broker, present, asker);
     else if (stats.completed !== this.#count) await this.#listCompleted(broker, asker);
     this.#before = present;
-    // A task that has moved on between two requests is in two lists.
-    const byId = new Map([...present, ...this.#completed].map((task) => [task.id, task]));
-    return { kind: 'queue', stats, tasks: [...byId.values()] };
+    // A task that has moved on between two requests is in two lists. One list has it twice only if the broker does.
+    const listed = [...present, ...this.#completed];
+    const latestStatus = new Map(listed.map(({ id, status }) => [id, status]));
+    return {
+      kind: 'queue',
+      stats,
+      tasks: listed.filter(({ id, status }) => latestStatus.get(id) === status),
+    };
   }
 
   async #listCompleted(broker: string, asker: Asker): Promise<void> {
@@ -113,7 +118,7 @@ export function queueTable({ stats, tasks }: QueueView): SystemTable {
   const item = ({ id, status, worker, retries }: Task) => {
     const where = status === 'processing' && worker ? ` at ${worker}` : '';
     // A dead letter's count includes the retry that it didn't get.
-    const retry = retries > 0 && status !== 'failed' ? ` (retry ${retries})` : '';
+    const retry = retries !== 0 && status !== 'failed' ? ` (retry ${retries})` : '';
     return { text: `${shortId(id)}${where}${retry}`, title: id };
   };
   const rows = ALL_STATUSES.map((status) => {
@@ -132,5 +137,5 @@ export function shortId(id: string): string {
 }
 
 function condensed({ id, status, retries, worker }: Task): Task {
-  return { id: String(id), status, retries: Number(retries ?? 0), ...(worker && { worker }) };
+  return { id: String(id), status, retries: 0, ...reported('retries', retries), ...(worker && { worker }) };
 }

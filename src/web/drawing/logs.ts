@@ -1,25 +1,36 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
-import type { Log, LogEntry, Logs } from '../../systems/display.ts';
+import { type Log, type LogEntry, type Logs, SIGNS } from '../../systems/display.ts';
 import { systemOf } from '../../systems/systems.ts';
 import { escapeHtml } from './escape-html.ts';
 
-/** How wide most entries are, px. */
+/** How wide an entry is with the gap after it, px. */
 const ENTRY_WIDTH = 68;
 
+/** @param width how much room there is, px */
+export function entriesThatFit(width: number): number {
+  return Math.max(1, Math.floor(width / ENTRY_WIDTH));
+}
+
 /**
- * The ends of the logs that the nodes and the people have. Undefined if the system isn't about logs.
+ * The ends of the logs that the nodes and the people in a figure have. Undefined if the system isn't about logs.
  * @param width how much room there is, px
  */
-export function logsIn({ view, nodes }: ClusterModel, width = 480): Logs | undefined {
-  return view && systemOf(view).logs?.(view, nodes, Math.floor(width / ENTRY_WIDTH));
+export function logsIn({ view }: ClusterModel, width = 480): Logs | undefined {
+  return view && systemOf(view).logs?.(view, entriesThatFit(width), []);
+}
+
+/** The index of each of the logs' columns. Readers who can't see them get the indexes from the lists. */
+export function logIndexesHtml({ indexes = [] }: Logs): string {
+  const items = indexes.map((index) => `<li>entry ${index}</li>`);
+  return `<ol class="cluster-log indexes" aria-hidden="true">${items.join('')}</ol>`;
 }
 
 /** A log as a list. Empty if there's no log. */
 export function logHtml(log: Log | undefined): string {
   if (!log) return '';
-  const { label, start, entries, empty } = log;
+  const { label, start, entries, hasMore, empty } = log;
   const items = entries.map(entryHtml).join('') || (empty ? `<li class="empty">${empty}</li>` : '');
-  return `<ol class="cluster-log"${start ? ` start="${start}"` : ''} aria-label="${escapeHtml(label)}">${items}</ol>`;
+  return `<ol class="cluster-log${hasMore ? ' goes-on' : ''}"${start ? ` start="${start}"` : ''} aria-label="${escapeHtml(label)}">${items}</ol>`;
 }
 
 /** Explains the entries. */
@@ -30,5 +41,6 @@ export function logLegendHtml({ legend }: Logs): string {
 
 function entryHtml({ text, about, title, marks }: LogEntry): string {
   const tooltip = title ? ` title="${escapeHtml(title)}"` : '';
-  return `<li class="${marks.join(' ')}"${tooltip}><b>${escapeHtml(text)}</b><small>${escapeHtml(about)}</small></li>`;
+  const words = marks.includes('violation') ? `${SIGNS.violation} ${text}` : text;
+  return `<li class="${marks.join(' ')}"${tooltip}><b>${escapeHtml(words)}</b><small>${escapeHtml(about)}</small></li>`;
 }

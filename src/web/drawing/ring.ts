@@ -1,7 +1,7 @@
 import { type ClusterModel, stateWords } from '../../observe/model/cluster-model.ts';
 import { areWired, isBroken, signOf } from '../../observe/model/node-sign.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
-import { shorten, type TimerView } from '../../systems/display.ts';
+import { isViolatedAt, shorten, type TimerView, type Violation } from '../../systems/display.ts';
 import { roleWords } from '../../systems/probe.ts';
 import { systemOf } from '../../systems/systems.ts';
 import { escapeHtml } from './escape-html.ts';
@@ -27,6 +27,9 @@ const LONGEST_LINE = 13;
 /** Where the name of a node is in its circle, by the number of lines below it. */
 const NAME_Y = [5, -3, -9, -17];
 
+/** A cross on the edge of a node's circle. */
+const VIOLATION_BADGE = '<circle cx="33" cy="-30" r="13"/><path d="m28-35 10 10m-10 0 10-10"/>';
+
 export type Point = readonly [x: number, y: number];
 
 export interface RingOptions {
@@ -40,12 +43,14 @@ export interface RingOptions {
   height?: number;
   /** By default, the messages that are on their way. */
   legs?: readonly Leg[];
+  /** The nodes that these are about get a mark. */
+  violations?: readonly Violation[];
 }
 
 /** The nodes in a circle, their timers, and the messages between them, as an SVG. */
 export function ringSvg(
   model: ClusterModel,
-  { now, client, width = 460, height, legs = legsAt(model.messages, now) }: RingOptions,
+  { now, client, width = 460, height, legs = legsAt(model.messages, now), violations = [] }: RingOptions,
 ): string {
   const radius = Math.min(LARGEST_RADIUS, width / 2 - MARGIN);
   const circle = placesOf(model.nodes, client, radius);
@@ -57,6 +62,9 @@ export function ringSvg(
   const parts = [
     ...wires(model, places),
     ...model.nodes.map((node) => nodeSvg(model, node, places.get(node.name)!, timers.get(node.name), now)),
+    ...model.nodes
+      .filter(({ name }) => isViolatedAt(violations, name))
+      .map(({ name }) => group(VIOLATION_BADGE, places.get(name)!, 'violation')),
     ...(client ? [group(CIRCLE(CLIENT_RADIUS) + text(client, 4), places.get(client)!, 'client')] : []),
     ...legs.map((leg) => legSvg(leg, places, [client])),
   ];

@@ -1,4 +1,5 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
+import { violationsIn } from '../../observe/model/violations.ts';
 import { CLIENT } from '../../systems/events.ts';
 import type { TimelineRow } from '../../verify/report/timeline.ts';
 import type { Leg } from '../drawing/legs.ts';
@@ -52,6 +53,7 @@ export class ReplayScene {
         disconnected,
         width: this.body.clientWidth,
         legs: legsOf(step, passed),
+        violations: violationsIn(model),
       });
       if (passed < 1) this.#frame = requestAnimationFrame(draw);
     };

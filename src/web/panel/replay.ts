@@ -1,6 +1,7 @@
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import { decisiveStep } from '../../observe/model/replay.ts';
 import { clusterAtStep } from '../../observe/model/replayed-cluster.ts';
+import { violationsIn } from '../../observe/model/violations.ts';
 import { systemNamed } from '../../systems/systems.ts';
 import type { Timeline, TimelineRow } from '../../verify/report/timeline.ts';
 import { button, element, write } from '../widgets/dom.ts';
@@ -83,7 +84,7 @@ export class Replay {
     write(this.#tableAge, tableAge);
     this.#scene.show(model, step);
     write(this.#faults, model.faults.map(({ what }) => `In force: ${what}.`).join(' '));
-    this.#system.show(model.view);
+    this.#system.show(model.view, violationsIn(model));
   }
 
   #togglePlay(): void {

@@ -4,7 +4,7 @@ import { keyRingHtml } from '../drawing/hash-ring.ts';
 import { logHtml, logLegendHtml, logsIn } from '../drawing/logs.ts';
 import { peopleIn } from '../drawing/people.ts';
 import type { OnFault } from '../widgets/cluster-faults.ts';
-import { element, write } from '../widgets/dom.ts';
+import { element, write, writeHtml } from '../widgets/dom.ts';
 import { NodeCards } from '../widgets/node-cards.ts';
 import { SystemSection } from '../widgets/system-section.ts';
 
@@ -19,7 +19,6 @@ export class NodeList {
   readonly #legend = element('div', { hidden: true });
   readonly #faults = element('p', { class: 'cluster-faults' });
   readonly #ring = element('div');
-  #drawnRing = '';
   /** What's shown of each log, by node. */
   readonly #logs = new Map<string, string>();
 
@@ -44,7 +43,7 @@ export class NodeList {
     const logs = logsIn(model, this.body.clientWidth - WIRE_PX);
     const ring = view && systemOf(view).ring?.(view);
     this.#system.show(logs || ring ? undefined : view);
-    if (ring) this.#showRing(keyRingHtml(ring));
+    if (ring) writeHtml(this.#ring, keyRingHtml(ring));
     if (!logs) return;
     if (!this.#legend.hasChildNodes()) this.#legend.innerHTML = logLegendHtml(logs);
     // If there are people, the legend is below their logs.
@@ -57,11 +56,5 @@ export class NodeList {
       card.querySelector('.cluster-log')?.remove();
       card.insertAdjacentHTML('beforeend', log);
     }
-  }
-
-  #showRing(html: string): void {
-    if (this.#drawnRing === html) return;
-    this.#drawnRing = html;
-    this.#ring.innerHTML = html;
   }
 }

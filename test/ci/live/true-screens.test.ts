@@ -1,14 +1,25 @@
-/** Compares what the panel and `dsc top` say with what the nodes say: with data, during a fault, and after it. */
+/** Compares what the panel and `dsc top` say with what the nodes say: with data, faults, and bugs. */
+import { randomInt } from 'node:crypto';
+import { readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { Chalk } from 'chalk';
 import { expect, onTestFinished, test } from 'vitest';
+import { alter, mutantsOf } from '../../../accuracy/alteration.ts';
 import { WorkspaceBackend } from '../../../src/book/server/panel-backend.ts';
 import { renderFrame } from '../../../src/cli/top/frame.ts';
+import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { availableSessions, loadLesson } from '../../../src/course/lessons/sessions.ts';
+import { rethrowIfBug } from '../../../src/machine/bugs.ts';
 import type { UncheckedJson } from '../../../src/machine/json.ts';
+import { sleep } from '../../../src/machine/wait.ts';
 import { ClusterModel } from '../../../src/observe/model/cluster-model.ts';
+import type { ClusterEvent } from '../../../src/observe/model/events.ts';
+import { violationsIn } from '../../../src/observe/model/violations.ts';
+import { buildRequest } from '../../../src/scenario/request-items.ts';
+import { leaderAmong } from '../../../src/session/faults/choose-victim.ts';
 import { requireStack } from '../../../src/session/session-target.ts';
 import type { NodeStatus } from '../../../src/stack/bare-stack.ts';
-import { FROM_DSC } from '../../../src/stack/http.ts';
+import { FROM_DSC, httpRequest } from '../../../src/stack/http.ts';
 import type { Stack } from '../../../src/stack/stack.ts';
 import { chatClient } from '../../../src/systems/chat/client.ts';
 import { CLIENT } from '../../../src/systems/events.ts';
@@ -32,7 +43,8 @@ interface Case {
   wires: number;
   /** Sent to every node, with `{n}` replaced by a new number. A chat gets messages instead. */
   write?: string;
-  truth(node: string, get: Get): Promise<Truth>;
+  /** @param lines those of `dsc top` */
+  truth(node: string, get: Get, lines: readonly string[]): Promise<Truth>;
 }
 
 const messaging: Case = {
@@ -66,7 +78,7 @@ const ring: Case = {
     const [{ value, version }] = await get('/_local');
     const { mode } = await get('/health');
     return {
-      rows: [`${node} ${mode} 3 \\d\\d% 1 key=${value}`],
+      rows: [`${node} ${mode} 3 \\d\\d% 1 ≠?key=${value}`],
       circle: [`key=${value}`, `version ${version}`],
     };
   },
@@ -80,7 +92,7 @@ const replicas: Case = {
     const log: UncheckedJson[] = await get('/_log');
     const { value } = log.slice(0, commitIndex).findLast(({ key }) => key === 'key');
     return {
-      rows: [`${node} ${commitIndex}/${lastLogIndex} .* key=${value}`],
+      rows: [`${node} ${commitIndex}/${lastLogIndex} .* [≠✖]?key=${value}`],
       circle: [`key=${value}`, role, `term ${term}`],
     };
   },
@@ -99,10 +111,20 @@ const chat: Case = {
 const raft: Case = {
   wires: 3,
   write: 'GET /status',
-  async truth(node, get) {
+  async truth(node, get, lines) {
     const { state, currentTerm, votedFor, commitIndex, lastLogIndex } = await get('/status');
-    const row = `${node} ${state} ${currentTerm} ${votedFor ?? 'nobody'} ${commitIndex}/${lastLogIndex}( .*)?`;
-    return { rows: [row], circle: [state, `term ${currentTerm}`] };
+    const row = `${node} ${currentTerm} ${votedFor ?? 'nobody'} ${commitIndex}/${lastLogIndex}`;
+    const log: UncheckedJson[] = lastLogIndex > 0 ? await get('/log') : [];
+    // The screen has a part of the log, in which each entry stands below its place in the log.
+    const columns = lines.join().matchAll(/Entry (\d+)/g);
+    const entries = [...columns].flatMap(([, position]) => {
+      if (Number(position) > log.length) return [];
+      const { index, term, command } = log[Number(position) - 1];
+      const words = command ? `${command.key}=${command.value}` : 'no-op';
+      const misplaced = index === Number(position) ? '' : `, index ${index}`;
+      return ` [≠✖]?${words} \\(${term}${misplaced}\\)${Number(position) === commitIndex ? '\\|' : ''}`;
+    });
+    return { rows: [`${row}${entries.join('')}( …)?`], circle: [state, `term ${currentTerm}`] };
   },
 };
 
@@ -122,25 +144,51 @@ const CASES: Readonly<Record<number, Case>> = {
 /** Slower elections leave time to compare terms. In mode ap, each side of a partition has its own value. */
 const SETTINGS = { MODE: 'ap', ELECTION_MIN_MS: '1500', ELECTION_MAX_MS: '3000' };
 
+/** Starts nodes, and follows them as the panel and `dsc top` do. @param mutant the id of one of the session's */
+async function watch(
+  session: number,
+  { mutant, settings = SETTINGS }: { mutant?: string; settings?: Record<string, string> } = {},
+) {
+  const course = await temporaryFolder();
+  const run = (command: string) => dsc(command.split(' '), course, settings);
+  onTestFinished(async () => void (await run('stop')));
+  const lang = session % 3 === 0 && !mutant ? 'py' : 'ts';
+  const start = `start ${session} --lang ${lang} --runtime process --yes`;
+  if (mutant) {
+    await run(start);
+    await writeMutant(course, session, mutant);
+  }
+  expect(await run(mutant ? start : `${start} --solution`)).toMatchObject({ exitCode: 0 });
+  const { stack } = await requireStack(course);
+  const model = new ClusterModel();
+  /** Every sentence about a broken rule that a screen could have shown so far. */
+  const violations = new Set<string>();
+  const backend = new WorkspaceBackend(course);
+  const handle = (event: ClusterEvent) => {
+    model.handle(JSON.parse(JSON.stringify(event)));
+    for (const { text } of violationsIn(model)) violations.add(text);
+  };
+  backend.watch(handle, new AbortController().signal);
+  onTestFinished(() => backend.end());
+  await expect.poll(() => model.view).toBeDefined();
+  const haveLeader = async () => (await stack.status()).every(({ health }) => health?.leader);
+  if (!(await loadLesson(session)).withoutLeader) await expect.poll(haveLeader).toBe(true);
+  return { run, stack, model, violations };
+}
+
+async function writeMutant(course: string, session: number, id: string): Promise<void> {
+  await writeSolution(course, session);
+  const mutant = (await mutantsOf(session)).find((each) => each.id === id)!;
+  const file = join(course, 'typescript', mutant.file);
+  await writeFile(file, alter(mutant, await readFile(file, 'utf8')));
+}
+
 test.each(repeats(await availableSessions()))(
   'in session %d, the screens say what the nodes say',
   async (session) => {
-    const course = await temporaryFolder();
-    const run = (command: string) => dsc(command.split(' '), course, SETTINGS);
-    onTestFinished(async () => void (await run('stop')));
-    const lang = session % 3 === 0 ? 'py' : 'ts';
-    expect(await run(`start ${session} --solution --lang ${lang} --runtime process --yes`)).toMatchObject({
-      exitCode: 0,
-    });
-    const { stack } = await requireStack(course);
-    const model = new ClusterModel();
-    const backend = new WorkspaceBackend(course);
-    backend.watch((event) => model.handle(JSON.parse(JSON.stringify(event))), new AbortController().signal);
-    onTestFinished(() => backend.end());
-
+    const { run, stack, model, violations } = await watch(session);
     const requests = () =>
       model.messages.filter(({ from }) => from === CLIENT).map(({ to, topic }) => `${to} ${topic}`);
-    await expect.poll(() => model.view).toBeDefined();
 
     const { write, wires, truth } = CASES[session]!;
     const people = write ? [] : await Promise.all(stack.services.map((node) => joinAt(node, stack)));
@@ -153,9 +201,6 @@ test.each(repeats(await availableSessions()))(
       await expect.poll(() => compare(model, stack, truth), { interval: 200 }).toBeUndefined();
     };
 
-    const { breakIt, withoutLeader } = await loadLesson(session);
-    const haveLeader = async () => (await stack.status()).every(({ health }) => health?.leader);
-    if (!withoutLeader) await expect.poll(haveLeader).toBe(true);
     await writeAndCompare();
     expect(ringSvg(model, { now: Date.now() }).match(/class="wire/g) ?? []).toHaveLength(wires);
 
@@ -169,6 +214,11 @@ test.each(repeats(await availableSessions()))(
     // A chat's client can send a frame again.
     if (write) expect(requests()).toHaveLength(sent.size);
 
+    expect(await run('chaos delay 300ms')).toMatchObject({ exitCode: 0 });
+    await writeAndCompare();
+    await run('chaos heal');
+
+    const { breakIt } = await loadLesson(session);
     const fault = breakIt.commands[0]!.replace(/^dsc | --.*/g, '');
     expect(await run(fault)).toMatchObject({ exitCode: 0 });
     await writeAndCompare();
@@ -178,6 +228,117 @@ test.each(repeats(await availableSessions()))(
     await run('chaos restart');
     await writeAndCompare();
     expect(requests().filter((request) => !sent.has(request))).toEqual([]);
+    expect(violations).toEqual(new Set());
+  },
+);
+
+type Watched = Awaited<ReturnType<typeof watch>>;
+
+interface Bug {
+  session: number;
+  mutant: string;
+  /** Makes the bug leave its traces. */
+  provoke(watched: Watched): Promise<unknown>;
+  /** What `dsc top` has to show of them. */
+  shows: RegExp;
+}
+
+const twice =
+  (command: string) =>
+  async ({ run }: Watched) => [await run(command), await run(command)];
+
+/** Writes to a leader that's cut off, and then to its successor. */
+function writeOnBothSides(method: string, path: string) {
+  return async ({ stack }: Watched) => {
+    const old = leaderAmong(await stack.status())!.node;
+    const write = async (node: string, value: string) => {
+      const body = JSON.stringify({ key: 'key', value });
+      return (await fetch(stack.url(node) + path, { method, body })).status;
+    };
+    await stack.faults.inject({ kind: 'isolate', node: old });
+    await write(old, 'straw');
+    const others = stack.services.filter((node) => node !== old);
+    await expect.poll(() => Promise.all(others.map((node) => write(node, 'slate')))).toContain(200);
+  };
+}
+
+const BUGS: Bug[] = [
+  {
+    session: 1,
+    mutant: 'no-memory',
+    provoke: twice('call node2 POST /message id=pizza type=add from=node1 to=node2 data.n:=1'),
+    shows: /node2 running ✖.*✖ node2 has handled the message pizza more than once/s,
+  },
+  {
+    session: 2,
+    mutant: 'retries-for-ever',
+    provoke: ({ run }) => run('call broker POST /task id=poison data.op=fail data.times:=99'),
+    shows: /poison.* \(retry 4\)/,
+  },
+  {
+    session: 4,
+    mutant: 'one-is-a-majority',
+    provoke: writeOnBothSides('PUT', '/key'),
+    shows: /✖ node\d and node\d have .*committed.*✖ diverged ✖key=straw/s,
+  },
+  {
+    session: 7,
+    mutant: 'numbers-from-nought',
+    async provoke({ stack }) {
+      for (const node of stack.services) (await joinAt(node, stack)).send('hello');
+    },
+    shows: /garden at chat\d chat\d [01] /,
+  },
+  {
+    session: 9,
+    mutant: 'never-cuts',
+    async provoke(watched) {
+      await writeOnBothSides('POST', '/command')(watched);
+      await watched.run('chaos heal');
+    },
+    shows: /have committed different entries at index.*✖key=straw/s,
+  },
+];
+
+test.each(repeats(BUGS))(
+  'in session $session, the screens show what $mutant does',
+  async ({ session, mutant, provoke, shows }) => {
+    const watched = await watch(session, { mutant });
+    const { model, stack } = watched;
+    await provoke(watched);
+    await expect.poll(() => topLines(model).join('\n')).toMatch(shows);
+    await expect.poll(() => compare(model, stack, CASES[session]!.truth), { interval: 200 }).toBeUndefined();
+  },
+);
+
+/** Long enough for about five faults. */
+const RANDOM_FAULTS_MS = 15_000;
+
+test.each(repeats([1, 3, 4, 5, 8, 9, 10]))(
+  'in session %d, our solution never gets the mark of a broken rule, under random faults and load',
+  async (session) => {
+    // With the usual timeouts, a fault is long enough for an election.
+    const { run, stack, model, violations } = await watch(session, { settings: { MODE: 'ap' } });
+    const [method = '', path = '', ...items] = CASES[session]!.write!.split(' ');
+    const ended = new AbortController();
+    const writeTo = async (node: string) => {
+      for (let n = 1; !ended.signal.aborted; n++) {
+        const request = buildRequest({
+          data: undefined,
+          method,
+          path,
+          items: items.map((item) => item.replace('{n}', `${n}`)),
+        });
+        await httpRequest(method, stack.url(node) + path, { ...request, timeoutMs: 500 }).catch(rethrowIfBug);
+        await sleep(20, ended.signal);
+      }
+    };
+    const load = Promise.all(stack.services.map(writeTo));
+    const seed = randomInt(1_000_000);
+    await run(`chaos random --for ${RANDOM_FAULTS_MS}ms --seed ${seed}`).finally(() => ended.abort());
+    await load;
+    expect(model.marks.length).toBeGreaterThan(2);
+    expect(violations, `with seed ${seed}`).toEqual(new Set());
   },
 );
 
@@ -188,16 +349,21 @@ async function joinAt(node: string, stack: Stack) {
   return client;
 }
 
+/** With one space between cells. */
+function topLines(model: ClusterModel): string[] {
+  const frame = renderFrame(model, { width: 200, height: 60, paint: new Chalk({ level: 0 }), keys: [] });
+  return frame.map((line) => line.replace(/ +/g, ' ').trim());
+}
+
 /** The panel lays out the same table as `dsc top`, so only its circles need a look of their own. */
 async function compare(model: ClusterModel, stack: Stack, truth: Case['truth']): Promise<void> {
-  const frame = renderFrame(model, { width: 200, height: 60, paint: new Chalk({ level: 0 }), keys: [] });
-  const lines = frame.map((line) => line.replace(/ +/g, ' ').trim());
+  const lines = topLines(model);
   const faults = (await stack.faults.inForce()).map(({ what }) => `⚡ ${what}`);
   expect(lines.filter((line) => line.startsWith('⚡'))).toEqual(faults);
   for (const [index, node] of (await stack.status()).entries()) {
     const get: Get = async (path) => (await fetch(node.url + path, { headers: FROM_DSC })).json();
     const { rows, circle } =
-      node.state.status === 'running' ? await truth(node.name, get) : ifDown(node, lines);
+      node.state.status === 'running' ? await truth(node.name, get, lines) : ifDown(node, lines);
     for (const row of rows) expect(lines).toContainEqual(expect.stringMatching(`^${row}$`));
     if (circle) expect(nodeWords(model, model.nodes[index]!)).toEqual(circle);
   }

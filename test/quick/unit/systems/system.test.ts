@@ -102,7 +102,7 @@ test("the queue: a task that was shown is followed until it's done", async () =>
   expect((await probe.poll(clusterWith(few, ['broker']))).tasks).toMatchObject([{ id: 'few' }]);
 });
 
-test('Raft: the end of a log is requested only after a change, and a silent node has only its name', async () => {
+test('Raft: the end of a log is read every time, and a silent node has only its name', async () => {
   const probe = new RaftProbe();
   const status = {
     state: 'leader',
@@ -125,13 +125,13 @@ test('Raft: the end of a log is requested only after a change, and a silent node
       votedFor: null,
       commitIndex: 1,
       lastLogIndex: 30,
-      entries: [{ index: 11, term: 2 }],
+      entries: [{ position: 11, index: 11, term: 2 }],
     },
     { name: 'node2' },
   ]);
-  const again = clusterWith(told);
-  await probe.poll(again);
-  expect(again.asked).toEqual(['node1 /status', 'node2 /status']);
+  // With a bug, a log can change while its last index and term don't.
+  const again = clusterWith({ ...told, 'node1 /log?from=11&limit=20': [{ index: 11, term: 3 }] });
+  expect((await probe.poll(again)).nodes[0]).toMatchObject({ entries: [{ term: 3 }] });
 });
 
 test('the views of messages, ring, replicas, and chat come from what nodes say, and survive nonsense', async () => {
@@ -192,7 +192,7 @@ test('a replica is called up to date only if a majority has nothing newer, and i
   ];
   const cluster = clusterWith({ 'node1 /_log?from=1': log }, ['node1', 'node2', 'node3']);
   const probe = new ReplicasProbe(false);
-  const firstRow = async () => replicasTable(await probe.poll(cluster)).rows[0];
+  const firstRow = async () => replicasTable(await probe.poll(cluster), []).rows[0];
   cluster.health.set('node1', { lastLogIndex: 1, commitIndex: 1 });
   expect(await firstRow()).toMatchObject(['node1', '1/1', 'may be stale', [{ text: 'a=4' }]]);
   cluster.health.set('node2', { lastLogIndex: 1, commitIndex: 0 });

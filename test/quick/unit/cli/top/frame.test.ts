@@ -124,7 +124,11 @@ const VIEWS: SystemView[] = [
       votedFor: 'node2',
       commitIndex: 1_238,
       lastLogIndex: 1_240,
-      entries: Array.from({ length: 20 }, (_, at) => ({ index: 1_221 + at, term: 104 })),
+      entries: Array.from({ length: 20 }, (_, at) => ({
+        position: 1_221 + at,
+        index: 1_221 + at,
+        term: 104,
+      })),
     })),
   },
 ];
@@ -132,7 +136,7 @@ const VIEWS: SystemView[] = [
 for (const view of VIEWS) {
   for (const width of [40, 80]) {
     test(`the view of ${view.kind} fits into ${width} columns and names its nodes`, () => {
-      const lines = systemLines(view, width);
+      const lines = systemLines(view, [], width);
       expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(width);
       if ('nodes' in view) for (const { name } of view.nodes) expect(lines.join('\n')).toContain(name);
     });
@@ -141,34 +145,13 @@ for (const view of VIEWS) {
 
 test('the views show what matters: which copy is behind, how much each node owns, and what is committed', () => {
   const text = (kind: SystemView['kind']) =>
-    systemLines(VIEWS.find((view) => view.kind === kind)!, 80).join('\n');
+    systemLines(VIEWS.find((view) => view.kind === kind)!, [], 80).join('\n');
   expect(text('replicas')).toMatch(/node2 +3999\/4000 +243 behind +5\.2 s ago/);
   expect(text('replicas')).toMatch(/node1 .*up to date/);
   expect(text('ring')).toMatch(/node1 +cp +3 +75% +12\nnode2 +ap +3 +25% +1 +a=7\nnode3( +\?){4}$/);
   expect(text('queue')).toMatch(/processing +3 .* at node2/);
   expect(text('chat')).toMatch(/chat2 are unknown.*a-room.* chat1 +128/s);
-  const raft: SystemView = {
-    kind: 'raft',
-    nodes: [
-      {
-        name: 'node1',
-        state: 'leader',
-        currentTerm: 3,
-        votedFor: 'node1',
-        commitIndex: 2,
-        lastLogIndex: 3,
-        entries: [
-          { index: 1, term: 1 },
-          { index: 2, term: 1 },
-          { index: 3, term: 3 },
-        ],
-      },
-    ],
-  };
-  expect(systemLines(raft, 80)).toEqual([
-    'Node   State   Term  Vote   Committed  Terms in the log',
-    'node1  leader  3     node1  2/3        1 1|3',
-  ]);
+  expect(text('raft')).toMatch(/Entry 1239 +Entry 1240\nnode1 .* no-op \(104\)\n/);
 });
 
 /** A Raft cluster in trouble: a dead node, one that's cut off, and a failed check. */
