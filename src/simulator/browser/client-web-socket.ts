@@ -24,7 +24,7 @@ export function webSocketOf(process: SimulatedProcess, network: Network, proxy: 
       this.travel(request, () => {
         const server = network.listenerOn(Number(new URL(target).port));
         if (!server || this.destroyed) {
-          request.outcome = server ? 'abandoned' : 'unreachable';
+          request.outcome = server ? 'reset' : 'unreachable';
           process.after(0, () => this.terminate());
           return;
         }

@@ -162,12 +162,16 @@ export class Exchange {
   async #travel({ delayMs }: Effect, draws: Draws, what: string, from: string, to: string): Promise<void> {
     const ms = this.#network.travelMs(draws.travel) + delayMs;
     if (ms <= 0) return;
-    this.#message.dueAt = now() + ms;
+    const began = now();
+    const index = this.#message.faults.length;
+    this.#message.dueAt = began + ms;
     if (delayMs > 0) {
       this.#message.faults.push(`${what} ${Math.round(delayMs)} ms`);
       this.#message.delayMs = Math.max(this.#message.delayMs, Math.round(delayMs));
     }
-    await this.#network.pauses.delay(ms, from, to);
+    if ((await this.#network.pauses.delay(ms, from, to)) === 'elapsed') return;
+    this.#message.dueAt = now();
+    if (delayMs > 0) this.#message.faults[index] = `${what} ${Math.round(this.#message.dueAt - began)} ms`;
   }
 
   /** Loses the request or the response, so that the caller waits in vain. */
@@ -182,7 +186,9 @@ export class Exchange {
   }
 
   #breakCaller(outcome: MessageOutcome): void {
-    this.#settle(outcome);
+    // Even if the caller has given up, the record has to say that its request will never arrive.
+    if (this.#message.deliveredAt === null) this.#message.outcome = outcome;
+    else this.#settle(outcome);
     this.#response.req.socket.resetAndDestroy();
   }
 

@@ -14,15 +14,15 @@ export class Pauses {
   }
 
   /** Resolves after `ms`, or when `sendOn` ends the delays in this direction. */
-  delay(ms: number, from: string, to: string): Promise<void> {
-    if (ms <= 0) return Promise.resolve();
+  delay(ms: number, from: string, to: string): Promise<'elapsed' | 'ended-early'> {
+    if (ms <= 0) return Promise.resolve('elapsed');
     return new Promise((resolve) => {
-      const go = () => {
+      const go = (how: 'elapsed' | 'ended-early' = 'ended-early') => {
         clearTimeout(timer);
         this.#delayed.delete(go);
-        resolve();
+        resolve(how);
       };
-      const timer = setTimeout(go, ms);
+      const timer = setTimeout(() => go('elapsed'), ms);
       this.#delayed.set(go, direction(from, to));
     });
   }

@@ -89,7 +89,10 @@ export type MessageOutcome =
   | 'reset'
   /** The callee refused or broke the connection, so the proxy reset the caller's. */
   | 'unreachable'
-  /** The caller gave up before it got a response. The callee might still get the request, and respond to it. */
+  /**
+   * The caller gave up before it got a response. Without `deliveredAt`, the request is still on its way: either the
+   * callee gets it, or the outcome changes.
+   */
   | 'abandoned';
 
 /** A request between two nodes, as the proxy recorded it. Times are epoch ms at the proxy's clock, with decimals. */

@@ -320,6 +320,20 @@ test('a delayed request arrives even if its caller has given up', async () => {
   expect(message.faults).toContain('delivered after the caller gave up');
 });
 
+test('if a delayed request finds no one after its caller has given up, the record says so', async () => {
+  const { proxy, send } = await pair();
+  await proxy.client.setRule({ from: 'node1', to: 'node2', delayMs: 600_000 });
+  const { giveUp } = send();
+  await outcome(proxy, 'waiting');
+  giveUp();
+  await outcome(proxy, 'abandoned');
+  await proxy.client.retarget('node2', 'http://127.0.0.1:1');
+  await proxy.client.heal();
+  const { sentAt, dueAt, faults } = await outcome(proxy, 'unreachable');
+  expect(dueAt! - sentAt).toBeLessThan(600_000);
+  expect(faults).toEqual([expect.stringMatching(/^delayed \d{1,5} ms$/)]);
+});
+
 test('an interceptor delivers a request twice at the same time, and the caller gets one response', async () => {
   const { open, opened } = gate();
   const { node2, proxy, send } = await pair(async () => {
