@@ -16,6 +16,8 @@ const WHY = {
     "The sender tries again whenever a response doesn't come in time, until its deadline. It can't tell a lost message from a slow receiver.",
   handled:
     "A message that arrives is handled, even if its sender has given up by then, and a paused node finds its messages waiting when it wakes up. So a missing reply doesn't mean that nothing happened.",
+  repeated:
+    'A message that arrives is handled, even if its sender has given up by then. Each retry is another copy, so a receiver has to recognize the ids that it has already seen.',
   notHandled:
     'A message that never reaches a running node is gone once its sender gives up. To the sender, that looks exactly like a message that was handled, and whose reply got lost.',
 };
@@ -47,11 +49,20 @@ export const predictions: Predict = async (cluster) => {
       const responses = await Promise.all(Array.from({ length: SENDS }, send));
       await fault.lasts();
       await fault.end();
-      const countHandled = async () => {
+      /** How often each message has been handled, for those that have been. */
+      const countCopies = async () => {
         const inbox: InboxEntry[] = (await cluster.node(to).try('GET', '/inbox')).response?.body ?? [];
-        return responses.filter((response) => inbox.some(({ id }) => id === response?.body?.id)).length;
+        const counts = responses.map(
+          (response) => inbox.filter(({ id }) => id === response?.body?.id).length,
+        );
+        return counts.filter((copies) => copies > 0);
       };
-      const handled = await cluster.poll(HANDLED_WITHIN_MS, countHandled, (seen) => seen === SENDS);
+      await cluster.poll(HANDLED_WITHIN_MS, countCopies, (counts) => counts.length === SENDS);
+      // Later copies might have been right behind the first ones.
+      const counts = await countCopies();
+      const handled = counts.length;
+      const copies = counts.reduce((sum, each) => sum + each, 0);
+      const whyHandled = copies > handled ? WHY.repeated : WHY.handled;
       const replies = responses.filter((response) => response?.status === 200).length;
       const attempts = Number(responses[0]?.body?.attempts ?? 0);
       return [
@@ -59,8 +70,8 @@ export const predictions: Predict = async (cluster) => {
         { option: attempts > 1 ? 1 : 0, measured: count(attempts, 'attempt'), why: WHY.attempts },
         {
           option: shareOf(handled, SENDS),
-          measured: `${handled} of ${SENDS}`,
-          why: handled > 0 ? WHY.handled : WHY.notHandled,
+          measured: `${handled} of ${SENDS}${copies > handled ? `, but ${copies} times in all` : ''}`,
+          why: handled > 0 ? whyHandled : WHY.notHandled,
         },
       ];
     },
