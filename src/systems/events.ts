@@ -121,9 +121,24 @@ export function clientEvent(node: string, { ts, msg = {} }: TraceLine, seq: numb
   };
 }
 
-/** Whether a request or its response didn't arrive. */
+/** Whether the caller gets no response. The request might arrive all the same. */
 export function isLost({ outcome }: MessageEvent): boolean {
   return !['waiting', 'responded', 'delivered'].includes(outcome);
+}
+
+/** Whether a request is still on its way, although its caller has given up. */
+export function isOverdue({ outcome, deliveredAt }: ProxyMessage): boolean {
+  return outcome === 'abandoned' && deliveredAt === null;
+}
+
+/** Whether a message's fate is still open. */
+export function isPending(message: ProxyMessage): boolean {
+  return message.outcome === 'waiting' || isOverdue(message);
+}
+
+/** A text that changes whenever there's news about a message. */
+export function progressOf({ deliveredAt, respondedAt, dueAt, outcome }: ProxyMessage): string {
+  return `${deliveredAt} ${respondedAt} ${dueAt} ${outcome}`;
 }
 
 /** The label that a request would have if a node had sent it. */
@@ -150,6 +165,7 @@ export function responseWords(message: ProxyMessage): string {
 
 /** A line of a node's trace in words: `state role=leader term=2`, `apply add id=43789d00 node1 -> node2`. */
 export function traceEvent(node: string, { ts, event, msg, more }: TraceLine): LogEvent {
+  const unknown = more.leader === null ? ['leader'] : [];
   const words = msg
     ? [
         verbOf(event),
@@ -158,7 +174,7 @@ export function traceEvent(node: string, { ts, event, msg, more }: TraceLine): L
         `${msg.from} -> ${msg.to}`,
         msg.summary,
       ]
-    : [event, briefFields(more)];
+    : [event, briefFields(more, ...unknown)];
   const text = words.filter(Boolean).join(' ');
   return { type: 'log', at: ts, node, text, trace: event, fields: { event, ...msg, ...more } };
 }

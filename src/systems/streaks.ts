@@ -1,5 +1,5 @@
 /** Finds failures that repeat on a link, so that a screen can show them once, with a count. */
-import { CLIENT, isLost, type LogEvent, type MessageEvent } from './events.ts';
+import { CLIENT, isLost, isOverdue, type LogEvent, type MessageEvent } from './events.ts';
 
 /** After this many ms without a failure, the next one on that link is news again. */
 const QUIET_MS = 5_000;
@@ -31,7 +31,7 @@ export class Streaks {
     }
     const kind =
       event.type === 'message'
-        ? `${event.outcome} ${event.topic} ${event.routine}`
+        ? `${event.outcome} ${isOverdue(event)} ${event.topic} ${event.routine}`
         : `timeout ${event.fields?.type}`;
     const streaks = this.#links.get(link) ?? new Map<string, Streak>();
     let streak = streaks.get(kind);

@@ -2,14 +2,15 @@ import type { ChalkInstance } from 'chalk';
 import {
   type CheckState,
   type ClusterModel,
-  fateWords,
   type Happening,
   markWords,
   progressWords,
   stateWords,
 } from '../../observe/model/cluster-model.ts';
+import { fateWords } from '../../observe/model/fate-words.ts';
 import { type NodeSign, signOf } from '../../observe/model/node-sign.ts';
 import { leaderWords } from '../../observe/model/node-view.ts';
+import { unwrittenWords } from '../../observe/model/unwritten.ts';
 import { violationsIn } from '../../observe/model/violations.ts';
 import { isViolatedAt, SIGNS } from '../../systems/display.ts';
 import { isLost } from '../../systems/events.ts';
@@ -50,6 +51,8 @@ export function renderFrame(model: ClusterModel, options: FrameOptions): string[
   const title = cut(`Session ${cluster.session}: ${cluster.title} · ${cluster.runtime}`, width);
   const aboutCode = code.kind === 'yours' ? '' : paint.yellow(cut(code.what, width));
   const head = [paint.bold(title), aboutCode, ...nodeLines(model, options), ...faultLines(model, options)];
+  const unwritten = unwrittenWords(model.happenings, Date.now());
+  if (unwritten) head.push(paint.yellow(cut(unwritten, width)));
   const foot = [
     cut(notice ?? '', width),
     paint.dim(cut(keys.map(({ key, does }) => `${key} ${does}`).join('   '), width)),

@@ -4,7 +4,7 @@ import type { ClusterEvent } from '../../observe/model/events.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
 import { violationsIn } from '../../observe/model/violations.ts';
 import { SIGNS } from '../../systems/display.ts';
-import type { LogEvent, MessageEvent } from '../../systems/events.ts';
+import { isPending, type LogEvent, type MessageEvent } from '../../systems/events.ts';
 import { type Streak, Streaks } from '../../systems/streaks.ts';
 import { statusOf } from '../../verify/outcome.ts';
 import { STATUSES } from '../../verify/report/wording.ts';
@@ -89,7 +89,7 @@ export class PlainLines {
         this.#latestView = event.view ? systemSummary(event.view, violationsIn(this.#answers)) : this.#view;
         return this.#newViolations();
       case 'message':
-        return event.outcome === 'waiting' ? [] : this.#happening(event);
+        return isPending(event) ? [] : this.#happening(event);
       case 'left-out':
         return [`${event.messages} messages not shown`];
       case 'note':

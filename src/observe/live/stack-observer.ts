@@ -7,7 +7,15 @@ import { sleep } from '../../machine/wait.ts';
 import type { NodeStatus } from '../../stack/bare-stack.ts';
 import type { LogLine } from '../../stack/runtime.ts';
 import type { Stack } from '../../stack/stack.ts';
-import { CLIENT, clientEvent, type LogEvent, messageEvent, traceEvent } from '../../systems/events.ts';
+import {
+  CLIENT,
+  clientEvent,
+  isPending,
+  type LogEvent,
+  messageEvent,
+  progressOf,
+  traceEvent,
+} from '../../systems/events.ts';
 import { MessageReader } from '../../systems/message-reader.ts';
 import type { Probe } from '../../systems/probe.ts';
 import { type SystemView, systemNamed } from '../../systems/systems.ts';
@@ -45,8 +53,8 @@ const LONGEST_PAUSE_MS = 5_000;
 const MAX_MESSAGES = 400;
 const MAX_TEXT = 1_024;
 
-/** How many waiting messages to look at again. */
-const MAX_WAITING = 150;
+/** How many pending messages to look at again in one poll. If there are more, they take turns. */
+const MAX_PENDING = 150;
 
 /** How many lines of each node's output are reported at first. */
 const FIRST_LINES = 10;
@@ -100,8 +108,8 @@ export class StackObserver {
   #lastClientSeq = 0;
   /** How many requests from clients were skipped since the last poll for messages. */
   #skipped = 0;
-  /** Numbers of messages that are still waiting for a response. */
-  #waiting: number[] = [];
+  /** The last reported progress of each pending message, by `seq`. Those that were looked at last come last. */
+  readonly #pending = new Map<number, string>();
   /** Makes sure that only one poll for messages runs at a time. */
   readonly #polls = new Queue();
 
@@ -201,7 +209,8 @@ export class StackObserver {
     if (!stack.placement.control) return;
     const first = this.#lastSeq < 0;
     const most = first ? 50 : (this.#options.maxMessages ?? MAX_MESSAGES);
-    const preview = { most, text: MAX_TEXT, also: this.#waiting };
+    const asked = new Map([...this.#pending].slice(0, MAX_PENDING));
+    const preview = { most, text: MAX_TEXT, also: [...asked.keys()] };
     const messages = await stack.proxy.preview(Math.max(0, this.#lastSeq), preview);
     const newest = messages.at(-1)?.seq ?? 0;
     const oldestNew = messages.find(({ seq }) => seq > this.#lastSeq)?.seq;
@@ -209,13 +218,11 @@ export class StackObserver {
       this.#emit({ type: 'left-out', at: Date.now(), messages: oldestNew - this.#lastSeq - 1 });
     }
     this.#lastSeq = Math.max(0, this.#lastSeq, newest);
-    const toNotify = new Set(this.#waiting);
-    const waiting = messages.filter(({ outcome }) => outcome === 'waiting');
-    this.#waiting = waiting.map(({ seq }) => seq).slice(-MAX_WAITING);
+    for (const seq of asked.keys()) this.#pending.delete(seq);
     for (const message of messages) {
-      const nothingNew = message.outcome === 'waiting' && toNotify.has(message.seq);
-      if (nothingNew) continue;
-      this.#emit(messageEvent(message, this.#messageReader));
+      const progress = progressOf(message);
+      if (isPending(message)) this.#pending.set(message.seq, progress);
+      if (progress !== asked.get(message.seq)) this.#emit(messageEvent(message, this.#messageReader));
     }
   }
 

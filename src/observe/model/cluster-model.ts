@@ -1,6 +1,13 @@
 import type { FaultKind } from '../../stack/faults/fault.ts';
 import type { TimerView } from '../../systems/display.ts';
-import { isLost, type LogEvent, type MessageEvent, type NoteEvent } from '../../systems/events.ts';
+import {
+  isLost,
+  isOverdue,
+  isPending,
+  type LogEvent,
+  type MessageEvent,
+  type NoteEvent,
+} from '../../systems/events.ts';
 import { type Streak, Streaks } from '../../systems/streaks.ts';
 import type { SystemView } from '../../systems/systems.ts';
 import { type CheckStatus, isFailure, statusOf } from '../../verify/outcome.ts';
@@ -87,6 +94,8 @@ export class ClusterModel {
   /** How many events were skipped, because there were too many. */
   leftOut = 0;
   #streaks = new Streaks();
+  /** The highest `seq` so far. */
+  #lastSeq = 0;
   readonly #onNews: OnNews;
 
   constructor(onNews: OnNews = () => {}) {
@@ -146,6 +155,7 @@ export class ClusterModel {
     }
     // Message numbers start over, and the latest messages are reported again.
     this.messages = [];
+    this.#lastSeq = 0;
     this.lines = [];
     this.happenings = [];
     this.#streaks = new Streaks();
@@ -198,17 +208,22 @@ export class ClusterModel {
     }
   }
 
-  /** A message is reported when it's sent, and again when its fate is known. */
+  /** A message is reported when it's sent, and again whenever more is known about it. */
   #takeMessage(message: MessageEvent): void {
     // Requests from a node's trace have negative numbers.
-    const isNew = message.seq > (this.messages.findLast(({ seq }) => seq >= 0)?.seq ?? 0);
+    const isNew = message.seq > this.#lastSeq;
+    if (isNew) this.#lastSeq = message.seq;
     const known = isNew ? undefined : this.messages.findLast(({ seq }) => seq === message.seq);
-    const isCounted = known !== undefined && isLost(known);
+    const isCounted = known !== undefined && isLost(known) && !isPending(known);
     if (known) Object.assign(known, message);
     else keep(this.messages, message, MAX_MESSAGES);
     const kept = known ?? message;
-    // On a failing link, a waiting message would get a row only to lose it a moment later.
-    if (isCounted || (kept.outcome === 'waiting' && this.#streaks.isFailing(kept))) return;
+    if (isCounted) return;
+    if (isPending(kept)) {
+      // On a failing link, a waiting message would get a row only to lose it a moment later.
+      if (!kept.routine && (isOverdue(kept) || !this.#streaks.isFailing(kept))) this.#list(kept);
+      return;
+    }
     const streak = this.#streaks.add(kept);
     if (streak && known) this.happenings = this.happenings.filter((happening) => happening !== known);
     if (isNoteworthy(kept)) this.#list(streak ?? kept);
@@ -324,21 +339,6 @@ export function isNoteworthy(event: MessageEvent | LogEvent): boolean {
   // Indented lines, such as a stack trace's, would push out the error itself.
   if (event.trace === undefined) return !event.text.startsWith('  ');
   return event.trace === 'state' || event.trace === 'timeout';
-}
-
-const OUTCOMES: Readonly<Record<string, string>> = {
-  waiting: '...',
-  'request-lost': 'lost on the way',
-  'response-lost': 'its response was lost',
-  reset: 'connection reset',
-  unreachable: 'nobody there',
-  abandoned: 'caller gave up',
-};
-
-/** What happened to a message: `200`, `cut`, `200, delayed 120 ms`. */
-export function fateWords({ outcome, status, faults }: MessageEvent): string {
-  if (outcome === 'responded') return [String(status), ...faults].join(', ');
-  return faults.length > 0 ? faults.join(', ') : (OUTCOMES[outcome] ?? outcome);
 }
 
 /** A fault or note as it's shown in a list. */

@@ -2,7 +2,14 @@ import type { ClusterPlan, PageCluster } from '../../simulator/browser/cluster.t
 import { EPOCH } from '../../simulator/world/clock.ts';
 import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { Note } from '../../systems/display.ts';
-import { type LogEvent, type MessageEvent, messageEvent, type NoteEvent } from '../../systems/events.ts';
+import {
+  isPending,
+  type LogEvent,
+  type MessageEvent,
+  messageEvent,
+  type NoteEvent,
+  progressOf,
+} from '../../systems/events.ts';
 import { MessageReader } from '../../systems/message-reader.ts';
 import type { Inside, Inspector } from '../../systems/system.ts';
 import { type SystemView, systemNamed } from '../../systems/systems.ts';
@@ -108,22 +115,22 @@ export class PageObserver {
     let isOver = false;
     for (const each of this.#open) {
       const { message } = each;
-      const { deliveredAt, respondedAt, dueAt, outcome } = message;
-      const state = `${deliveredAt} ${respondedAt} ${dueAt} ${outcome}`;
+      const { respondedAt } = message;
+      const state = progressOf(message);
       if (state === each.state) continue;
       each.state = state;
-      isOver ||= outcome !== 'waiting';
+      isOver ||= !isPending(message);
       // Reading a message takes a while, so it's read only once, and again with its response.
       const isRead = each.event && each.event.respondedAt === respondedAt;
       each.event = isRead ? { ...each.event!, ...message } : this.#read(message);
       events.push(each.event);
       const text = !isRead && respondedAt !== null && this.#inspector.responseNote?.(message);
       if (text) events.push(noteEvent({ at: respondedAt, node: message.to, text }));
-      if (outcome === 'waiting') continue;
+      if (isPending(message)) continue;
       const notes = this.#inspector.messageNotes?.(message) ?? [];
       events.push(...notes.filter(({ node }) => !this.#isPaused(node)).map(noteEvent));
     }
-    if (isOver) this.#open = this.#open.filter(({ message }) => message.outcome === 'waiting');
+    if (isOver) this.#open = this.#open.filter(({ message }) => isPending(message));
     return events;
   }
 

@@ -2,6 +2,8 @@ import { briefFields, isObject, readBody } from '../../systems/bodies.ts';
 import {
   CLIENT,
   FRAME,
+  isOverdue,
+  isPending,
   type LogEvent,
   type MessageEvent,
   type NodeEvent,
@@ -418,8 +420,9 @@ export function rowsOf(event: NodeEvent): TimelineRow[] {
     const kind = event.type === 'note' ? event.kind : kindOfLog;
     return [{ at, kind, ...(event.node && { from: event.node }), label: event.text, event }];
   }
-  const { from, to, faults } = event;
-  const isLost = event.deliveredAt === null && event.outcome !== 'waiting';
+  const { from, to } = event;
+  const faults = isOverdue(event) ? [...event.faults, 'still on its way'] : event.faults;
+  const isLost = event.deliveredAt === null && !isPending(event);
   const label = faults.length > 0 ? `${event.label} (${faults.join(', ')})` : event.label;
   const request: TimelineRow = { at, kind: isLost ? 'lost' : 'message', from, to, label, event };
   const endedAt = endOf(event);

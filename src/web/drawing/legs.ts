@@ -41,9 +41,9 @@ const MAX_SLOW_MESSAGES = 12;
  */
 export function slowLegsAt(messages: readonly MessageEvent[], now: number): Leg[] {
   const legs = messages.flatMap((message) => {
-    const { sentAt, deliveredAt, respondedAt, returnedAt, routine } = message;
+    const { sentAt, deliveredAt, respondedAt, returnedAt, dueAt, routine } = message;
     if (routine || now < sentAt) return [];
-    const end = returnedAt ?? respondedAt ?? deliveredAt ?? sentAt + LOST_AFTER_MS + CROSS_MS;
+    const end = returnedAt ?? respondedAt ?? deliveredAt ?? dueAt ?? sentAt + LOST_AFTER_MS + CROSS_MS;
     const slowness = Math.max(1, SEEN_FOR_MS / (end - sentAt));
     const moment = sentAt + (now - sentAt) / slowness;
     return legAt(asOf(message, moment), moment) ?? [];

@@ -1,4 +1,5 @@
-import { type ClusterModel, fateWords } from '../../observe/model/cluster-model.ts';
+import type { ClusterModel } from '../../observe/model/cluster-model.ts';
+import { silenceWords } from '../../observe/model/fate-words.ts';
 import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import { CLIENT } from '../../scenario/step.ts';
 import type { MessageEvent } from '../../systems/events.ts';
@@ -58,5 +59,5 @@ export class ClientBox {
 
 function fateOf(message: MessageEvent): string {
   if (message.outcome === 'waiting') return 'waiting ...';
-  return message.outcome === 'responded' ? message.summary.response : fateWords(message);
+  return message.outcome === 'responded' ? message.summary.response : silenceWords(message);
 }

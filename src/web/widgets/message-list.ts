@@ -1,4 +1,5 @@
-import { type ClusterModel, fateWords } from '../../observe/model/cluster-model.ts';
+import type { ClusterModel } from '../../observe/model/cluster-model.ts';
+import { fateWords } from '../../observe/model/fate-words.ts';
 import { isLost } from '../../systems/events.ts';
 import { withCount } from '../../systems/streaks.ts';
 import { element, write } from './dom.ts';
@@ -26,11 +27,13 @@ export class MessageList {
 
   /** @param now epoch ms */
   show({ cluster, messages, happenings, leftOut }: ClusterModel, now: number): void {
-    const recent = messages.filter(({ sentAt }) => sentAt > now - WINDOW_MS);
+    const recent = messages.filter(({ sentAt, dueAt = sentAt }) => dueAt > now - WINDOW_MS);
     const count = recent.length === 1 ? '1 message' : `${recent.length} messages`;
-    const lost = recent.filter(isLost).length;
+    const late = recent.filter(({ outcome }) => outcome === 'abandoned').length;
+    const lost = recent.filter(isLost).length - late;
     const parts = [`${count} in the last ${WINDOW_MS / 1000} s`];
-    if (lost > 0) parts.push(`${lost} lost or without a response`);
+    if (lost > 0) parts.push(`${lost} lost or refused`);
+    if (late > 0) parts.push(`${late} without a response in time`);
     if (leftOut > 0) parts.push(`${leftOut} events not shown`);
     if (!cluster?.proxied) parts.push("dsc can't see messages between nodes that were started by hand");
     write(this.#summary, parts.join(' · '));
@@ -42,8 +45,13 @@ export class MessageList {
     shown.sort((one, other) => one.at - other.at);
     const rows = shown.slice(-MAX_ROWS).map(({ at, message, count }) => {
       const time = new Date(at).toTimeString().slice(0, 8);
-      const cells = [time, message.from, message.to, withCount(message.label, count), fateWords(message)];
-      return element('tr', {}, ...cells.map((text) => element('td', {}, text)));
+      const names = [time, message.from, message.to].map((text) =>
+        element('td', { class: 'ui-whole' }, text),
+      );
+      const words = [withCount(message.label, count), fateWords(message)].map((text) =>
+        element('td', {}, text),
+      );
+      return element('tr', {}, ...names, ...words);
     });
     rows.reverse();
     // Replacing the rows would end a reader's selection.

@@ -1,7 +1,7 @@
 import { type ClusterModel, type Mark, stateWords } from '../../observe/model/cluster-model.ts';
 import { signOf } from '../../observe/model/node-sign.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
-import { isLost, type MessageEvent } from '../../systems/events.ts';
+import { isLost, isPending, type MessageEvent } from '../../systems/events.ts';
 import { Streaks } from '../../systems/streaks.ts';
 import { drawCross, drawSign, SIGN_RADIUS, type SignColors } from './sign-drawing.ts';
 
@@ -104,8 +104,9 @@ export class SpaceTime {
     context.beginPath();
     context.rect(NAMES_PX, 0, x(now) - NAMES_PX, height);
     context.clip();
-    const seen = model.messages.filter(({ sentAt, respondedAt, from, to }) => {
-      const visible = (respondedAt ?? sentAt) > now - this.#windowMs && sentAt <= now;
+    const seen = model.messages.filter(({ sentAt, respondedAt, dueAt, from, to }) => {
+      const visible =
+        Math.max(respondedAt ?? sentAt, dueAt ?? sentAt) > now - this.#windowMs && sentAt <= now;
       return visible && lanes.includes(from) && lanes.includes(to);
     });
     const every = Math.ceil(seen.length / (MAX_ARROWS / 2));
@@ -117,12 +118,14 @@ export class SpaceTime {
     );
     const streaks = new Streaks();
     const notable = seen.filter((message) => !isPlainRoutine(message));
-    for (const group of Map.groupBy(notable, (message) => streaks.add(message) ?? message).values()) {
+    // A delayed message keeps its arrow, whose slope shows the delay.
+    const groups = Map.groupBy(notable, (message) => (!message.delayMs && streaks.add(message)) || message);
+    for (const group of groups.values()) {
       const isFolded = group.length > MAX_UNFOLDED;
       if (isFolded) this.#repeats(group, x, y);
       for (const message of isFolded ? group.slice(0, 1) : group) {
-        const plain = message.outcome === 'responded' && message.faults.length === 0;
-        if (!plain || message.seq % every === 0) this.#message(message, x, y, now);
+        const isCommon = message.delayMs > 0 ? message.routine : !isHarmed(message);
+        if (!isCommon || message.seq % every === 0) this.#message(message, x, y, now);
       }
     }
     context.restore();
@@ -266,23 +269,22 @@ export class SpaceTime {
     const context = this.#context;
     const { from, to, sentAt, deliveredAt, respondedAt, returnedAt, dueAt, outcome } = message;
     const harmed = isHarmed(message);
-    context.lineWidth = 1.5;
-    const lost = isLost(message) && deliveredAt === null;
+    context.lineWidth = message.routine && message.delayMs ? 0.4 : 1.5;
     context.strokeStyle = harmed ? this.#colors.wrong : this.#colors.follower;
-    if (lost) this.#lost([x(sentAt), y(from)], [x(sentAt + 60), y(to)]);
-    else if (deliveredAt !== null) this.#arrow([x(sentAt), y(from)], [x(deliveredAt), y(to)], true);
-    else {
-      // The message is still on its way. If nothing says when it arrives, it's drawn as if it arrived now.
-      const way = dueAt === undefined ? 1 : Math.min(1, (now - sentAt) / (dueAt - sentAt));
-      this.#arrow([x(sentAt), y(from)], [x(now), y(from) + way * (y(to) - y(from))], false);
-    }
+    const start: Point = [x(sentAt), y(from)];
+    if (deliveredAt !== null) this.#arrow(start, [x(deliveredAt), y(to)]);
+    // The part of a line that's in the future is clipped. If nothing says when it arrives, it ends now.
+    else if (isPending(message)) stroke(context, start, [x(dueAt ?? now), y(to)]);
+    else this.#lost(start, [x(Math.max(sentAt + 60, dueAt ?? 0)), y(to)]);
+    const isReturning = outcome === 'waiting' && (dueAt ?? 0) > (respondedAt ?? Infinity);
+    const returnsAt = isReturning ? dueAt : returnedAt;
     if (outcome === 'response-lost') {
       const at = respondedAt ?? deliveredAt ?? sentAt;
       this.#lost([x(at), y(to)], [x(at + 60), y(from)]);
-    } else if (returnedAt !== null && returnedAt <= now) {
+    } else if (returnsAt) {
       context.setLineDash([3, 3]);
       context.strokeStyle = harmed ? this.#colors.wrong : this.#colors.faint;
-      this.#arrow([x(respondedAt ?? returnedAt), y(to)], [x(returnedAt), y(from)], true);
+      this.#arrow([x(respondedAt ?? returnsAt), y(to)], [x(returnsAt), y(from)]);
       context.setLineDash([]);
     }
   }
@@ -301,10 +303,9 @@ export class SpaceTime {
     context.fillText(`×${messages.length}`, left, (level + y(to)) / 2 + 4);
   }
 
-  #arrow([x1, y1]: Point, [x2, y2]: Point, arrived: boolean): void {
+  #arrow([x1, y1]: Point, [x2, y2]: Point): void {
     const context = this.#context;
     stroke(context, [x1, y1], [x2, y2]);
-    if (!arrived) return;
     const turn = Math.atan2(y2 - y1, x2 - x1);
     context.save();
     context.translate(x2, y2);

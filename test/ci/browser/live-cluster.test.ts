@@ -79,6 +79,19 @@ describe('a real cluster beside the chapter', () => {
     await expect.poll(inForce).not.toContain('isolated');
   });
 
+  test('a delayed message is followed until it arrives, even after its sender has given up', async () => {
+    await dsc(['chaos', 'delay', '60s'], workspace);
+    const body = '{"to":"node2","type":"echo","data":"late","deadlineMs":200}';
+    await dsc(['call', 'node1', 'POST', '/send', '-d', body], workspace);
+    await page
+      .locator('#live-panel details', { hasText: 'The messages as text' })
+      .evaluate((details) => details.setAttribute('open', ''));
+    const row = page.locator('#live-panel tr', { hasText: /node1node2.*late/ }).first();
+    await expect.poll(() => row.textContent()).toContain('on its way, caller gave up');
+    await page.getByRole('button', { name: 'Heal' }).click();
+    await expect.poll(() => row.textContent()).toContain('arrived after');
+  });
+
   test('the panel starts dsc verify, shows each check as it ends, and replays the failed one step by step', async () => {
     await page.getByRole('button', { name: 'Verify' }).click();
     const failed = page.locator('.ui-check[data-verdict=fail]');

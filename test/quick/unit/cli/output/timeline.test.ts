@@ -201,6 +201,13 @@ test('a request that gets no response ends in a row that says why', () => {
   expect(rows[1]).toMatchObject({ at: 301, kind: 'lost', label: 'no response within 300 ms' });
 });
 
+test("a request that's still on its way isn't lost, even if its caller has given up", () => {
+  const nowhere = { deliveredAt: null, respondedAt: null, returnedAt: null, status: null };
+  const sent = between(1, 'node1', 'node2', { type: 'RequestVote' });
+  const { rows } = timelineOf([{ ...sent, ...nowhere, outcome: 'abandoned' }]);
+  expect(rows).toMatchObject([{ kind: 'message', label: 'RequestVote (still on its way)' }]);
+});
+
 test("an event keeps the whole message, but shortens what's too long", () => {
   const { label, body } = call(1, 'POST', '/task', { body: JSON.stringify({ payload: 'x'.repeat(10_000) }) });
   expect(label).toMatch(/^POST \/task payload=x+\.\.\.$/);

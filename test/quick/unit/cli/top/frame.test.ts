@@ -8,7 +8,8 @@ import { systemLines } from '../../../../../src/cli/top/system-lines.ts';
 import { ClusterModel } from '../../../../../src/observe/model/cluster-model.ts';
 import type { ClusterEvent } from '../../../../../src/observe/model/events.ts';
 import type { NodeView } from '../../../../../src/observe/model/node-view.ts';
-import type { MessageEvent } from '../../../../../src/systems/events.ts';
+import { unwrittenWords } from '../../../../../src/observe/model/unwritten.ts';
+import { clientEvent, type MessageEvent } from '../../../../../src/systems/events.ts';
 import type { SystemView } from '../../../../../src/systems/systems.ts';
 import { madeUpFault } from '../../../../support/made-up-events.ts';
 
@@ -30,7 +31,7 @@ function message(seq: number, more: Partial<MessageEvent> = {}): MessageEvent {
     path: '/raft',
     label: 'RequestVote term=7',
     sentAt: 1_000 + seq,
-    deliveredAt: null,
+    deliveredAt: 1_000 + seq,
     respondedAt: null,
     returnedAt: null,
     status: 200,
@@ -277,7 +278,7 @@ test('the list of happenings is bounded, and a message is in it once, even if it
   model.handle(message(1, { outcome: 'waiting', status: null }));
   model.handle(message(1));
   model.handle(message(2, { routine: true }));
-  expect(model.happenings.map(happeningWords)).toEqual(['node1 -> node2  200  RequestVote term=7']);
+  expect(model.happenings.map(happeningWords)).toEqual(['node1 -> node2  200 · yes  RequestVote term=7']);
   expect(model.routine).toBe(1);
 });
 
@@ -312,8 +313,21 @@ test('as lines of text, only changes are printed', () => {
   expect(emit({ type: 'faults', at: 1, faults: [] })).toEqual(['over: node2 killed']);
   expect(emit(message(1, { outcome: 'waiting' }))).toEqual([]);
   expect(emit(message(1, { routine: true }))).toEqual([]);
-  expect(emit(message(1))).toEqual(['node1 -> node2  200  RequestVote term=7']);
+  expect(emit(message(1))).toEqual(['node1 -> node2  200 · yes  RequestVote term=7']);
   expect(emit({ type: 'cluster', at: 1, cluster: null })).toEqual(['No nodes are running here.']);
+});
+
+test("a client's request from a trace doesn't look as if it had succeeded", () => {
+  const request = clientEvent('node2', { ts: 1, event: 'recv', msg: { type: 'PUT /x' }, more: {} }, -1);
+  expect(happeningWords(request)).toBe('client -> node2  response unknown  PUT /x');
+});
+
+test("code that isn't written is named only while the nodes keep printing its error", () => {
+  const error = (at: number) =>
+    ({ type: 'log', at, node: 'node1', text: 'Error: not implemented: vote' }) as const;
+  expect(unwrittenWords([error(0), error(2_000)], 3_000)).toMatch(/isn't written yet: vote$/);
+  expect(unwrittenWords([error(0), error(2_000)], 60_000)).toBe('');
+  expect(unwrittenWords([error(0), error(1)], 3_000)).toBe('');
 });
 
 const GAVE_UP = 'node1 -> node2  caller gave up  RequestVote term=7';
@@ -334,6 +348,22 @@ test('failures that repeat on a link are one row, until a message gets through o
   model.handle(message(33, { outcome: 'abandoned', to: 'node3' }));
   model.handle(message(34, { outcome: 'abandoned', at: 60_000 }));
   expect(rows().slice(3)).toEqual([GAVE_UP, GAVE_UP.replace('node2', 'node3'), GAVE_UP]);
+});
+
+test('a request whose caller has given up is on its way until it arrives or is dropped', () => {
+  const model = new ClusterModel();
+  const lines = new PlainLines();
+  const report = (seq: number, more: Partial<MessageEvent>) => {
+    const event = message(seq, { outcome: 'abandoned', status: null, delayMs: 900, ...more });
+    model.handle(event);
+    return lines.handle(event).length;
+  };
+  const fates = () => model.happenings.map((happening) => happeningWords(happening).split('  ')[1]);
+  expect([report(1, { deliveredAt: null }), report(2, { deliveredAt: null })]).toEqual([0, 0]);
+  expect(fates()).toEqual(['on its way, caller gave up', 'on its way, caller gave up']);
+  expect(report(1, { deliveredAt: 1_901 })).toBe(1);
+  expect(report(2, { deliveredAt: null, outcome: 'unreachable' })).toBe(1);
+  expect(fates()).toEqual(['arrived after 900 ms, caller gave up', 'nobody there']);
 });
 
 test("a row with a count leaves out what isn't true of all its messages", () => {

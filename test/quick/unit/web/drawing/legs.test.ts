@@ -51,6 +51,12 @@ test('a delayed message takes as long as it really does', () => {
   expect(slowLegsAt([delayed], 2_000)).toMatchObject([{ kind: 'request', progress: 0.5 }]);
 });
 
+test('a request travels at the same speed after its caller has given up', () => {
+  const overdue: MessageEvent = { ...message, ...lost, outcome: 'abandoned', dueAt: 4_000 };
+  expect(slowLegsAt([overdue], 2_000)).toMatchObject([{ kind: 'request', progress: 0.5 }]);
+  expect(slowLegsAt([overdue], 4_001)).toEqual([]);
+});
+
 test('a lost message ends in a cross, and heartbeats are left out', () => {
   const heartbeat = { ...message, seq: 2, routine: true };
   expect(slowLegsAt([{ ...message, ...lost }, heartbeat], 1_000)).toMatchObject([{ seq: 1, kind: 'lost' }]);
