@@ -89,7 +89,7 @@ export class RaftCluster extends LogCluster<LogEntry> {
           expected: `entry ${entry.index}, which is committed, stays the same on every node`,
           seen: `${known!.node} had ${brief(known!.entry)}, ${node} has ${brief(entry)}`,
           impact: `entry ${entry.index} was committed at ${known!.node}, but ${node} has committed a different one`,
-          about: { nodes: [known!.node, node], fields: { index: entry.index } },
+          about: { nodes: [node], fields: { index: entry.index } },
           invariant: COMMITTED_IS_FINAL,
           conclusive: true,
         }));
@@ -101,6 +101,7 @@ export class RaftCluster extends LogCluster<LogEntry> {
   /** Waits until all these nodes have committed and applied everything up to an index. */
   async applied(index: number, nodes: readonly string[] = this.nodes): Promise<void> {
     let seen = '';
+    let behind = nodes;
     await this.context.eventually(
       `${nodes.join(', ')} have applied entry ${index}`,
       async () => {
@@ -111,9 +112,14 @@ export class RaftCluster extends LogCluster<LogEntry> {
               `${id}: commitIndex ${commitIndex}, lastApplied ${lastApplied}`,
           )
           .join('; ');
-        return all.every(({ lastApplied }) => lastApplied >= index);
+        behind = nodes.filter((_, n) => all[n]!.lastApplied < index);
+        return behind.length === 0;
       },
-      { withinMs: COMMITTED_WITHIN_MS, seen: () => seen, about: { nodes, fields: { index } } },
+      {
+        withinMs: COMMITTED_WITHIN_MS,
+        seen: () => seen,
+        about: () => ({ nodes: behind, fields: { index } }),
+      },
     );
   }
 

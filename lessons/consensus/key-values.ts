@@ -67,7 +67,7 @@ export class KeyValues extends StoreClient<RequestOptions> {
       },
       {
         seen: () => nodes.map((node, n) => `${node}: ${JSON.stringify(seen[n]) ?? 404}`).join(', '),
-        about: { nodes, values: [key] },
+        about: () => ({ nodes: nodes.filter((_, n) => !isDeepStrictEqual(seen[n], value)), values: [key] }),
         isSettled: () => this.#haveAppliedEverything(nodes),
       },
     );

@@ -1,5 +1,6 @@
 import type { CheckContext } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
+import { outliers } from '../shared/outliers.ts';
 import { type Operation, type Served, StoreModel, told } from '../store/store-model.ts';
 import { ringRule } from './ring-rule.ts';
 import { Store } from './store.ts';
@@ -56,7 +57,12 @@ export class RingModel extends StoreModel {
         seen: () =>
           `${wrong} belongs to ${this.ownersOf(wrong!).join(', ')}. ${nodes.map((node) => `${node}: ${held(node, wrong!)}`).join('; ')}`,
         impact: 'the faults are over, but the nodes keep different values for one key',
-        about: () => ({ nodes, values: [wrong] }),
+        about: () => {
+          const owners = this.ownersOf(wrong!);
+          const strays = nodes.filter((node) => !owners.includes(node) && held(node, wrong!) !== 'nothing');
+          const entries = owners.map((node) => held(node, wrong!));
+          return { nodes: strays.length > 0 ? strays : outliers(owners, entries), values: [wrong] };
+        },
       },
     );
     for (const key of this.keys) {

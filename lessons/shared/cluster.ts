@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { CheckContext, Hints, UncheckedJson } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import { LOGS_MATCH, ONE_LEADER } from './invariants.ts';
+import { outliers } from './outliers.ts';
 import type { Position } from './position.ts';
 
 /** How soon a running node responds to GET /health, ms. */
@@ -217,7 +218,11 @@ export class LogCluster<Entry extends Position> extends Cluster {
         withinMs: EQUAL_WITHIN_MS,
         seen: () => describeDifference(nodes, logs),
         impact: 'the nodes can reach each other, but their logs stay different',
-        about: () => ({ nodes, fields: { index: firstDifference(logs) } }),
+        about: () => {
+          const index = firstDifference(logs) ?? 0;
+          const entries = logs.map((log) => log[index - 1]);
+          return { nodes: outliers(nodes, entries), fields: { index } };
+        },
         hints,
       },
     );

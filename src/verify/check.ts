@@ -157,7 +157,10 @@ export interface ProxyView {
  * and marks the last one as the place where the property broke.
  */
 export interface Subject {
-  /** Their events are preferred. Default: the node that responded to `message`, or else to a client's last request. */
+  /**
+   * Their events are preferred, so name the nodes that are wrong, rather than all that were asked. Default: the node
+   * that responded to `message`, or else to a client's last request.
+   */
   nodes?: readonly (string | undefined)[];
   /** Texts in the paths and bodies of messages: keys, ids, values that were written. Default: the ids in `message`. */
   values?: readonly unknown[];

@@ -86,6 +86,7 @@ async function expectPlaces(
   when: string,
 ): Promise<void> {
   let seen = '';
+  let culprit: string | undefined;
   let wrong: string | undefined;
   await context.eventually(
     `each key is only on its owner, ${when}`,
@@ -95,6 +96,7 @@ async function expectPlaces(
         const held = await store.local(node);
         wrong = keys.find((key) => held.has(key) !== (rule(key)[0] === node));
         if (!wrong) continue;
+        culprit = node;
         seen = held.has(wrong)
           ? `${node} holds ${wrong}, which belongs to ${rule(wrong)[0]}`
           : `${node} doesn't hold ${wrong}, which belongs to it`;
@@ -104,7 +106,7 @@ async function expectPlaces(
     },
     {
       seen: () => seen,
-      about: () => ({ values: [wrong] }),
+      about: () => ({ nodes: [culprit], values: [wrong] }),
       withinMs: 5_000,
       impact: 'after the ring changes, some keys end up on the wrong node',
     },

@@ -1,4 +1,5 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext, Subject } from '../../../src/verify/authoring.ts';
+import { outliers } from '../../shared/outliers.ts';
 import { NODES } from '../../store/nodes.ts';
 import { available } from '../settings.ts';
 import { Store } from '../store.ts';
@@ -35,7 +36,7 @@ export const check: Check = {
     }
     await context.faults.heal();
     let seen = '';
-    let differing: string | undefined;
+    let differing: Subject = {};
     await context.eventually(
       `all three nodes return the same value for each of ${PAIRS} keys`,
       async () => {
@@ -45,7 +46,7 @@ export const check: Check = {
           );
           const other = values.findIndex((value) => value !== values[0]);
           if (other === -1) continue;
-          differing = key;
+          differing = { nodes: outliers(NODES, values), values: [key] };
           seen = `${key} is "${values[0]}" at node1 and "${values[other]}" at ${NODES[other]}`;
           return false;
         }
@@ -53,7 +54,7 @@ export const check: Check = {
       },
       {
         seen: () => seen,
-        about: () => ({ values: [differing] }),
+        about: () => differing,
         impact: 'the network heals, but the nodes keep different values for one key',
       },
     );

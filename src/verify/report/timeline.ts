@@ -328,10 +328,12 @@ function withoutOldPolls(events: readonly NodeEvent[], subject: Subject): NodeEv
  * those with the same key, task, or room, and routine messages last.
  */
 function chooseEvents(events: readonly NodeEvent[], subject: Subject, isRandom: boolean) {
-  const lastGets = new Map(events.filter(isGet).map((poll) => [poll.path, poll]));
+  // A later poll of another node mustn't hide what one of the subject's nodes said.
+  const keyOf = ({ to, path }: MessageEvent) => (subject.nodes?.includes(to) ? `${to} ${path}` : path);
+  const lastGets = new Map(events.filter(isGet).map((poll) => [keyOf(poll), poll]));
   const eventful = events.filter(
     (event) =>
-      event.type !== 'message' || (!event.routine && (!isGet(event) || lastGets.get(event.path) === event)),
+      event.type !== 'message' || (!event.routine && (!isGet(event) || lastGets.get(keyOf(event)) === event)),
   );
   const relevant = [
     ...chooseRelevant(eventful, subject),
@@ -380,13 +382,19 @@ function chooseRelevant(events: readonly NodeEvent[], subject: Subject): NodeEve
   return [...writes, ...lastOf(others, MAX_RELEVANT_ROWS)];
 }
 
-/** The last row of the subject's message, or else of the most relevant events, or else of what one of its nodes did. */
+/**
+ * The last row of the subject's message, or else of the most relevant events, or else of what one of its nodes did.
+ * If the subject has fields, such as an entry's index, the check's reads of them only show what went wrong earlier.
+ */
 function findDecisive(rows: readonly TimelineRow[], subject: Subject): TimelineRow | undefined {
   const relevance = relevanceTo(subject);
-  const highest = Math.max(1, ...rows.map(({ event }) => relevance(event)));
+  const relevant = rows.filter(({ event }) => relevance(event) > 0);
+  const causes = subject.fields ? relevant.filter(({ event }) => !(isCall(event) && isGet(event))) : [];
+  const candidates = causes.length > 0 ? causes : relevant;
+  const highest = Math.max(...candidates.map(({ event }) => relevance(event)));
   const signs = [
     ({ event }: TimelineRow) => isSameMessage(event, subject.message),
-    ({ event }: TimelineRow) => relevance(event) === highest,
+    (row: TimelineRow) => candidates.includes(row) && relevance(row.event) === highest,
     ({ event }: TimelineRow) => event.type !== 'message' && subject.nodes?.includes(event.node),
     ({ from }: TimelineRow) => subject.nodes?.includes(from),
   ];
