@@ -22,6 +22,7 @@ positive ones if the node opened them, and negative ones if it accepted them.
     ["closed", connection, error]                the connection is gone; the error is null or a name like "ECONNRESET"
     ["synced", number]                           the result of "sync"
     ["failing"]                                  the disk is broken, so syncs fail until the process ends
+    ["polled"]                                   comes first; in this turn, reading the clock takes no time
     ["jumped", ms]                               `now` has jumped ahead by this much, but the wall clock hasn't
 
     action                                       meaning
@@ -157,7 +158,8 @@ class Channel:
         self.is_listening = False
         self.turns += 1
         self._clock.advance(now / 1000)
-        return events
+        self._clock.is_stopped = events[:1] == [["polled"]]
+        return events[1:] if self._clock.is_stopped else events
 
 
 class Ended(SystemExit):

@@ -20,6 +20,8 @@ class Clock:
         """In s since the simulation began."""
         self.epoch = 0.0
         """When the simulation began, in s since 1970."""
+        self.is_stopped = False
+        """Whether reading it takes no time."""
 
     def begin(self, epoch: float) -> None:
         self.epoch = epoch
@@ -32,7 +34,8 @@ class Clock:
         self.now = max(self.now, now)
 
     def read(self) -> float:
-        self.now += READING_S
+        if not self.is_stopped:
+            self.now += READING_S
         return self.now
 
     def install(self) -> None:

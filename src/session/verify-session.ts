@@ -20,7 +20,7 @@ import { packagePath } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import { sleep } from '../machine/wait.ts';
 import { withPendingRun } from '../observe/recording/pending-run.ts';
-import { keepRun, RunRecorder } from '../observe/recording/recorder.ts';
+import { addToRun, keepRun, RunRecorder } from '../observe/recording/recorder.ts';
 import { eventsOf } from '../observe/recording/simulated-run.ts';
 import { codeVersion } from '../stack/code-version.ts';
 import { whyNotStartable } from '../stack/compose/read-compose.ts';
@@ -29,8 +29,11 @@ import { readPassedCode, writePassedCode } from '../stack/passed-code.ts';
 import { CHECKS_USE_NODES, type Stack } from '../stack/stack.ts';
 import type { Client, Engine, Verified } from '../verify/engine.ts';
 import { causeOf } from '../verify/outcome.ts';
+import type { JobResult } from '../verify/pool/jobs.ts';
 import type { VerifyResult } from '../verify/result.ts';
 import type { VerifyEvent } from '../verify/run.ts';
+import { findViews } from '../verify/virtual/replay-views.ts';
+import { unlessAborted } from '../verify/virtual/virtual-phase.ts';
 import type { CheckedNodes, Reporter } from './checked-nodes.ts';
 import { prepareNodes, removeNodes, solutionNodes, usesOwnImage } from './checked-nodes.ts';
 import { updateFailures } from './open-failures.ts';
@@ -89,8 +92,8 @@ export async function verifySession(
     else await prepareFolder(target, client);
     const hasOwnImage = plan.phases === 'both' && (await usesOwnImage(target, plan.runtime));
     const run = () => new SessionRun({ ...withoutNeedlessNodes(plan), hasOwnImage }, client).run(engine);
-    // Our solution's runs aren't recorded, and an incident's might not be.
-    if (solution || plan.verify) return await run();
+    // Our solution's runs aren't recorded.
+    if (solution) return await run();
     return await withPendingRun(target.workspace, target.lesson.number, run);
   } finally {
     if (solution) await removeFolder(target.home);
@@ -110,7 +113,7 @@ export async function recordVirtual(
   // A bad day can have more nodes than the Compose file.
   const services = [...new Set([...usual, ...recording.states.map(({ node }) => node)])];
   const happened = eventsOf({ ...target, services, events: failed?.events ?? [], recording });
-  return keepRun(target.workspace, happened, result).catch(rethrowIfBug);
+  return keepRun(target.workspace, [...happened, ...(failed?.views ?? [])], result).catch(rethrowIfBug);
 }
 
 async function prepareFolder(target: SessionTarget, { signal, onEvent }: SessionClient): Promise<void> {
@@ -172,7 +175,7 @@ class SessionRun {
     };
     const verified = await (this.#plan.verify?.(engine, this.#plan, client) ??
       engine.verify(this.#plan, client));
-    if (!this.#isDelivered) await this.#deliverWithoutNodes(verified);
+    if (!this.#isDelivered) await this.#deliverWithoutNodes(verified, engine);
     return verified.result;
   }
 
@@ -240,13 +243,25 @@ class SessionRun {
     }
   }
 
-  async #deliverWithoutNodes(verified: Verified): Promise<void> {
+  async #deliverWithoutNodes(verified: Verified, engine: Engine): Promise<void> {
     const { target, solution } = this.#plan;
-    const { result } = verified;
+    const { result, failed } = verified;
     if (solution) return this.#deliver({ result, run: undefined, nodesRun: false, healed: [] });
     const stack = await unlessDockerFails(ownStack(target.home));
     const run = result.phases.length > 0 ? await recordVirtual(verified, target) : undefined;
-    return this.#deliver({ result, run, nodesRun: stack !== undefined, healed: [] });
+    await this.#deliver({ result, run, nodesRun: stack !== undefined, healed: [] });
+    if (run && failed) await this.#addViews(run, failed, engine);
+  }
+
+  /** This takes another run, so it comes after the verdict. If it's interrupted, the verdict still counts. */
+  async #addViews(run: string, failed: JobResult, { workers }: Engine): Promise<void> {
+    const { signal } = this.#client;
+    try {
+      const views = await unlessAborted(findViews(failed, workers), signal);
+      await addToRun(this.#plan.target.workspace, run, views);
+    } catch (error) {
+      if (!signal.aborted) rethrowIfBug(error);
+    }
   }
 
   async #deliver(delivered: SessionResult): Promise<void> {

@@ -1,6 +1,7 @@
+import { parseBody } from '../machine/parse-body.ts';
 import { BareStack } from '../stack/bare-stack.ts';
 import type { ComposeModel } from '../stack/compose/model.ts';
-import { useTransport } from '../stack/http.ts';
+import { FROM_DSC, useTransport } from '../stack/http.ts';
 import { findLinks } from '../stack/links.ts';
 import { createControl } from '../stack/proxy/control.ts';
 import { drive, enter } from './node/host.ts';
@@ -38,6 +39,31 @@ export class SimulatedCluster {
   /** See `SimulatedRuntime`. */
   fireElectionTimer(node: string): void {
     this.#runtime.fireElectionTimer(node);
+  }
+
+  /**
+   * Hands a GET request straight to a node. Unlike a message, it takes no time to travel, and no random numbers.
+   * @param address the node's URL
+   * @returns the response's body; undefined if there's no response with status 200 within this many virtual ms
+   */
+  ask(address: string, path: string, withinMs: number): Promise<unknown> {
+    const { scheduler, network } = this.#world;
+    const { host, port } = new URL(address);
+    const listener = network.listenerOn(Number(port));
+    const headers = ['host', host, ...Object.entries(FROM_DSC).flat()];
+    return new Promise((resolve) => {
+      const giveUp = () => resolve(undefined);
+      scheduler.after(withinMs, undefined, giveUp);
+      listener?.process.after(0, () => {
+        listener.process.polledAt = scheduler.now;
+        listener.serve({
+          request: { method: 'GET', url: path, headers, body: Buffer.alloc(0) },
+          respond: ({ status, body }) => resolve(status === 200 ? parseBody(body.toString()) : undefined),
+          breakOff: giveUp,
+          onAbandoned() {},
+        });
+      });
+    });
   }
 
   /** What has happened so far. */

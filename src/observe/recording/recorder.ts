@@ -45,6 +45,7 @@ export class RunRecorder {
     this.#observer = new StackObserver(observed, see, this.#ended.signal, {
       verifying: async () => true,
       withoutClients: true,
+      repeatsViews: true,
     });
     this.#watching = this.#observer.run();
     // `end` throws it.
@@ -172,9 +173,16 @@ export async function keepRun(
 /** Adds an event to the newest recording, which has ended. That's the one that the panel shows. */
 export async function addToLastRun(workspace: string, event: RunEvent['event']): Promise<void> {
   const [id] = await runIds(workspace);
-  if (!id) return;
-  const added: RunEvent = { type: 'verify', at: Date.now(), run: id, event };
-  await appendFile(runFile(workspace, id), `${withChecksum(added)}\n`);
+  if (id) await addToRun(workspace, id, [{ type: 'verify', at: Date.now(), run: id, event }]);
+}
+
+/** Adds events to a recording that has ended. */
+export async function addToRun(
+  workspace: string,
+  id: string,
+  events: readonly ClusterEvent[],
+): Promise<void> {
+  await appendFile(runFile(workspace, id), events.map((event) => `${withChecksum(event)}\n`).join(''));
 }
 
 /**

@@ -112,12 +112,13 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
     const { scheduler } = this;
     const events = [...this.#jumps.splice(0), ...this.#events];
     if (this.#world.disk.failing.has(this.name)) events.unshift(['failing']);
+    if (scheduler.now === this.polledAt) events.unshift(['polled']);
     this.#events = [];
     const turn = this.#child!.exchange([scheduler.now + this.aheadMs, events]) as Turn | undefined;
     if (!turn) return void this.end(null, 'SIGKILL');
     const [now, until, actions] = turn;
     // Computing takes a little time.
-    scheduler.now = Math.max(scheduler.now, now - this.aheadMs);
+    if (scheduler.now !== this.polledAt) scheduler.now = Math.max(scheduler.now, now - this.aheadMs);
     if (this.#timer) this.#timer.run = undefined;
     this.#timer =
       until === null ? undefined : this.after(until - this.aheadMs - scheduler.now, () => this.#takeTurn());

@@ -35,7 +35,7 @@ export function clocksOf(
   const look = () => {
     looks = event === scheduler.count ? looks + 1 : 0;
     event = scheduler.count;
-    scheduler.now += lookMs * Math.max(1, looks / MANY_LOOKS);
+    if (scheduler.now !== process.polledAt) scheduler.now += lookMs * Math.max(1, looks / MANY_LOOKS);
     return scheduler.now - process.startedAt + process.aheadMs;
   };
   const wallClock = () => Math.floor(EPOCH + process.startedAt + look() - process.setBackMs);

@@ -3,6 +3,7 @@ import type { Language } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Place, Program, Recording, Unsimulated } from '../../simulator/index.ts';
 import type { ComposeModel } from '../../stack/compose/model.ts';
+import type { SystemView } from '../../systems/systems.ts';
 import type { TestCase } from '../functions/test-case.ts';
 import type { NotJudged } from '../outcome.ts';
 import type { BenchmarkResult } from '../result.ts';
@@ -85,6 +86,16 @@ export interface Job {
   size?: number;
   /** Events during which a node hangs, according to an earlier run with this seed. */
   endless?: readonly Hang[];
+  /** When to ask the nodes for the system's view, epoch ms. */
+  polls?: readonly number[];
+}
+
+/** The system's view at a step of a timeline, as an event of a recording. */
+export interface PolledView {
+  type: 'system';
+  /** The step's time, epoch ms. */
+  at: number;
+  view: SystemView;
 }
 
 /** The error's code if a program can't be simulated. */
@@ -143,6 +154,10 @@ export interface JobResult extends Attempt {
   /** The check's sizes that are smaller than this run's cluster, smallest first. */
   smallerSizes?: number[];
   recording?: Recording;
+  /** If a property broke: the job that repeats this run, with a poll at each step of its timeline. */
+  withPolls?: Job;
+  /** What the polls have found. */
+  views?: PolledView[];
   /** The requests and frames of the check's own clients, if the job asked for a recording. */
   requests?: Recording['messages'];
   /** The result of each step of a scenario. */

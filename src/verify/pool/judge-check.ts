@@ -15,15 +15,17 @@ import { isFailure } from '../outcome.ts';
 import type { Attempt, VerifyEvent } from '../run.ts';
 import { FIRST_DEEP_SEED } from '../seeds.ts';
 import { type Hang, type Job, type JobResult, leftSimulation, type NodeProgram, type Setup } from './jobs.ts';
+import { pollView } from './poll-views.ts';
 
 /** Runs a check once, in a new simulated world. The same seed gives the same run, down to the last byte. */
 export async function judgeCheck(
   given: Check,
-  { seed, record, endless = [], only, size, isLongRun }: Job,
+  job: Job,
   setup: Setup & NodeProgram,
   makeNode: MakeNode,
   counter: Int32Array<ArrayBuffer>,
 ): Promise<JobResult> {
+  const { seed, record, endless = [], only, size, isLongRun, polls = [] } = job;
   const { check, model, smallerSizes } = sized(given, seed, size, setup.model);
   const began = realNow();
   const world = new World(seed, counter, check.world === 'rough');
@@ -49,7 +51,7 @@ export async function judgeCheck(
     fireElectionTimer: (node) => cluster.fireElectionTimer(node),
     interruptStart: (node) => world.disk.interrupts.add(node),
   };
-  const attempt = (stack: BareStack) => {
+  const attempt = async (stack: BareStack) => {
     const run = {
       lesson: setup.lesson,
       stack,
@@ -60,7 +62,11 @@ export async function judgeCheck(
       onRequests: (requests: JobResult['requests']) => record && Object.assign(clients, { requests }),
       signal: new AbortController().signal,
     };
-    return isLongRun ? attemptLongRun(check, run) : attemptCheck(check, run);
+    const [attempted, ...views] = await Promise.all([
+      isLongRun ? attemptLongRun(check, run) : attemptCheck(check, run),
+      ...polls.map((at) => pollView(at, { world, cluster, stack, lesson: setup.lesson })),
+    ]);
+    return { ...attempted, ...(views.length > 0 && { views }) };
   };
   const attempted = await cluster.run(attempt).catch(liveOnly);
   const { outcome } = attempted;
@@ -70,6 +76,11 @@ export async function judgeCheck(
   if (outcome.kind === 'broken' && stuck)
     outcome.impact = `${stuck} hangs in an endless loop, and serves no one`;
   const recording = (record || isFailure(outcome)) && { recording: cluster.recording() };
+  // A hang is known by its event's number, which polls would change.
+  const rows = outcome.kind === 'broken' && endless.length === 0 ? outcome.timeline.rows : [];
+  const withPolls = rows.length > 0 && {
+    withPolls: { ...job, polls: [...new Set(rows.map(({ at }) => at))] },
+  };
   const ms = realNow() - began;
   return {
     ...attempted,
@@ -79,6 +90,7 @@ export async function judgeCheck(
     steps,
     smallerSizes,
     ...recording,
+    ...withPolls,
     ...clients,
   };
 }

@@ -5,6 +5,7 @@ import type { JobResult } from '../pool/jobs.ts';
 import type { VerifyResult } from '../result.ts';
 import { trySeeds } from '../seeds.ts';
 import { loadSuite } from '../suite.ts';
+import { findViews } from './replay-views.ts';
 import { type SimulatedOptions, unlessAborted, unlessSimulated, verifySimulated } from './virtual-phase.ts';
 
 export interface SimulateOptions
@@ -61,5 +62,6 @@ export async function simulate(options: SimulateOptions): Promise<Simulation> {
     // Runs are deterministic, so repeat that seed to get the full report.
     if (broken) result = await explain(broken.seed);
   }
+  if (failed) failed.views = await unlessAborted(findViews(failed, workers), signal);
   return { result: { ...result, ms: performance.now() - began }, runs, failed };
 }

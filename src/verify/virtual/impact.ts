@@ -19,6 +19,7 @@ import type { CheckResult, VerifyResult } from '../result.ts';
 import { judgeInOrder } from '../run.ts';
 import { FIRST_DEEP_SEED } from '../seeds.ts';
 import { copyWithOurVersions } from './patched-copy.ts';
+import { findViews } from './replay-views.ts';
 import { shrink } from './shrink.ts';
 import { unlessAborted, verifySimulated } from './virtual-phase.ts';
 
@@ -182,7 +183,9 @@ async function impactOf(
   // A scripted check has a shorter timeline than a bad day.
   const inScripted = await bestOf(scripted);
   const found = typeof inScripted === 'string' ? await bestOf(days) : inScripted;
-  return typeof found === 'string' ? found : describe(found);
+  if (typeof found === 'string') return found;
+  const views = await findViews(found.result, workers);
+  return describe({ ...found, result: { ...found.result, views } });
 }
 
 /**

@@ -16,7 +16,7 @@ const STEP_MS = 1_300;
 export class Replay {
   /** The nodes at the current step. */
   readonly cluster: HTMLElement;
-  /** The timeline, and the buttons that move through it. */
+  /** The timeline, the buttons that move through it, and the system's table. */
   readonly steps: HTMLElement;
   readonly #events: readonly ClusterEvent[];
   readonly #steps: TimelineRow[];
@@ -50,21 +50,15 @@ export class Replay {
       this.#play,
     );
     const signs = legend(systemNamed(system).roles(session));
-    this.cluster = element(
-      'div',
-      {},
-      this.#scene.body,
-      signs,
-      this.#faults,
-      this.#system.body,
-      this.#tableAge,
-    );
+    this.cluster = element('div', {}, this.#scene.body, signs, this.#faults);
     this.steps = element(
       'section',
       {},
       buttons,
       this.#words,
       element('div', { class: 'ui-scroll', tabindex: 0, role: 'group', 'aria-label': 'Timeline' }, list),
+      this.#system.body,
+      this.#tableAge,
     );
   }
 
