@@ -9,10 +9,10 @@ import { scenarioCheck, usualNodes } from '../verify/scenario/scenario-check.ts'
 import type { IncidentPlan, ScenarioPlan } from '../verify/scenario/scenario-plan.ts';
 
 /** An incident's first check, which is judged before any other one runs. */
-export const REPRODUCED = { id: 'reproduced', property: 'Your scenario reproduces the incident' };
+export const REPRODUCED = { id: 'reproduced', property: 'Your scenario should reproduce the incident' };
 
 /** An incident's second check. It's only an intermediate step, so it isn't graded. */
-export const NARROWED = { id: 'narrowed', property: 'Your scenario needs each of its faults' };
+export const NARROWED = { id: 'narrowed', property: 'Your scenario should need each of its faults' };
 
 export const OUR_SCENARIO = 'our-scenario';
 export const YOUR_SCENARIO = 'your-scenario';

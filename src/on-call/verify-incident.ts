@@ -23,6 +23,12 @@ import { showsImpact } from '../verify/virtual/impact.ts';
 import { NARROWED, OLD_SETTINGS, REPRODUCED, YOUR_SCENARIO } from './incident-checks.ts';
 import { faultsOfPlan, Reproducer, type Reproduction } from './reproducer.ts';
 
+/** A result has these until the recent changes arrive. `dsc hint` has the incident's own. */
+const HINTS = {
+  reproduce: ['What happened to the nodes and their messages last night, just before the harm?', ''],
+  narrow: ['Delete one fault at a time. Does a client still see the harm?', ''],
+} as const;
+
 const reproducers = new WeakMap<Engine, Reproducer>();
 
 /** The engine's `Reproducer`, created on first use. It shares the engine's threads, and is closed along with them. */
@@ -74,7 +80,7 @@ export async function verifyIncident(engine: Engine, plan: Plan, client: Client)
   const [language] = courseLanguages(target.languages);
   const folder = dirname(target.code[language]);
   const { phase, reproduction } = await diagnose(engine, { folder, scenario, language }, client);
-  const reproduced = { ...theirs, ...REPRODUCED };
+  const reproduced = { ...theirs, ...REPRODUCED, hints: HINTS.reproduce };
   const verdict = describeReproduction(reproduction, incident);
   const success: Outcome = { kind: 'passed', facts: [verdict] };
 
@@ -86,7 +92,7 @@ export async function verifyIncident(engine: Engine, plan: Plan, client: Client)
       outcome: isNarrowing && id === REPRODUCED.id ? success : failure,
     });
     const result = await judgeInOrder(
-      [reproduced, { ...theirs, ...NARROWED }, ...checks],
+      [reproduced, { ...theirs, ...NARROWED, hints: HINTS.narrow }, ...checks],
       { runtime: 'simulated', judge },
       { ...plan, ...target, all: false, signal: client.signal, onEvent() {} },
     );

@@ -1,5 +1,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
+import { readProgress } from '../../course/workspace/progress.ts';
+import { trackOf } from '../../course/workspace/track.ts';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import { isLocked } from '../../machine/files/lock.ts';
@@ -108,7 +110,9 @@ class StackWatch {
   }
 
   async #observe(found: Observed | undefined, stopped: string | undefined): Promise<void> {
-    const identity = found ? identityOf(found) : (stopped ?? 'nothing');
+    const track = (found?.track ?? trackOf(await readProgress(this.#options.workspace))).label;
+    const nothing = { cluster: null, ...(stopped && { stopped }), ...(track && { track }) };
+    const identity = found ? identityOf(found) : JSON.stringify(nothing);
     if (identity === this.#identity) return;
     await this.end();
     this.#identity = identity;
@@ -116,7 +120,7 @@ class StackWatch {
     this.project = found?.stack.project;
     this.session = found?.lesson.number;
     const { emit, onBug } = this.#listener;
-    if (!found) return emit({ type: 'cluster', at: Date.now(), cluster: null, ...(stopped && { stopped }) });
+    if (!found) return emit({ type: 'cluster', at: Date.now(), ...nothing });
     const stop = new AbortController();
     const signal = AbortSignal.any([stop.signal, this.#signal]);
     const { maxMessages } = this.#options;

@@ -42,6 +42,8 @@ export interface ObserveOptions {
   verifying?: () => Promise<boolean>;
   /** Whether to leave out the requests of clients, as for checks, which record their own. */
   withoutClients?: boolean;
+  /** Whether to report the system's view even if it hasn't changed, so that a replay knows how old it is. */
+  repeatsViews?: boolean;
 }
 
 export const POLL_EVERY_MS = 400;
@@ -135,7 +137,13 @@ export class StackObserver {
    * @throws a bug in dsc, as soon as it happens. The caller still has to abort the signal.
    */
   async run(): Promise<void> {
-    this.#emit({ type: 'cluster', at: Date.now(), cluster: clusterOf(this.#observed) });
+    const track = this.#observed.track.label;
+    this.#emit({
+      type: 'cluster',
+      at: Date.now(),
+      cluster: clusterOf(this.#observed),
+      ...(track && { track }),
+    });
     await Promise.all([
       this.#repeat(() => this.#pollNodes()),
       this.#repeat(() => this.#pollFaults()),
@@ -195,6 +203,7 @@ export class StackObserver {
     const { asker, probe } = this.#asking;
     const isChecked = (await this.#options.verifying?.()) ?? false;
     const cluster = { nodes, health: this.#health, asker, mustNotSync: isChecked };
+    if (this.#options.repeatsViews) this.#emitted.delete('system');
     this.#emitState(
       'system',
       isChecked && !probe.askGivenCodeOnly ? {} : { view: await probe.poll(cluster) },

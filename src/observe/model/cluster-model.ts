@@ -75,6 +75,8 @@ export class ClusterModel {
   cluster: Cluster | null | undefined;
   /** If the nodes have stopped but can be brought back, the sentences that say how. */
   stopped: string | undefined;
+  /** `on call` or `from scratch`; undefined in the guided course. */
+  track: string | undefined;
   code: RunningCode = { kind: 'yours' };
   /** In the order of the Compose file. */
   nodes: NodeView[] = [];
@@ -107,6 +109,7 @@ export class ClusterModel {
       case 'cluster':
         this.#takeCluster(event.cluster, event.at);
         this.stopped = event.stopped;
+        this.track = event.track;
         break;
       case 'code':
         this.code = event.code;
@@ -236,7 +239,7 @@ export class ClusterModel {
 
   #takeRun({ at, run: id, event }: RunEvent): void {
     if (event.type === 'pending' || event.type === 'started') {
-      if (this.run?.verdict !== 'running') this.#onNews('dsc verify has started', at);
+      if (this.run?.verdict !== 'running') this.#onNews('dsc verify has started', at, 'verify');
       const named = event.type === 'started' ? event.checks : [];
       const checks = named.map((check) => ({ ...check, verdict: 'not-reached' as const }));
       this.run = { id, session: event.session, verdict: 'running', checks };
@@ -264,10 +267,17 @@ export class ClusterModel {
         verdict: statusOf(result.outcome),
         result,
       }));
-      this.#onNews(`dsc verify: ${verdict === 'pass' ? run.passed : STATUSES[run.verdict].words}`, at);
+      this.#onNews(
+        `dsc verify: ${verdict === 'pass' ? run.passed : STATUSES[run.verdict].words}`,
+        at,
+        'verify',
+      );
     }
     if (event.type === 'type-error') run.typeError = event.error;
-    if (event.type === 'ended' && run.verdict === 'running') run.verdict = 'interrupted';
+    if (event.type === 'ended' && run.verdict === 'running') {
+      run.verdict = 'interrupted';
+      this.#onNews('dsc verify was interrupted', at, 'verify');
+    }
   }
 
   #mark(at: number, node: string | undefined, kind: Mark['kind'], text: string, fault?: Mark['fault']): void {

@@ -12,8 +12,11 @@ import type { NodeView } from './node-view.ts';
  * `message` is repeated, with the same `seq`, when more is known about it.
  */
 export type ClusterEvent =
-  /** State: what's running in this workspace; null if nothing is. If nodes can be brought back, `stopped` says how. */
-  | (Moment & { type: 'cluster'; cluster: Cluster | null; stopped?: string })
+  /**
+   * State: what's running in this workspace; null if nothing is. If nodes can be brought back, `stopped` says how.
+   * `track` is `on call` or `from scratch`, and absent in the guided course.
+   */
+  | (Moment & { type: 'cluster'; cluster: Cluster | null; stopped?: string; track?: string })
   | NodesEvent
   /** State: whose code the nodes run. */
   | (Moment & { type: 'code'; code: RunningCode })

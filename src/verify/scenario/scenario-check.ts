@@ -47,7 +47,7 @@ export async function scenarioCheck(plan: ScenarioPlan, played: PlayedStep[] = [
     id,
     property,
     hints: [
-      'Which of the recent changes matters in this run?',
+      'Which response is the first wrong one, and what did its node know at that moment?',
       'Compare the responses with what the ticket says.',
     ],
     chapter: ON_CALL_PAGE,
