@@ -73,12 +73,13 @@ export class Replay {
     const step = steps[this.#step];
     if (!step) return;
     write(this.#words, `Step ${this.#step + 1} of ${steps.length}: ${step.label}`);
-    this.#mark(this.#step);
     const { model, tableAge = '' } = clusterAtStep(this.#events, steps, this.#step, this.#played);
     write(this.#tableAge, tableAge);
     this.#scene.show(model, step);
     write(this.#faults, model.faults.map(({ what }) => `In force: ${what}.`).join(' '));
     this.#system.show(model.view, violationsIn(model));
+    // The table decides how much room the timeline has, so this comes last.
+    this.#mark(this.#step);
   }
 
   #togglePlay(): void {
