@@ -1,7 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { stateFolder } from '../../src/course/workspace/workspace.ts';
 import { observe } from '../../src/observe/live/observe.ts';
-import { ClusterModel } from '../../src/observe/model/cluster-model.ts';
+import { WorkspaceModel } from '../../src/observe/model/workspace-model.ts';
 import { findObserved } from '../../src/session/session-target.ts';
 import { listContainers } from '../../src/stack/docker/listing.ts';
 import { ProcessRuntime } from '../../src/stack/process/runtime.ts';
@@ -24,7 +24,7 @@ export function reboot(runtime: 'process' | 'docker'): void {
     await run(`start 3 --solution --runtime ${runtime} --set VNODES=32 --yes`);
     await expect.poll(async () => (await run('call node1 PUT /a value=mine')).stderr).toContain('-> 200');
     await run('chaos isolate node2');
-    const screen = new ClusterModel();
+    const screen = new WorkspaceModel();
     const find = () => findObserved(course);
     void observe({ workspace: course, find }, (event) => screen.handle(event), watching.signal);
     await expect.poll(() => screen.nodes).toHaveLength(3);

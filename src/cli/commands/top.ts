@@ -2,8 +2,8 @@ import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { observe } from '../../observe/live/observe.ts';
-import { ClusterModel } from '../../observe/model/cluster-model.ts';
 import type { ClusterEvent } from '../../observe/model/events.ts';
+import { WorkspaceModel } from '../../observe/model/workspace-model.ts';
 import { injectFault } from '../../session/faults/inject-fault.ts';
 import { findObserved, requireStack } from '../../session/session-target.ts';
 import { type Context, changed } from '../context.ts';
@@ -49,7 +49,7 @@ export async function run(options: OptionsOf<'top'>, context: Context): Promise<
 /** The cluster on the screen, and the keys that act on it. */
 class TopScreen {
   readonly #context: Context;
-  readonly #model = new ClusterModel();
+  readonly #model = new WorkspaceModel();
   readonly #screen: Screen;
   #selected = 0;
   #notice = '';

@@ -1,10 +1,8 @@
 import type { ChalkInstance } from 'chalk';
 import {
-  type CheckState,
   type ClusterModel,
   type Happening,
   markWords,
-  progressWords,
   stateWords,
 } from '../../observe/model/cluster-model.ts';
 import { fateWords } from '../../observe/model/fate-words.ts';
@@ -12,6 +10,7 @@ import { type NodeSign, signOf } from '../../observe/model/node-sign.ts';
 import { leaderWords } from '../../observe/model/node-view.ts';
 import { unwrittenWords } from '../../observe/model/unwritten.ts';
 import { violationsIn } from '../../observe/model/violations.ts';
+import { type CheckState, progressWords, type WorkspaceModel } from '../../observe/model/workspace-model.ts';
 import { isViolatedAt, SIGNS } from '../../systems/display.ts';
 import { isLost } from '../../systems/events.ts';
 import { withCount } from '../../systems/streaks.ts';
@@ -39,7 +38,7 @@ const LEAST_LINES = 2;
 const MAX_FAULTS = 3;
 
 /** Renders the cluster as lines that fit the screen. */
-export function renderFrame(model: ClusterModel, options: FrameOptions): string[] {
+export function renderFrame(model: WorkspaceModel, options: FrameOptions): string[] {
   const { width, height, paint, keys, notice } = options;
   const { cluster, code } = model;
   if (!cluster) {
@@ -135,7 +134,11 @@ function faultLines({ faults }: ClusterModel, { width, paint }: FrameOptions): s
 }
 
 /** The current check and the ones before it. */
-function checkLines({ cluster, run }: ClusterModel, most: number, { width, paint }: FrameOptions): string[] {
+function checkLines(
+  { cluster, run }: WorkspaceModel,
+  most: number,
+  { width, paint }: FrameOptions,
+): string[] {
   if (!run || run.session !== cluster?.session || most <= LEAST_LINES) return [];
   const now = run.checks.findIndex(({ verdict }) => verdict === 'running');
   const decided = run.checks.findLastIndex(({ verdict }) => verdict !== 'not-reached');

@@ -10,10 +10,7 @@ import {
 } from '../../systems/events.ts';
 import { type Streak, Streaks } from '../../systems/streaks.ts';
 import type { SystemView } from '../../systems/systems.ts';
-import { type CheckStatus, isFailure, statusOf } from '../../verify/outcome.ts';
-import { passedWords, STATUSES } from '../../verify/report/wording.ts';
-import { type CheckResult, type CompilerError, statusOfRun } from '../../verify/result.ts';
-import type { Cluster, ClusterEvent, FaultView, RunEvent, RunningCode } from './events.ts';
+import type { Cluster, ClusterEvent, FaultView, RunningCode } from './events.ts';
 import { isIsolated } from './node-sign.ts';
 import type { NodeView } from './node-view.ts';
 
@@ -47,25 +44,6 @@ interface Leadership {
 /** What deserves a line of text. */
 export type Happening = MessageEvent | LogEvent | Mark | Streak;
 
-export interface CheckState {
-  id: string;
-  property: string;
-  verdict: CheckStatus | 'running';
-  result?: CheckResult;
-}
-
-/** A run of `dsc verify`. */
-export interface RunState {
-  id: string;
-  session: number;
-  verdict: CheckStatus | 'running' | 'interrupted';
-  /** While it's running, those of the live phase, and none before that. Afterward, all that were asked for. */
-  checks: CheckState[];
-  /** Once it's over, how many checks passed: `all 22 checks passed`. */
-  passed?: string;
-  typeError?: CompilerError | undefined;
-}
-
 /**
  * What's known about a cluster, built up from its events. The terminal and the browser both show it. Its size
  * is bounded.
@@ -89,8 +67,6 @@ export class ClusterModel {
   lines: LogEvent[] = [];
   /** Whatever isn't routine, oldest first. */
   happenings: Happening[] = [];
-  /** The last run of `dsc verify`. */
-  run: RunState | undefined;
   /** How many routine messages got a response. */
   routine = 0;
   /** How many events were skipped, because there were too many. */
@@ -98,10 +74,10 @@ export class ClusterModel {
   #streaks = new Streaks();
   /** The highest `seq` so far. */
   #lastSeq = 0;
-  readonly #onNews: OnNews;
+  protected readonly onNews: OnNews;
 
   constructor(onNews: OnNews = () => {}) {
-    this.#onNews = onNews;
+    this.onNews = onNews;
   }
 
   handle(event: ClusterEvent): void {
@@ -139,9 +115,6 @@ export class ClusterModel {
         keep(this.lines, event, MAX_LINES);
         if (isNoteworthy(event)) this.#list(this.#streaks.add(event) ?? event);
         break;
-      case 'verify':
-        this.#takeRun(event);
-        break;
     }
   }
 
@@ -163,9 +136,9 @@ export class ClusterModel {
     this.happenings = [];
     this.#streaks = new Streaks();
     this.routine = 0;
-    if (cluster === null && before) this.#onNews('The nodes have stopped', at, 'cluster');
+    if (cluster === null && before) this.onNews('The nodes have stopped', at, 'cluster');
     if (cluster && cluster.project !== before?.project)
-      this.#onNews(`This cluster has ${cluster.services.length} nodes`, at, 'cluster');
+      this.onNews(`This cluster has ${cluster.services.length} nodes`, at, 'cluster');
   }
 
   #takeNodes(nodes: NodeView[], at: number): void {
@@ -183,7 +156,7 @@ export class ClusterModel {
         this.#mark(at, name, 'leader', `${name} leads${term === undefined ? '' : ` in term ${term}`}`);
       }
       if (status === 'running' && then.role === 'leader' && role && role !== 'leader')
-        this.#onNews(`${name} no longer leads`, at, name);
+        this.onNews(`${name} no longer leads`, at, name);
     }
   }
 
@@ -237,63 +210,12 @@ export class ClusterModel {
     if (!this.happenings.includes(happening)) keep(this.happenings, happening, MAX_HAPPENINGS);
   }
 
-  #takeRun({ at, run: id, event }: RunEvent): void {
-    if (event.type === 'pending' || event.type === 'started') {
-      if (this.run?.verdict !== 'running') this.#onNews('dsc verify has started', at, 'verify');
-      const named = event.type === 'started' ? event.checks : [];
-      const checks = named.map((check) => ({ ...check, verdict: 'not-reached' as const }));
-      this.run = { id, session: event.session, verdict: 'running', checks };
-    }
-    const { run } = this;
-    if (run?.id !== id) return;
-    const decide = (state: Pick<CheckState, 'id' | 'verdict' | 'result'>) => {
-      const check = run.checks.find((candidate) => candidate.id === state.id);
-      if (check) Object.assign(check, state);
-    };
-    if (event.type === 'check-started') decide({ id: event.id, verdict: 'running' });
-    if (event.type === 'check-finished') {
-      const { result } = event;
-      decide({ id: result.id, verdict: statusOf(result.outcome), result });
-      if (isFailure(result.outcome)) this.#onNews(`Check failed: ${result.property.replaceAll('`', '')}`, at);
-    }
-    if (event.type === 'finished') {
-      const { verdict, results } = event.result;
-      run.verdict = statusOfRun(event.result);
-      run.typeError = event.result.typeError;
-      run.passed = passedWords(event.result);
-      run.checks = results.map((result) => ({
-        id: result.id,
-        property: result.property,
-        verdict: statusOf(result.outcome),
-        result,
-      }));
-      this.#onNews(
-        `dsc verify: ${verdict === 'pass' ? run.passed : STATUSES[run.verdict].words}`,
-        at,
-        'verify',
-      );
-    }
-    if (event.type === 'type-error') run.typeError = event.error;
-    if (event.type === 'ended' && run.verdict === 'running') {
-      run.verdict = 'interrupted';
-      this.#onNews('dsc verify was interrupted', at, 'verify');
-    }
-  }
-
   #mark(at: number, node: string | undefined, kind: Mark['kind'], text: string, fault?: Mark['fault']): void {
     const mark: Mark = { type: 'mark', at, node, kind, text, fault };
     keep(this.marks, mark, MAX_MARKS);
     this.#list(mark);
-    this.#onNews(text, at, node ?? fault?.id);
+    this.onNews(text, at, node ?? fault?.id);
   }
-}
-
-/** How far a run has come, and then its state: `2 of 3 passed on live nodes · running`. */
-export function progressWords({ verdict, checks }: RunState, state: string): string {
-  if (checks.length === 0) return state;
-  const passed = checks.filter((check) => check.verdict === 'pass').length;
-  const where = verdict === 'running' || verdict === 'interrupted' ? ' on live nodes' : '';
-  return `${passed} of ${checks.length} passed${where} · ${state}`;
 }
 
 /** How far off a moment can be, ms, because it's the sum of two times. */

@@ -1,4 +1,4 @@
-import { type CheckState, progressWords, type RunState } from '../../observe/model/cluster-model.ts';
+import { type CheckState, progressWords, type RunState } from '../../observe/model/workspace-model.ts';
 import { isNotJudged, isProblem } from '../../verify/outcome.ts';
 import { STATUSES } from '../../verify/report/wording.ts';
 import type { CheckResult } from '../../verify/result.ts';

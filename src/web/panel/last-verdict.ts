@@ -1,7 +1,7 @@
-import type { RunState } from '../../observe/model/cluster-model.ts';
 import type { RunningCode } from '../../observe/model/events.ts';
 import { stepsOf } from '../../observe/model/replay.ts';
 import { withNpx } from '../../observe/model/with-npx.ts';
+import type { RunState } from '../../observe/model/workspace-model.ts';
 import { statusOf } from '../../verify/outcome.ts';
 import { outcomeWords, STATUSES } from '../../verify/report/wording.ts';
 import { firstToExplain } from '../../verify/result.ts';

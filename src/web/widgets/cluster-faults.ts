@@ -1,4 +1,4 @@
-import type { ClusterModel } from '../../observe/model/cluster-model.ts';
+import type { WorkspaceModel } from '../../observe/model/workspace-model.ts';
 import { latestLeader } from '../../systems/probe.ts';
 import { systemNamed } from '../../systems/systems.ts';
 import { button, element, keyed } from './dom.ts';
@@ -58,7 +58,7 @@ export class ClusterFaults {
     );
   }
 
-  show({ cluster, nodes, run }: ClusterModel): void {
+  show({ cluster, nodes, run }: WorkspaceModel): void {
     this.#killLeader.hidden =
       !cluster || !systemNamed(cluster.system).roles(cluster.session).includes('leader');
     this.#killLeader.setAttribute('aria-disabled', String(!latestLeader(nodes)));

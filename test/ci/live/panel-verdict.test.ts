@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
-import { ClusterModel } from '../../../src/observe/model/cluster-model.ts';
+import { WorkspaceModel } from '../../../src/observe/model/workspace-model.ts';
 import { listRuns, readRun } from '../../../src/observe/recording/runs.ts';
 import { dsc } from '../../support/dsc.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -20,7 +20,7 @@ test.each([
   const [run] = await listRuns(workspace);
   const events = (await readRun(workspace, run!.id))!;
   expect(events[0]).toMatchObject({ cluster: { runtime: 'process' } });
-  const model = new ClusterModel();
+  const model = new WorkspaceModel();
   for (const event of events) model.handle(event);
   expect(model.run!.passed).toBe(expected);
 });

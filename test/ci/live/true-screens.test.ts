@@ -12,9 +12,9 @@ import { availableSessions, loadLesson } from '../../../src/course/lessons/sessi
 import { rethrowIfBug } from '../../../src/machine/bugs.ts';
 import type { UncheckedJson } from '../../../src/machine/json.ts';
 import { sleep } from '../../../src/machine/wait.ts';
-import { ClusterModel } from '../../../src/observe/model/cluster-model.ts';
 import type { ClusterEvent } from '../../../src/observe/model/events.ts';
 import { violationsIn } from '../../../src/observe/model/violations.ts';
+import { WorkspaceModel } from '../../../src/observe/model/workspace-model.ts';
 import { buildRequest } from '../../../src/scenario/request-items.ts';
 import { leaderAmong } from '../../../src/session/faults/choose-victim.ts';
 import { requireStack } from '../../../src/session/session-target.ts';
@@ -160,7 +160,7 @@ async function watch(
   }
   expect(await run(mutant ? start : `${start} --solution`)).toMatchObject({ exitCode: 0 });
   const { stack } = await requireStack(course);
-  const model = new ClusterModel();
+  const model = new WorkspaceModel();
   /** Every sentence about a broken rule that a screen could have shown so far. */
   const violations = new Set<string>();
   const backend = new WorkspaceBackend(course);
@@ -350,13 +350,13 @@ async function joinAt(node: string, stack: Stack) {
 }
 
 /** With one space between cells. */
-function topLines(model: ClusterModel): string[] {
+function topLines(model: WorkspaceModel): string[] {
   const frame = renderFrame(model, { width: 200, height: 60, paint: new Chalk({ level: 0 }), keys: [] });
   return frame.map((line) => line.replace(/ +/g, ' ').trim());
 }
 
 /** The panel lays out the same table as `dsc top`, so only its circles need a look of their own. */
-async function compare(model: ClusterModel, stack: Stack, truth: Case['truth']): Promise<void> {
+async function compare(model: WorkspaceModel, stack: Stack, truth: Case['truth']): Promise<void> {
   const lines = topLines(model);
   const faults = (await stack.faults.inForce()).map(({ what }) => `⚡ ${what}`);
   expect(lines.filter((line) => line.startsWith('⚡'))).toEqual(faults);

@@ -6,7 +6,7 @@ import { RAFT } from '../../../lessons/shared/projects.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { writeTree } from '../../../src/machine/files/files.ts';
 import { observe } from '../../../src/observe/live/observe.ts';
-import { ClusterModel, modelAt } from '../../../src/observe/model/cluster-model.ts';
+import { WorkspaceModel } from '../../../src/observe/model/workspace-model.ts';
 import { newestOfSession } from '../../../src/observe/recording/runs.ts';
 import { findTarget } from '../../../src/session/session-target.ts';
 import { findTypeError } from '../../../src/session/type-error.ts';
@@ -36,7 +36,7 @@ test("a real type error in the failing function is reported, and reaches a panel
   const result = json<VerifyResult>(await verify('--json'));
   expect([result.verdict, result.typeError]).toEqual(['fail', undefined]);
 
-  const panel = new ClusterModel();
+  const panel = new WorkspaceModel();
   const stop = new AbortController();
   const options = { workspace: course, find: async () => undefined, lastRun: true };
   const observing = observe(options, (event) => panel.handle(event), stop.signal);
@@ -61,7 +61,9 @@ test("it's also in the recording of the bug's impact, which the panel shows last
   const file = join(course, 'typescript', 'consensus', 'election.ts');
   const line = await edit(file, 'lastIndex(node.log)', 'lastIndex(node)');
   await dsc(['verify', '--simulated', '--seed', '1'], course);
-  const { run } = modelAt(await newestOfSession(course, 8), Infinity);
+  const recorded = new WorkspaceModel();
+  for (const event of await newestOfSession(course, 8)) recorded.handle(event);
+  const { run } = recorded;
   expect(run?.checks.at(-1)?.result?.impactOf).toBe('onElectionTimeout');
   expect(run?.typeError?.place).toBe(`${file}:${line}`);
 });

@@ -4,7 +4,7 @@ import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { until } from '../../../src/machine/wait.ts';
 import { observe } from '../../../src/observe/live/observe.ts';
-import { ClusterModel } from '../../../src/observe/model/cluster-model.ts';
+import { WorkspaceModel } from '../../../src/observe/model/workspace-model.ts';
 import { findObserved } from '../../../src/session/session-target.ts';
 import { requireEngine } from '../../support/docker-stack.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
@@ -33,7 +33,7 @@ test('after docker compose up has replaced a container, dsc tells the truth abou
   await run('chaos kill node1');
   await run('chaos kill node2');
   const before = json<StatusOutput>(await run('status'));
-  const model = new ClusterModel();
+  const model = new WorkspaceModel();
   void observe(
     { workspace, find: () => findObserved(workspace) },
     (event) => model.handle(event),

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { verifySummary } from '../../../../src/cli/verify/verdict-text.ts';
 import { loadLesson } from '../../../../src/course/lessons/sessions.ts';
 import { GUIDED, trackOf } from '../../../../src/course/workspace/track.ts';
-import { ClusterModel } from '../../../../src/observe/model/cluster-model.ts';
+import { WorkspaceModel } from '../../../../src/observe/model/workspace-model.ts';
 import type { Check, CheckInfo } from '../../../../src/verify/check.ts';
 import { conclude, decideLivePhase, type VerifyRequest } from '../../../../src/verify/decide.ts';
 import type { NotJudged, Outcome, Verdict } from '../../../../src/verify/outcome.ts';
@@ -285,7 +285,7 @@ test('whatever the phases say, and in every mode, every report accounts for each
     expect(xml.match(/<testcase /g)).toHaveLength(asked.length);
     if (anyJudged) expect(/<(failure|error) /.test(xml)).toBe(result.verdict !== 'pass');
 
-    const panel = new ClusterModel();
+    const panel = new WorkspaceModel();
     const about = { type: 'verify', at: 0, run: 'one' } as const;
     panel.handle({ ...about, event: { type: 'started', session: 1, runtime: '', seed: 1, checks: [] } });
     panel.handle({ ...about, event: { type: 'finished', result } });

@@ -5,10 +5,10 @@ import { happeningWords, renderFrame } from '../../../../../src/cli/top/frame.ts
 import { validKeys } from '../../../../../src/cli/top/node-keys.ts';
 import { PlainLines } from '../../../../../src/cli/top/plain.ts';
 import { systemLines } from '../../../../../src/cli/top/system-lines.ts';
-import { ClusterModel } from '../../../../../src/observe/model/cluster-model.ts';
 import type { ClusterEvent } from '../../../../../src/observe/model/events.ts';
 import type { NodeView } from '../../../../../src/observe/model/node-view.ts';
 import { unwrittenWords } from '../../../../../src/observe/model/unwritten.ts';
+import { WorkspaceModel } from '../../../../../src/observe/model/workspace-model.ts';
 import { clientEvent, type MessageEvent } from '../../../../../src/systems/events.ts';
 import type { SystemView } from '../../../../../src/systems/systems.ts';
 import { madeUpFault } from '../../../../support/made-up-events.ts';
@@ -156,8 +156,8 @@ test('the views show what matters: which copy is behind, how much each node owns
 });
 
 /** A Raft cluster in trouble: a dead node, one that's cut off, and a failed check. */
-function busyModel(): ClusterModel {
-  const model = new ClusterModel();
+function busyModel(): WorkspaceModel {
+  const model = new WorkspaceModel();
   const events: ClusterEvent[] = [
     {
       type: 'cluster',
@@ -333,7 +333,7 @@ test("code that isn't written is named only while the nodes keep printing its er
 const GAVE_UP = 'node1 -> node2  caller gave up  RequestVote term=7';
 
 test('failures that repeat on a link are one row, until a message gets through or the link is quiet', () => {
-  const model = new ClusterModel();
+  const model = new WorkspaceModel();
   const rows = () => model.happenings.map(happeningWords);
   const timeout = { type: 'log', node: 'node1', text: 'timeout', trace: 'timeout' } as const;
   for (let seq = 1; seq <= 30; seq++) {
@@ -351,7 +351,7 @@ test('failures that repeat on a link are one row, until a message gets through o
 });
 
 test('a request whose caller has given up is on its way until it arrives or is dropped', () => {
-  const model = new ClusterModel();
+  const model = new WorkspaceModel();
   const lines = new PlainLines();
   const report = (seq: number, more: Partial<MessageEvent>) => {
     const event = message(seq, { outcome: 'abandoned', status: null, delayMs: 900, ...more });
@@ -367,7 +367,7 @@ test('a request whose caller has given up is on its way until it arrives or is d
 });
 
 test("a row with a count leaves out what isn't true of all its messages", () => {
-  const model = new ClusterModel();
+  const model = new WorkspaceModel();
   for (const [seq, term] of [2, 3, 3].entries())
     model.handle(
       message(seq + 1, { outcome: 'abandoned', label: `RequestVote term=${term} lastLogIndex=0` }),

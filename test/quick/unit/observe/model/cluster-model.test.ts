@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import {
-  ClusterModel,
   MAX_HAPPENINGS,
   MAX_LINES,
   MAX_MARKS,
@@ -9,6 +8,7 @@ import {
 import type { ClusterEvent, FaultView } from '../../../../../src/observe/model/events.ts';
 import { signOf } from '../../../../../src/observe/model/node-sign.ts';
 import type { NodeView } from '../../../../../src/observe/model/node-view.ts';
+import { WorkspaceModel } from '../../../../../src/observe/model/workspace-model.ts';
 import { madeUpEvents, madeUpFault, madeUpMessage } from '../../../../support/made-up-events.ts';
 
 const NAMES = ['node1', 'node2', 'node3'];
@@ -17,9 +17,9 @@ function node(name: string, more: object = {}) {
   return { name, url: '', language: 'typescript', status: 'running', responds: true, more: [], ...more };
 }
 
-function told(...events: object[]): { model: ClusterModel; said: string[] } {
+function told(...events: object[]): { model: WorkspaceModel; said: string[] } {
   const said: string[] = [];
-  const model = new ClusterModel((text: string) => said.push(text));
+  const model = new WorkspaceModel((text: string) => said.push(text));
   for (const event of events) model.handle(event as ClusterEvent);
   return { model, said };
 }

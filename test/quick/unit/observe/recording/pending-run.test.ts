@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { observe } from '../../../../../src/observe/live/observe.ts';
-import { ClusterModel } from '../../../../../src/observe/model/cluster-model.ts';
+import { WorkspaceModel } from '../../../../../src/observe/model/workspace-model.ts';
 import { withPendingRun } from '../../../../../src/observe/recording/pending-run.ts';
 import { keepRun } from '../../../../../src/observe/recording/recorder.ts';
 import { runsFolder } from '../../../../../src/observe/recording/run-file.ts';
@@ -11,7 +11,7 @@ import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 test('a run replaces the last verdict before it has a recording', async () => {
   const workspace = await temporaryFolder();
   await mkdir(runsFolder(workspace), { recursive: true });
-  const model = new ClusterModel();
+  const model = new WorkspaceModel();
   const stop = new AbortController();
   const observing = observe(
     { workspace, find: async () => undefined },

@@ -1,0 +1,86 @@
+import { type CheckStatus, isFailure, statusOf } from '../../verify/outcome.ts';
+import { passedWords, STATUSES } from '../../verify/report/wording.ts';
+import { type CheckResult, type CompilerError, statusOfRun } from '../../verify/result.ts';
+import { ClusterModel } from './cluster-model.ts';
+import type { ClusterEvent, RunEvent } from './events.ts';
+
+export interface CheckState {
+  id: string;
+  property: string;
+  verdict: CheckStatus | 'running';
+  result?: CheckResult;
+}
+
+/** A run of `dsc verify`. */
+export interface RunState {
+  id: string;
+  session: number;
+  verdict: CheckStatus | 'running' | 'interrupted';
+  /** While it's running, those of the live phase, and none before that. Afterward, all that were asked for. */
+  checks: CheckState[];
+  /** Once it's over, how many checks passed: `all 22 checks passed`. */
+  passed?: string;
+  typeError?: CompilerError | undefined;
+}
+
+/** A course folder's cluster, and the last run of its checks. Figures have no checks, so pages don't load this. */
+export class WorkspaceModel extends ClusterModel {
+  /** The last run of `dsc verify`. */
+  run: RunState | undefined;
+
+  override handle(event: ClusterEvent): void {
+    if (event.type === 'verify') this.#takeRun(event);
+    else super.handle(event);
+  }
+
+  #takeRun({ at, run: id, event }: RunEvent): void {
+    if (event.type === 'pending' || event.type === 'started') {
+      if (this.run?.verdict !== 'running') this.onNews('dsc verify has started', at, 'verify');
+      const named = event.type === 'started' ? event.checks : [];
+      const checks = named.map((check) => ({ ...check, verdict: 'not-reached' as const }));
+      this.run = { id, session: event.session, verdict: 'running', checks };
+    }
+    const { run } = this;
+    if (run?.id !== id) return;
+    const decide = (state: Pick<CheckState, 'id' | 'verdict' | 'result'>) => {
+      const check = run.checks.find((candidate) => candidate.id === state.id);
+      if (check) Object.assign(check, state);
+    };
+    if (event.type === 'check-started') decide({ id: event.id, verdict: 'running' });
+    if (event.type === 'check-finished') {
+      const { result } = event;
+      decide({ id: result.id, verdict: statusOf(result.outcome), result });
+      if (isFailure(result.outcome)) this.onNews(`Check failed: ${result.property.replaceAll('`', '')}`, at);
+    }
+    if (event.type === 'finished') {
+      const { verdict, results } = event.result;
+      run.verdict = statusOfRun(event.result);
+      run.typeError = event.result.typeError;
+      run.passed = passedWords(event.result);
+      run.checks = results.map((result) => ({
+        id: result.id,
+        property: result.property,
+        verdict: statusOf(result.outcome),
+        result,
+      }));
+      this.onNews(
+        `dsc verify: ${verdict === 'pass' ? run.passed : STATUSES[run.verdict].words}`,
+        at,
+        'verify',
+      );
+    }
+    if (event.type === 'type-error') run.typeError = event.error;
+    if (event.type === 'ended' && run.verdict === 'running') {
+      run.verdict = 'interrupted';
+      this.onNews('dsc verify was interrupted', at, 'verify');
+    }
+  }
+}
+
+/** How far a run has come, and then its state: `2 of 3 passed on live nodes · running`. */
+export function progressWords({ verdict, checks }: RunState, state: string): string {
+  if (checks.length === 0) return state;
+  const passed = checks.filter((check) => check.verdict === 'pass').length;
+  const where = verdict === 'running' || verdict === 'interrupted' ? ' on live nodes' : '';
+  return `${passed} of ${checks.length} passed${where} · ${state}`;
+}
