@@ -278,6 +278,8 @@ class Performance:
             if call.get("returnsTuple") and isinstance(returned, tuple):
                 returned = tuple(returned)
             ended["returned"] = self._describe_result(returned)
+            if isinstance(returned, (set, frozenset, Iterator)):
+                ended["container"] = "iterator" if isinstance(returned, Iterator) else "set"
             if self._watched:
                 self._types.note(returned, call["name"])
         except (NotCallable, Ended):

@@ -147,27 +147,92 @@ test('with several mistakes, each failure is about one of them, and fixing that 
   }
 });
 
-test.each([
-  ['workqueue/broker.py', 'returns a Grant', 'returns a Lease'],
+const RING = 'store/partitioned/ring';
+
+test.each<[session: number, id: string, file: string, text: string, by: string, ours: string, yours: string]>(
   [
-    'workqueue/broker.ts',
-    'returns an object with task, leaseId, and expiresAt',
-    'returns an object with id, worker, and expiresAt',
+    [
+      2,
+      'lease',
+      'workqueue/broker.py',
+      '\n        return grant',
+      '\n        return lease',
+      'returns a Grant',
+      'returns a Lease',
+    ],
+    [
+      2,
+      'lease',
+      'workqueue/broker.ts',
+      '    return grant;',
+      '    return lease;',
+      'returns an object with task, leaseId, and expiresAt',
+      'returns an object with id, worker, and expiresAt',
+    ],
+    [
+      2,
+      'lease',
+      'workqueue/broker.ts',
+      'leaseId: lease.id, e',
+      'lease_id: lease.id, e',
+      'returns an object with task, leaseId, and expiresAt',
+      'returns an object with task, lease_id, and expiresAt',
+    ],
+    [
+      2,
+      'lease',
+      'workqueue/broker.ts',
+      'leaseId: lease.id, e',
+      'leaseId: lease, e',
+      'result.leaseId is a string',
+      'result.leaseId is an object with id, worker, and expiresAt',
+    ],
+    [
+      2,
+      'enqueue',
+      'workqueue/broker.py',
+      'return entry.task, known',
+      'return entry, known',
+      'result[0] is a Task',
+      'result[0] is an Entry',
+    ],
+    [
+      2,
+      'enqueue',
+      'workqueue/broker.py',
+      'entry.task, known is None',
+      '(entry.task,)',
+      'returns a tuple (task, added)',
+      'returns a tuple of 1 item',
+    ],
+    [3, 'owners_of', `${RING}.py`, 'return owners', 'return set(owners)', 'returns a list', 'returns a set'],
+    [
+      3,
+      'ownersOf',
+      `${RING}.ts`,
+      'return owners',
+      'return owners.map((node) => ({ node }))',
+      'result[0] is a string',
+      'result[0] is an object with node',
+    ],
   ],
-])(
-  'a result of the wrong type is named before its fields are compared (%s)',
-  async (file, expected, seen) => {
-    const indent = ' '.repeat(file.endsWith('.py') ? 8 : 4);
-    const failure = await failureOf(2, 'lease', file, [
-      [`\n${indent}return grant`, `\n${indent}return lease`],
-    ]);
-    expect(failure).toMatchObject({
+)(
+  'in session %i, a wrong type from %s in %s (%j as %j) is named before any values are compared',
+  async (session, id, file, text, by, expected, seen) => {
+    expect(await failureOf(session, id, file, [[text, by]])).toMatchObject({
       expected,
       seen,
       hints: [expect.stringContaining('signature'), expect.any(String)],
     });
   },
 );
+
+test("a client's value of another type is only a wrong value", async () => {
+  const failure = await failureOf(2, 'enqueue', 'workqueue/broker.ts', [
+    ['newTask(id, payload,', 'newTask(id, JSON.stringify(payload),'],
+  ]);
+  expect(failure.title).not.toContain('Wrong type');
+});
 
 test("a merge that can't compare two copies of one write fails its own check", async () => {
   const body = '    if a.timestamp != b.timestamp:\n';

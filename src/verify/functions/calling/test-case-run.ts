@@ -106,6 +106,8 @@ export class TestCaseRun {
       const returned = await (typeof target[name] === 'function' ? target[name](...made) : target[name]);
       ended.returned =
         returned instanceof Error ? 'an error that was never thrown' : this.#inputs.plain(returned);
+      if (returned instanceof Set) ended.container = 'set';
+      if (isIterator(returned)) ended.container = 'iterator';
     } catch (error) {
       this.#noteError(error, ended);
     }
@@ -234,6 +236,10 @@ export class TestCaseRun {
     const [, , at] = this.#results.events.at(-1)!;
     Object.assign(running, { threw, frames, crashed: true, at });
   }
+}
+
+function isIterator(value: unknown): boolean {
+  return typeof value === 'object' && value !== null && 'next' in value && Symbol.iterator in value;
 }
 
 /** The names in a function's list of parameters. One that's destructured has an empty name. */

@@ -9,12 +9,12 @@ import type { Violation } from '../function-check.ts';
 import { formatName } from '../names.ts';
 import { type Ended, ownCalls, type Thrown } from '../test-case.ts';
 import { type CallContext, formatCall, lastCallOf, titleOf } from './call-text.ts';
+import { describeWrongType } from './describe-wrong-type.ts';
 import {
   collectionIn,
   type FormatOptions,
   formatError,
   formatField,
-  formatType,
   formatValue,
   inFull,
   throwVerb,
@@ -92,7 +92,12 @@ export function describeSymptom(symptom: Symptom, context: Context): Finding {
         seen: "doesn't, so that call never begins",
       };
     case 'type':
-      return describeWrongType(symptom.about, context);
+      return {
+        ...describeWrongType(symptom, context),
+        about: symptom.about,
+        complaint: { kind: 'type', subject: check.id },
+        title: `Wrong type of result from ${titleOf(symptom.about, context)}`,
+      };
     case 'rule':
       return {
         ...symptom.violation,
@@ -129,21 +134,6 @@ function describeCrash({ threw, frames }: Thrown, context: Context): Finding {
     complaint: { kind: 'crash', subject: `${error} ${frames?.[0]?.line}` },
     expected: "doesn't crash",
     seen: `${throwVerb(context)}s ${error}`,
-  };
-}
-
-function describeWrongType(about: number, context: Context): Finding {
-  const { name, returnsTuple } = context.testCase.calls[about]!;
-  const ours = context.expected.calls[about]!.returned;
-  const theirs = context.seen.calls[about]!.returned;
-  const isTuple = returnsTuple && context.language === 'python';
-  const options = { ...context, holder: name };
-  return {
-    about,
-    complaint: { kind: 'type', subject: name },
-    title: `Wrong type of result from ${titleOf(about, context)}`,
-    expected: `returns ${isTuple ? `a tuple (${Object.keys(ours).join(', ')})` : formatType(ours, options)}`,
-    seen: `returns ${typeof theirs === 'object' ? formatType(theirs, options) : formatValue(theirs, context)}`,
   };
 }
 
