@@ -5,6 +5,7 @@ export const WORK_QUEUE: Project = {
   sessions: [2],
   task: "the broker, with its leases, retries, and recovery, and the worker's loop",
   files: ['workqueue/queue', 'workqueue/work-loop'],
+  onlyFor: { 'workqueue/work-loop': { service: 'worker1' } },
   emptyUntil: { stop: 'stops-politely' },
   survived: ['worker-dies', 'power-failure', 'bad-day'],
 };
@@ -38,6 +39,7 @@ export const RAFT: Project = {
   sessions: [8, 9, 10],
   task: 'elections, log replication, reads, and the state machine',
   files: ['consensus/core', 'consensus/state-machine'],
+  onlyFor: { 'consensus/state-machine': { session: 10 } },
   emptyUntil: { apply: 'applies-a-put' },
   survived: ['session-9-leader-dies', 'session-9-power-failure', 'random-runs'],
 };

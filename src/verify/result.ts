@@ -51,17 +51,18 @@ export interface VerifyResult {
   finishedProject?: { title: string; lines: number };
   /** Set only on the on-call track. */
   incident?: IncidentReport;
-  /** A type error that might explain why the run didn't pass. It's added after the verdict, and never by the engine. */
-  typeError?: CompilerError | undefined;
+  /** They might explain why the run didn't pass. They're added after the verdict, and never by the engine. */
+  typeErrors?: TypeErrors | undefined;
 }
 
-/** An error as TypeScript's compiler words it. */
-export interface CompilerError {
-  /** The id of the check whose report shows it. */
+/** The errors that TypeScript's compiler finds in the code in question. */
+export interface TypeErrors {
+  /** The id of the check whose report shows them. */
   check: string;
-  /** An absolute path and a line. */
-  place: string;
-  message: string;
+  /** One to three, in the compiler's words. `file` is an absolute path. */
+  first: { file: string; line: number; message: string }[];
+  /** How many there are. Those with the same message count as one. */
+  count: number;
 }
 
 /** A program's benchmark results, and those of our solution with the same seeds. */

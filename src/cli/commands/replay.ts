@@ -88,7 +88,7 @@ async function list(workspace: string, options: OptionsOf<'replay'>, context: Co
     id,
     `session ${session}`,
     verdict ?? 'not finished',
-    impactOf ? `what the bug in ${impactOf} does to a cluster` : failed.join(', '),
+    impactOf ? `what your ${impactOf} does to a cluster` : failed.join(', '),
   ]);
   context.print(...renderTable(rows));
   return ExitCode.ok;

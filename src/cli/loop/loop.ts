@@ -22,7 +22,7 @@ import { sleep } from '../../machine/wait.ts';
 import { runningCode } from '../../observe/live/running-code.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import { findTarget, ownStack } from '../../session/session-target.ts';
-import { findTypeError } from '../../session/type-error.ts';
+import { findTypeErrors } from '../../session/type-errors.ts';
 import { type SessionClient, verifySession } from '../../session/verify-session.ts';
 import { recordFile } from '../../stack/stack-record.ts';
 import type { Engine } from '../../verify/engine.ts';
@@ -157,9 +157,9 @@ class Loop {
         return this.#cancelSearch.abort();
       case 'save-last-run':
         return this.#runs.run(() => saveLastRun(target.workspace, effect.run));
-      case 'find-type-error': {
-        const error = await findTypeError(effect.delivered, target, signal);
-        if (error && !signal.aborted) this.#send({ type: 'type-error', error });
+      case 'find-type-errors': {
+        const errors = await findTypeErrors(effect.delivered, target, signal);
+        if (errors && !signal.aborted) this.#send({ type: 'type-errors', errors });
         return;
       }
       case 'find-impact':

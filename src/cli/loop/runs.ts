@@ -97,7 +97,7 @@ export function onResult({ run, view }: LoopState, delivered: Delivered): Effect
   view.busy = result.passed ? 'Saving your progress' : undefined;
   const search = searchForImpact(result, 'recorded');
   if (search.length > 0) view.impact = { state: 'trying-recorded' };
-  return toTypeCheck(result) ? [{ type: 'find-type-error', delivered }, ...search] : search;
+  return toTypeCheck(result) ? [{ type: 'find-type-errors', delivered }, ...search] : search;
 }
 
 /** Restarts the search for the bug's impact, if it was canceled while another program had the terminal. */

@@ -6,7 +6,7 @@ import type { IncidentHints } from '../../on-call/incident-hints.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
 import type { SessionEvent, SessionResult } from '../../session/verify-session.ts';
-import type { CheckResult, CompilerError, VerifyResult } from '../../verify/result.ts';
+import type { CheckResult, TypeErrors, VerifyResult } from '../../verify/result.ts';
 import type { Hint } from '../commands/hint.ts';
 import type { IncidentDocument } from '../on-call/documents.ts';
 import type { OptionsOf } from '../program/program.ts';
@@ -127,7 +127,7 @@ export type LoopEvent =
   | { type: 'result'; delivered: Delivered }
   /** There's no result if the run was canceled, or ended with an error. */
   | { type: 'run-ended'; result: VerifyResult | undefined }
-  | { type: 'type-error'; error: CompilerError }
+  | { type: 'type-errors'; errors: TypeErrors }
   | { type: 'impact'; search: ImpactSearch }
   | { type: 'activity-loaded'; activity: Activity }
   | { type: 'hint-taken'; hint: Hint }
@@ -147,7 +147,7 @@ export type Effect =
   | { type: 'cancel' }
   | { type: 'cancel-search' }
   | { type: 'save-last-run'; run: LastRun }
-  | { type: 'find-type-error'; delivered: Delivered }
+  | { type: 'find-type-errors'; delivered: Delivered }
   | { type: 'find-impact'; name: string; seed: number; runs: 'recorded' | 'all' }
   | { type: 'read-session' }
   | { type: 'read-code' }

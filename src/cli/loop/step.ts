@@ -62,9 +62,9 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
       return onResult(state, event.delivered);
     case 'run-ended':
       return onRunEnded(state, event.result);
-    case 'type-error':
+    case 'type-errors':
       // The search for the bug's impact shares this object, and records it when it ends.
-      if (view.judged) view.judged.result.typeError = event.error;
+      if (view.judged) view.judged.result.typeErrors = event.errors;
       return [];
     case 'impact':
       // While the search goes on, each report adds to the earlier ones.

@@ -37,6 +37,9 @@ export function heightOf(texts: readonly string[], width: number): number {
   return lines.reduce((sum, line) => sum + Math.max(1, Math.ceil(widthOf(line) / width)), 0);
 }
 
+/** Ends a line with dots, within this many columns. */
+export const cut = (text: string, width: number): string => `${text.slice(0, width - 4)} ...`;
+
 export function seconds(ms: number): string {
   return `${(ms / 1000).toFixed(1)} s`;
 }

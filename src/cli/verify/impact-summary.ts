@@ -2,27 +2,34 @@
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import { impactCulpritOf } from '../../verify/outcome.ts';
-import { searchWords, TITLES } from '../../verify/report/wording.ts';
+import { MAYBE_ANOTHER_BUG, searchWords, TITLES } from '../../verify/report/wording.ts';
 import { firstToExplain, type VerifyResult } from '../../verify/result.ts';
 import type { Impact } from '../../verify/virtual/impact.ts';
 import type { Context } from '../context.ts';
 import { inline } from '../output/inline.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
-import { heightOf, TALL } from '../output/rows.ts';
+import { heightOf } from '../output/rows.ts';
 import { renderEnding } from '../output/timeline.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
+import { compilerRows } from './compiler-rows.ts';
+import { plainPage } from './verdict-text.ts';
 
 export type BrokenRun = Pick<Impact, 'sentence' | 'check'>;
 
 /** The lines that a function's failure usually needs from its title on, with the shell's prompt. */
 const FAILURE_LINES = 15;
 
-/** A low terminal gets only the sentence. */
-const IMPACT_LINES = { least: 2, most: 14 };
+/** With less room than a diagram needs, there are only the sentences. */
+const IMPACT_LINES = { least: 3, withDiagram: 7, most: 14 };
 
 export function impactSentence({ sentence }: BrokenRun, { paint }: Page): string {
   return `${paint.bold(TITLES.impact)} ${inline(sentence, paint)}.`;
+}
+
+/** Goes with the sentence, wherever it follows a function's failure. */
+export function impactCaveat({ paint, width }: Page): string {
+  return paint.dim(paragraph('', MAYBE_ANOTHER_BUG, width));
 }
 
 /** The events that led to the harm, in about `room` lines. */
@@ -46,9 +53,11 @@ export function impactCulprit(
 }
 
 /** The most lines that `printImpact` prints. */
-export function impactHeight({ stdout }: Context): number {
-  const height = (stdout as NodeJS.WriteStream).rows || Infinity;
-  return height < TALL ? IMPACT_LINES.least : Math.min(IMPACT_LINES.most, height - FAILURE_LINES);
+export function impactHeight({ typeErrors }: VerifyResult, context: Context): number {
+  const height = (context.stdout as NodeJS.WriteStream).rows || Infinity;
+  const compiler = compilerRows(typeErrors, Infinity, plainPage(context));
+  const room = height - FAILURE_LINES - heightOf(compiler, context.width);
+  return room < IMPACT_LINES.withDiagram ? IMPACT_LINES.least : Math.min(IMPACT_LINES.most, room);
 }
 
 /**
@@ -81,13 +90,13 @@ export async function printImpact(
       seed,
     });
     return context.print(
-      paragraph('', `To search longer for a cluster that this bug breaks: ${simulate}`, width),
+      paragraph('', `To search longer for a cluster that your function breaks: ${simulate}`, width),
     );
   }
   const sentence = paragraph('', impactSentence(impact, context), width);
-  const room = impactHeight(context);
-  if (room === IMPACT_LINES.least) return context.print(sentence);
-  const replay = paragraph('', 'To watch it step by step: dsc replay', width);
-  const ending = impact.run ? [sentence, replay] : [sentence];
+  const room = impactHeight(result, context);
+  if (room === IMPACT_LINES.least) return context.print(sentence, impactCaveat(context));
+  const replay = impact.run ? ' To watch: dsc replay' : '';
+  const ending = [sentence, paragraph('', MAYBE_ANOTHER_BUG + replay, width)];
   context.print('', ...impactEvents(impact, room - heightOf(['', ...ending], width), context), ...ending);
 }

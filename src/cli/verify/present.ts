@@ -7,7 +7,7 @@ import { ifMissing } from '../../machine/files/if-missing.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
-import { findTypeError } from '../../session/type-error.ts';
+import { findTypeErrors } from '../../session/type-errors.ts';
 import type { SessionResult } from '../../session/verify-session.ts';
 import type { Verdict } from '../../verify/outcome.ts';
 import { junit, toJson } from '../../verify/report/reporters.ts';
@@ -46,7 +46,7 @@ export async function present(
 ): Promise<void> {
   const { result } = delivered;
   // The search for the bug's impact comes next, and records the same result again.
-  if (!plan.solution) result.typeError = await findTypeError(delivered, plan.target, context.signal);
+  if (!plan.solution) result.typeErrors = await findTypeErrors(delivered, plan.target, context.signal);
   if (options.reporter && !options.output) context.print(junit(result).trimEnd());
   if (options.json) context.print(JSON.stringify(toJson(result)));
   if (isForPeople(options)) await summarize(delivered, plan, options, context);
@@ -69,7 +69,7 @@ async function summarize(
   const lines = verifySummary(result, target.lesson, {
     ...plainPage(context),
     height: height - offer.length,
-    linesBelow: impactCulprit(result, plan, options) ? impactHeight(context) : 0,
+    linesBelow: impactCulprit(result, plan, options) ? impactHeight(result, context) : 0,
     ...typedCommand(options, result.session),
     own: !solution,
     whole,

@@ -22,6 +22,8 @@ interface Card {
   /** Dropped if the card doesn't fit even without its empty lines. */
   hint: string[];
   footer: readonly string[];
+  /** Only a project has them. */
+  hasTypeErrors?: boolean;
 }
 
 /**
@@ -47,13 +49,13 @@ export function stageToBuild(
 /**
  * Like `stageToBuild`, but for a stage that fails because of a bug. The timeline comes first, so that the stage is on
  * the screen when the report ends. The loop's scrolling screen begins with the stage instead.
- * @param compiler the rows about a type error, if there is one
+ * @param compiler lays out the type errors, if there are any, in about so many lines
  * @param footer the last rows; undefined on the loop's screen
  */
 export function failedStage(
   check: StageResult,
   failure: NotStarted | BrokenProperty,
-  compiler: readonly string[],
+  compiler: (room: number) => string[],
   footer: readonly string[] | undefined,
   room: number,
   page: StartFailuresPage,
@@ -62,14 +64,18 @@ export function failedStage(
   const [nudge] = check.hints;
   const hint = nudge ? [row('Hint', inline(nudge, paint), page)] : [];
   const title = paint.red.bold(titleOf(check, '✖ ', page));
-  const found = [...errorRows(failure, page), ...expectedAndSeen(failure, page), ...compiler];
+  const mismatch = [...errorRows(failure, page), ...expectedAndSeen(failure, page)];
+  const plain = { title, found: mismatch, hint, footer: footer ?? [], hasTypeErrors: compiler(0).length > 0 };
+  const inView = footer ? fittedCard(check, plain, 0, 0, page) : [title, ...mismatch, ...hint];
+  const spare = room - heightOf(inView, page.width) - (footer ? 0 : TIMELINE_LINES);
+  const found = [...mismatch, ...compiler(spare)];
   if (failure.kind === 'broken' && failure.invariant) {
     // The stage's own task would lead to code that works.
     const read = failure.invariant.chapter ? [readRow(check.chapter, page)] : [];
     const rows = [...found, ...whereRow(failure.blame?.place, page), ...hint, ...read, ...(footer ?? [])];
     return withTimeline([title, ...rows], failure, footer ? room : Infinity, page);
   }
-  const card = fittedCard(check, { title, found, hint, footer: footer ?? [] }, room, TIMELINE_LINES, page);
+  const card = fittedCard(check, { ...plain, found }, room, TIMELINE_LINES, page);
   if (failure.kind === 'not-started') {
     // A program that doesn't compile or load fails stage 1, even if it passed before, so don't show the stage then.
     const isAboutStage = check.stage.number > 1 && !failure.nodes.some(({ isBuild }) => isBuild);
@@ -125,5 +131,5 @@ function fittedCard(
   const compact = groups(exchange, card.hint).flat();
   if (heightOf(compact, width) <= room) return compact;
   // In a project, the plumbing speaks HTTP, so the example matters least.
-  return (note ? groups([], card.hint) : groups(exchange, [])).flat();
+  return (note || card.hasTypeErrors ? groups([], card.hint) : groups(exchange, [])).flat();
 }

@@ -33,6 +33,7 @@ import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
 import { brokenProperty } from './broken-property.ts';
+import { compilerRows } from './compiler-rows.ts';
 import { failedStage, stageToBuild } from './stage-text.ts';
 import type { TaskDetails } from './task-details.ts';
 import { taskToWrite } from './task-text.ts';
@@ -40,6 +41,9 @@ import { wrongFunction } from './wrong-function.ts';
 
 /** The lines reserved below a failure: an empty line, the summary, and the shell's prompt. */
 const LAST_LINES = 3;
+
+/** The lines that type errors leave for what follows a failure: the other failures, and the sentences on its impact. */
+const BESIDE_COMPILER = 4;
 
 export interface SummaryOptions extends StartFailuresPage {
   /** The terminal's height in lines; Infinity if there's no terminal. */
@@ -134,9 +138,14 @@ function explainOutcome(check: CheckResult, result: VerifyResult, options: Summa
   const { outcome, stage } = check;
   const room = options.height - (options.hasKeys ? 0 : LAST_LINES);
   const roomAboveNodes = room - heightOf(nodesToStart(outcome, result, options), options.width);
-  const footer = footerOf(check, result, options);
+  const compiler = (lines: number) => compilerRows(result.typeErrors, lines, options);
+  const essentials = [
+    ...outcomeWords(outcome).map((text) => row('', text, options)),
+    ...footerOf(check, result, [], options),
+  ];
+  const spare = roomAboveNodes - heightOf(essentials, options.width) - BESIDE_COMPILER;
+  const footer = footerOf(check, result, compiler(spare), options);
   const stageFooter = options.hasKeys ? undefined : [stageAgainRow(check, result, options)];
-  const compiler = compilerRows(result, options);
   switch (outcome.kind) {
     case 'passed':
     case 'not-judged':
@@ -215,12 +224,17 @@ function rerunCommand({ results }: VerifyResult, command: string, { whole }: Sum
 }
 
 /** The rows below a failure: where the mistake is, a hint, and the commands that help. */
-function footerOf(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
+function footerOf(
+  check: CheckResult,
+  result: VerifyResult,
+  compiler: readonly string[],
+  options: SummaryOptions,
+): string[] {
   const blame = blameOf(check.outcome);
   const lines: string[] = [];
   if (blame) lines.push(row('Look at', unbroken(options.shownPath(blame.place)), options));
   if (blame?.proof) lines.push(row('', inline(blame.proof, options.paint), options));
-  lines.push(...compilerRows(result, options));
+  lines.push(...compiler);
   // An incident gets no hint here, because a check's hints are about the session's exercises.
   if (result.incident)
     lines.push(row('Note', "A fix has to pass several scenarios, and the session's checks.", options));
@@ -230,11 +244,6 @@ function footerOf(check: CheckResult, result: VerifyResult, options: SummaryOpti
   const commands =
     check.outcome.kind === 'wrong-function' ? debugRow(check, result, options) : replayRows(check, options);
   return [...lines, ...commands];
-}
-
-function compilerRows({ typeError }: VerifyResult, options: SummaryOptions): string[] {
-  if (!typeError) return [];
-  return [row('Compiler', `${unbroken(options.shownPath(typeError.place))}: ${typeError.message}`, options)];
 }
 
 function debugRow({ id }: CheckResult, { session, seed }: VerifyResult, options: SummaryOptions): string[] {
@@ -273,7 +282,7 @@ function inconclusive(
     '',
     paragraph('', inconclusiveWords(outcome), width),
     row('Why', outcome.why, page),
-    ...compilerRows(result, page),
+    ...compilerRows(result.typeErrors, Infinity, page),
     row('Next', outcome.next, page),
     row('Again', rerunCommand(result, page.again ?? page.command, page), page),
   ];
@@ -286,7 +295,7 @@ function unjudged(result: VerifyResult, options: SummaryOptions): string[] {
     options.paint.yellow.bold(paragraph(`${STATUSES.inconclusive.mark} `, title, options.width)),
     ...notJudgedSection(open, options),
     '',
-    ...compilerRows(result, options),
+    ...compilerRows(result.typeErrors, Infinity, options),
     ...steps.map((step, index) => row(index === 0 ? 'Next' : '', step, options)),
     row('Again', rerunCommand(result, options.again ?? options.command, options), options),
   ];

@@ -3,7 +3,7 @@ import widthOf from 'fast-string-width';
 import type { CallReport, Fact, StoryEvent, WrongFunction } from '../../verify/outcome.ts';
 import { storyTimes, TITLES } from '../../verify/report/wording.ts';
 import { type Page, paragraph, unbroken, wrap } from '../output/paragraph.ts';
-import { FOLD, heightOf, row, stacked } from '../output/rows.ts';
+import { cut, FOLD, heightOf, row, stacked } from '../output/rows.ts';
 
 /** Labels are padded to the longest one, within these limits. */
 const LABEL = { least: 9, most: 16 };
@@ -68,8 +68,6 @@ function rows(facts: readonly Fact[], room: number, { paint, width }: Page): str
   }
   return all.flat();
 }
-
-const cut = (text: string, width: number) => `${text.slice(0, width - 4)} ...`;
 
 /** Cuts an event to one line. Its result can use half of the width, or more if its text is short. */
 function onOneLine({ text, result }: StoryEvent, width: number): string {

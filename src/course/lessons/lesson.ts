@@ -46,6 +46,8 @@ export interface Project {
   task: string;
   /** The learner's files, like `Exercise.file`. Each has a skeleton next to our version: `queue-skeleton.ts`. */
   files: [string, ...string[]];
+  /** Those of `files` that matter only to the stages that run a service, or to those of a session. */
+  onlyFor?: Record<string, { service: string } | { session: number }>;
   /**
    * The skeleton's methods that are empty instead of throwing, because the plumbing calls them from the start. For each
    * TypeScript name, the id of the first stage that needs the method.

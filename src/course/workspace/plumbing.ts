@@ -50,8 +50,12 @@ export async function completePlumbing(
 export async function ownFiles(folder: string, project: Project, language: Language): Promise<string[]> {
   const ours = new Set((await projectTree(language, project)).keys());
   for (const file of project.files) ours.delete(exerciseFile(file, language));
-  const all = globSync(exerciseFile('**/*', language), { cwd: folder, exclude: NOT_WRITTEN });
-  return all.map(withSlashes).filter((path) => !ours.has(path));
+  return writtenFiles(folder, language).filter((path) => !ours.has(path));
+}
+
+/** All source files in a folder, by their paths (with `/`) in it. */
+export function writtenFiles(folder: string, language: Language): string[] {
+  return globSync(exerciseFile('**/*', language), { cwd: folder, exclude: NOT_WRITTEN }).map(withSlashes);
 }
 
 /** The lines of code in `ownFiles`. */

@@ -2,7 +2,7 @@ import type { FaultKind } from '../../stack/faults/fault.ts';
 import type { TimerView } from '../../systems/display.ts';
 import type { NodeEvent } from '../../systems/events.ts';
 import type { SystemView } from '../../systems/systems.ts';
-import type { CompilerError } from '../../verify/result.ts';
+import type { TypeErrors } from '../../verify/result.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import type { NodeView } from './node-view.ts';
 
@@ -98,11 +98,11 @@ export interface RunEvent extends Moment {
   /**
    * `pending`: a run has begun, but it has no recording and no id yet.
    * `ended`: the run was interrupted, and no more events follow.
-   * `type-error`: the only event that can follow `finished`.
+   * `type-errors`: the only event that can follow `finished`.
    */
   event:
     | VerifyEvent
     | { type: 'pending'; session: number }
     | { type: 'ended' }
-    | { type: 'type-error'; error: CompilerError };
+    | { type: 'type-errors'; errors: TypeErrors };
 }

@@ -1,6 +1,6 @@
 import { type CheckStatus, isFailure, statusOf } from '../../verify/outcome.ts';
 import { passedWords, STATUSES } from '../../verify/report/wording.ts';
-import { type CheckResult, type CompilerError, statusOfRun } from '../../verify/result.ts';
+import { type CheckResult, statusOfRun, type TypeErrors } from '../../verify/result.ts';
 import { ClusterModel } from './cluster-model.ts';
 import type { ClusterEvent, RunEvent } from './events.ts';
 
@@ -20,7 +20,7 @@ export interface RunState {
   checks: CheckState[];
   /** Once it's over, how many checks passed: `all 22 checks passed`. */
   passed?: string;
-  typeError?: CompilerError | undefined;
+  typeErrors?: TypeErrors | undefined;
 }
 
 /** A course folder's cluster, and the last run of its checks. Figures have no checks, so pages don't load this. */
@@ -55,7 +55,7 @@ export class WorkspaceModel extends ClusterModel {
     if (event.type === 'finished') {
       const { verdict, results } = event.result;
       run.verdict = statusOfRun(event.result);
-      run.typeError = event.result.typeError;
+      run.typeErrors = event.result.typeErrors;
       run.passed = passedWords(event.result);
       run.checks = results.map((result) => ({
         id: result.id,
@@ -69,7 +69,7 @@ export class WorkspaceModel extends ClusterModel {
         'verify',
       );
     }
-    if (event.type === 'type-error') run.typeError = event.error;
+    if (event.type === 'type-errors') run.typeErrors = event.errors;
     if (event.type === 'ended' && run.verdict === 'running') {
       run.verdict = 'interrupted';
       this.onNews('dsc verify was interrupted', at, 'verify');

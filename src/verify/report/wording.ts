@@ -4,7 +4,7 @@ import type { Stage } from '../check.ts';
 import { drawHistory } from '../linearizability/draw.ts';
 import type { CheckStatus, Inconclusive, NodeError, Outcome, StoryEvent } from '../outcome.ts';
 import { causeOf, statusOf } from '../outcome.ts';
-import { type CheckResult, factsOf, notJudgedIn, type VerifyResult } from '../result.ts';
+import { type CheckResult, factsOf, notJudgedIn, type TypeErrors, type VerifyResult } from '../result.ts';
 import type { Timeline } from './timeline.ts';
 
 /** How wide a history is drawn in plain text. It fits 80 columns, even if it's indented. */
@@ -31,13 +31,22 @@ export const STATUSES: Readonly<Record<CheckStatus, { mark: string; words: strin
 
 /** What the search for a function's impact is doing, before and after a check has failed. */
 export function searchWords(hasFailed: boolean, progress?: { run: number; of: number }): string {
-  const goal = hasFailed ? 'a run that shows the harm more clearly' : 'a cluster that this bug breaks';
+  const goal = hasFailed ? 'a run that shows the harm more clearly' : 'a cluster that your function breaks';
   return `Looking for ${goal}${progress ? `: run ${progress.run} of at most ${progress.of}` : ''}`;
+}
+
+/** A run shows what the whole function does, so dsc can't tell whether the report above it is about the same bug. */
+export const MAYBE_ANOTHER_BUG = 'If there are several bugs, this may be another one.';
+
+/** Code can work despite a type error, and dsc doesn't know whether one caused the failure. */
+export function typeErrorsTitle({ first, count }: TypeErrors): string {
+  const some = first.length < count ? `${first.length} of ` : '';
+  return `${some}${count} type ${count === 1 ? 'error' : 'errors'}, which may be unrelated to this result`;
 }
 
 /** Shown if no run reveals what a function's bug does to a cluster. */
 export const NO_IMPACT_FOUND =
-  "This bug didn't break any cluster that dsc tried. Some bugs take rare timing to do harm.";
+  "Your function didn't break any cluster that dsc tried. Some bugs take rare timing to do harm.";
 
 /** Shown if the search for a bug's impact couldn't run. */
 export const NO_IMPACT_SEARCH =

@@ -57,8 +57,8 @@ function make({ property }: CheckState): HTMLElement {
 }
 
 function update(item: HTMLElement, { id, verdict, result }: CheckState, run: RunState): void {
-  const typeError = run.typeError?.check === id ? run.typeError : undefined;
-  const shown = `${verdict} ${typeError !== undefined}`;
+  const typeErrors = run.typeErrors?.check === id ? run.typeErrors : undefined;
+  const shown = `${verdict} ${typeErrors !== undefined}`;
   if (item.dataset.shown === shown) return;
   item.dataset.shown = shown;
   item.dataset.verdict = verdict;
@@ -67,7 +67,7 @@ function update(item: HTMLElement, { id, verdict, result }: CheckState, run: Run
   write(partOf(item, '.ui-faint'), words + detailOf(result));
   item.querySelector('.ui-why')?.remove();
   if (result && isProblem(result.outcome)) {
-    item.append(element('div', { class: 'ui-why' }, ...outcomeView(result, run.id, typeError)));
+    item.append(element('div', { class: 'ui-why' }, ...outcomeView(result, run.id, typeErrors)));
   }
 }
 

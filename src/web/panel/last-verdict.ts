@@ -6,7 +6,7 @@ import { statusOf } from '../../verify/outcome.ts';
 import { outcomeWords, STATUSES } from '../../verify/report/wording.ts';
 import { firstToExplain } from '../../verify/result.ts';
 import { element } from '../widgets/dom.ts';
-import { pageOf, shortPlace, typeErrorWords, withCode } from './outcome-parts.ts';
+import { pageOf, shortPlace, typeErrorsView, withCode } from './outcome-parts.ts';
 
 /** How the last `dsc verify` ended, in one line at the top of the panel. It opens for the rest. */
 export class LastVerdict {
@@ -16,11 +16,11 @@ export class LastVerdict {
   show(run: RunState | undefined, code: RunningCode): void {
     const aboutData =
       run?.verdict === 'pass' && code.kind === 'suspect-data' ? `${code.what} ${code.next}` : '';
-    const state = `${run?.id} ${run?.verdict} ${run?.typeError?.place} ${aboutData}`;
+    const state = `${run?.id} ${run?.verdict} ${run?.typeErrors?.count} ${aboutData}`;
     if (state === this.#shown) return;
     this.#shown = state;
     const [first = element('p'), ...more] = run ? lines(run) : [];
-    if (run?.typeError) more.unshift(element('p', {}, `Compiler: ${typeErrorWords(run.typeError)}`));
+    if (run?.typeErrors) more.push(element('p', {}, 'Compiler: ', typeErrorsView(run.typeErrors)));
     if (aboutData) more.push(element('p', {}, withNpx(aboutData)));
     const folded = () => element('details', {}, element('summary', {}, ...first.childNodes), ...more);
     this.body.replaceChildren(more.length > 0 ? folded() : first);

@@ -1,5 +1,6 @@
 /** The elements that verdicts are made of. */
-import type { CompilerError } from '../../verify/result.ts';
+import { typeErrorsTitle } from '../../verify/report/wording.ts';
+import type { TypeErrors } from '../../verify/result.ts';
 import { element } from '../widgets/dom.ts';
 
 export type Part = HTMLElement | undefined;
@@ -34,6 +35,11 @@ export function shortPlace(place: string): string {
   return place.split(/[\\/]/).slice(-2).join('/');
 }
 
-export function typeErrorWords({ place, message }: CompilerError): string {
-  return `${shortPlace(place)}: ${message}`;
+export function typeErrorsView(errors: TypeErrors): HTMLElement {
+  const lines = errors.first.flatMap(({ file, line, message }) => [
+    element('br'),
+    element('code', {}, shortPlace(`${file}:${line}`)),
+    `: ${message}`,
+  ]);
+  return element('span', {}, `${typeErrorsTitle(errors)}:`, ...lines);
 }

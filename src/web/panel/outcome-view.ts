@@ -22,7 +22,7 @@ import {
   storyTimes,
   TITLES,
 } from '../../verify/report/wording.ts';
-import type { CheckResult, CompilerError } from '../../verify/result.ts';
+import type { CheckResult, TypeErrors } from '../../verify/result.ts';
 import { firstHintOf, subjectOf } from '../../verify/result.ts';
 import { element } from '../widgets/dom.ts';
 import {
@@ -32,7 +32,7 @@ import {
   type Row,
   rows,
   shortPlace,
-  typeErrorWords,
+  typeErrorsView,
   withCode,
 } from './outcome-parts.ts';
 import { timelineView } from './timeline.ts';
@@ -40,10 +40,10 @@ import { timelineView } from './timeline.ts';
 const HISTORY_COLUMNS = 64;
 
 /** @param run the id of the recorded run */
-export function outcomeView(check: CheckResult, run: string, typeError?: CompilerError): Part[] {
+export function outcomeView(check: CheckResult, run: string, typeErrors?: TypeErrors): Part[] {
   const { outcome, chapter } = check;
   const read: Row = ['Read', element('a', { href: pageOf(chapter) }, 'The section that explains it')];
-  const compiler: Row = ['Compiler', typeError && typeErrorWords(typeError)];
+  const compiler: Row = ['Compiler', typeErrors && typeErrorsView(typeErrors)];
   const help = () => rows([lookAt(blameOf(outcome)), compiler, hintRow(check), read]);
   switch (outcome.kind) {
     case 'passed':

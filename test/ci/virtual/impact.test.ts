@@ -36,7 +36,9 @@ async function learner(line: string, language: Language = 'typescript') {
 test('a wrong function breaks a cluster before the others are written, and dsc simulate tells more', async () => {
   const { workspace } = await learner('const isFree = true;');
   const verified = await dsc(['verify', '8', 'onRequestVote'], workspace);
-  expect(verified.stdout).toMatch(/Yours.*voteGranted=true\nIn a cluster, node1 votes for both/s);
+  expect(verified.stdout).toMatch(
+    /Yours.*voteGranted=true\nIn a cluster, node1 votes for both.*may be another one/s,
+  );
   expect(json<RunsOutput>(await dsc(['replay', '--list', '--json'], workspace)).runs[0]!.failed).toEqual([
     VOTE.id,
     'one-vote-a-term',

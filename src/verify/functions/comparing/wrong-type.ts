@@ -30,7 +30,13 @@ interface Compared {
 }
 
 /** Looks at the calls of the function that's judged. A result that's missing has no type. */
-export function findWrongType({ check, testCase, expected, seen, language }: Compared): WrongType | undefined {
+export function findWrongType({
+  check,
+  testCase,
+  expected,
+  seen,
+  language,
+}: Compared): WrongType | undefined {
   if (check.hasOpenResultType) return undefined;
   for (const [about, { name, returnsTuple }] of testCase.calls.entries()) {
     const { returned: ours, container: ourContainer } = expected.calls[about]!;

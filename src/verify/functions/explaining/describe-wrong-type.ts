@@ -7,10 +7,7 @@ import { collectionIn, type FormatOptions, formatField, formatType, formatValue 
 const CONTAINERS = { set: 'a set', iterator: 'an iterator' };
 
 /** The rows "Expected" and "Yours": `returns a Grant`, or for a part of the result, `result[0] is a Task`. */
-export function describeWrongType(
-  { about, path, ours, theirs }: WrongType,
-  context: CallContext,
-): Mismatch {
+export function describeWrongType({ about, path, ours, theirs }: WrongType, context: CallContext): Mismatch {
   const { testCase, seen, language } = context;
   const { name, returnsTuple } = testCase.calls[about]!;
   const isWhole = path.length === 0;

@@ -187,14 +187,15 @@ test('a save waits while the debugger has the terminal', async () => {
   expect(loop.send({ type: 'shown' })).toEqual([{ type: 'plan' }]);
 });
 
-test("a verdict doesn't wait for the compiler, whose error is added later", async () => {
+test("a verdict doesn't wait for the compiler, whose errors are added later", async () => {
   const loop = await openLoop();
   loop.plan();
-  expect(loop.finish({ receive: WRONG_FUNCTION }).map(({ type }) => type)).toContain('find-type-error');
+  expect(loop.finish({ receive: WRONG_FUNCTION }).map(({ type }) => type)).toContain('find-type-errors');
   expect(loop.state.view.judged?.result.verdict).toBe('fail');
-  const error = { check: 'receive', place: '/course/inbox.ts:7', message: "Cannot find name 'id'." };
-  loop.send({ type: 'type-error', error });
-  expect(loop.state.view.judged?.result.typeError).toEqual(error);
+  const first = [{ file: '/course/inbox.ts', line: 7, message: "Cannot find name 'id'." }];
+  const errors = { check: 'receive', first, count: 1 };
+  loop.send({ type: 'type-errors', errors });
+  expect(loop.state.view.judged?.result.typeErrors).toEqual(errors);
 });
 
 const SEARCH: Effect = { type: 'find-impact', name: 'receive', seed: 1, runs: 'recorded' };
