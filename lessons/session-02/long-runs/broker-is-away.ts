@@ -4,7 +4,7 @@ import {
   type LongRun,
   withInvariant,
 } from '../../../src/verify/authoring.ts';
-import { passMinutes } from '../../shared/long-runs.ts';
+import { MINUTE_MS } from '../../shared/long-runs.ts';
 import { ACTIONS, FAILURES, MAX_PER_SECOND, type Outage, SECOND_MS } from '../outage.ts';
 import { Queue } from '../queue.ts';
 import { everyone, longTimeouts, WORKERS } from '../settings.ts';
@@ -21,6 +21,7 @@ const MINUTES = 3;
 const MAX_FAILURES = 400;
 /** The contract allows a few seconds. */
 const MAX_PAUSE_MS = 15_000;
+const COLLECT_EVERY_MS = 15_000;
 
 const NEVER_GIVES_UP: Invariant = {
   property: 'Workers and the producer keep trying, a few seconds apart, however long the broker is away',
@@ -29,8 +30,12 @@ const NEVER_GIVES_UP: Invariant = {
 };
 
 type Interception = Awaited<ReturnType<CheckContext['proxy']['intercept']>>;
+type Attempt = Awaited<ReturnType<Interception['caught']>>[number];
 
-/** Every kind of request fails for minutes, each at another node. */
+/**
+ * Every kind of request fails for minutes, each at another node. The real broker responds to all other requests, because
+ * a worker may need one of them first, such as `GET /health` or an extension.
+ */
 export const brokerIsAway: LongRun = {
   services: everyone,
   settings,
@@ -46,7 +51,6 @@ async function run(context: CheckContext): Promise<void> {
   const done = await queue.add('soup');
   const failing = await queue.add({ op: 'fail', times: 1 });
   await handOut(context, ['worker2', 'worker3']);
-  await faults.pause('broker');
   const requests = [
     { from: 'worker1', path: '/lease' },
     { from: 'worker2', path: `/task/${done.id}/complete` },
@@ -58,12 +62,14 @@ async function run(context: CheckContext): Promise<void> {
   for (const action of ACTIONS) {
     const outages = requests.map((request) => ({ ...request, to: 'broker', action, times: MAX_FAILURES }));
     const interceptions = await Promise.all(outages.map((outage) => proxy.intercept(outage)));
+    const silences = await Promise.all(
+      outages.map((outage) => proxy.intercept({ ...outage, action: 'lose-request', times: 0 })),
+    );
     if (earlier.length === 0) for (const node of senders) await faults.restart(node);
     for (const interception of earlier) await interception.remove();
-    earlier = interceptions;
-    await passMinutes(context, MINUTES);
-    for (const [n, outage] of outages.entries())
-      await expectSteadyAttempts(context, outage, interceptions[n]!);
+    earlier = [...interceptions, ...silences];
+    const attempts = await Promise.all(interceptions.map((each) => watchAttempts(context, each)));
+    for (const [n, outage] of outages.entries()) expectSteadyAttempts(context, outage, attempts[n]!);
   }
 
   const backAt = Date.now();
@@ -83,7 +89,7 @@ async function run(context: CheckContext): Promise<void> {
   ]);
 }
 
-/** Leases a task for each of these workers, which gets it when it first asks. After that, dsc responds with a 503. */
+/** Leases a task for each of these workers, which gets it when it first asks. dsc's other responses are 503s. */
 async function handOut(context: CheckContext, workers: readonly string[]): Promise<void> {
   const grants = new Map<string, unknown>();
   for (const worker of workers) {
@@ -103,15 +109,24 @@ async function handOut(context: CheckContext, workers: readonly string[]): Promi
   );
 }
 
-async function expectSteadyAttempts(
+/** Lets the minutes pass, and collects the attempts meanwhile, before a worker's polls can push them out of the proxy's record. */
+async function watchAttempts(context: CheckContext, interception: Interception): Promise<Attempt[]> {
+  const attempts = new Map<number, Attempt>();
+  for (let ms = 0; ms < MINUTES * MINUTE_MS; ms += COLLECT_EVERY_MS) {
+    await context.elapse(COLLECT_EVERY_MS);
+    for (const attempt of await interception.caught()) attempts.set(attempt.seq, attempt);
+  }
+  return [...attempts.values()];
+}
+
+function expectSteadyAttempts(
   context: CheckContext,
   { from, path, action }: Outage,
-  interception: Interception,
-): Promise<void> {
-  const attempts = await interception.caught();
+  attempts: readonly Attempt[],
+): void {
   const expected = `${from} repeats POST ${path} after a pause of a few seconds at most, however often it ends in ${FAILURES[action]}`;
   context.expect(attempts.length > 0, {
-    expected,
+    expected: `${from} sends POST ${path}, which hasn't succeeded yet`,
     seen: `it didn't for ${MINUTES} min`,
     about: { nodes: [from] },
   });
