@@ -57,16 +57,14 @@ export class Voters {
     const voters = new Voters(context, names);
     for (const follower of voters.logs.values()) follower.entries.push(...log);
     await Promise.all(
-      names.map(async (to) => {
-        await context.proxy.intercept({
-          from: NODE_UNDER_TEST,
+      names.map((to) =>
+        playPeer(
+          context,
           to,
-          path: '/raft',
-          action: 'fake-peer',
-          times: 0,
-        });
-        playPeer(context, to, async (message, sentAt) => message && voters.#respond({ message, sentAt }));
-      }),
+          '/raft',
+          async (message, sentAt) => message && voters.#respond({ message, sentAt }),
+        ),
+      ),
     );
     return voters;
   }

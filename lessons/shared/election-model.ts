@@ -6,7 +6,7 @@ import {
   isPreVote,
 } from '../../src/verify/authoring.ts';
 import { Cluster, type Message } from './cluster.ts';
-import { playPeer } from './fake-peer.ts';
+import { NO_LEADER, playPeer } from './fake-peer.ts';
 import { NODE_UNDER_TEST, type Peer } from './peer.ts';
 import { EMPTY_LOG, type Position } from './position.ts';
 import { below, oneOf, type RandomSource, shuffled, streamOf } from './rng.ts';
@@ -111,17 +111,10 @@ class ElectionModel {
 
   /** Takes the peers' places, and gives node1 an entry, so that other logs can be behind its own. */
   async begin(): Promise<void> {
-    const { proxy } = this.#context;
-    for (const to of PEERS) {
-      await proxy.intercept({
-        from: NODE_UNDER_TEST,
-        to,
-        path: this.#dialect.path,
-        action: 'fake-peer',
-        times: 0,
-      });
-      playPeer(this.#context, to, (message, sentAt) => this.#receive(message, sentAt));
-    }
+    for (const to of PEERS)
+      await playPeer(this.#context, to, this.#dialect.path, (message, sentAt) =>
+        this.#receive(message, sentAt),
+      );
     const term = this.#peer.term + 10;
     this.#winners.set(term, 'peers');
     await this.#peer.append(EMPTY_LOG, this.#peer.entries(0, [term], 'first'), {
@@ -282,7 +275,7 @@ class ElectionModel {
   }
 
   async #receive(message: Message | undefined, sentAt: number): Promise<FakePeerResponse> {
-    if (!message || message.type === 'Sync') return UNAVAILABLE;
+    if (!message) return NO_LEADER;
     const { type, term, to } = message;
     if (isPreVote(message)) {
       // As the contract says, one yes is from the term before the request's.
@@ -302,17 +295,12 @@ class ElectionModel {
   #responseTo(message: Message, term: number, isWilling: boolean): FakePeerResponse {
     const isLater = term > message.term;
     if (message.type !== 'RequestVote')
-      return isLater ? reply(message, term, this.#dialect.refusal) : UNAVAILABLE;
+      return isLater ? reply(message, term, this.#dialect.refusal) : NO_LEADER;
     const isGranted = isWilling && !isLater && this.#winners.get(term) !== 'peers';
     if (isGranted) this.#winners.set(term, 'node1');
     return reply(message, term, this.#dialect.vote(isGranted));
   }
 }
-
-const UNAVAILABLE: FakePeerResponse = {
-  status: 503,
-  body: { error: 'no_leader', message: 'Try again later.' },
-};
 
 function reply(message: Message, term: number, data: object): FakePeerResponse {
   const { type, from, to } = message;

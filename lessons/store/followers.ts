@@ -38,16 +38,7 @@ export class Followers {
 
   static async play(context: CheckContext, names: readonly string[]): Promise<Followers> {
     const followers = new Followers(context, names);
-    for (const to of names) {
-      await context.proxy.intercept({
-        from: NODE_UNDER_TEST,
-        to,
-        path: '/_rpc',
-        action: 'fake-peer',
-        times: 0,
-      });
-      playPeer(context, to, (message) => followers.#respond(message));
-    }
+    for (const to of names) await playPeer(context, to, '/_rpc', (message) => followers.#respond(message));
     return followers;
   }
 

@@ -110,7 +110,9 @@ export class Exchange {
     this.#caught();
     this.#noteDelivery();
     this.#message.faults.push('response from dsc');
-    const response = await this.#network.fakePeers.ask(this.#message);
+    // The record has only the beginning of a long body.
+    const whole = { ...this.#message, body: this.#request.body.toString() };
+    const response = await this.#network.fakePeers.ask(whole);
     if (!response) return this.#breakCaller('reset');
     await this.#returnResponse(fakePeerResponse(response));
   }

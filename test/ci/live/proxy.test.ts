@@ -482,8 +482,10 @@ test("dsc responds in a node's place, and the node gets nothing", async () => {
   const first = send('{"term":3}');
   const message = await waiting;
   expect(message).toMatchObject({ from: 'node1', to: 'node2', body: '{"term":3}' });
-  const second = send('{"term":4}');
+  const longerThanTheRecord = JSON.stringify({ term: 4, value: 'x'.repeat(10_000) });
+  const second = send(longerThanTheRecord);
   const next = await proxy.client.nextFakePeerCall('node2', 5_000);
+  expect(next!.body).toBe(longerThanTheRecord);
   expect(await proxy.client.respondAsFakePeer(next!.seq, { status: 409, body: { no: 1 } })).toBe(true);
   expect(await proxy.client.respondAsFakePeer(message!.seq, { status: 200, body: { yes: 1 } })).toBe(true);
   expect((await first.response).body.toString()).toBe('{"yes":1}');

@@ -7,12 +7,19 @@ import type { CheckContext, FakePeerHandler } from '../../../../../src/verify/ch
 import { CheckProxy } from '../../../../../src/verify/context/check-proxy.ts';
 import { CheckEnded } from '../../../../../src/verify/context/endings.ts';
 
+/** Stands for a `GET /health` among the messages. */
+const HEALTH = Symbol();
+
 /** Gives a fake peer these messages, and ends the check. @returns the indexes of those that got a response */
 async function deliver(
   messages: readonly unknown[],
-  play: (proxy: CheckProxy, ended: AbortSignal) => void,
+  play: (proxy: CheckProxy, ended: AbortSignal) => unknown,
 ): Promise<number[]> {
-  const calls = messages.map((message, seq) => ({ seq, body: JSON.stringify(message) }));
+  const calls = messages.map((message, seq) =>
+    message === HEALTH
+      ? { seq, path: '/health', body: '' }
+      : { seq, path: '/raft', body: JSON.stringify(message) },
+  );
   const answered: number[] = [];
   const allTaken = Promise.withResolvers<void>();
   const nextFakePeerCall = async () => {
@@ -21,12 +28,13 @@ async function deliver(
     return calls.shift();
   };
   const respondAsFakePeer = async (seq: number) => answered.push(seq);
+  const addInterceptor = async () => ({ id: 1 });
   const ended = new AbortController();
   const proxy = new CheckProxy(
-    { proxy: { nextFakePeerCall, respondAsFakePeer } } as unknown as BareStack,
+    { proxy: { addInterceptor, nextFakePeerCall, respondAsFakePeer } } as unknown as BareStack,
     ended.signal,
   );
-  play(proxy, ended.signal);
+  await play(proxy, ended.signal);
   await allTaken.promise;
   await setImmediate();
   ended.abort(new CheckEnded());
@@ -59,7 +67,7 @@ test("a fake peer that's still waiting when the check ends doesn't fail it", asy
 test("a learner's malformed message gets no response, and isn't a bug in dsc", async () => {
   const logs = new Map([['node2', new FollowerLog()]]);
   const follow = (proxy: CheckProxy) =>
-    playPeer({ proxy } as unknown as CheckContext, 'node2', async (message) => ({
+    playPeer({ proxy } as unknown as CheckContext, 'node2', '/raft', async (message) => ({
       status: 200,
       body: logs.get(message!.to)!.handle(message!.data),
     }));
@@ -78,6 +86,12 @@ test("a learner's malformed message gets no response, and isn't a bug in dsc", a
 
 test('a bug that shows with a well-formed message still fails the check', async () => {
   const play = (proxy: CheckProxy) =>
-    playPeer({ proxy } as unknown as CheckContext, 'node2', () => Promise.reject(bug));
+    playPeer({ proxy } as unknown as CheckContext, 'node2', '/raft', () => Promise.reject(bug));
   await expect(deliver([HEARTBEAT], play)).rejects.toBe(bug);
+});
+
+test('a played peer responds to GET /health and to a Sync, whatever the check does with messages', async () => {
+  const play = (proxy: CheckProxy) =>
+    playPeer({ proxy } as unknown as CheckContext, 'node2', '/raft', async () => undefined);
+  expect(await deliver([HEALTH, HEARTBEAT, { ...HEARTBEAT, type: 'Sync' }], play)).toEqual([0, 2]);
 });
