@@ -543,6 +543,42 @@ export const typescript: Mutant[] = [
     ],
   },
   {
+    id: 'expiry-loop-runs-once',
+    mistake: 'returns from inside the loop, so it takes back only one task at a time',
+    file: BROKER,
+    replace: [
+      [
+        `      else makePending(entry, now);
+      this.#tasks.changed(entry);
+`,
+        `      else makePending(entry, now);
+      this.#tasks.changed(entry);
+      return;
+`,
+      ],
+    ],
+  },
+  {
+    id: 'changed-after-the-loop',
+    mistake: 'calls changed after the loop, so only the last of the expired tasks reaches the journal',
+    file: BROKER,
+    replace: [
+      [
+        `    for (const entry of expiredEntries(this.#tasks.unfinished(), now)) {`,
+        `    let entry;
+    for (entry of expiredEntries(this.#tasks.unfinished(), now)) {`,
+      ],
+      [
+        `      else makePending(entry, now);
+      this.#tasks.changed(entry);
+    }`,
+        `      else makePending(entry, now);
+    }
+    if (entry) this.#tasks.changed(entry);`,
+      ],
+    ],
+  },
+  {
     id: 'expiry-without-changed',
     mistake: "takes tasks back, but doesn't tell the journal",
     ignores: 'In both cases, call changed.',
@@ -1295,6 +1331,37 @@ export const python: Mutant[] = [
         `            entry.task.retries += 1
             entry.task.error = f"lease`,
         `            entry.task.error = f"lease`,
+      ],
+    ],
+  },
+  {
+    id: 'expiry-loop-runs-once',
+    mistake: 'returns from inside the loop, so it takes back only one task at a time',
+    file: BROKER_PY,
+    replace: [
+      [
+        `                make_pending(entry, now)
+            self._tasks.changed(entry)
+`,
+        `                make_pending(entry, now)
+            self._tasks.changed(entry)
+            return
+`,
+      ],
+    ],
+  },
+  {
+    id: 'changed-after-the-loop',
+    mistake: 'calls changed after the loop, so only the last of the expired tasks reaches the journal',
+    file: BROKER_PY,
+    replace: [
+      [
+        `                make_pending(entry, now)
+            self._tasks.changed(entry)
+`,
+        `                make_pending(entry, now)
+        self._tasks.changed(entry)
+`,
       ],
     ],
   },

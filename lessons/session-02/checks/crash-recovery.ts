@@ -1,5 +1,5 @@
 import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
-import { expectExpiryKept, letLeaseRunOut } from '../expiry.ts';
+import { expectExpiriesKept, letLeasesRunOut } from '../expiry.ts';
 import { type Grant, Queue } from '../queue.ts';
 import { longTimeouts } from '../settings.ts';
 
@@ -100,12 +100,12 @@ async function expectReportsKept(
 }
 
 async function crashAfterExpiry(context: CheckContext, queue: Queue): Promise<void> {
-  const id = await letLeaseRunOut(context);
+  const ids = await letLeasesRunOut(context, 3);
   // This request makes the broker sync. A later stage is about reads that have to do that.
   await queue.add('posted after the expiry');
-  await expectExpiryKept(context, id, [
+  await expectExpiriesKept(context, ids, [
     'A lease that runs out changes its task, although no request asked for that. When does that change reach the disk?',
-    'Record an expiry like any other failed delivery.',
+    'Record each expiry like any other failed delivery, even if several leases run out at once.',
   ]);
 }
 

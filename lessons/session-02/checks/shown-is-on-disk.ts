@@ -1,7 +1,7 @@
 import type { CheckContext, NodeResponse } from '../../../src/verify/authoring.ts';
 import { brief } from '../../shared/brief.ts';
 import { stageCheck } from '../../shared/stages.ts';
-import { expectExpiryKept, letLeaseRunOut } from '../expiry.ts';
+import { expectExpiriesKept, letLeasesRunOut } from '../expiry.ts';
 import { longTimeouts } from '../settings.ts';
 
 /** The longest time that a sync takes, ms. */
@@ -96,7 +96,7 @@ export const check = stageCheck({
     for (const changeArrives of ['before', 'after'] as const)
       for (const observer of changeArrives === 'before' ? [...READERS, ...OTHERS] : READERS)
         for (let round = 0; round < ROUNDS; round++) await observeAndCrash(context, observer, changeArrives);
-    await expectExpiryKept(context, await letLeaseRunOut(context), HINTS.expiry);
+    await expectExpiriesKept(context, await letLeasesRunOut(context, 1), HINTS.expiry);
   },
 });
 
