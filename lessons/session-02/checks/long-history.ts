@@ -7,9 +7,19 @@ import { longTimeouts } from '../settings.ts';
 const TASKS = 1_050;
 const AT_ONCE = 50;
 const DEFAULT_LIMIT = 1_000;
-/** No pause ends until dsc skips this much time, ms. */
-const PAUSE_MS = 600_000;
-const settings = { ...longTimeouts, BACKOFF_BASE_MS: `${PAUSE_MS}`, BACKOFF_MAX_MS: `${PAUSE_MS}` };
+/** How many of the newest leases run out. */
+const SILENT = 5;
+/** No lease and no pause ends until dsc skips time, ms. */
+const LEASE_MS = 600_000;
+const PAUSE_MS = 3_600_000;
+/** The contract's 200 ms to notice that a lease has run out, and time for the disk. */
+const NOTICE_MS = 1_000;
+const settings = {
+  ...longTimeouts,
+  LEASE_MS: `${LEASE_MS}`,
+  BACKOFF_BASE_MS: `${PAUSE_MS}`,
+  BACKOFF_MAX_MS: `${PAUSE_MS}`,
+};
 const LATER = `${TASKS} tasks later`;
 
 export const check = stageCheck({
@@ -32,13 +42,19 @@ export const check = stageCheck({
     const paused = await queue.leaseNew('in its pause');
     await queue.fail(paused, 'no eggs');
     const held = await queue.leaseNew('takes long');
-    const silent = await queue.leaseNew('its worker is silent');
+    const oldest = await queue.leaseNew('its worker is silent');
 
-    await workOffBacklog(context, queue);
+    const backlog = await leaseBacklog(context, queue);
+    const working = backlog.slice(0, -SILENT);
+    const silent = [oldest, ...backlog.slice(-SILENT)];
+    await expectOnlySilentExpire(context, queue, [held, ...working], silent);
+    await inParallel(working, AT_ONCE, async (grant) =>
+      context.expectStatus(await queue.complete(grant), 200, `completing ${grant.task.id} under its lease`),
+    );
     context.expectStatus(await queue.complete(held), 200, `completing ${held.task.id}, ${LATER},`);
     await expectRemembered(context, queue, done);
     context.virtual?.skip(PAUSE_MS);
-    await expectBack(context, queue, [paused, silent]);
+    await expectBack(context, queue, [paused, ...silent]);
 
     await context.faults.restart('broker', { settings });
     await expectRemembered(context, queue, done);
@@ -50,8 +66,8 @@ export const check = stageCheck({
   },
 });
 
-/** All tasks are pending at once, then processing, and then completed. */
-async function workOffBacklog(context: CheckContext, queue: Queue): Promise<void> {
+/** All tasks are pending at once, and then processing. Returns their leases, oldest first. */
+async function leaseBacklog(context: CheckContext, queue: Queue): Promise<Grant[]> {
   const oldest = await queue.add('the first of many');
   const others = Array.from({ length: TASKS - 1 }, (_, n) => n);
   await inParallel(others, AT_ONCE, async (n) => void (await queue.add(n)));
@@ -62,9 +78,34 @@ async function workOffBacklog(context: CheckContext, queue: Queue): Promise<void
   await inParallel(others, AT_ONCE, async () => {
     grants.push(await queue.expectLease('w2', 'the backlog has more'));
   });
-  await inParallel(grants, AT_ONCE, async (grant) =>
-    context.expectStatus(await queue.complete(grant), 200, `completing ${grant.task.id} under its lease`),
+  return grants;
+}
+
+/** A few leases run out at once, among many that are extended. A single read has to show them all. */
+async function expectOnlySilentExpire(
+  context: CheckContext,
+  queue: Queue,
+  working: Grant[],
+  silent: Grant[],
+): Promise<void> {
+  context.virtual?.skip(LEASE_MS / 2);
+  await inParallel(working, AT_ONCE, async (grant) =>
+    context.expectStatus(await queue.extend(grant), 200, `extending ${grant.leaseId} before it runs out`),
   );
+  context.virtual?.skip(LEASE_MS / 2);
+  await context.elapse(NOTICE_MS);
+  const pending = (await queue.tasks('pending')).map(({ id }) => id);
+  for (const { task } of silent)
+    context.expect(pending.includes(task.id), {
+      expected: `${task.id} is pending again: its lease is one of ${silent.length} that ran out, while ${working.length} others were extended`,
+      seen: `${NOTICE_MS} ms later, GET /tasks?status=pending doesn't list it`,
+      impact: `the worker of ${task.id} is gone, but no other one gets that task`,
+      about: { values: [task.id] },
+      hints: [
+        'A single lease runs out as it should. Does your code look at every lease, and go on after the first one that has run out?',
+        'Each time you look for leases that have run out, end all of them, however many others there are.',
+      ],
+    });
 }
 
 async function expectRemembered(context: CheckContext, queue: Queue, done: Grant): Promise<void> {

@@ -44,10 +44,15 @@ export const check: Check = {
     await peer.heartbeat(term, { commitIndex: one.index });
     await withHints(IS_COMMITTED, () => expectEventually(context, NODE_UNDER_TEST, one.key!, one.value));
     await misses(two.key!, 'which comes after the committed entries');
-    // Another leader has a different entry at that index, and has committed it. node1 doesn't have it yet.
-    await peer.heartbeat(term + 1, { from: 'node3', commitIndex: two.index });
-    await misses(two.key!, `after the leader of term ${term + 1} has committed another entry ${two.index}`);
-    await peer.append(end, [one], { term: term + 1, from: 'node3', leaderCommit: two.index });
+    // node2 loses that entry, leads again, and commits a different one. node1 doesn't have it yet.
+    await peer.heartbeat(term + 1, { from: 'node2', commitIndex: two.index });
+    await misses(
+      two.key!,
+      `after node2, which leads again in term ${term + 1}, has committed another entry ${two.index}`,
+    );
+    await peer.heartbeat(term + 2, { from: 'node3', commitIndex: two.index });
+    await misses(two.key!, `after the leader of term ${term + 2} has committed another entry ${two.index}`);
+    await peer.append(end, [one], { term: term + 2, from: 'node3', leaderCommit: two.index });
     await misses(two.key!, `after a Replicate that shows only that the logs match up to entry ${one.index}`);
     if (context.virtual) {
       const draft = await loseElection(context, peer, one);
@@ -64,8 +69,8 @@ export const check: Check = {
 
 /** A node can also enter a term through its own timer. @returns an entry that it got in the term before */
 async function loseElection(context: CheckContext, peer: StorePeer, committed: LogEntry): Promise<LogEntry> {
-  const term = committed.term + 1;
-  const [kept, draft] = peer.entries(committed.index, [term, term], context.unique('f'));
+  const term = committed.term + 2;
+  const [kept, draft] = peer.entries(committed.index, [term - 1, term], context.unique('f'));
   await peer.append(position(committed), [kept, draft], { term, from: 'node3', leaderCommit: kept.index });
   context.virtual!.fireElectionTimer(NODE_UNDER_TEST);
   await context.elapse(TIMED_OUT_MS);
