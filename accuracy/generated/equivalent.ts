@@ -26,6 +26,8 @@ const HISTORY_NEVER_FAILS =
 const ASKS_ITSELF = 'The node that asks is one of the owners, so in mode ap, at least one always responds.';
 const IS_MEMBER = 'The provided code calls leave only for a member of the room, so the room exists.';
 const OPEN = 'The contract leaves open whether a completed task keeps an earlier error.';
+const SAME_RECORD = 'A repeated report writes the same record again, and the journal keeps the last one.';
+const NOTHING_TO_SAVE = 'The storage writes only what has changed, so asking it more often does no harm.';
 
 export const EQUIVALENT: readonly Equivalent[] = [
   { file: 'messaging/inbox.ts', change: 'this.#forgetOldest(); → ;', why: FORGETS },
@@ -275,5 +277,51 @@ export const EQUIVALENT: readonly Equivalent[] = [
     change:
       "if (last && requestId < last.requestId) return { result: 'stale_request', held: this.get(command.key) }; → if (last && requestId <= last.requestId) return { result: 'stale_request', held: this.get(command.key) };",
     why: ALREADY_EQUAL,
+  },
+  {
+    file: 'messaging/retry.py',
+    change: 'if time.monotonic() * 1000 + pause >= deadline: → inside the block of try:',
+    why: 'The code after the try is reached only through its except.',
+  },
+  {
+    file: 'workqueue/broker.ts',
+    change: 'this.#tasks.changed(entry); → after the block of if (entry.completedBy !== leaseId) {',
+    why: SAME_RECORD,
+  },
+  {
+    file: 'workqueue/broker.py',
+    change: 'self._tasks.changed(entry) → after the block of if entry.completed_by != lease_id:',
+    why: SAME_RECORD,
+  },
+  {
+    file: 'store/partitioned/ring.py',
+    change: 'if len(owners) == replicas: → inside the block of if point.node not in owners:',
+    why: 'The list grows only in that block.',
+  },
+  {
+    file: 'consensus/election.ts',
+    change: 'effects.persist = true; → after the block of if (term > node.currentTerm) {',
+    why: NOTHING_TO_SAVE,
+  },
+  {
+    file: 'consensus/election.py',
+    change: 'effects.persist = True → after the block of if term > node.current_term:',
+    why: NOTHING_TO_SAVE,
+  },
+  {
+    file: 'consensus/replication.ts',
+    change: 'effects.persist = true; → after the block of for (const entry of entries) {',
+    why: NOTHING_TO_SAVE,
+  },
+  {
+    file: 'consensus/replication.py',
+    change: 'effects.persist = True → after the block of for entry in data.entries:',
+    why: NOTHING_TO_SAVE,
+  },
+  {
+    file: 'consensus/commit.ts',
+    change:
+      'return; → after the block of for (let index = lastIndex(node.log); index > node.commitIndex; index -= 1) {',
+    why: 'Once commitIndex is index, the loop ends anyway.',
   },
 ];

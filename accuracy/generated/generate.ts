@@ -4,7 +4,7 @@ import type { Language } from '../../src/course/lessons/languages.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import type { Mutant, Of } from '../alteration.ts';
 import { type LearnersFile, learnersCode } from './learners-code.ts';
-import { changeSteps } from './statements.ts';
+import { changeBlocks, changeSteps } from './statements.ts';
 import { changeTypeScript } from './stryker.ts';
 
 /**
@@ -29,10 +29,18 @@ async function mutantsOf(learners: LearnersFile, language: Language): Promise<Mu
     language === 'typescript'
       ? [...(await changeTypeScript(source, lines)), ...changeSteps(source, lines, ';')]
       : [...(await changePython(source)), ...changeSteps(source, lines, 'pass')];
-  return [...new Set(changed)].flatMap((mutant) => {
-    const { line, mistake } = difference(source, mutant);
-    return lines.has(line) ? [{ id: `${file}:${line}`, mistake, file, replace: [[source, mutant]] }] : [];
-  });
+  const described = [...new Set(changed)].map((mutant) => ({
+    ...difference(source, mutant),
+    source: mutant,
+  }));
+  return [...described, ...changeBlocks(source, lines)]
+    .filter(({ line }) => lines.has(line))
+    .map(({ line, mistake, source: mutant }) => ({
+      id: `${file}:${line}`,
+      mistake,
+      file,
+      replace: [[source, mutant]],
+    }));
 }
 
 async function changePython(source: string): Promise<string[]> {
