@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import { type Answer, create, dummy, fake, overlay, type TestCase } from '../../src/verify/authoring.ts';
 import { similarNames } from '../shared/inputs.ts';
-import type { Created, Fake } from '../shared/objects.ts';
 
 /** The people in a test case, and the rooms. */
 export interface Participants {
@@ -60,22 +59,14 @@ export function connections(
   return Object.fromEntries(all);
 }
 
-/** One of `connections`. `$base` is set if the test case has replaced some of its methods. */
-export interface GivenConnection extends Created<[userId: string, socket: { bufferedBytes: Fake }]> {
-  $base?: GivenConnection;
-}
-
 /** The name of the fake that gets what's sent to a window. */
 export const sendOf = (window: string): string => `${window}.send`;
-
-/** The name of the window that's an argument of a call. */
-export const windowIn = (arg: unknown): string => (arg as { name: string }).name;
 
 /**
  * Lets the clients be silent for a while before the first call. Until the server gives up on them, that
  * mustn't make a difference, and settings can make its timeout as long as they like.
  */
-export function afterSilence(testCases: fc.Arbitrary<TestCase>): fc.Arbitrary<TestCase> {
+export function afterSilence<Case extends TestCase>(testCases: fc.Arbitrary<Case>): fc.Arbitrary<Case> {
   return fc.tuple(testCases, fc.constantFrom(0, 0, 7_000, 55_000)).map(([testCase, at]) => {
     const [first, ...others] = testCase.calls;
     return { ...testCase, calls: [{ ...first!, at }, ...others] };

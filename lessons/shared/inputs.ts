@@ -97,7 +97,7 @@ export const LONGEST_WAIT_MS = 25_000;
 export const MONTH_MS = 30 * 24 * 3_600_000;
 
 /** In some test cases, a month passes before one of the calls, which otherwise follow each other right away. */
-export function withLongPause(testCases: fc.Arbitrary<TestCase>): fc.Arbitrary<TestCase> {
+export function withLongPause<Case extends TestCase>(testCases: fc.Arbitrary<Case>): fc.Arbitrary<Case> {
   return fc.tuple(testCases, fc.constantFrom(0, 0, 0, 0, 1, 1, 2, 4)).map(([testCase, place]) => {
     const calls = testCase.calls.map((call, n) =>
       n > 0 && n === place && !call.probe ? { ...call, at: MONTH_MS } : call,
@@ -105,6 +105,9 @@ export function withLongPause(testCases: fc.Arbitrary<TestCase>): fc.Arbitrary<T
     return { ...testCase, calls };
   });
 }
+
+/** The calls that a test case makes before this one. */
+export const callsBefore = <C>(call: C, calls: readonly C[]): C[] => calls.slice(0, calls.indexOf(call));
 
 /** Every 4xx is final, even those after which HTTP clients usually try again. */
 export const refusalStatus = fc.oneof(fc.constantFrom(400, 408, 409, 425, 429), int(400, 499));

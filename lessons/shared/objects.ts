@@ -1,13 +1,7 @@
 /** Objects of the code that all systems share, for the test cases of functions. */
-import { type Answer, create, dummy, fake, overlay, type Special } from '../../src/verify/authoring.ts';
+import { type Answer, create, dummy, fake, overlay } from '../../src/verify/authoring.ts';
 
-/** What `fake` returns, for a rule that looks into a test case. */
-export type Fake = Extract<Special, { $: 'fake' }>;
-
-/** The same for `create`. */
-export interface Created<Args extends unknown[]> {
-  args: Args;
-}
+export type Fake = ReturnType<typeof fake>;
 
 /** The settings of node1, which has two peers. */
 export const config = create('shared/config#readConfig', {

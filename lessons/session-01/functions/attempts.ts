@@ -1,23 +1,42 @@
 /** The rules that `sendWithRetry` has to follow, from its first attempt to its end. */
 
+import type { sendWithRetry } from '../../../solutions/messaging/retry.ts';
 import {
   type Answer,
   type Call,
-  type CallResults,
+  type CallOf,
+  type CaseResults,
   type Ended,
   type FakeCall,
   firstViolation,
   plain,
   type Rule,
   type Rules,
-  type TestCase,
   type Violation,
 } from '../../../src/verify/authoring.ts';
 import { named } from '../../shared/inputs.ts';
+import type { Fake } from '../../shared/objects.ts';
 import { GRAIN_MS } from './messages.ts';
+import type { Timed } from './timing.ts';
 import { ceilingOf, type Timing } from './timing.ts';
 
-/** A call of `sendWithRetry`. Times are in ms since it began. */
+/** A call of `sendWithRetry`, with its arguments. */
+export interface Send extends CallOf<typeof sendWithRetry> {
+  at: number;
+  message: unknown;
+  attempt: Fake;
+  timing: Timing;
+  deadlineMs: number;
+}
+
+export interface SendCase extends Timed {
+  /** The call that's judged. */
+  last: Send;
+  /** What the node does in the meantime. */
+  work: Call & { at: number };
+}
+
+/** What came of a call of `sendWithRetry`. Times are in ms since it began. */
 interface Sending {
   message: unknown;
   timing: Timing;
@@ -45,18 +64,12 @@ interface Attempt {
   call: FakeCall;
 }
 
-/** In every test case, the last two calls are the one that's judged, and the node's other work. */
-function sendingOf({ calls, fakes }: CallResults, testCase: TestCase): Sending {
-  const [ended, worked] = calls.slice(-2) as [Ended, Ended];
-  const [send, work] = testCase.calls.slice(-2) as [Required<Call>, Required<Call>];
-  const [message, { answers, serial }, timing, deadlineMs] = send.args as [
-    unknown,
-    { answers: Answer[]; serial: number },
-    Timing,
-    number,
-  ];
+function sendingOf(yours: CaseResults, { last: send, work, setBackMs }: SendCase): Sending {
+  const ended = yours.of(send);
+  const { message, timing, deadlineMs } = send;
+  const { answers, serial } = send.attempt;
   let endedAt = 0;
-  const attempts = fakes
+  const attempts = yours.fakes
     .filter((call) => call.serial === serial)
     .map((call, index, all): Attempt => {
       const [message, timeoutMs] = call.args;
@@ -71,10 +84,10 @@ function sendingOf({ calls, fakes }: CallResults, testCase: TestCase): Sending {
     message,
     timing,
     deadlineMs,
-    isClockSetBack: Boolean(testCase.setBackMs),
+    isClockSetBack: Boolean(setBackMs),
     attempts,
     ended: ended.at === undefined ? ended : { ...ended, at: ended.at - send.at },
-    blockedMs: worked.at! - work.at,
+    blockedMs: yours.of(work).at! - work.at,
   };
 }
 
@@ -231,8 +244,8 @@ const isTooLate = ({ answer: { after }, timeoutMs }: Attempt) =>
   after !== 'timeout' && timeoutMs < Number(after) + GRAIN_MS;
 
 /** Goes through the attempts in order, up to the first one that breaks a rule. */
-export const followsTheRules: Rule = (outcome, testCase) => {
-  const sending = sendingOf(outcome, testCase);
+export const followsTheRules: Rule<[CaseResults, SendCase]> = (yours, testCase) => {
+  const sending = sendingOf(yours, testCase);
   let violation = firstViolation(ALWAYS, sending);
   for (const attempt of sending.attempts) {
     const atStart = firstViolation(WHEN_AN_ATTEMPT_BEGINS, attempt, sending);

@@ -1,7 +1,16 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription, Hint, Rule, Violation } from '../../../src/verify/authoring.ts';
-import { data } from '../../../src/verify/authoring.ts';
+import type { backoffMs as ourBackoffMs } from '../../../solutions/messaging/retry.ts';
+import {
+  type CallOf,
+  type CaseResults,
+  data,
+  type FunctionDescription,
+  type Hint,
+  type Rule,
+  type Violation,
+} from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
+import type { Timed } from './timing.ts';
 import { ceilingOf, leavesTimingAlone, RETRY, type Timing, timing } from './timing.ts';
 
 /** Enough calls to see whether the pauses are spread out. */
@@ -17,11 +26,28 @@ const ROUNDING_MS = 1;
 /** Some solutions overflow 32 bits, and some can't go past 2 ** 1023. */
 const failures = fc.oneof({ withCrossShrink: true }, int(0, 12), fc.constantFrom(30, 1_100));
 
+interface Pauses extends Timed {
+  failures: number;
+  timing: Timing;
+  calls: CallOf<typeof ourBackoffMs>[];
+}
+
+function pausesAfter(failures: number, timing: Timing): Pauses {
+  const args = [failures, data(`${RETRY}#Timing`, timing)];
+  const call = { of: RETRY, name: 'backoffMs', args, probe: true as const };
+  const last = { ...call, timing };
+  return {
+    failures,
+    timing,
+    last,
+    calls: [...Array.from({ length: PAUSES - 1 }, () => ({ ...call })), last],
+  };
+}
+
 /** Says what's wrong with the pauses that the calls returned, if anything. */
-const returnsRandomPauses: Rule = ({ calls }, testCase) => {
-  const [failures, timing] = testCase.calls[0]!.args as [number, Timing];
+const returnsRandomPauses: Rule<[CaseResults, Pauses]> = (yours, { failures, timing, calls }) => {
   const ceiling = ceilingOf(failures, timing);
-  const pauses = calls.map(({ returned }) => returned as number);
+  const pauses = calls.map((call) => yours.of(call).returned!);
   const [least, most] = [Math.min(...pauses), Math.max(...pauses)].map(Math.round) as [number, number];
   const violation = (seen: string, hint?: Hint, about = 0): Violation => ({
     expected: `backoffMs(${failures}, timing) should return a random pause from ${ceiling / 2} to ${ceiling}`,
@@ -50,20 +76,13 @@ const returnsRandomPauses: Rule = ({ calls }, testCase) => {
   return hasFavorite && violation(`often returns exactly ${often}`, '#in-step');
 };
 
-export const backoffMs: FunctionDescription = {
+export const backoffMs: FunctionDescription<Pauses> = {
   id: 'backoffMs',
   exercise: 'backoff',
   file: RETRY,
   property: '`backoffMs` doubles the pause with each failure, up to a limit, and makes it random',
   chapter: 'fundamentals/02-message-passing.md#retry-with-backoff',
-  testCases: fc.tuple(failures, timing).map(([failures, timing]) => ({
-    calls: Array.from({ length: PAUSES }, () => ({
-      of: RETRY,
-      name: 'backoffMs',
-      args: [failures, data(`${RETRY}#Timing`, timing)],
-      probe: true as const,
-    })),
-  })),
+  testCases: fc.tuple(failures, timing).map(([failures, timing]) => pausesAfter(failures, timing)),
   rules: {
     'returns random pauses': returnsRandomPauses,
     'leaves the timing as it is': leavesTimingAlone,

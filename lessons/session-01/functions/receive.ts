@@ -1,8 +1,9 @@
 import * as fc from 'fast-check';
+import type { Inbox } from '../../../solutions/messaging/inbox.ts';
 import {
   type Answer,
-  type Call,
-  type CallResults,
+  type CallOf,
+  type CaseResults,
   create,
   type Ended,
   type FakeCall,
@@ -11,11 +12,10 @@ import {
   firstViolationAmong,
   type Hint,
   type Rules,
-  resultsOf,
+  resultOf,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { ids, int, LONGEST_WAIT_MS, MONTH_MS, orRarely } from '../../shared/inputs.ts';
-import type { Created, Fake } from '../../shared/objects.ts';
 import { GRAIN_MS, message, refusal, reply, unknownType } from './messages.ts';
 
 /** Almost as long as a message can be, in characters. */
@@ -24,14 +24,32 @@ const LONG = 'word '.repeat(200_000);
 /** A node remembers this many ids, and their replies. */
 const REMEMBERED = 10_000;
 
+interface Arrival extends CallOf<Inbox['receive']> {
+  id: string;
+  at: number;
+  /** Set if the contract doesn't say what it returns. */
+  isOpen?: true;
+}
+
+interface Arrivals extends TestCase {
+  calls: Arrival[];
+  /** How `handle` responds. */
+  answers: Answer[];
+}
+
+function arrival(arriving: { id: string; [field: string]: unknown }, at: number): Arrival {
+  return { of: 'inbox', name: 'receive', args: [arriving], at, id: arriving.id };
+}
+
+function arrivals(answers: Answer[], calls: Arrival[]): Arrivals {
+  return { given: { inbox: create('messaging/inbox#Inbox', fake('handle', ...answers)) }, calls, answers };
+}
+
 /** A few messages whose copies come late, and many others in between. */
-const manyMessages: TestCase = (() => {
+const manyMessages = (() => {
   const [refused, long, early] = ['refused-once', 'long-reply', 'the-first'];
-  const receive = (id: string, at: number, type?: string): Call => {
-    return { of: 'inbox', name: 'receive', args: [message(id, type)], at };
-  };
-  const handle = fake(
-    'handle',
+  const receive = (id: string, at: number, type?: string) => arrival(message(id, type), at);
+  const answers: Answer[] = [
     { when: [{ id: refused }], until: 2, throws: unknownType, after: 1 },
     { when: [{ id: long }], returns: LONG, after: 1 },
     { when: [{ type: 'slow' }], returns: 'done', after: 1_000 },
@@ -40,49 +58,42 @@ const manyMessages: TestCase = (() => {
     { when: [{ id: 'quick' }], until: 900, returns: 'in time', after: 1 },
     { when: [{ id: 'quick' }], returns: 'too late', after: 1 },
     { returns: 'ok', after: 1 },
-  );
-  return {
-    given: { inbox: create('messaging/inbox#Inbox', handle) },
-    calls: [
-      receive(early, 0),
-      receive(refused, 0),
-      // A few at a time, because code that waits for its turn would take too long with all of them.
-      ...Array.from({ length: REMEMBERED - 10 }, (_, n) => receive(`m${n}`, 5 + Math.floor(n / 50))),
-      // Copies don't count toward the number of messages to remember, no matter how many there are.
-      ...Array.from({ length: 40 }, (_, n) => receive('m1', 250 + n)),
-      receive(early, 300),
-      receive(refused, 300),
-      receive(long, 300),
-      receive('m0', 310),
-      // Now, the node can forget the oldest ids, but not the ones that it has just handled.
-      ...Array.from({ length: 200 }, (_, n) => receive(`slow${n}`, 320, 'slow')),
-      receive('quick', 330),
-      receive(refused, 340),
-      receive(long, 340),
-    ],
-  };
+  ];
+  return arrivals(answers, [
+    receive(early, 0),
+    receive(refused, 0),
+    // A few at a time, because code that waits for its turn would take too long with all of them.
+    ...Array.from({ length: REMEMBERED - 10 }, (_, n) => receive(`m${n}`, 5 + Math.floor(n / 50))),
+    // Copies don't count toward the number of messages to remember, no matter how many there are.
+    ...Array.from({ length: 40 }, (_, n) => receive('m1', 250 + n)),
+    receive(early, 300),
+    receive(refused, 300),
+    receive(long, 300),
+    receive('m0', 310),
+    // Now, the node can forget the oldest ids, but not the ones that it has just handled.
+    ...Array.from({ length: 200 }, (_, n) => receive(`slow${n}`, 320, 'slow')),
+    receive('quick', 330),
+    receive(refused, 340),
+    receive(long, 340),
+  ]);
 })();
 
 /** A copy, and then messages that have only its id. A node can take those for copies, too, or refuse them. */
-const sameId: TestCase = {
-  given: { inbox: create('messaging/inbox#Inbox', fake('handle', { returns: 'ok', after: 1 })) },
-  calls: [
-    message('m1'),
-    message('m1'),
-    { ...message('m1'), from: 'node3' },
-    { ...message('m1', 'add'), data: { n: 1 } },
-  ].map((each, n) => {
-    return { of: 'inbox', name: 'receive', args: [each], at: 5 * n };
-  }),
-};
+const sameId = arrivals(
+  [{ returns: 'ok', after: 1 }],
+  [
+    arrival(message('m1'), 0),
+    arrival(message('m1'), 5),
+    { ...arrival({ ...message('m1'), from: 'node3' }, 10), isOpen: true },
+    { ...arrival({ ...message('m1', 'add'), data: { n: 1 } }, 15), isOpen: true },
+  ],
+);
 
 /** Copies wait for a message that's then refused. They may share its error or try again, but must not crash. */
-const refusedMeanwhile: TestCase = {
-  given: {
-    inbox: create('messaging/inbox#Inbox', fake('handle', { throws: unknownType, after: 10 })),
-  },
-  calls: [0, 2, 4].map((at) => ({ of: 'inbox', name: 'receive', args: [message('m1')], at })),
-};
+const refusedMeanwhile = arrivals(
+  [{ throws: unknownType, after: 10 }],
+  [0, 2, 4].map((at) => arrival(message('m1'), at)),
+);
 
 /** A few messages, and copies of them. */
 const withCopies = fc
@@ -108,13 +119,11 @@ const withCopies = fc
   })
   .map(({ answers, ids, copies }) => {
     let at = 0;
-    return {
-      given: { inbox: create('messaging/inbox#Inbox', fake('handle', ...answers)) },
-      calls: copies.map(([id, gap]) => {
-        at += gap;
-        return { of: 'inbox', name: 'receive', args: [message(ids[id]!)], at };
-      }),
-    };
+    const calls = copies.map(([id, gap]) => {
+      at += gap;
+      return arrival(message(ids[id]!), at);
+    });
+    return arrivals(answers, calls);
   });
 
 /** What became of the messages with one id. */
@@ -127,19 +136,16 @@ interface Copies {
   last: Ended;
   /** The calls of `handle`. */
   handled: { call: FakeCall; answer: Answer }[];
-  testCase: TestCase;
+  testCase: Arrivals;
 }
 
-const idOf = ({ args }: Call | FakeCall): string => args[0].id;
-
-function copiesOf({ calls, fakes }: CallResults, testCase: TestCase): Copies[] {
-  const { answers } = (testCase.given!.inbox as Created<[Fake]>).args[0];
-  const handledById = Map.groupBy(fakes, idOf);
-  const copiesById = Map.groupBy(calls.keys(), (index) => idOf(testCase.calls[index]!));
-  return [...copiesById].map(([id, indexes]) => ({
+function copiesOf(yours: CaseResults, testCase: Arrivals): Copies[] {
+  const { calls, answers } = testCase;
+  const handledById = Map.groupBy(yours.fakes, ({ args: [message] }): string => message.id);
+  return [...Map.groupBy(calls, ({ id }) => id)].map(([id, copies]) => ({
     subject: `the message with the id ${JSON.stringify(id)}`,
-    copies: indexes.map((index) => ({ index, at: testCase.calls[index]!.at! })),
-    last: calls[indexes.at(-1)!]!,
+    copies: copies.map((copy) => ({ index: yours.of(copy).index, at: copy.at })),
+    last: yours.of(copies.at(-1)!),
     handled: (handledById.get(id) ?? []).map((call) => ({ call, answer: answers[call.answer!]! })),
     testCase,
   }));
@@ -153,8 +159,9 @@ const FOR_EACH_ID: Rules<[Copies]> = {
     const { returns, after } = first.answer;
     const arrivedBy = ({ at }: FakeCall) => copies.findLast((copy) => copy.at < at + 0.5)!;
     const [one, other] = [arrivedBy(first.call), arrivedBy(again.call)];
-    const before = new Set(testCase.calls.slice(0, one.index + 1).map(idOf));
-    const between = testCase.calls.slice(one.index + 1, other.index).map(idOf);
+    const allIds = testCase.calls.map(({ id }) => id);
+    const before = new Set(allIds.slice(0, one.index + 1));
+    const between = allIds.slice(one.index + 1, other.index);
     const newIds = new Set(between.filter((id) => !before.has(id))).size;
     let hint: Hint = returns ? '#late-copy' : '#empty-reply';
     if (again.call.at < first.call.at + Number(after) - 0.1)
@@ -192,31 +199,31 @@ const FOR_EACH_ID: Rules<[Copies]> = {
   },
 };
 
-export const receive: FunctionDescription = {
+export const receive: FunctionDescription<Arrivals> = {
   id: 'receive',
   exercise: 'receive',
   file: 'messaging/inbox',
   property: '`receive` handles each message once, and gives every copy the same reply',
   chapter: 'fundamentals/02-message-passing.md#duplicates',
-  testCases: orRarely<TestCase>([sameId, refusedMeanwhile], withCopies),
+  testCases: orRarely([sameId, refusedMeanwhile], withCopies),
   largest: manyMessages,
   hasOpenResultType: true,
   rules: {
-    'looks only at the id': ({ fakes }, testCase) =>
+    'looks only at the id': ({ fakes: [_first, again] }, testCase) =>
       testCase === sameId &&
-      fakes.length > 1 &&
-      fakes[1]!.begun > 2 && {
+      again &&
+      again.begun > 2 && {
         expected: 'only the first message with the id "m1" should be handled',
         seen: 'also handles one that has this id, but another sender or content',
-        about: fakes[1],
+        about: again,
         hint: '#more-than-the-id',
       },
-    'handles each message once': (outcome, testCase) =>
-      testCase !== refusedMeanwhile && firstViolationAmong(FOR_EACH_ID, copiesOf(outcome, testCase)),
+    'handles each message once': (yours, testCase) =>
+      testCase !== refusedMeanwhile && firstViolationAmong(FOR_EACH_ID, copiesOf(yours, testCase)),
   },
-  hintFor: (_seen, _expected, _testCase, [part]) => (part === 'calls' ? '#wrong-reply' : undefined),
-  view: (outcome, testCase) => ({
-    calls: resultsOf(outcome).slice(0, testCase === sameId ? 2 : undefined),
-    'the number of messages that it handled': testCase !== refusedMeanwhile && outcome.fakes.length,
+  hintFor: (_yours, _ours, _testCase, { call }) => call && '#wrong-reply',
+  view: (results, testCase) => ({
+    calls: testCase.calls.filter(({ isOpen }) => !isOpen).map((call) => resultOf(results.of(call))),
+    'the number of messages that it handled': testCase !== refusedMeanwhile && results.fakes.length,
   }),
 };

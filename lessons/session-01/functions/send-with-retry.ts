@@ -1,17 +1,16 @@
 import * as fc from 'fast-check';
 import {
   type Answer,
-  type Call,
   create,
   data,
   dummy,
   type FunctionDescription,
   fake,
   overlay,
-  type Special,
-  type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { int, mostly } from '../../shared/inputs.ts';
+import type { Fake } from '../../shared/objects.ts';
+import type { Send, SendCase } from './attempts.ts';
 import { followsTheRules } from './attempts.ts';
 import { message, refusal, reply, unknownType } from './messages.ts';
 import { leavesTimingAlone, RETRY, type Timing, timing } from './timing.ts';
@@ -30,14 +29,29 @@ const silences = [
   silence(3, "the response was cut off or isn't JSON: aborted"),
 ];
 
-function sending(message: unknown, attempt: Special, timing: Timing, deadlineMs: number, at = 0): Call {
+function sending(message: unknown, attempt: Fake, timing: Timing, deadlineMs: number, at = 0): Send {
   const args = [message, attempt, data(`${RETRY}#Timing`, timing), deadlineMs];
-  return { of: RETRY, name: 'sendWithRetry', args, at, returnsTuple: true };
+  return {
+    of: RETRY,
+    name: 'sendWithRetry',
+    args,
+    at,
+    returnsTuple: true,
+    message,
+    attempt,
+    timing,
+    deadlineMs,
+  };
 }
 
 /** What the node can do in the meantime, and when. */
 const others = overlay(dummy('the node'), { work: fake('work') });
-const working = (at: number): Call => ({ of: 'others', name: 'work', args: [], at, probe: true });
+
+/** After the `earlier` calls, a message is sent, and at `workAt`, the node does something else. */
+function whileWorking(earlier: Send[], last: Send, workAt: number): SendCase {
+  const work = { of: 'others', name: 'work', args: [], at: workAt, probe: true as const };
+  return { given: { others }, calls: [...earlier, last, work], last, work };
+}
 
 const USUAL: Timing = { attemptTimeoutMs: 200, backoffBaseMs: 50, backoffMaxMs: 1_000 };
 
@@ -50,9 +64,8 @@ const IN_VAIN = 300;
  */
 const IN_A_HURRY = 50;
 
-const amongMany: TestCase = {
-  given: { others },
-  calls: [
+const amongMany = whileWorking(
+  [
     ...Array.from({ length: IN_VAIN }, (_, n) => {
       const timing = { attemptTimeoutMs: 5_000, backoffBaseMs: 50, backoffMaxMs: 1_000 };
       return sending({ ...message(`v${n}`), to: 'node3' }, fake('attempt', silences[0]!), timing, 10_000);
@@ -61,10 +74,10 @@ const amongMany: TestCase = {
       const timing = { attemptTimeoutMs: 500, backoffBaseMs: 1_000, backoffMaxMs: 1_000 };
       return sending({ ...message(`h${n}`), to: 'node4' }, fake('attempt', silences[1]!), timing, 900);
     }),
-    sending(message('m1'), fake('attempt', { returns: 'm1', after: 2 }), USUAL, 1_000),
-    working(100),
   ],
-};
+  sending(message('m1'), fake('attempt', { returns: 'm1', after: 2 }), USUAL, 1_000),
+  100,
+);
 
 /** A message is sent while the node does other work, and perhaps while an identical one is on its way. */
 const testCases = fc
@@ -103,19 +116,14 @@ const testCases = fc
     const answered = { returns: 'for m0', after: Math.min(twinMs! * unitMs, longest) };
     const ofTwin = fake('attempt', twinMs === 0 ? { throws: unknownType, after: 1 } : answered);
     const sentAt = twinMs === 0 ? 5 : 0;
-    return {
-      setBackMs,
-      given: { others },
-      calls: [
-        ...(twinMs === null ? [] : [sending(twin, ofTwin, timing, deadlineMs)]),
-        sending(message('m1'), fake('attempt', ...failures, end), timing, deadlineMs, sentAt),
-        // A call counts as stuck some time after the last one has begun.
-        working(sentAt + (unitMs === 1 ? meanwhile : deadlineMs)),
-      ],
-    };
+    const earlier = twinMs === null ? [] : [sending(twin, ofTwin, timing, deadlineMs)];
+    const judged = sending(message('m1'), fake('attempt', ...failures, end), timing, deadlineMs, sentAt);
+    // A call counts as stuck some time after the last one has begun.
+    const workAt = sentAt + (unitMs === 1 ? meanwhile : deadlineMs);
+    return { ...whileWorking(earlier, judged, workAt), setBackMs };
   });
 
-export const sendWithRetry: FunctionDescription = {
+export const sendWithRetry: FunctionDescription<SendCase> = {
   id: 'sendWithRetry',
   exercise: 'send',
   file: RETRY,
@@ -128,7 +136,7 @@ export const sendWithRetry: FunctionDescription = {
   rules: {
     'makes the right attempts, and ends in the right way': followsTheRules,
     'decides by the pause that it drew': ({ fakes }) =>
-      fakes.filter(({ args }) => args[0]?.to === 'node4').length === IN_A_HURRY && {
+      fakes.filter(({ args: [message] }) => message?.to === 'node4').length === IN_A_HURRY && {
         expected: 'with 897 ms left and pauses of 500 to 1000 ms, most messages should get a second attempt',
         seen: `gives up on all ${IN_A_HURRY} after one attempt`,
         about: IN_VAIN,

@@ -1,8 +1,7 @@
 /** The settings that `backoffMs` and `sendWithRetry` share. */
 
 import * as fc from 'fast-check';
-import type { Rule } from '../../../src/verify/authoring.ts';
-import { plain } from '../../../src/verify/authoring.ts';
+import type { Call, CaseResults, Rule, TestCase } from '../../../src/verify/authoring.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 
 export const RETRY = 'messaging/retry';
@@ -24,13 +23,17 @@ export function ceilingOf(failures: number, { backoffBaseMs, backoffMaxMs }: Tim
   return Math.min(backoffBaseMs * 2 ** failures, backoffMaxMs);
 }
 
+/** A test case of either function. */
+export interface Timed extends TestCase {
+  /** The function's last call. */
+  last: Call & { timing: Timing };
+}
+
 /** All messages of a node share its timing. */
-export const leavesTimingAlone: Rule = ({ calls }, testCase) => {
-  const index = testCase.calls.findLastIndex(({ of }) => of === RETRY);
-  const given = plain(
-    testCase.calls[index]!.args.find((arg) => (arg as Partial<Timing>)?.backoffBaseMs),
-  ) as Timing;
-  const now: Timing | undefined = calls[index]!.args.find((arg) => arg?.backoffBaseMs !== undefined);
+export const leavesTimingAlone: Rule<[CaseResults, Timed]> = (yours, { last }) => {
+  const { args, index } = yours.of(last);
+  const given = last.timing;
+  const now: Timing | undefined = args.find((arg) => arg?.backoffBaseMs !== undefined);
   const changed = now && (Object.keys(given) as (keyof Timing)[]).find((name) => now[name] !== given[name]);
   return (
     changed && {

@@ -1,6 +1,12 @@
 import * as fc from 'fast-check';
 import type { Entry } from '../../../solutions/workqueue/lease.ts';
-import { type CallResult, type FunctionDescription, resultsOf } from '../../../src/verify/authoring.ts';
+import {
+  type CallResult,
+  type FunctionDescription,
+  type OneCall,
+  oneCall,
+  resultsOf,
+} from '../../../src/verify/authoring.ts';
 import { int, withOnly } from '../../shared/inputs.ts';
 import { TASK_FIELDS } from './broker.ts';
 import { NOW } from './broker-test-cases.ts';
@@ -53,22 +59,26 @@ function withOurFields(result: CallResult): unknown {
   return { returned: Object.fromEntries(entries) };
 }
 
-export const replay: FunctionDescription = {
+/** In a result, a Map has become an object. */
+type Replay = () => Record<string, Entry>;
+
+export const replay: FunctionDescription<OneCall<Replay>> = {
   id: 'replay',
   file: 'workqueue/journal',
   property: '`replay` rebuilds the tasks as they were, in their order of arrival',
   chapter: 'fundamentals/03-queue-system.md#after-a-crash',
-  testCases: records.map((all) => ({
-    calls: [{ of: 'workqueue/journal', name: 'replay', args: [possible(all), RESTARTED_AT] }],
-  })),
+  testCases: records.map((all) =>
+    oneCall({ of: 'workqueue/journal', name: 'replay', args: [possible(all), RESTARTED_AT] }),
+  ),
   hasOpenResultType: true,
-  hintFor: (_seen, _expected, _testCase, path) => {
-    if (path.at(-1) === 'leases') return '#every-lease-counts';
-    if (path.at(-1) === 'retries') return '#crash-is-no-failure';
-    return path.at(-1) === 'status' || path.at(-1) === 'availableAt' ? '#after-a-restart' : undefined;
+  hintFor: (_yours, _ours, _testCase, { path }) => {
+    const field = path.at(-1);
+    if (field === 'leases') return '#every-lease-counts';
+    if (field === 'retries') return '#crash-is-no-failure';
+    return field === 'status' || field === 'availableAt' ? '#after-a-restart' : undefined;
   },
-  view: (outcome) => ({
-    calls: resultsOf(outcome).map(withOurFields),
-    'the order of the tasks': Object.keys(outcome.calls[0]!.returned ?? {}),
+  view: (results, { call }) => ({
+    calls: resultsOf(results).map(withOurFields),
+    'the order of the tasks': Object.keys(results.of(call).returned ?? {}),
   }),
 };

@@ -1,27 +1,39 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
-import type { Point } from '../../../solutions/store/partitioned/ring.ts';
-import type { CallResults, FunctionDescription } from '../../../src/verify/authoring.ts';
+import type { buildRing as ourBuildRing } from '../../../solutions/store/partitioned/ring.ts';
+import type { CallOf, CaseResults, FunctionDescription, TestCase } from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
 import { hash32, nodes, RING } from './inputs.ts';
 
 /** The highest value of the setting VNODES. */
 const MAX_VNODES = 10_000;
 
-export const buildRing: FunctionDescription = {
+interface Rings extends TestCase {
+  /** The call that's judged. */
+  last: CallOf<typeof ourBuildRing>;
+}
+
+/** The ring is built again whenever nodes join or leave. */
+function rings(clusters: readonly string[][], vnodes: number): Rings {
+  const calls = clusters.map((nodes) => ({ of: RING, name: 'buildRing', args: [nodes, vnodes] }));
+  return { calls, last: calls.at(-1)! };
+}
+
+const pointsIn = (results: CaseResults, { last }: Rings) => [results.of(last).returned].flat();
+
+export const buildRing: FunctionDescription<Rings> = {
   id: 'buildRing',
   exercise: 'build-ring',
   file: RING,
   property: '`buildRing` puts each node on the ring at as many points as it should have',
   chapter: 'data-store/04-data-partitioning.md#many-points',
-  // The ring is built again whenever nodes join or leave.
-  testCases: fc.tuple(fc.array(nodes, { minLength: 1, maxLength: 2 }), int(1, 12)).map(([all, vnodes]) => ({
-    calls: all.map((nodes) => ({ of: RING, name: 'buildRing', args: [nodes, vnodes] })),
-  })),
-  largest: { calls: [{ of: RING, name: 'buildRing', args: [['node1', 'node2'], MAX_VNODES] }] },
+  testCases: fc
+    .tuple(fc.array(nodes, { minLength: 1, maxLength: 2 }), int(1, 12))
+    .map(([clusters, vnodes]) => rings(clusters, vnodes)),
+  largest: rings([['node1', 'node2']], MAX_VNODES),
   rules: {
-    'sorts the points': ({ calls }) => {
-      const hashes: number[] = calls.at(-1)!.returned.map(({ hash }: Point) => hash);
+    'sorts the points': (yours, { last }) => {
+      const hashes = yours.of(last).returned!.map(({ hash }) => hash);
       const next = hashes.findIndex((hash, index) => hash < hashes[index - 1]!);
       if (next < 0) return undefined;
       return {
@@ -31,14 +43,18 @@ export const buildRing: FunctionDescription = {
       };
     },
   },
-  hintFor: (seen, expected) => {
-    const nodesIn = ({ calls }: CallResults) => [calls.at(-1)!.returned].flat().map((point) => point?.node);
-    const [yours, ours] = [nodesIn(seen).sort(), nodesIn(expected).sort()];
-    if (yours.length === ours.length && yours.every((node) => node === undefined)) return '#no-node';
-    if (!isDeepStrictEqual(yours, ours)) return '#wrong-points';
-    return { key: '#wrong-hash', values: { text: `${ours[0]}#0`, hash: hash32(`${ours[0]}#0`) } };
+  hintFor: (yours, ours, testCase) => {
+    const nodesIn = (results: CaseResults) =>
+      pointsIn(results, testCase)
+        .map((point) => point?.node)
+        .sort();
+    const [wrong, right] = [nodesIn(yours), nodesIn(ours)];
+    if (wrong.length === right.length && wrong.every((node) => node === undefined)) return '#no-node';
+    if (!isDeepStrictEqual(wrong, right)) return '#wrong-points';
+    const text = `${right[0]}#0`;
+    return { key: '#wrong-hash', values: { text, hash: hash32(text) } };
   },
-  view: ({ calls }) => ({
-    returned: [calls.at(-1)!.returned].flat().map((point) => ({ hash: point?.hash, node: point?.node })),
+  view: (results, testCase) => ({
+    returned: pointsIn(results, testCase).map((point) => ({ hash: point?.hash, node: point?.node })),
   }),
 };

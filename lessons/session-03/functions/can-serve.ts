@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/authoring.ts';
+import type { FunctionDescription, TestCase } from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
 import { COORDINATOR } from './inputs.ts';
 
-export const canServe: FunctionDescription = {
+export const canServe: FunctionDescription<TestCase & { mode: 'cp' | 'ap' }> = {
   id: 'canServe',
   exercise: 'can-serve',
   file: COORDINATOR,
@@ -14,8 +14,8 @@ export const canServe: FunctionDescription = {
     // The node that asks is one of the owners, so in mode ap, it never has to count to 0.
     .filter(([owners, reachable, mode]) => reachable <= owners && (reachable > 0 || mode === 'cp'))
     .map(([owners, reachable, mode]) => ({
+      mode,
       calls: [{ of: COORDINATOR, name: 'canServe', args: [reachable, owners, mode] }],
     })),
-  hintFor: (_seen, _expected, { calls }) =>
-    calls[0]!.args[2] === 'ap' ? '#one-is-enough' : '#more-than-half',
+  hintFor: (_yours, _ours, { mode }) => (mode === 'ap' ? '#one-is-enough' : '#more-than-half'),
 };

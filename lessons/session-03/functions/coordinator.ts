@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
 import type { Entry } from '../../../solutions/store/partitioned/entry.ts';
-import type { Message } from '../../../solutions/store/partitioned/messages.ts';
 import type { StoreSettings } from '../../../solutions/store/partitioned/settings.ts';
 import {
   type Answer,
@@ -14,7 +13,7 @@ import {
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { counter, int } from '../../shared/inputs.ts';
-import { type Created, type Fake, storage, trace } from '../../shared/objects.ts';
+import { storage, trace } from '../../shared/objects.ts';
 import { DISK_MS, value } from '../../store/scenes.ts';
 import { COORDINATOR, ENTRY, RING } from './inputs.ts';
 
@@ -65,6 +64,23 @@ const othersRespond = fc.oneof(
   fc.array(fc.boolean(), { minLength: 4, maxLength: 4 }),
 );
 
+/** An owner of the key, and how it responds. */
+interface Owner {
+  node: string;
+  /** What it responds to a read with, unless it stays silent. */
+  entry: Entry | null | undefined;
+  read: Answer;
+  write: Answer;
+}
+
+/** A test case of `read` or `write`. */
+export interface Coordinating extends TestCase {
+  mode: StoreSettings['mode'];
+  replicas: number;
+  /** The first one is the coordinator's own node. */
+  owners: Owner[];
+}
+
 /**
  * A coordinator on node1. The other owners might not respond to a read, or to a write. Once they've been asked
  * for what they hold, they might all fall silent. REPLICAS can be higher than the number of nodes.
@@ -79,26 +95,25 @@ export const coordinator = fc
     reads: othersRespond,
     writes: othersRespond,
   })
-  .map(({ held, mode, reads, writes, paceMs, fallSilent, spare }) => {
+  .map(({ held, mode, reads, writes, paceMs, fallSilent, spare }): Omit<Coordinating, 'calls'> => {
     const nodes = NODES.slice(0, held.length);
     // The write itself begins after that, because it goes to this node's own disk first.
     const until = Math.max(SILENCE_MS, paceMs * nodes.length) + DISK_MS - 1;
-    const answers = nodes.flatMap((node, index): Answer[] => {
+    const owners = nodes.map((node, index) => {
       const answer = (type: string, responds: boolean | undefined, returns: unknown): Answer => ({
         when: [node, { type }],
         // In cp, the first majority to respond decides, so it has to be the same for every solution.
         ...(index === 0 || responds ? { returns, after: paceMs * (1 + index) } : silence),
       });
       const read = answer('read', reads[index - 1], { entry: held[index] });
-      const reading =
-        index > 0 && fallSilent
-          ? [
-              { ...read, until },
-              { ...read, ...silence },
-            ]
-          : [read];
+      const write = answer('write', writes[index - 1], {});
+      const isBrief = index > 0 && fallSilent;
+      const first = isBrief ? { ...read, until } : read;
+      const later = isBrief ? [{ ...read, ...silence }] : [];
       // Before a read returns an entry, it can copy it to other owners.
-      return [...reading, answer('write', writes[index - 1], {}), answer('copy', true, {})];
+      const answers = [first, ...later, write, answer('copy', true, {})];
+      const entry = read.throws ? undefined : (held[index] as Entry | null);
+      return { node, entry, read: first, write, answers };
     });
     const settings = overlay(create('store/partitioned/settings#readSettings', {}), {
       mode,
@@ -115,7 +130,7 @@ export const coordinator = fc
       ring: null,
       pending: null,
     });
-    return {
+    const objects = {
       membership: create(
         'store/partitioned/membership#Membership',
         journal,
@@ -129,7 +144,7 @@ export const coordinator = fc
         data('store/partitioned/messages#Network', {
           nodeId: 'node1',
           peers: [...nodes.slice(1), NEWCOMER],
-          send: fake('send', ...answers, welcome),
+          send: fake('send', ...owners.flatMap(({ answers }) => answers), welcome),
         }),
         settings,
         given('membership'),
@@ -137,30 +152,15 @@ export const coordinator = fc
         fake('timestamp', ...[5_000, 5_001, 5_002, 5_003].map((returns) => ({ returns }))),
       ),
     };
+    return { given: objects, mode, replicas: settings.replicas, owners };
   });
 
-/** The coordinator in a test case. */
-export type GivenCoordinator = Created<[{ peers: string[]; send: Fake }, StoreSettings]>;
-
-/** An owner's response to a read. Undefined if it stays silent. */
-export type ReadReply = { entry: Entry | null } | undefined;
-
 /** While the ring is changing, a key that keeps its owners can be read, but not written. No client waits for the end. */
-export function changeRing(given: TestCase['given']): Call {
-  const [, { nodes }] = (given!.membership as Created<[journal: unknown, { nodes: string[] }]>).args;
+export function changeRing(owners: readonly Owner[]): Call {
+  const nodes = owners.map(({ node }) => node);
   const ring = data(`${RING}#RingState`, { epoch: 2, nodes });
   const change = data('store/partitioned/journal#PendingChange', { id: 'a', startedBy: 'node1', ring });
   return { of: 'membership', name: 'prepare', args: [change], description: 'the ring begins to change' };
-}
-
-/** The owners of the key, with their answers to a read and to a write. */
-export function ownersIn({ given }: TestCase): { node: string; read: Answer; write: Answer }[] {
-  const [{ peers, send }] = (given!.coordinator as GivenCoordinator).args;
-  return ['node1', ...peers.slice(0, -1)].map((node) => {
-    const answerTo = (type: string) =>
-      send.answers.find(({ when }) => when![0] === node && (when![1] as Message).type === type)!;
-    return { node, read: answerTo('read'), write: answerTo('write') };
-  });
 }
 
 /** What `read` and `write` have in common. A row for each owner says more than all the messages to it. */
@@ -169,12 +169,9 @@ export const coordinating = {
   file: COORDINATOR,
   chapter: 'data-store/05-cap-theorem.md#refuse',
   untold: ['send', 'append', 'sync', 'trace', 'timestamp'],
-  facts: (testCase) => {
-    const { mode, replicas } = (testCase.given!.coordinator as GivenCoordinator).args[1];
-    const owners = ownersIn(testCase);
-    const writes = testCase.calls.some(({ name }) => name === 'write');
-    const rows = owners.map(({ node, read, write }) => {
-      const entry = (read.returns as ReadReply)?.entry;
+  facts: ({ mode, replicas, owners, calls }) => {
+    const writes = calls.some(({ name }) => name === 'write');
+    const rows = owners.map(({ node, entry, read, write }) => {
       const value = entry?.deleted ? 'a deletion' : JSON.stringify(entry?.value);
       const has = entry
         ? `${value}, version ${entry.version}, timestamp ${entry.timestamp}`
@@ -193,4 +190,4 @@ export const coordinating = {
       ...Object.fromEntries(rows),
     };
   },
-} satisfies Partial<FunctionDescription>;
+} satisfies Partial<FunctionDescription<Coordinating>>;

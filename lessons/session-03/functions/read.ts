@@ -1,7 +1,9 @@
 import * as fc from 'fast-check';
-import { data, type FunctionDescription, resultsOf } from '../../../src/verify/authoring.ts';
+import type { Coordinator } from '../../../solutions/store/partitioned/coordinator.ts';
+import { type CallOf, data, type FunctionDescription } from '../../../src/verify/authoring.ts';
 import { RING_RECORDS } from '../../shared/records.ts';
 import { DISK_MS, isBefore } from '../../store/scenes.ts';
+import type { Coordinating } from './coordinator.ts';
 import { changeRing, coordinating, coordinator } from './coordinator.ts';
 import { ENTRY } from './inputs.ts';
 
@@ -23,37 +25,43 @@ const storeUnsynced = {
   ],
 };
 
-export const read: FunctionDescription = {
+type Read = CallOf<Coordinator['read']>;
+
+const usualRead: Read = { of: 'coordinator', name: 'read', args: ['x'] };
+
+/** It's fine to wait for the disk and then return the write. */
+const readWhileUnsynced: Read = {
+  ...usualRead,
+  rule: ({ returned: entry, at }) =>
+    entry?.value === UNSYNCED &&
+    isBefore(at!, DISK_MS) && {
+      expected: "read shouldn't return a write that isn't on disk yet, because a crash can still undo it",
+      seen: 'does',
+      hint: '#unsynced-read',
+    },
+};
+
+interface Reading extends Coordinating {
+  ring: 'stable' | 'changing';
+}
+
+export const read: FunctionDescription<Reading> = {
   ...coordinating,
   id: 'read',
   property: '`read` returns the best entry it gets, once enough owners have responded',
   records: RING_RECORDS,
   testCases: fc
-    .tuple(
-      coordinator,
-      fc.constantFrom(null, null, changeRing, changeRing, () => storeUnsynced),
-    )
-    .map(([given, before]) => ({
-      given,
-      calls: [...(before ? [before(given)] : []), { of: 'coordinator', name: 'read', args: ['x'] }],
-    })),
-  rules: {
-    'returns only what is on disk': ({ calls }, testCase) => {
-      if (testCase.calls[0] !== storeUnsynced) return undefined;
-      const { returned, at } = calls[1]!;
-      // It's fine to wait for the disk and then return it.
-      if (returned?.value !== UNSYNCED || !isBefore(at!, DISK_MS)) return undefined;
-      return {
-        expected: "read shouldn't return a write that isn't on disk yet, because a crash can still undo it",
-        seen: 'does',
-        hint: '#unsynced-read',
-      };
-    },
+    .tuple(coordinator, fc.constantFrom('stable', 'stable', 'changing', 'changing', 'unsynced'))
+    .map(([node, state]): Reading => {
+      if (state === 'stable') return { ...node, ring: 'stable', calls: [usualRead] };
+      if (state === 'changing')
+        return { ...node, ring: 'changing', calls: [changeRing(node.owners), usualRead] };
+      return { ...node, ring: 'stable', calls: [storeUnsynced, readWhileUnsynced], rulesOnly: true };
+    }),
+  hintFor: (yours, ours, { ring }) => {
+    const hasThrown = yours.of(usualRead).threw !== undefined;
+    if (ours.of(usualRead).threw) return hasThrown ? undefined : '#too-few-respond';
+    if (!hasThrown) return '#not-the-best';
+    return ring === 'changing' ? '#read-writes' : '#enough-respond';
   },
-  hintFor: (seen, expected, { calls }) => {
-    if (expected.calls.at(-1)!.threw) return seen.calls.at(-1)!.threw ? undefined : '#too-few-respond';
-    if (!seen.calls.at(-1)!.threw) return '#not-the-best';
-    return calls[0]!.name === 'prepare' ? '#read-writes' : '#enough-respond';
-  },
-  view: (outcome, { calls }) => (calls[0] === storeUnsynced ? {} : { calls: resultsOf(outcome) }),
 };

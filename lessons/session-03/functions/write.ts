@@ -1,52 +1,70 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
+import type { Coordinator } from '../../../solutions/store/partitioned/coordinator.ts';
 import type { Change } from '../../../solutions/store/partitioned/entry.ts';
+import type { Replica } from '../../../solutions/store/partitioned/replica.ts';
 import {
+  type CallOf,
   type CallResult,
-  type CallResults,
+  type CaseResults,
   data,
-  type Ended,
   type FunctionDescription,
   firstViolation,
   type Rules,
+  resultOf,
   resultsOf,
-  type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
 import { RING_RECORDS } from '../../shared/records.ts';
 import { change, isBefore } from '../../store/scenes.ts';
-import {
-  changeRing,
-  coordinating,
-  coordinator,
-  type GivenCoordinator,
-  NEWCOMER,
-  ownersIn,
-  type ReadReply,
-} from './coordinator.ts';
+import type { Coordinating } from './coordinator.ts';
+import { changeRing, coordinating, coordinator, NEWCOMER } from './coordinator.ts';
 
-const writing = (change: object, at?: number) => {
-  const call = {
-    of: 'coordinator',
-    name: 'write',
-    args: ['x', data('store/partitioned/entry#Change', change)],
-  };
-  return at === undefined ? call : { ...call, at };
-};
+type WriteCall = CallOf<Coordinator['write']>;
 
-/** Whether there's only one write. A look at what node1 holds comes after it. */
-const isAlone = ({ calls }: TestCase) => calls.at(-1)!.of === 'replica';
+interface Writing extends Coordinating {
+  change: Change;
+  /** The write of that change. */
+  write: WriteCall;
+  /** Another write at about the same time. */
+  rival?: WriteCall;
+  ring: 'stable' | 'changing';
+}
 
-const isSent = ({ fakes }: CallResults) => fakes.some(({ args }) => args[1]?.type === 'write');
+const writing = (change: Change): WriteCall => ({
+  of: 'coordinator',
+  name: 'write',
+  args: ['x', data('store/partitioned/entry#Change', change)],
+});
+
+const heldAfterward: CallOf<Replica['get']> = { of: 'replica', name: 'get', args: ['x'], probe: true };
+
+function alone(node: Omit<Coordinating, 'calls'>, change: Change, ring: Writing['ring']): Writing {
+  const write = writing(change);
+  const before = ring === 'changing' ? [changeRing(node.owners)] : [];
+  return { ...node, change, write, ring, calls: [...before, write, heldAfterward] };
+}
+
+function withRival(node: Omit<Coordinating, 'calls'>, change: Change, rivalAt: number): Writing {
+  const write = { ...writing(change), at: 0 };
+  const rival = { ...writing({ value: 'other', deleted: false }), at: rivalAt };
+  // Either write can come first, and owners can fall silent before the other one begins.
+  const rulesOnly = node.owners.some(({ read }) => read.until);
+  return { ...node, change, write, rival, ring: 'stable', calls: [write, rival], rulesOnly };
+}
+
+/** The messages that the coordinator sent. */
+const messagesIn = (results: CaseResults) =>
+  results.callsOf('send').map(({ args: [to, message], at }) => ({ to, type: message?.type, at }));
+
+const isSent = (results: CaseResults) => messagesIn(results).some(({ type }) => type === 'write');
 
 /** Whether a write in mode ap ended before all owners that respond had confirmed it. */
-function isHasty({ calls, fakes }: CallResults, testCase: TestCase): boolean {
-  const ended = calls.at(-2)!;
-  if ((testCase.given!.coordinator as GivenCoordinator).args[1].mode !== 'ap' || !ended.returned)
-    return false;
-  const others = ownersIn(testCase).slice(1);
+function isHasty(yours: CaseResults, { mode, owners: [_self, ...others], write }: Writing): boolean {
+  const ended = yours.of(write);
+  if (mode !== 'ap' || !ended.returned) return false;
   const confirming = others.filter(({ node, write }) => {
-    const sent = fakes.find(({ args }) => args[0] === node && args[1]?.type === 'write');
+    const sent = messagesIn(yours).find(({ to, type }) => to === node && type === 'write');
     return sent && !write.throws && !isBefore(ended.at!, sent.at + Number(write.after));
   });
   return confirming.length < others.filter(({ read, write }) => !read.throws && !write.throws).length;
@@ -72,23 +90,18 @@ interface Write {
   held: unknown;
 }
 
-function writeOf(outcome: CallResults, testCase: TestCase): Write {
-  const [ended, { returned: held }] = outcome.calls.slice(-2) as [Ended, Ended];
-  const { value, deleted } = testCase.calls.at(-2)!.args[1] as Change;
-  const [{ send }, { mode }] = (testCase.given!.coordinator as GivenCoordinator).args;
-  const owners = ownersIn(testCase);
+function writeOf(yours: CaseResults, testCase: Writing): Write {
+  const { mode, owners, change, write } = testCase;
+  const held = yours.of(heldAfterward).returned;
+  const oldEntries = [undefined, ...owners.map(({ entry }) => entry)];
   return {
-    status: ended.threw?.status ?? 200,
-    isSent: isSent(outcome),
-    startsOver:
-      isSent(outcome) && outcome.fakes.findLast(({ name }) => name === 'send')!.args[1].type === 'read',
+    status: yours.of(write).threw?.status ?? 200,
+    isSent: isSent(yours),
+    startsOver: isSent(yours) && messagesIn(yours).at(-1)!.type === 'read',
     isRefusable: mode === 'cp' && owners.filter(({ read }) => read.throws).length >= owners.length / 2,
-    isHasty: isHasty(outcome, testCase),
-    holdsNew: held?.deleted === deleted && isDeepStrictEqual(held?.value, value),
-    holdsOld: send.answers.some(({ returns }) => {
-      const entry = (returns as ReadReply)?.entry;
-      return entry?.timestamp === held?.timestamp && entry?.writer === held?.writer;
-    }),
+    isHasty: isHasty(yours, testCase),
+    holdsNew: held?.deleted === change.deleted && isDeepStrictEqual(held.value, change.value),
+    holdsOld: oldEntries.some((old) => old?.timestamp === held?.timestamp && old?.writer === held?.writer),
     held,
   };
 }
@@ -142,32 +155,25 @@ function withoutSeen({ returned, ...rest }: CallResult): unknown {
   return { ...rest, returned: returned && { ...returned, seen: undefined } };
 }
 
-export const write: FunctionDescription = {
+export const write: FunctionDescription<Writing> = {
   ...coordinating,
   id: 'write',
   property: '`write` refuses before anything happens, or admits that it does not know',
   records: RING_RECORDS,
   testCases: fc
     .tuple(coordinator, change, fc.option(int(0, 3), { freq: 2 }), int(0, 4))
-    .map(([given, change, later, chance]) => ({
-      given,
-      calls:
-        later === null
-          ? [
-              ...(chance === 4 ? [changeRing(given)] : []),
-              writing(change),
-              { of: 'replica', name: 'get', args: ['x'], probe: true as const },
-            ]
-          : [writing(change, 0), writing({ value: 'other', deleted: false }, later)],
-    })),
+    .map(([node, change, rivalAt, chance]) => {
+      if (rivalAt !== null) return withRival(node, change, rivalAt);
+      return alone(node, change, chance === 4 ? 'changing' : 'stable');
+    }),
   rules: {
-    'tells the truth about a write': (outcome, testCase) =>
-      isAlone(testCase) &&
-      outcome.calls.at(-2)!.at !== undefined &&
-      firstViolation(FOR_A_SINGLE_WRITE, writeOf(outcome, testCase)),
-    'gives each write a version of its own': ({ calls }, testCase) => {
-      if (isAlone(testCase)) return undefined;
-      const versions = calls.flatMap(({ returned }) => returned?.version ?? []);
+    'tells the truth about a write': (yours, testCase) =>
+      !testCase.rival &&
+      yours.of(testCase.write).at !== undefined &&
+      firstViolation(FOR_A_SINGLE_WRITE, writeOf(yours, testCase)),
+    'gives each write a version of its own': (yours, { write, rival }) => {
+      if (!rival) return undefined;
+      const versions = [write, rival].flatMap((call) => yours.of(call).returned?.version ?? []);
       if (new Set(versions).size === versions.length) return undefined;
       return {
         expected: 'two writes at the same time should get different versions',
@@ -176,26 +182,21 @@ export const write: FunctionDescription = {
       };
     },
   },
-  hintFor: (seen, expected, { calls }, path) => {
-    const [yours, ours] = [seen, expected].map(({ calls }) => calls[Number(path[1])]!.threw);
-    if (seen.calls[Number(path[1])]!.at === undefined) return undefined;
-    if (calls[0]!.name === 'prepare') return yours?.status === 504 ? '#ring-is-changing' : undefined;
-    if (seen.fakes.some(({ args }) => args[0] === NEWCOMER && args[1]?.type !== 'read'))
+  hintFor: (yours, ours, { ring }, { call, field }) => {
+    if (!call || yours.of(call).at === undefined) return undefined;
+    const [error, rightError] = [yours.of(call).threw, ours.of(call).threw];
+    if (ring === 'changing') return error?.status === 504 ? '#ring-is-changing' : undefined;
+    if (messagesIn(yours).some(({ to, type }) => to === NEWCOMER && type !== 'read'))
       return { key: '#not-an-owner', values: { node: NEWCOMER } };
-    if (ours?.status === 503) return '#ask-first';
-    if (!isSent(seen)) return yours ? '#enough-respond' : '#not-sent';
-    if (ours) return yours ? '#which-status' : '#too-few-confirm';
-    if (yours) return '#enough-confirm';
-    return path.at(-1) === 'version' ? '#wrong-version' : undefined;
+    if (rightError?.status === 503) return '#ask-first';
+    if (!isSent(yours)) return error ? '#enough-respond' : '#not-sent';
+    if (rightError) return error ? '#which-status' : '#too-few-confirm';
+    if (error) return '#enough-confirm';
+    return field === 'version' ? '#wrong-version' : undefined;
   },
-  view: (outcome, testCase) => {
-    // Either of two writes can come first, and owners can fall silent before the other one begins.
-    if (ownersIn(testCase).some(({ read }) => read.until) && !isAlone(testCase)) return {};
-    if (!isAlone(testCase)) return { calls: resultsOf(outcome).map(({ threw }) => ({ threw })) };
+  view: (results, { calls, write, rival }) => {
+    if (rival) return { calls: resultsOf(results).map(({ threw }) => ({ threw })) };
     // An entry's `seen` depends on how many owners a solution waits for.
-    const results = resultsOf(outcome);
-    return {
-      calls: results.map((result, index) => (index === results.length - 2 ? withoutSeen(result) : {})),
-    };
+    return { calls: calls.map((call) => (call === write ? withoutSeen(resultOf(results.of(call))) : {})) };
   },
 };

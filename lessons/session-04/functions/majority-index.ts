@@ -1,9 +1,15 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/authoring.ts';
+import type { majorityIndex as ourMajorityIndex } from '../../../solutions/store/replicated/write.ts';
+import { type FunctionDescription, type OneCall, oneCall } from '../../../src/verify/authoring.ts';
 import { counter } from '../../shared/inputs.ts';
 import { WRITE } from './inputs.ts';
 
-export const majorityIndex: FunctionDescription = {
+interface Cluster extends OneCall<typeof ourMajorityIndex> {
+  /** The index of each node's last entry. */
+  stored: number[];
+}
+
+export const majorityIndex: FunctionDescription<Cluster> = {
   id: 'majorityIndex',
   exercise: 'write',
   file: WRITE,
@@ -11,11 +17,12 @@ export const majorityIndex: FunctionDescription = {
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
   testCases: fc
     .array(counter, { minLength: 3, maxLength: 7 })
-    .map((stored) => ({ calls: [{ of: WRITE, name: 'majorityIndex', args: [stored] }] })),
-  hintFor: ({ calls: [ended] }, _expected, { calls }) => {
-    const [stored, index] = [calls[0]!.args[0] as number[], ended!.returned];
-    const values = { index, nodes: stored.length, count: stored.filter((each) => each >= index).length };
+    .map((stored) => ({ stored, ...oneCall({ of: WRITE, name: 'majorityIndex', args: [stored] }) })),
+  hintFor: (yours, _ours, { stored, call }) => {
+    const index = yours.of(call).returned!;
     if (!Number.isInteger(index)) return undefined;
-    return { key: values.count > stored.length / 2 ? '#later-entry' : '#no-majority', values };
+    const count = stored.filter((last) => last >= index).length;
+    const values = { index, nodes: stored.length, count };
+    return { key: count > stored.length / 2 ? '#later-entry' : '#no-majority', values };
   },
 };

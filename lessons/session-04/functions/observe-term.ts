@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import type { Voter } from '../../../solutions/store/replicated/vote.ts';
 import {
   type Call,
+  type CallOf,
   create,
   data,
   type FunctionDescription,
@@ -9,10 +10,11 @@ import {
   given,
   type Hint,
   overlay,
-  resultsOf,
+  resultOf,
+  type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { counter, int } from '../../shared/inputs.ts';
-import { type Created, trace } from '../../shared/objects.ts';
+import { trace } from '../../shared/objects.ts';
 import { node, settings } from './inputs.ts';
 import { nodeState, peers, withLog } from './objects.ts';
 
@@ -28,6 +30,53 @@ const CANDIDATE_AT_MS = 1_100;
 /** By this time, that candidate must have started another election, ms. */
 const NEXT_ELECTION_BY_MS = CANDIDATE_AT_MS + settings.electionMaxMs + 1;
 
+interface Observing extends TestCase {
+  before: Pick<Voter, 'term' | 'votedFor'> & { role: string; leader: string | null };
+  observe: Call;
+}
+
+/** Nothing waits for observeTerm, so the state has to be right as soon as it's called. */
+const look = (name: string): Call => ({ of: 'state', name, args: [], at: 1, probe: true });
+
+const AFTERWARD = {
+  term: look('term'),
+  votedFor: look('votedFor'),
+  role: look('role'),
+  leader: look('leader'),
+};
+
+const START: Call = {
+  of: 'election',
+  name: 'start',
+  args: [],
+  at: 0,
+  description: 'the node starts its election timer',
+};
+
+/** Waits until the node must have started an election, although it has heard of this term. */
+function nextElection(term: number, heardAt: number): CallOf {
+  const isCandidate = heardAt === CANDIDATE_AT_MS;
+  const dueAt = isCandidate ? NEXT_ELECTION_BY_MS : ELECTION_BY_MS;
+  return {
+    ...look('role'),
+    at: dueAt,
+    rule: (_ended, yours) => {
+      if (yours.callsOf('send').some(({ at }) => at > heardAt && at < dueAt)) return undefined;
+      if (isCandidate)
+        return {
+          expected: `the node is a candidate when it hears of term ${term}, and without a leader, it should stand again`,
+          seen: 'never does',
+          hint: '#election-timer',
+        };
+      return {
+        expected: `if its leader is silent, a follower should start an election by ${ELECTION_BY_MS - 1} ms, whatever terms it hears of`,
+        seen: "doesn't",
+        hint: '#election-timer',
+      };
+    },
+  };
+}
+
 /** A node hears of a term. Then either its state is read, or it goes on waiting for a leader. */
 const testCases = fc
   .record({
@@ -37,23 +86,21 @@ const testCases = fc
     role: fc.constantFrom('leader', 'follower', 'candidate'),
     waitedMs: fc.option(fc.oneof(int(300, 490), fc.constant(CANDIDATE_AT_MS)), { freq: 2 }),
   })
-  .map(({ term, later, votedFor, role, waitedMs }) => {
-    const leader = role === 'leader' ? 'node1' : role === 'follower' ? 'node2' : null;
-    const state = nodeState(term, role === 'follower' ? votedFor : 'node1');
+  .map(({ term, later, votedFor, role, waitedMs }): Observing => {
+    const leader = { leader: 'node1', follower: 'node2', candidate: null }[role];
+    const before = { term, votedFor: role === 'follower' ? votedFor : 'node1', role, leader };
+    const state = nodeState(term, before.votedFor);
     const listener = data('store/replicated/election#ElectionListener', {
       elected: fake('elected'),
       deposed: fake('deposed'),
     });
     const silence = { throws: create('shared/rpc-client#NoAnswer', 'no response'), after: 500 };
-    // Nothing waits for observeTerm, so the state has to be right as soon as it's called.
-    const read = (name: string): Call => ({ of: 'state', name, args: [], at: 1, probe: true });
-    const observe = { of: 'election', name: 'observeTerm', args: [term + later], at: 0 };
-    const waits: Call[] = [
-      { of: 'election', name: 'start', args: [], at: 0, description: 'the node starts its election timer' },
-      { ...observe, at: waitedMs ?? 0 },
-      { ...read('role'), at: waitedMs === CANDIDATE_AT_MS ? NEXT_ELECTION_BY_MS : ELECTION_BY_MS },
-    ];
+    const waits = role === 'follower' && waitedMs !== null;
+    const observe = { of: 'election', name: 'observeTerm', args: [term + later], at: waits ? waitedMs : 0 };
     return {
+      before,
+      observe,
+      rulesOnly: waits,
       chance: LONG_WAIT,
       given: {
         ...withLog([]),
@@ -68,10 +115,9 @@ const testCases = fc
           trace,
         ),
       },
-      calls:
-        role === 'follower' && waitedMs !== null
-          ? waits
-          : [observe, ...['term', 'votedFor', 'role', 'leader'].map(read)],
+      calls: waits
+        ? [START, observe, nextElection(term + later, waitedMs)]
+        : [observe, ...Object.values(AFTERWARD)],
     };
   });
 
@@ -85,60 +131,30 @@ const BY_PART: Readonly<Record<string, Hint>> = {
   [ON_DISK]: '#term-in-memory',
 };
 
-export const observeTerm: FunctionDescription = {
+export const observeTerm: FunctionDescription<Observing> = {
   id: 'observeTerm',
   exercise: 'step-down',
   file: 'store/replicated/election',
   property: '`observeTerm` moves a node to a later term as soon as it hears of one',
   chapter: 'data-store/06-replication.md#who-next',
   testCases,
-  rules: {
-    'leaves the election timer running': ({ fakes }, { calls }) => {
-      if (calls[0]!.name !== 'start') return undefined;
-      const [, { at: observedAt }, { at: endsAt }] = calls as [Call, Call, Call];
-      if (fakes.some(({ name, at }) => name === 'send' && at > observedAt! && at < endsAt!)) return undefined;
-      if (observedAt === CANDIDATE_AT_MS)
-        return {
-          expected: `the node is a candidate when it hears of term ${calls[1]!.args[0]}, and without a leader, it should stand again`,
-          seen: 'never does',
-          hint: '#election-timer',
-        };
-      return {
-        expected: `if its leader is silent, a follower should start an election by ${ELECTION_BY_MS - 1} ms, whatever terms it hears of`,
-        seen: "doesn't",
-        hint: '#election-timer',
-      };
-    },
-  },
   untold: ['trace', 'append', 'sync', 'send'],
-  facts: ({ given }) => {
-    const { $base, role, leader } = given!.state as {
-      $base: Created<[unknown, unknown, Pick<Voter, 'term' | 'votedFor'>]>;
-      role: string;
-      leader: string | null;
-    };
-    const { term, votedFor } = $base.args[2];
-    return {
-      'at 0 ms': `${role} in term ${term}, voted for ${votedFor ?? 'no one'}, knows ${leader ?? 'no one'} as the leader`,
-    };
+  facts: ({ before: { role, term, votedFor, leader } }) => ({
+    'at 0 ms': `${role} in term ${term}, voted for ${votedFor ?? 'no one'}, knows ${leader ?? 'no one'} as the leader`,
+  }),
+  hintFor: (_yours, ours, _testCase, { part, call }) => {
+    if (call) return undefined;
+    return ours.callsOf('append').length === 0 ? '#known-term' : BY_PART[part!];
   },
-  hintFor: (_seen, { fakes }, _testCase, [part]) => {
-    if (part === 'calls') return undefined;
-    if (!fakes.some(({ name }) => name === 'append')) return '#known-term';
-    return BY_PART[part!];
-  },
-  view: (outcome, { calls }) => {
-    if (calls[0]!.name === 'start') return undefined;
-    const [, term, votedFor, role, leader] = outcome.calls.map(({ returned }) => returned);
-    const deposed = outcome.fakes.some(({ name }) => name === 'deposed');
-    const saved = outcome.fakes.findLast(({ name }) => name === 'append')?.args[0];
+  view: (results, { observe }) => {
+    const [saved] = results.callsOf('append').at(-1)?.args ?? [];
     return {
-      calls: resultsOf(outcome).slice(0, 1),
-      term,
-      votedFor,
-      role,
-      leader,
-      'whether it called deposed': deposed,
+      calls: [resultOf(results.of(observe))],
+      term: results.of(AFTERWARD.term).returned,
+      votedFor: results.of(AFTERWARD.votedFor).returned,
+      role: results.of(AFTERWARD.role).returned,
+      leader: results.of(AFTERWARD.leader).returned,
+      'whether it called deposed': results.callsOf('deposed').length > 0,
       [ON_DISK]: saved,
     };
   },

@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import type { VoteRequest, Voter } from '../../../solutions/store/replicated/vote.ts';
-import type { FunctionDescription } from '../../../src/verify/authoring.ts';
-import { data } from '../../../src/verify/authoring.ts';
+import { data, type FunctionDescription, type TestCase } from '../../../src/verify/authoring.ts';
 import { counter, int, mostly } from '../../shared/inputs.ts';
 import { node } from './inputs.ts';
 
@@ -17,7 +16,12 @@ const position = fc.oneof({ withCrossShrink: true }, int(1, 4), counter, counter
 /** How much longer one log can be than another. */
 const MANY_ENTRIES = 5_000_000;
 
-export const shouldGrantVote: FunctionDescription = {
+interface Ballot extends TestCase {
+  voter: Voter;
+  request: VoteRequest;
+}
+
+export const shouldGrantVote: FunctionDescription<Ballot> = {
   id: 'shouldGrantVote',
   exercise: 'grant-vote',
   file: VOTE,
@@ -44,10 +48,9 @@ export const shouldGrantVote: FunctionDescription = {
       const voter = { term: isOver === 0 ? term + 1 : term, votedFor, ...voters };
       const request = { term, candidate, ...candidates };
       const args = [data(`${VOTE}#Voter`, voter), data(`${VOTE}#VoteRequest`, request)];
-      return { calls: [{ of: VOTE, name: 'shouldGrantVote', args }] };
+      return { voter, request, calls: [{ of: VOTE, name: 'shouldGrantVote', args }] };
     }),
-  hintFor: (_seen, _expected, { calls }) => {
-    const [voter, request] = calls[0]!.args as [Voter, VoteRequest];
+  hintFor: (_yours, _ours, { voter, request }) => {
     if (request.term < voter.term) return '#old-candidate';
     if (voter.votedFor !== null)
       return voter.votedFor === request.candidate ? '#asks-again' : '#already-voted';

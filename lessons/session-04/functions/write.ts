@@ -2,7 +2,7 @@ import { inspect } from 'node:util';
 import * as fc from 'fast-check';
 import {
   type Answer,
-  type CallResults,
+  type CaseResults,
   data,
   type Ended,
   type FakeCall,
@@ -17,7 +17,6 @@ import {
 } from '../../../src/verify/authoring.ts';
 import { count } from '../../shared/count.ts';
 import { int, mostly } from '../../shared/inputs.ts';
-import type { Fake } from '../../shared/objects.ts';
 import { STORE_RECORDS } from '../../shared/records.ts';
 import { change, isBefore } from '../../store/scenes.ts';
 import { ENTRY, GRACE_MS, MANY, WRITE } from './inputs.ts';
@@ -39,6 +38,11 @@ const pace = mostly<Pace>(
   fc.constantFrom({ storeMs: 900, safeMs: 900 }, { storeMs: 1, safeMs: 1_900 }),
 );
 
+interface Writes extends TestCase {
+  /** How long each of the steps that a write waits for takes, ms. */
+  takes: { store: number; isSafe: number };
+}
+
 /**
  * Each of these writes arrives 1 ms after the one before, which is still waiting. Two clients can write the same value
  * to the same key.
@@ -47,12 +51,13 @@ function writes(
   changes: readonly { key: string; value: unknown; deleted: boolean }[],
   isSafe: boolean,
   { storeMs, safeMs }: Pace,
-): TestCase {
+): Writes {
   const entries = changes.map((change, at): Answer => {
     const entry = { index: 9 + at, term: 2, ...change };
     return { returns: data(ENTRY, entry) };
   });
   return {
+    takes: { store: storeMs, isSafe: safeMs },
     given: {
       ...withKeys([]),
       leadership: leadership(2, {
@@ -77,29 +82,19 @@ function writes(
 /** A value can be almost as long as a request. */
 const LONG = 'word '.repeat(100_000);
 
-/** How long each of the steps that a write waits for takes in a test case, ms. */
-function durationsOf({ given, calls }: TestCase): { store: number; isSafe: number } {
-  const [{ store }, isSafe] = [given!.leadership, calls[0]!.args[3]] as [{ store: Fake }, Fake];
-  return { store: store.answers[0]!.after as number, isSafe: isSafe.answers[0]!.after as number };
-}
-
 /** One of a test case's writes. */
 interface Write extends Ended {
   /** From 0. Writes arrive 1 ms apart, so this is its time of arrival, too. */
   index: number;
   /** How many writes the test case has. */
   count: number;
-  takes: ReturnType<typeof durationsOf>;
+  takes: Writes['takes'];
   /** The calls that all writes made, by name. */
   called: ReadonlyMap<string, FakeCall[]>;
 }
 
-function writesOf({ calls, fakes }: CallResults, testCase: TestCase): Write[] {
-  const shared = {
-    count: calls.length,
-    takes: durationsOf(testCase),
-    called: Map.groupBy(fakes, ({ name }) => name),
-  };
+function writesOf({ calls, fakes }: CaseResults, { takes }: Writes): Write[] {
+  const shared = { count: calls.length, takes, called: Map.groupBy(fakes, ({ name }) => name) };
   return calls.map((ended, index) => ({ ...ended, ...shared, index }));
 }
 
@@ -135,9 +130,9 @@ const FOR_EACH_WRITE: Rules<[Write]> = {
   },
 };
 
-const rules: Rules = {
-  'appends an entry for each write': ({ calls, fakes }) => {
-    const appended = fakes.filter(({ name }) => name === 'append').length;
+const rules: Rules<[CaseResults, Writes]> = {
+  'appends an entry for each write': (yours, { calls }) => {
+    const appended = yours.callsOf('append').length;
     if (appended === calls.length) return undefined;
     return {
       expected: 'each write should append an entry of its own',
@@ -145,10 +140,10 @@ const rules: Rules = {
       hint: appended > 0 && appended < calls.length ? '#shared-entry' : undefined,
     };
   },
-  'returns at the right time': (outcome, testCase) =>
-    firstViolationAmong(FOR_EACH_WRITE, writesOf(outcome, testCase)),
-  'leaves out no step': ({ fakes }) => {
-    const lastAt = (step: string) => fakes.findLast(({ name }) => name === step)?.at ?? -1;
+  'returns at the right time': (yours, testCase) =>
+    firstViolationAmong(FOR_EACH_WRITE, writesOf(yours, testCase)),
+  'leaves out no step': (yours) => {
+    const lastAt = (step: string) => yours.callsOf(step).at(-1)?.at ?? -1;
     const missing = Object.keys(STEPS).find((step) => lastAt(step) < lastAt('append'));
     return missing
       ? { expected: `write should call ${missing}`, seen: "doesn't", hint: STEPS[missing] }
@@ -156,7 +151,7 @@ const rules: Rules = {
   },
 };
 
-export const write: FunctionDescription = {
+export const write: FunctionDescription<Writes> = {
   id: 'write',
   exercise: 'write',
   file: WRITE,
@@ -188,23 +183,23 @@ export const write: FunctionDescription = {
   facts: ({ calls }) => ({
     meanwhile: calls.length === MANY ? `${MANY} clients write, 1 ms apart` : undefined,
   }),
-  hintFor: (seen, expected, testCase, [part, index]) => {
-    if (part === 'calls' && expected.calls[Number(index)]!.threw) return '#may-be-lost';
-    if (part === 'what it passed to append') return undefined;
-    if (part !== 'calls' || !seen.calls[Number(index)]!.threw) return '#wrong-entry';
-    const { at, takes, called } = writesOf(seen, testCase)[Number(index)]!;
-    const asked = called.get('isSafe')?.[Number(index)];
+  hintFor: (yours, ours, { takes }, { part, call }) => {
+    if (!call) return part === 'what it passed to append' ? undefined : '#wrong-entry';
+    if (ours.of(call).threw) return '#may-be-lost';
+    const { threw, at, index } = yours.of(call);
+    if (!threw) return '#wrong-entry';
+    const asked = yours.callsOf('isSafe')[index];
     return asked && !isBefore(at!, asked.at + takes.isSafe) ? '#safe-write' : '#own-time-limit';
   },
-  view: (outcome) => {
+  view: (results) => {
     // They can be called in any order, and more than once.
-    const passedTo = (step: string, what = (args: FakeCall['args']) => args[0]) => {
-      const all = outcome.fakes.filter(({ name }) => name === step).map(({ args }) => what(args));
+    const passedTo = (step: string, what = ([first]: FakeCall['args']) => first) => {
+      const all = results.callsOf(step).map(({ args }) => what(args));
       const distinct = new Map(all.map((each) => [inFull(each), each]));
       return [...distinct.keys()].sort().map((text) => distinct.get(text));
     };
     return {
-      calls: resultsOf(outcome),
+      calls: resultsOf(results),
       'what it passed to append': passedTo('append', ([key, change]) => ({ key, ...change })),
       'what it passed to store': passedTo('store'),
       'the indexes that it waited for': passedTo('isSafe'),

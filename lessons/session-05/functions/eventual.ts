@@ -1,10 +1,11 @@
 import * as fc from 'fast-check';
-import type { Call, FunctionDescription } from '../../../src/verify/authoring.ts';
+import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { log } from '../../session-04/functions/inputs.ts';
 import { int, MONTH_MS } from '../../shared/inputs.ts';
+import type { WeakReads } from './reads.ts';
 import { commit, readingWeakly, viewOfReads, weakRead } from './reads.ts';
 
-export const eventual: FunctionDescription = {
+export const eventual: FunctionDescription<WeakReads> = {
   ...weakRead,
   id: 'eventual',
   property: '`eventual` returns what this node has applied',
@@ -12,13 +13,11 @@ export const eventual: FunctionDescription = {
   // The second read comes later. The node may have heard nothing new for a month.
   testCases: fc
     .tuple(log(5), int(0, 5), fc.boolean(), fc.constantFrom(2, 2, MONTH_MS))
-    .map(([entries, index, leads, later]) => ({
-      given: readingWeakly(entries, leads),
-      calls: [
-        commit(Math.min(index, entries.length)),
-        ...[1, later].map((at): Call => ({ of: 'reads', name: 'eventual', args: ['x'], at })),
-      ],
-    })),
+    .map(([entries, index, leads, later]) => {
+      const commits = [commit(Math.min(index, entries.length))];
+      const reads = [1, later].map((at) => ({ of: 'reads', name: 'eventual', args: ['x'], at }));
+      return { given: readingWeakly(entries, leads), calls: [...commits, ...reads], leads, commits };
+    }),
   rules: {
     'asks no other node': ({ fakes }) => {
       const call = fakes.find(({ name }) =>

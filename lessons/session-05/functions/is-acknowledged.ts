@@ -1,37 +1,44 @@
 import * as fc from 'fast-check';
+import type { isAcknowledged as ourIsAcknowledged } from '../../../solutions/store/replicated/acknowledge.ts';
 import {
+  type CaseResults,
   type FunctionDescription,
   fake,
   given,
+  type OneCall,
+  oneCall,
   type Rules,
   resultsOf,
 } from '../../../src/verify/authoring.ts';
 import { GRACE_MS } from '../../session-04/functions/inputs.ts';
 import { withKeys } from '../../session-04/functions/objects.ts';
 import { int, mostly } from '../../shared/inputs.ts';
-import type { Fake } from '../../shared/objects.ts';
 import { leading } from './reads.ts';
 
 const ACKNOWLEDGE = 'store/replicated/acknowledge';
 
-/** The fakes of a test case's leadership. */
-type Leadership = Record<'isOnMajority' | 'isOnAll', Fake>;
+interface Acknowledging extends OneCall<typeof ourIsAcknowledged> {
+  index: number;
+  ack: 'one' | 'majority' | 'all';
+  /** Which nodes get the entry, in words. */
+  reaches: string;
+  /** How long `isOnMajority` takes. */
+  majorityMs: number;
+}
 
-const rules: Rules = {
-  'asks about the right entry': ({ fakes }, { calls }) => {
-    const [, index] = calls[0]!.args;
-    const other = fakes.find(({ args }) => args.length > 0 && args[0] !== index);
-    if (!other) return undefined;
+const rules: Rules<[CaseResults, Acknowledging]> = {
+  'asks about the right entry': ({ fakes }, { index }) => {
+    const asked = fakes.filter(({ args }) => args.length > 0).map(({ args: [entry] }) => entry);
+    const others = asked.filter((entry) => entry !== index);
+    if (others.length === 0) return undefined;
     return {
       expected: `isAcknowledged should ask about entry ${index}`,
-      seen: `asks about ${other.args[0]}`,
+      seen: `asks about ${others[0]}`,
       hint: '#wrong-index',
     };
   },
-  'waits only for a majority': ({ calls: [ended] }, { given, calls }) => {
-    const { leadership } = given as { leadership: Leadership };
-    const ack = calls[0]!.args[2];
-    const isLate = ended!.at! > (leadership.isOnMajority.answers[0]!.after as number) + GRACE_MS;
+  'waits only for a majority': (yours, { call, ack, majorityMs }) => {
+    const isLate = yours.of(call).at! > majorityMs + GRACE_MS;
     if (ack !== 'majority' || !isLate) return undefined;
     return {
       expected: 'for "majority", isAcknowledged should return as soon as isOnMajority does',
@@ -39,8 +46,8 @@ const rules: Rules = {
       hint: '#waits-for-more',
     };
   },
-  'waits for no other node if one is enough': ({ calls: [ended] }, { calls }) => {
-    if (calls[0]!.args[2] !== 'one' || ended!.at! < 1) return undefined;
+  'waits for no other node if one is enough': (yours, { call, ack }) => {
+    if (ack !== 'one' || yours.of(call).at! < 1) return undefined;
     return {
       expected: 'for "one", isAcknowledged should return at once',
       seen: 'waits for other nodes',
@@ -49,7 +56,7 @@ const rules: Rules = {
   },
 };
 
-export const isAcknowledged: FunctionDescription = {
+export const isAcknowledged: FunctionDescription<Acknowledging> = {
   id: 'isAcknowledged',
   exercise: 'acknowledge',
   file: ACKNOWLEDGE,
@@ -64,30 +71,26 @@ export const isAcknowledged: FunctionDescription = {
       waitMs: mostly(fc.constant(30), fc.constant(1_900)),
     })
     .map(({ ack, onMajority, onAll, index, waitMs }) => {
+      const majorityMs = waitMs * 0.6;
+      const ifNotAll = onMajority ? 'a majority, but not all nodes' : 'only a minority of the nodes';
       const leadership = leading(2, {
-        isOnMajority: fake('isOnMajority', { returns: onMajority || onAll, after: waitMs * 0.6 }),
+        isOnMajority: fake('isOnMajority', { returns: onMajority || onAll, after: majorityMs }),
         isOnAll: fake('isOnAll', { returns: onAll, after: waitMs }),
       });
       return {
         given: { ...withKeys([]), leadership },
-        calls: [{ of: ACKNOWLEDGE, name: 'isAcknowledged', args: [given('leadership'), index, ack] }],
+        ...oneCall({ of: ACKNOWLEDGE, name: 'isAcknowledged', args: [given('leadership'), index, ack] }),
+        index,
+        ack,
+        reaches: onAll ? 'all nodes' : ifNotAll,
+        majorityMs,
       };
     }),
   rules,
-  facts: ({ given }) => {
-    const { isOnMajority, isOnAll } = given!.leadership as Leadership;
-    const [onMajority, onAll] = [isOnMajority, isOnAll].map(({ answers }) => answers[0]!.returns);
-    return {
-      'the entry': `reaches ${onAll ? 'all nodes' : onMajority ? 'a majority, but not all nodes' : 'only a minority of the nodes'}`,
-    };
-  },
-  hintFor: (_seen, _expected, { calls }) => {
-    const ack = calls[0]!.args[2];
+  facts: ({ reaches }) => ({ 'the entry': `reaches ${reaches}` }),
+  hintFor: (_yours, _ours, { ack }) => {
     if (ack === 'one') return '#one-has-it';
-    return {
-      key: '#which-nodes',
-      values: { ack: `${ack}`, method: ack === 'all' ? 'isOnAll' : 'isOnMajority' },
-    };
+    return { key: '#which-nodes', values: { ack, method: ack === 'all' ? 'isOnAll' : 'isOnMajority' } };
   },
-  view: (outcome) => ({ calls: resultsOf(outcome) }),
+  view: (results) => ({ calls: resultsOf(results) }),
 };

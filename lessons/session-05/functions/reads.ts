@@ -3,13 +3,13 @@
 import {
   type Answer,
   type Call,
-  type CallResults,
+  type CaseResults,
   create,
   type FunctionDescription,
   fake,
   given,
   overlay,
-  resultsOf,
+  resultOf,
   spy,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
@@ -46,7 +46,14 @@ export const reading = (log: unknown[], leaderships: object = {}, current: Answe
   reads: create(`${READS}#Reads`, given('keyValues'), quorum, settings, fake('leadership', ...current)),
 });
 
-export const commit = (index: number): Call => ({
+/** The node applies its log up to an entry. */
+export interface Commit extends Call {
+  name: 'commit';
+  index: number;
+}
+
+export const commit = (index: number): Commit => ({
+  index,
   of: 'keyValues',
   name: 'commit',
   args: [index],
@@ -54,31 +61,35 @@ export const commit = (index: number): Call => ({
     index > 0 ? `this node has applied its log up to entry ${index}` : 'this node has applied nothing yet',
 });
 
+export interface WeakReads extends TestCase {
+  leads: boolean;
+  /** In order. */
+  commits: Commit[];
+}
+
 /** What weak reads have in common. */
 export const weakRead = {
   exercise: 'weak-reads',
   file: READS,
   untold: ['append'],
-  facts: ({ given, calls }) => {
-    const last = calls.findLast(({ name }) => name === 'commit')!;
-    const role = 'cutOff' in given! ? "leads, but can't reach the others" : 'is a follower';
+  facts: ({ leads, commits }) => {
+    const { index, at } = commits.at(-1)!;
+    const role = leads ? "leads, but can't reach the others" : 'is a follower';
     return {
-      'this node':
-        last.at && last.args[0] !== 0
-          ? `${role}, and has applied up to entry ${last.args[0]} by ${last.at} ms`
-          : role,
+      'this node': at && index !== 0 ? `${role}, and has applied up to entry ${index} by ${at} ms` : role,
     };
   },
-} satisfies Partial<FunctionDescription>;
+} satisfies Partial<FunctionDescription<WeakReads>>;
 
 /**
  * Compares only the results of reads.
  * @param mayRefuse whether a 503 is as good as leaving the read to the leader
  */
-export function viewOfReads(outcome: CallResults, { calls }: TestCase, mayRefuse = false): unknown {
+export function viewOfReads(results: CaseResults, { calls }: TestCase, mayRefuse = false): unknown {
   return {
-    calls: resultsOf(outcome).map((result, index) => {
-      if (calls[index]!.of !== 'reads') return {};
+    calls: calls.map((call) => {
+      if (call.of !== 'reads') return {};
+      const result = resultOf(results.of(call));
       if (result.returned) return { returned: withOnly(result.returned, ['value', 'exists', 'version']) };
       return mayRefuse && result.threw?.status === 503 ? { returned: undefined } : result;
     }),

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
+import type { Reads } from '../../../solutions/store/replicated/reads.ts';
 import {
-  type Answer,
+  type CallOf,
   type FunctionDescription,
   fake,
   given,
@@ -8,7 +9,6 @@ import {
 } from '../../../src/verify/authoring.ts';
 import { log, settings } from '../../session-04/functions/inputs.ts';
 import { int, mostly } from '../../shared/inputs.ts';
-import type { Created, Fake } from '../../shared/objects.ts';
 import { commit, leading, READS, reading, TERM, viewOfReads } from './reads.ts';
 
 /** How long a leader waits for the other nodes, ms. */
@@ -25,6 +25,12 @@ const QUICK: Pace = { readyMs: 1, confirmMs: 5, changeMs: 50 };
 /** Together, almost as long as REQUEST_TIMEOUT_MS allows. */
 const SLOW: Pace = { readyMs: 1_400, confirmMs: 490, changeMs: 5_000 };
 
+interface StrongReads extends TestCase {
+  reads: (CallOf<Reads['strong']> & { at: number })[];
+  leads: 'never' | 'throughout' | 'twice';
+  confirmMs: number;
+}
+
 const mostlyTrue = int(0, 3).map((each) => each < 3);
 
 /** Two reads at a node that may lead, and may be replaced and elected again between them. */
@@ -40,7 +46,7 @@ const testCases = fc
     /** The second read arrives while the first one is waiting to be confirmed, or after the change. */
     isLate: fc.boolean(),
   })
-  .map(({ entries, committed, leads, isElectedAgain, isReady, confirms, pace, isLate }) => {
+  .map(({ entries, committed, leads, isElectedAgain, isReady, confirms, pace, isLate }): StrongReads => {
     const { readyMs, confirmMs, changeMs } = pace;
     // A node that no longer leads waits before it stands for election again.
     const electedMs = isElectedAgain ? changeMs + settings.electionMinMs : changeMs;
@@ -65,18 +71,18 @@ const testCases = fc
       ...(isElectedAgain ? [{ returns: undefined, until: electedMs }] : []),
       { returns: given(isElectedAgain ? 'secondLeadership' : 'firstLeadership') },
     ];
-    const read = { of: 'reads', name: 'strong', args: ['x'] };
+    const reads = [1, secondAt].map((at) => ({ of: 'reads', name: 'strong', args: ['x'], at }));
+    const ifAtAll = isElectedAgain ? 'twice' : 'throughout';
     return {
       given: reading(entries, terms, leads === 0 ? [] : leadership),
-      calls: [commit(Math.min(committed, entries.length)), { ...read, at: 1 }, { ...read, at: secondAt }],
+      calls: [commit(Math.min(committed, entries.length)), ...reads],
+      reads,
+      leads: leads === 0 ? 'never' : ifAtAll,
+      confirmMs,
     };
   });
 
-/** How the node's leadership changes in a test case. It's empty if the node never leads. */
-const leadershipOf = ({ given }: TestCase): Answer[] =>
-  (given!.reads as Created<[unknown, unknown, unknown, Fake]>).args[3].answers;
-
-export const strong: FunctionDescription = {
+export const strong: FunctionDescription<StrongReads> = {
   id: 'strong',
   exercise: 'strong-read',
   file: READS,
@@ -84,26 +90,23 @@ export const strong: FunctionDescription = {
   chapter: 'data-store/07-consistency.md#as-if-there-were-one',
   testCases,
   rules: {
-    'confirms that it leads, for each read': ({ calls, fakes }, testCase) => {
-      const confirmed = fakes.filter(({ name }) => name === 'confirm');
-      const confirmMs = (testCase.given!.firstLeadership as { confirm: Fake }).confirm.answers[0]!
-        .after as number;
-      const about = calls.findIndex(({ returned, at }, index) => {
-        const call = testCase.calls[index]!;
-        const isOwn = (began: number) => began > call.at! - 0.1 && began + confirmMs < at! + 0.1;
-        return call.of === 'reads' && returned && !confirmed.some(({ at }) => isOwn(at));
+    'confirms that it leads, for each read': (yours, { reads, leads, confirmMs }) => {
+      const confirmed = yours.callsOf('confirm');
+      const unconfirmed = reads.find((read) => {
+        const { returned, at } = yours.of(read);
+        const isOwn = (began: number) => began > read.at - 0.1 && began + confirmMs < at! + 0.1;
+        return returned && !confirmed.some(({ at }) => isOwn(at));
       });
-      if (about < 0) return undefined;
-      if (leadershipOf(testCase).length === 0)
+      if (!unconfirmed) return undefined;
+      const { at: endedAt, index: about } = yours.of(unconfirmed);
+      if (leads === 'never')
         return {
           expected: "strong should return undefined on a node that doesn't lead",
           seen: 'returns a value',
           about,
           hint: '#not-the-leader',
         };
-      const hasAsked = confirmed.some(
-        ({ at }) => at > testCase.calls[about]!.at! - 0.1 && at < calls[about]!.at! + 0.1,
-      );
+      const hasAsked = confirmed.some(({ at }) => at > unconfirmed.at - 0.1 && at < endedAt! + 0.1);
       return {
         expected: 'for each read, strong should call confirm and wait for its result',
         seen: `returns a value without ${hasAsked ? 'waiting' : 'calling it for this read'}`,
@@ -114,14 +117,14 @@ export const strong: FunctionDescription = {
   },
   untold: ['append'],
   facts: () => ({}),
-  hintFor: (seen, expected, _testCase, [, call]) => {
-    const index = Number(call);
-    const [yours, ours] = [seen.calls[index]!, expected.calls[index]!];
-    if (yours.threw && ours.returned) return '#fails-needlessly';
-    if (!ours.threw || !yours.returned) return undefined;
-    const wasReady = expected.fakes.some(({ name, begun }) => name === 'confirm' && begun === index + 1);
+  hintFor: (yours, ours, _testCase, { call }) => {
+    if (!call) return undefined;
+    const [wrong, right] = [yours.of(call), ours.of(call)];
+    if (wrong.threw && right.returned) return '#fails-needlessly';
+    if (!right.threw || !wrong.returned) return undefined;
+    const wasReady = ours.callsOf('confirm').some(({ begun }) => begun === right.index + 1);
     return wasReady ? '#ignored-confirmation' : '#not-ready';
   },
   // If the node is replaced, a read that asks again may find that out.
-  view: (outcome, testCase) => viewOfReads(outcome, testCase, leadershipOf(testCase).length > 2),
+  view: (results, testCase) => viewOfReads(results, testCase, testCase.leads === 'twice'),
 };

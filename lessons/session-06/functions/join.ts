@@ -3,6 +3,7 @@ import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { afterSilence, groups } from '../../chat/connections.ts';
 import { marked, mostly, withLongPause } from '../../shared/inputs.ts';
 import { CROWD } from './clients.ts';
+import type { Moves } from './moves.ts';
 import { moves, ofMoves, testCaseOf } from './moves.ts';
 
 /** Users and rooms that look the same once they're joined by a mark. */
@@ -19,7 +20,7 @@ const usual = afterSilence(
   fc.tuple(groups, moves('join')).map(([participants, moves]) => testCaseOf(participants, moves)),
 );
 
-export const join: FunctionDescription = {
+export const join: FunctionDescription<Moves> = {
   id: 'join',
   exercise: 'join-leave',
   file: 'chat/rooms',

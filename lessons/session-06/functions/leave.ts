@@ -2,9 +2,10 @@ import * as fc from 'fast-check';
 import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { afterSilence, groups } from '../../chat/connections.ts';
 import { withLongPause } from '../../shared/inputs.ts';
+import type { Moves } from './moves.ts';
 import { moves, ofMoves, possible, testCaseOf } from './moves.ts';
 
-export const leave: FunctionDescription = {
+export const leave: FunctionDescription<Moves> = {
   id: 'leave',
   exercise: 'join-leave',
   file: 'chat/rooms',

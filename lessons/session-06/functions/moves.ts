@@ -3,23 +3,19 @@
 import * as fc from 'fast-check';
 import {
   type Call,
-  type CallResults,
+  type CallOf,
+  type CaseResults,
   create,
   type FunctionDescription,
   fake,
   given,
   type Hint,
-  resultsOf,
+  resultOf,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
-import {
-  connections,
-  type GivenConnection,
-  NAMES,
-  type Participants,
-  windowIn,
-} from '../../chat/connections.ts';
+import { connections, NAMES, type Participants } from '../../chat/connections.ts';
 import { int } from '../../shared/inputs.ts';
+import type { Silence } from './clients.ts';
 import { silenceOf, staysSilent } from './clients.ts';
 
 /** A window joins a room or leaves it, or its connection ends. The window and the room are numbers in a cast. */
@@ -32,23 +28,53 @@ export const moves = (...names: Move[0][]): fc.Arbitrary<Move[]> =>
     maxLength: 10,
   });
 
+interface MoveCall extends Call {
+  name: Move[0];
+  window: string;
+}
+
+/** A look at who is in which room. In a result, a connection has become its window's name. */
+interface Look extends CallOf<() => string[]> {
+  name: 'membersOf' | 'roomIds';
+  /** What learners read as the name of its result. */
+  label: string;
+}
+
+export interface Moves extends TestCase {
+  calls: (MoveCall | Look | Silence)[];
+  participants: Participants;
+}
+
+const membersOf = (room: string): Look => {
+  const label = `the members of ${JSON.stringify(room)}`;
+  return { of: 'rooms', name: 'membersOf', args: [room], probe: true, label };
+};
+
+const roomIdsOf = (of: string): Look => ({
+  of,
+  name: 'roomIds',
+  args: [],
+  probe: true,
+  label: `${of}.roomIds`,
+});
+
 /** The moves, and what's true after them. */
-export function testCaseOf(participants: Participants, moves: readonly Move[]): TestCase {
+export function testCaseOf(participants: Participants, moves: readonly Move[]): Moves {
   const windows = Object.keys(participants.windows);
-  const calls = moves.map(([name, window, room]): Call => {
-    const connection = given(windows[window]!);
-    if (name !== 'onClose') return { of: 'rooms', name, args: [connection, participants.rooms[room]] };
-    return { of: 'chat/on-close', name, args: [connection, given('rooms'), fake('announce')] };
+  const calls = moves.map(([name, number, room]): MoveCall => {
+    const window = windows[number]!;
+    if (name !== 'onClose')
+      return { of: 'rooms', name, args: [given(window), participants.rooms[room]], window };
+    return { of: 'chat/on-close', name, args: [given(window), given('rooms'), fake('announce')], window };
   });
   const looks = [
-    ...participants.rooms.map(
-      (room): Call => ({ of: 'rooms', name: 'membersOf', args: [room], probe: true }),
-    ),
+    ...participants.rooms.map(membersOf),
     // Asking for a room's members doesn't create the room.
-    ...['rooms', ...windows].map((of): Call => ({ of, name: 'roomIds', args: [], probe: true })),
+    ...['rooms', ...windows].map(roomIdsOf),
     ...windows.slice(0, NAMES.length).map(silenceOf),
   ];
   return {
+    participants,
     given: { ...connections(participants), rooms: create('chat/rooms#Rooms') },
     calls: [...calls, ...looks],
   };
@@ -68,16 +94,14 @@ export function possible(moves: readonly Move[]): Move[] {
   });
 }
 
-/** What learners read as the name of a look's result. */
-const labelOf = ({ of, name, args }: Call) =>
-  name === 'membersOf' ? `the members of ${JSON.stringify(args[0])}` : `${of}.${name}`;
+const looksIn = ({ calls }: Moves) => calls.filter((call) => 'label' in call);
+const movesIn = ({ calls }: Moves) => calls.filter((call) => 'window' in call);
 
 /** Who is in which room in the end, in any order. */
-export function membership({ calls }: CallResults, testCase: TestCase): Record<string, unknown> {
-  const looks = testCase.calls.flatMap((call, index) =>
-    call.probe && call.name !== 'silentMs' ? [[labelOf(call), calls[index]!.returned.toSorted()]] : [],
+export function membership(results: CaseResults, testCase: Moves): Record<string, unknown> {
+  return Object.fromEntries(
+    looksIn(testCase).map((look) => [look.label, results.of(look).returned!.toSorted()]),
   );
-  return Object.fromEntries(looks);
 }
 
 function hintForMove({ of, name }: Call, shouldReturn: unknown, returned: unknown): Hint | undefined {
@@ -89,21 +113,21 @@ function hintForMove({ of, name }: Call, shouldReturn: unknown, returned: unknow
 }
 
 /** How moves are judged and told. A wrong result usually comes from wrong members, so those are compared first. */
-export const ofMoves: Pick<FunctionDescription, 'rules' | 'view' | 'hintFor' | 'facts'> = {
+export const ofMoves: Pick<FunctionDescription<Moves>, 'rules' | 'view' | 'hintFor' | 'facts'> = {
   rules: { 'is no sign of life': staysSilent },
-  view: (outcome, testCase) => ({
-    ...membership(outcome, testCase),
-    calls: resultsOf(outcome).filter((_, index) => !testCase.calls[index]!.probe),
+  view: (results, testCase) => ({
+    ...membership(results, testCase),
+    calls: movesIn(testCase).map((move) => resultOf(results.of(move))),
   }),
-  hintFor: (seen, expected, { calls }, [place, index]) => {
-    const at = place === 'calls' ? Number(index) : calls.findIndex((call) => labelOf(call) === place);
-    return hintForMove(calls[at]!, expected.calls[at]!.returned, seen.calls[at]!.returned);
+  hintFor: (yours, ours, testCase, { part, call }) => {
+    const wrong = call ?? looksIn(testCase).find(({ label }) => label === part)!;
+    return hintForMove(wrong, ours.of(wrong).returned, yours.of(wrong).returned);
   },
-  facts: ({ given, calls }) => {
-    const windows = [...new Set(calls.filter(({ probe }) => !probe).map(({ args }) => windowIn(args[0])))];
+  facts: (testCase) => {
+    const windows = [...new Set(movesIn(testCase).map(({ window }) => window))];
     const users = windows.map((name) => [
       `${name}.userId`,
-      JSON.stringify((given![name] as GivenConnection).args[0]),
+      JSON.stringify(testCase.participants.windows[name]),
     ]);
     return Object.fromEntries(users.length > NAMES.length ? [] : users);
   },

@@ -1,20 +1,21 @@
 import * as fc from 'fast-check';
-import type { CallResults, FunctionDescription } from '../../../src/verify/authoring.ts';
+import type { CaseResults, FunctionDescription } from '../../../src/verify/authoring.ts';
 import { afterSilence, groups, NAMES, PARTICIPANTS } from '../../chat/connections.ts';
 import { int } from '../../shared/inputs.ts';
 import { CROWD } from './clients.ts';
+import type { Moves } from './moves.ts';
 import { type Move, membership, moves, ofMoves, possible, testCaseOf } from './moves.ts';
 
 /** In any order, and without any extra arguments that callbacks get. */
-const announced = ({ fakes }: CallResults) =>
-  fakes
-    .filter(({ name }) => name === 'announce')
+const announced = (results: CaseResults) =>
+  results
+    .callsOf('announce')
     .map(({ args: [userId, roomId] }) => `${userId} in ${roomId}`)
     .sort();
 
 const ANNOUNCED = 'the users that it announces';
 
-export const onClose: FunctionDescription = {
+export const onClose: FunctionDescription<Moves> = {
   id: 'onClose',
   exercise: 'on-close',
   file: 'chat/on-close',
@@ -32,7 +33,6 @@ export const onClose: FunctionDescription = {
     ['onClose', 0, 0],
   ]),
   ...ofMoves,
-  view: (outcome, testCase) => ({ ...membership(outcome, testCase), [ANNOUNCED]: announced(outcome) }),
-  hintFor: (_seen, _expected, _testCase, [place]) =>
-    place === ANNOUNCED ? '#who-is-gone' : '#rooms-not-left',
+  view: (results, testCase) => ({ ...membership(results, testCase), [ANNOUNCED]: announced(results) }),
+  hintFor: (_yours, _ours, _testCase, { part }) => (part === ANNOUNCED ? '#who-is-gone' : '#rooms-not-left'),
 };

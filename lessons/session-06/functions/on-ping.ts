@@ -1,10 +1,22 @@
 import * as fc from 'fast-check';
-import { type FunctionDescription, given } from '../../../src/verify/authoring.ts';
+import { type FunctionDescription, given, type TestCase } from '../../../src/verify/authoring.ts';
 import { connections, PARTICIPANTS, sendOf } from '../../chat/connections.ts';
 import { int, mostly } from '../../shared/inputs.ts';
-import { always, amounts, silenceOf, waitingFor } from './clients.ts';
+import type { Silence } from './clients.ts';
+import { always, amounts, byWindow, silenceOf } from './clients.ts';
 
-export const onPing: FunctionDescription = {
+export interface Ping extends TestCase {
+  /** How many bytes are waiting for the client. */
+  waiting: number;
+}
+
+const notesThePing: Silence['rule'] = ({ returned }) => {
+  const silentMs = Math.round(returned!);
+  const expected = '5 ms after onPing(bob1), bob1.silentMs() should be 5';
+  return silentMs !== 5 && { expected, seen: `is ${silentMs}`, hint: '#ping-not-noted' };
+};
+
+export const onPing: FunctionDescription<Ping> = {
   id: 'onPing',
   exercise: 'heartbeat',
   file: 'chat/heartbeat',
@@ -12,24 +24,18 @@ export const onPing: FunctionDescription = {
   chapter: 'real-time/08-websockets.md#the-heartbeat',
   testCases: fc.tuple(mostly(int(10, 90), fc.constant(90_000_000)), amounts).map(([at, waiting]) => ({
     given: connections(PARTICIPANTS, always(waiting)),
+    waiting: byWindow(waiting).bob1!,
     calls: [
       { of: 'chat/heartbeat', name: 'onPing', args: [given('bob1')], at },
-      { ...silenceOf('bob1'), at: at + 5 },
+      { ...silenceOf('bob1'), at: at + 5, rule: notesThePing },
     ],
   })),
-  rules: {
-    'notes the ping': ({ calls }) => {
-      const silentMs = Math.round(calls.at(-1)!.returned);
-      const expected = '5 ms after onPing(bob1), bob1.silentMs() should be 5';
-      return silentMs !== 5 && { expected, seen: `is ${silentMs}`, hint: '#ping-not-noted' };
-    },
-  },
   view: ({ fakes }) => ({
     'the frames that it sends': fakes
       .filter(({ name }) => name !== 'bufferedBytes')
-      .map(({ name, args }) => (name === sendOf('bob1') ? JSON.parse(args[0]) : { type: 'close' })),
+      .map(({ name, args: [text] }) => (name === sendOf('bob1') ? JSON.parse(text) : { type: 'close' })),
   }),
   hintFor: () => '#wrong-pong',
-  facts: (testCase) => ({ 'bytes waiting': waitingFor(testCase, 'bob1') || undefined }),
+  facts: ({ waiting }) => ({ 'bytes waiting': waiting || undefined }),
   untold: ['bufferedBytes'],
 };

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import {
   type Answer,
   type Call,
-  type CallResults,
+  type CaseResults,
   data,
   type FunctionDescription,
   fake,
@@ -13,16 +13,16 @@ import {
   type Special,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
-import { connections, NAMES, PARTICIPANTS, sendOf, windowIn } from '../../chat/connections.ts';
+import { connections, NAMES, PARTICIPANTS, sendOf } from '../../chat/connections.ts';
 import {
   amounts,
+  byWindow,
   CROWD,
   givenUpIn,
   LIMIT,
   silenceOf,
   someWindows,
   staysSilent,
-  waitingFor,
 } from './clients.ts';
 
 /** Something is sent to a room. By then, some time has passed, and other amounts are waiting for its members. */
@@ -49,7 +49,23 @@ function newsOf(isMessage: boolean, userId: string, sequenceNumber: number) {
   });
 }
 
-function publishing([windows, rounds]: [string[], Round[]]): TestCase {
+interface Publish extends Call {
+  members: string[];
+  news: ReturnType<typeof newsOf>;
+  /** How many bytes are waiting for each member at that time, if any. */
+  waiting: Record<string, number>;
+}
+
+interface Publishing extends TestCase {
+  rounds: Publish[];
+}
+
+function publishTo(members: string[], news: Publish['news'], waiting: Publish['waiting'] = {}): Publish {
+  const args = [members.map(given), news, LIMIT, fake('giveUp')];
+  return { of: 'chat/publish', name: 'publish', args, members, news, waiting };
+}
+
+function publishing([windows, rounds]: [string[], Round[]]): Publishing {
   let at = 0;
   const times = rounds.map(({ passed }) => (at += passed));
   const waiting = NAMES.map((_, window) =>
@@ -58,12 +74,12 @@ function publishing([windows, rounds]: [string[], Round[]]): TestCase {
   // Members that were given up are gone.
   const isIn = (window: number, n: number) =>
     rounds.slice(0, n).every(({ waiting }) => waiting[window]! <= LIMIT);
-  const calls = rounds.map(({ isMessage, userId }, n): Call => {
-    const members = windows.filter((name) => isIn(NAMES.indexOf(name), n)).map(given);
-    const args = [members, newsOf(isMessage, userId, n + 1), LIMIT, fake('giveUp')];
-    return { of: 'chat/publish', name: 'publish', args, at: times[n]! };
+  const calls = rounds.map(({ isMessage, userId, waiting }, n): Publish => {
+    const members = windows.filter((name) => isIn(NAMES.indexOf(name), n));
+    return { ...publishTo(members, newsOf(isMessage, userId, n + 1), byWindow(waiting)), at: times[n]! };
   });
   return {
+    rounds: calls,
     given: inTheRoom(connections(PARTICIPANTS, waiting)),
     calls: [...calls, ...windows.map(silenceOf)],
   };
@@ -78,15 +94,19 @@ const inTheRoom = (clients: Record<string, unknown>) =>
     ]),
   );
 
+function toTheCrowd(): Publishing {
+  const rounds = [true, false].map((isMessage) =>
+    publishTo(Object.keys(CROWD.windows), newsOf(isMessage, 'dora', 1)),
+  );
+  return { given: inTheRoom(connections(CROWD)), calls: rounds, rounds };
+}
+
 /** What one call did with each member. */
-function deliveriesIn(outcome: CallResults, testCase: TestCase) {
-  const givenUp = givenUpIn(outcome);
-  const byName = Map.groupBy(outcome.fakes, ({ name }) => name);
-  const rounds = testCase.calls.filter(({ probe }) => !probe);
-  return rounds.flatMap(({ args }, about) => {
-    const members = (args[0] as []).map(windowIn);
-    const { text, message } = args[1] as ReturnType<typeof newsOf>;
-    const bytes = members.map((member) => waitingFor(testCase, member, about));
+function deliveriesIn(yours: CaseResults, { rounds }: Publishing) {
+  const givenUp = givenUpIn(yours);
+  const byName = Map.groupBy(yours.fakes, ({ name }) => name);
+  return rounds.flatMap(({ members, news: { text, message }, waiting }, about) => {
+    const bytes = members.map((member) => waiting[member] ?? 0);
     const facts =
       members.length > NAMES.length
         ? { 'the room': `has ${members.length} members` }
@@ -96,7 +116,7 @@ function deliveriesIn(outcome: CallResults, testCase: TestCase) {
       waiting: bytes[n]!,
       isAfterSlow: bytes.slice(0, n).some((each) => each > LIMIT),
       news: message ? `${message.userId}'s message` : `the presence update about ${JSON.parse(text).userId}`,
-      sent: byName.get(sendOf(member))?.filter(({ args }) => args[0] === text).length ?? 0,
+      sent: byName.get(sendOf(member))?.filter(({ args: [sent] }) => sent === text).length ?? 0,
       // It can give up a moment later, when the next call has begun.
       givenUpIn: givenUp.has(member)
         ? Math.min(givenUp.get(member)![0]!.begun, rounds.length) - 1
@@ -134,24 +154,17 @@ const FOR_EACH_MEMBER: Rules<[ReturnType<typeof deliveriesIn>[number]]> = {
     },
 };
 
-export const publish: FunctionDescription = {
+export const publish: FunctionDescription<Publishing> = {
   id: 'publish',
   exercise: 'publish',
   file: 'chat/publish',
   property: '`publish` sends to everyone in the room, and gives up on those who read too slowly',
   chapter: 'real-time/09-pub-sub.md#fan-out',
   testCases: fc.tuple(someWindows, fc.array(round, { minLength: 1, maxLength: 3 })).map(publishing),
-  largest: {
-    given: inTheRoom(connections(CROWD)),
-    calls: [true, false].map((isMessage) => ({
-      of: 'chat/publish',
-      name: 'publish',
-      args: [Object.keys(CROWD.windows).map(given), newsOf(isMessage, 'dora', 1), LIMIT, fake('giveUp')],
-    })),
-  },
+  largest: toTheCrowd(),
   rules: {
-    'serves each member': (outcome, testCase) =>
-      firstViolationAmong(FOR_EACH_MEMBER, deliveriesIn(outcome, testCase)),
+    'serves each member': (yours, testCase) =>
+      firstViolationAmong(FOR_EACH_MEMBER, deliveriesIn(yours, testCase)),
     'is no sign of life': staysSilent,
   },
   facts: () => ({}),

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import {
   type Call,
-  type CallResults,
+  type CaseResults,
   type FunctionDescription,
   fake,
   firstViolationAmong,
@@ -9,32 +9,55 @@ import {
   type Rules,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
-import { connections, NAMES, PARTICIPANTS, sendOf, windowIn } from '../../chat/connections.ts';
-import { always, amounts, CROWD, forEach, givenUpIn, someWindows, waitingFor } from './clients.ts';
+import { connections, NAMES, PARTICIPANTS, sendOf } from '../../chat/connections.ts';
+import { always, amounts, byWindow, CROWD, forEach, givenUpIn, someWindows } from './clients.ts';
 
-const sweepAt = (at: number, windows: readonly string[], timeoutMs: number): Call => ({
+interface Sweep extends Call {
+  at: number;
+  windows: readonly string[];
+  timeoutMs: number;
+}
+
+interface Sweeps extends TestCase {
+  sweeps: Sweep[];
+  /** When each window was last heard from, ms. By default, at 0. */
+  heardAt: Record<string, number>;
+  /** How many bytes are waiting for each window, if any. */
+  waiting: Record<string, number>;
+}
+
+const sweepAt = (at: number, windows: readonly string[], timeoutMs: number): Sweep => ({
   of: 'chat/heartbeat',
   name: 'sweep',
   args: [windows.map(given), timeoutMs, fake('giveUp')],
   at,
+  windows,
+  timeoutMs,
 });
+
+/** The first hundred are fine. That says nothing about the others. */
+function overTheCrowd(): Sweeps {
+  const windows = Object.keys(CROWD.windows);
+  const heard = windows.slice(0, 100).map((of) => ({ of, name: 'heard', args: [], at: 80 }));
+  const sweeps = [sweepAt(100, windows, 50)];
+  const heardAt = Object.fromEntries(heard.map(({ of, at }) => [of, at]));
+  return { given: connections(CROWD), calls: [...heard, ...sweeps], sweeps, heardAt, waiting: {} };
+}
 
 /** Before this round, counting from 0, the server was frozen. It can skip the round, to read what was sent meanwhile. */
 const AFTER_FREEZE = 2;
 
 /** What each round did with each connection. */
-function looksIn(outcome: CallResults, testCase: TestCase) {
-  const { calls } = testCase;
-  const first = calls.findIndex(({ name }) => name === 'sweep');
-  const pings = calls.slice(0, first).map(({ of, args, at }) => [args[0] ? windowIn(args[0]) : of, at]);
-  const [heardAt, givenUp] = [Object.fromEntries(pings), givenUpIn(outcome)];
-  const fakesOf = Map.groupBy(outcome.fakes, ({ name }) => name);
-  return calls.slice(first).flatMap(({ args, at }, round) => {
-    const [windows, timeoutMs, about] = [(args[0] as []).map(windowIn), args[1] as number, first + round];
+function looksIn(yours: CaseResults, { sweeps, heardAt, waiting }: Sweeps) {
+  const givenUp = givenUpIn(yours);
+  const fakesOf = Map.groupBy(yours.fakes, ({ name }) => name);
+  return sweeps.flatMap((sweep, round) => {
+    const { at, windows, timeoutMs } = sweep;
+    const about = yours.of(sweep).index;
     return windows.map((window, position) => {
-      const silentMs = at! - (heardAt[window] ?? 0);
+      const silentMs = at - (heardAt[window] ?? 0);
       const facts = {
-        'bytes waiting': waitingFor(testCase, window) || undefined,
+        'bytes waiting': waiting[window] || undefined,
         [window]:
           windows.length > NAMES.length ? `is connection ${position + 1} of ${windows.length}` : undefined,
       };
@@ -69,16 +92,19 @@ const FOR_EACH_CONNECTION: Rules<[ReturnType<typeof looksIn>[number]]> = {
       hint: '#living-client',
       ...where,
     },
-  'sends it nothing': ({ window, sent, where }) =>
-    sent && {
+  'sends it nothing': ({ window, sent, where }) => {
+    if (!sent) return undefined;
+    const [text] = sent.args;
+    return {
       expected: 'sweep should send nothing',
-      seen: `sends ${window} ${sent.args[0]}`,
+      seen: `sends ${window} ${text}`,
       hint: '#sweep-sends',
       ...where,
-    },
+    };
+  },
 };
 
-export const sweep: FunctionDescription = {
+export const sweep: FunctionDescription<Sweeps> = {
   id: 'sweep',
   exercise: 'heartbeat',
   file: 'chat/heartbeat',
@@ -106,25 +132,19 @@ export const sweep: FunctionDescription = {
         sweepAt(115 * scale, leftAt(100), 50 * scale),
         sweepAt(900 * scale, leftAt(115), 50 * scale),
         sweepAt(915 * scale, leftAt(115), 50 * scale),
-      ];
+      ].slice(0, rounds);
       return {
         given: connections(PARTICIPANTS, always(waiting)),
-        calls: [...heard.sort((a, b) => a.at! - b.at!), ...sweeps.slice(0, rounds)],
+        calls: [...heard.sort((a, b) => a.at! - b.at!), ...sweeps],
+        sweeps,
+        heardAt: byWindow(times.map((time) => time * scale)),
+        waiting: byWindow(waiting),
       };
     }),
-  // The first hundred are fine. That says nothing about the others.
-  largest: {
-    given: connections(CROWD),
-    calls: [
-      ...Object.keys(CROWD.windows)
-        .slice(0, 100)
-        .map((of): Call => ({ of, name: 'heard', args: [], at: 80 })),
-      sweepAt(100, Object.keys(CROWD.windows), 50),
-    ],
-  },
+  largest: overTheCrowd(),
   rules: {
-    'looks at each connection': (outcome, testCase) =>
-      firstViolationAmong(FOR_EACH_CONNECTION, looksIn(outcome, testCase)),
+    'looks at each connection': (yours, testCase) =>
+      firstViolationAmong(FOR_EACH_CONNECTION, looksIn(yours, testCase)),
   },
   facts: () => ({}),
   untold: ['bufferedBytes', ...NAMES.map(sendOf)],

@@ -1,39 +1,56 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
+import type { OrderingBuffer } from '../../../solutions/chat/ordering-buffer.ts';
 import {
   type Call,
+  type CallOf,
+  type CaseResults,
   create,
   type FunctionDescription,
   type Hint,
   type Rule,
-  resultsOf,
+  resultOf,
   runs,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { int, MONTH_MS } from '../../shared/inputs.ts';
-import type { Created } from '../../shared/objects.ts';
 import { CHAT_RECORDS } from '../../shared/records.ts';
 import { message } from './messages.ts';
 
 /** The numbers of arriving messages, relative to the last one that was already released. */
 const arrivals = fc.array(int(0, 7), { minLength: 1, maxLength: 14 });
 
+interface Arrival extends CallOf<OrderingBuffer['accept']> {
+  sequenceNumber: number;
+}
+
+interface Arrivals extends TestCase {
+  /** The number of the last message that was released before. */
+  last: number;
+  arrivals: Arrival[];
+}
+
+const hasGap: Call = { of: 'buffer', name: 'hasGap', args: [], probe: true };
+
 /** Messages arrive at a room that already has some. After a few of them, nothing happens for a while. */
-function arriving(last: number, numbers: readonly number[], pauseAfter = 0, pauseMs = 0): TestCase {
-  const calls = numbers.map((number, index): Call => {
-    const args = [{ ...message(Math.max(1, last + number)), content: 'hi' }];
-    return { of: 'buffer', name: 'accept', args, ...(index === pauseAfter && { at: pauseMs }) };
+function arriving(last: number, numbers: readonly number[], pauseAfter = 0, pauseMs = 0): Arrivals {
+  const arrivals = numbers.map((number, index): Arrival => {
+    const sequenceNumber = Math.max(1, last + number);
+    const args = [{ ...message(sequenceNumber), content: 'hi' }];
+    return {
+      of: 'buffer',
+      name: 'accept',
+      args,
+      sequenceNumber,
+      ...(index === pauseAfter && { at: pauseMs }),
+    };
   });
-  return {
-    given: { buffer: create('chat/ordering-buffer#OrderingBuffer', last) },
-    calls: [...calls, { of: 'buffer', name: 'hasGap', args: [], probe: true }],
-  };
+  const buffer = create('chat/ordering-buffer#OrderingBuffer', last);
+  return { given: { buffer }, calls: [...arrivals, hasGap], last, arrivals };
 }
 
 /** A long history whose first message arrives last. A function that calls itself for each message runs out of stack. */
 const backwards = Array.from({ length: 1_100 }, (_, index) => 1_100 - index);
-
-const lastIn = ({ given }: TestCase): number => (given!.buffer as Created<[number]>).args[0];
 
 const inWords = (numbers: readonly number[]) =>
   numbers.length === 0 ? 'nothing' : `message${numbers.length === 1 ? '' : 's'} ${runs(numbers)}`;
@@ -46,15 +63,15 @@ function hintFor(last: number, due: readonly number[], released: readonly number
   return released.length === 0 ? '#next-in-line' : '#left-waiting';
 }
 
-const releasesWhatIsDue: Rule = ({ calls }, testCase) => {
-  let last = lastIn(testCase);
-  const arrived = new Map<number, unknown>();
-  for (const [about, { args }] of testCase.calls.slice(0, -1).entries()) {
-    const { sequenceNumber } = args[0] as ReturnType<typeof message>;
-    arrived.set(sequenceNumber, args[0]);
+const releasesWhatIsDue: Rule<[CaseResults, Arrivals]> = (yours, testCase) => {
+  let { last } = testCase;
+  const arrived = new Set<number>();
+  for (const arrival of testCase.arrivals) {
+    const { sequenceNumber } = arrival;
+    arrived.add(sequenceNumber);
     const due: number[] = [];
     while (arrived.has(last + due.length + 1)) due.push(last + due.length + 1);
-    const { returned } = calls[about]!;
+    const { returned, index: about } = yours.of(arrival);
     // If it isn't a list of messages, the comparison says what it is.
     if (!Array.isArray(returned) || !returned.every((each) => each?.sequenceNumber)) return undefined;
     const released = returned.map((each) => each.sequenceNumber);
@@ -71,7 +88,7 @@ const releasesWhatIsDue: Rule = ({ calls }, testCase) => {
   return undefined;
 };
 
-export const accept: FunctionDescription = {
+export const accept: FunctionDescription<Arrivals> = {
   id: 'accept',
   exercise: 'ordering-buffer',
   file: 'chat/ordering-buffer',
@@ -88,10 +105,10 @@ export const accept: FunctionDescription = {
     .map(([last, numbers, pauseAfter, pauseMs]) => arriving(last, numbers, pauseAfter, pauseMs)),
   largest: arriving(0, backwards),
   rules: { 'releases what is due': releasesWhatIsDue },
-  view: (outcome) => ({
-    calls: resultsOf(outcome).slice(0, -1),
-    'buffer.hasGap': outcome.calls.at(-1)!.returned,
+  view: (results, { arrivals }) => ({
+    calls: arrivals.map((arrival) => resultOf(results.of(arrival))),
+    'buffer.hasGap': results.of(hasGap).returned,
   }),
-  hintFor: (_seen, _expected, _testCase, [place]) => (place === 'calls' ? undefined : '#wrong-gap'),
-  facts: (testCase) => ({ buffer: `starts with last = ${lastIn(testCase)}` }),
+  hintFor: (_yours, _ours, _testCase, { call }) => (call ? undefined : '#wrong-gap'),
+  facts: ({ last }) => ({ buffer: `starts with last = ${last}` }),
 };

@@ -1,9 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
+import type { Excerpt } from '../../../solutions/chat/message.ts';
 import {
   type Answer,
   type Call,
-  type CallResults,
+  type CaseResults,
   create,
   data,
   type FunctionDescription,
@@ -16,14 +17,7 @@ import {
   systemError,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
-import {
-  connections,
-  crowdOf,
-  PARTICIPANTS,
-  type Participants,
-  sendOf,
-  windowIn,
-} from '../../chat/connections.ts';
+import { connections, crowdOf, PARTICIPANTS, type Participants, sendOf } from '../../chat/connections.ts';
 import { silenceOf, staysSilent } from '../../session-06/functions/clients.ts';
 import { int, LONGEST_WAIT_MS, mostly } from '../../shared/inputs.ts';
 import type { Fake } from '../../shared/objects.ts';
@@ -60,26 +54,63 @@ interface Joiner {
   joins: readonly Joining[];
 }
 
+/** A message that's sent to the room while a client joins. */
+interface LiveMessage extends Call {
+  at: number;
+  text: string;
+  sequenceNumber: number;
+}
+
+/** A call of `catchUp`, and what it's told. Times are in ms. */
+interface CatchUp extends Call {
+  window: string;
+  isMember: boolean;
+  /** Whether an earlier join of this client has failed. */
+  hasFailed: boolean;
+  callbacks: Record<'register' | 'readHistory' | 'sendHistory', Fake>;
+  /** What `readHistory` returns or throws. */
+  history: Excerpt | undefined;
+  error: Answer['throws'];
+  begin: number;
+  /** When the history has been read. */
+  readAt: number;
+  /** When it has been sent, too. */
+  end: number;
+  /** In order. */
+  live: LiveMessage[];
+}
+
+interface Joins extends TestCase {
+  joins: CatchUp[];
+}
+
+const isCatchUp = (call: Call): call is CatchUp => call.name === 'catchUp';
+
 const BETWEEN_JOINS_MS = 20;
 
 /** A client joins a room once or several times, while others send messages there. */
 function callsOfJoiner({ window, roomId, isMember, last, joins }: Joiner): Call[] {
   let begin = 0;
+  let hasFailed = false;
   return joins.flatMap((joining) => {
     last += joining.more;
     const description = `${window} is already in the room`;
     const enter: Call = { of: 'rooms', name: 'join', args: [given(window), roomId], at: begin, description };
-    const calls = callsOfJoin({ ...joining, window, roomId, isMember, last }, begin);
+    const calls = callsOfJoin({ ...joining, window, roomId, isMember, last, hasFailed }, begin);
     // A client's frames are handled in order, so its next join has to wait.
     begin += joining.took[0] + (joining.isRead ? joining.took[1] : 0) + BETWEEN_JOINS_MS;
     const wasMember = isMember;
     isMember ||= joining.isRead;
+    hasFailed ||= !joining.isRead;
     return wasMember ? [enter, ...calls] : calls;
   });
 }
 
-function callsOfJoin(joining: Joining & Omit<Joiner, 'joins'>, begin: number): Call[] {
-  const { window, roomId, isMember, last, missed, took, isRead, isUnavailable, live } = joining;
+function callsOfJoin(
+  joining: Joining & Omit<Joiner, 'joins'> & { hasFailed: boolean },
+  begin: number,
+): Call[] {
+  const { window, roomId, isMember, hasFailed, last, missed, took, isRead, isUnavailable, live } = joining;
   const [readMs, sendMs] = took;
   const first = Math.max(1, last - missed + 1);
   const messages = Array.from({ length: last - first + 1 }, (_, n) => message(first + n, roomId));
@@ -92,12 +123,11 @@ function callsOfJoin(joining: Joining & Omit<Joiner, 'joins'>, begin: number): C
     after: readMs,
   };
   const member = [given(window), roomId];
-  const args = [
-    ...member,
-    fake('register', { does: { of: 'rooms', name: 'join', args: member } }),
-    fake('readHistory', isRead ? history : failure),
-    fake('sendHistory', { after: sendMs }),
-  ];
+  const callbacks = {
+    register: fake('register', { does: { of: 'rooms', name: 'join', args: member } }),
+    readHistory: fake('readHistory', isRead ? history : failure),
+    sendHistory: fake('sendHistory', { after: sendMs }),
+  };
   const leave: Call = {
     of: 'rooms',
     name: 'leave',
@@ -107,41 +137,58 @@ function callsOfJoin(joining: Joining & Omit<Joiner, 'joins'>, begin: number): C
   };
   const arriving = live
     .filter(([ahead]) => last + ahead > 0)
-    .map(([ahead, after]): Call => {
+    .map(([ahead, after]): LiveMessage => {
       const sequenceNumber = last + ahead;
-      const description = `message ${sequenceNumber} arrives for ${window}`;
+      const text = `message ${sequenceNumber}`;
+      const description = `${text} arrives for ${window}`;
       const broadcast = data('chat/connection#Broadcast', {
-        text: `message ${sequenceNumber}`,
+        text,
         roomId,
         message: message(sequenceNumber, roomId),
       });
       // Everything else happens at whole milliseconds.
-      return { of: window, name: 'sendLive', args: [broadcast], at: begin + after + 0.5, description };
-    });
-  return [
-    { of: 'chat/catch-up', name: 'catchUp', args, at: begin },
-    ...(isMember || isRead ? [] : [leave]),
-    ...arriving,
-  ];
+      const at = begin + after + 0.5;
+      return { of: window, name: 'sendLive', args: [broadcast], at, description, text, sequenceNumber };
+    })
+    .sort((a, b) => a.at - b.at);
+  const catchUp: CatchUp = {
+    of: 'chat/catch-up',
+    name: 'catchUp',
+    args: [...member, callbacks.register, callbacks.readHistory, callbacks.sendHistory],
+    at: begin,
+    window,
+    isMember,
+    hasFailed,
+    callbacks,
+    history: isRead ? (plain(history.returns) as Excerpt) : undefined,
+    error: isRead ? undefined : failure.throws,
+    begin,
+    readAt: begin + readMs,
+    end: begin + readMs + (isRead ? sendMs : 0),
+    live: arriving,
+  };
+  return [catchUp, ...(isMember || isRead ? [] : [leave]), ...arriving];
 }
 
 /** By this time, everybody has joined, ms. */
 const AFTER_ALL_MS = 60_000;
 
 /** Clients join at the same time, and one of them may be slow. Joining isn't a sign of life. */
-function joiningAtOnce(participants: Participants, joiners: readonly Joiner[]): TestCase {
+function joiningAtOnce(participants: Participants, joiners: readonly Joiner[]): Joins {
   const looks = joiners.flatMap(({ window }): Call[] => [
     { of: window, name: 'roomIds', args: [], at: AFTER_ALL_MS, probe: true },
     silenceOf(window),
   ]);
+  const calls = joiners.flatMap(callsOfJoiner).sort((a, b) => a.at! - b.at!);
   return {
     given: { ...connections(participants), rooms: create('chat/rooms#Rooms') },
-    calls: [...joiners.flatMap(callsOfJoiner).sort((a, b) => a.at! - b.at!), ...looks],
+    calls: [...calls, ...looks],
+    joins: calls.filter(isCatchUp),
   };
 }
 
 /** Many clients join and don't read. Then one comes back after a long time, and has missed a lot. */
-function joiningAfterMany(): TestCase {
+function joiningAfterMany(): Joins {
   const crowd = crowdOf(120);
   const [last, ...silent] = Object.keys(crowd.windows).toReversed();
   const join: Joining = {
@@ -159,56 +206,28 @@ function joiningAfterMany(): TestCase {
   ]);
 }
 
-/** What each call of `catchUp` was given, and what it did. */
-function joinsIn({ calls, fakes }: CallResults, testCase: TestCase) {
-  return testCase.calls.flatMap(({ name, args, at }, about) => {
-    if (name !== 'catchUp') return [];
-    const [window, begin, callbacks] = [windowIn(args[0]), at!, args.slice(2) as Fake[]];
-    const [registered, read, sent] = callbacks.map(({ serial }) =>
-      fakes.filter((each) => each.serial === serial),
-    );
-    const [, reading, sending] = callbacks.map(({ answers }) => answers[0]) as [Answer, Delayed, Delayed];
-    const history = plain(reading.returns) as History | undefined;
-    const end = begin + reading.after + (history ? sending.after : 0);
-    const isMeanwhile = (at = 0) => at > begin && at < end + BETWEEN_JOINS_MS;
-    const live = testCase.calls
-      .filter(
-        (call): call is SendLive => call.of === window && call.name === 'sendLive' && isMeanwhile(call.at),
-      )
-      .map(({ args: [{ text, message }], at }) => ({
-        text,
-        isKnown: at < end && message.sequenceNumber <= (history?.sequenceNumber ?? 0),
-        got: fakes.find(
-          ({ name, args, at }) => name === sendOf(window) && args[0] === text && isMeanwhile(at),
-        ),
-      }));
-    const before = testCase.calls.slice(0, about).filter(({ args }) => windowIn(args[0]) === window);
-    const isMember = before.at(-1)?.name === 'join';
-    const hasFailed = before.some(({ args }) => (args[3] as Fake | undefined)?.answers[0]?.throws);
-    const did = { registered: registered![0], read: read![0], sent: sent!, ended: calls[about]! };
-    const told = { history, error: reading.throws, readAt: begin + reading.after };
-    return [{ about, window, begin, end, isMember, hasFailed, live, ...told, ...did }];
-  });
+/** A call of `catchUp`, and what it did. */
+function withResults(join: CatchUp, yours: CaseResults) {
+  const { window, begin, end, history, callbacks } = join;
+  const callsOf = ({ serial }: Fake) => yours.fakes.filter((each) => each.serial === serial);
+  const [registered] = callsOf(callbacks.register);
+  const [read] = callsOf(callbacks.readHistory);
+  const frames = yours.callsOf(sendOf(window)).filter(({ at }) => at > begin && at < end + BETWEEN_JOINS_MS);
+  const live = join.live.map(({ text, sequenceNumber, at }) => ({
+    text,
+    isKnown: at < end && sequenceNumber <= (history?.sequenceNumber ?? 0),
+    got: frames.find(({ args: [frame] }) => frame === text),
+  }));
+  const ended = yours.of(join);
+  return { ...join, about: ended.index, ended, registered, read, sent: callsOf(callbacks.sendHistory), live };
 }
 
-type Delayed = Answer & { after: number };
-
-interface SendLive extends Call {
-  args: [{ text: string; message: ReturnType<typeof message> }];
-  at: number;
-}
-
-interface History {
-  messages: ReturnType<typeof message>[];
-  sequenceNumber: number;
-}
-
-const numbersIn = ({ messages }: History) => runs(messages.map((each) => each.sequenceNumber));
+const numbersIn = ({ messages }: Excerpt) => runs(messages.map((each) => each.sequenceNumber));
 
 /** Things that happen at the same moment can be in any order, ms. */
 const MOMENT_MS = 0.25;
 
-const FOR_EACH_JOIN: Rules<[ReturnType<typeof joinsIn>[number]]> = {
+const FOR_EACH_JOIN: Rules<[ReturnType<typeof withResults>]> = {
   'reads and sends at once': ({ about, window, begin, history, read, sent, readAt, ended }) => {
     const isRead = read && read.at < begin + MOMENT_MS;
     const [call, dueAt] = isRead ? [sent[0], readAt] : [read, begin];
@@ -234,9 +253,11 @@ const FOR_EACH_JOIN: Rules<[ReturnType<typeof joinsIn>[number]]> = {
   'sends the history as it was read, once': ({ history, sent: [sent, again] }) => {
     if (again)
       return { expected: 'catchUp should send the history once', seen: 'sends it again', about: again };
-    if (!history || isDeepStrictEqual(sent!.args[0], history)) return undefined;
-    const [should, numbers] = [numbersIn(history), numbersIn(sent!.args[0])];
-    const changed = history.messages.find((each, n) => !isDeepStrictEqual(each, sent!.args[0].messages[n]));
+    if (!history) return undefined;
+    const [excerpt] = sent!.args;
+    if (isDeepStrictEqual(excerpt, history)) return undefined;
+    const [should, numbers] = [numbersIn(history), numbersIn(excerpt)];
+    const changed = history.messages.find((each, n) => !isDeepStrictEqual(each, excerpt.messages[n]));
     const what = changed ? `message ${changed.sequenceNumber}` : 'its sequenceNumber';
     return {
       expected: `catchUp should send the history as it was read (messages: ${should})`,
@@ -293,7 +314,7 @@ const FOR_EACH_JOIN: Rules<[ReturnType<typeof joinsIn>[number]]> = {
   },
 };
 
-export const catchUp: FunctionDescription = {
+export const catchUp: FunctionDescription<Joins> = {
   id: 'catchUp',
   exercise: 'catch-up',
   file: 'chat/catch-up',
@@ -317,19 +338,20 @@ export const catchUp: FunctionDescription = {
     ),
   largest: joiningAfterMany(),
   rules: {
-    'serves each join': (outcome, testCase) => firstViolationAmong(FOR_EACH_JOIN, joinsIn(outcome, testCase)),
+    'serves each join': (yours, { joins }) =>
+      firstViolationAmong(
+        FOR_EACH_JOIN,
+        joins.map((join) => withResults(join, yours)),
+      ),
     'is no sign of life': staysSilent,
   },
-  view: ({ calls }, testCase) =>
-    Object.fromEntries(
-      testCase.calls.flatMap(({ of, name }, n) =>
-        name === 'roomIds' ? [[`${of}.roomIds`, calls[n]!.returned]] : [],
-      ),
-    ),
-  hintFor: () => '#rooms-changed',
-  facts: ({ calls }) => {
-    const joins = calls.filter(({ name }) => name === 'catchUp').length;
-    return { clients: joins > 3 ? `${joins} join at once, and all but the last one read slowly` : undefined };
+  view: (results, { calls }) => {
+    const looks = calls.filter(({ name }) => name === 'roomIds');
+    return Object.fromEntries(looks.map((look) => [`${look.of}.roomIds`, results.of(look).returned]));
   },
+  hintFor: () => '#rooms-changed',
+  facts: ({ joins: { length } }) => ({
+    clients: length > 3 ? `${length} join at once, and all but the last one read slowly` : undefined,
+  }),
   untold: ['bufferedBytes'],
 };

@@ -1,10 +1,12 @@
 import * as fc from 'fast-check';
 import type { JournalRecord } from '../../../solutions/chat/journal.ts';
-import type { Draft } from '../../../solutions/chat/message.ts';
+import type { ChatMessage, Draft } from '../../../solutions/chat/message.ts';
+import type { sequence as ourSequence } from '../../../solutions/chat/sequence.ts';
 import {
   type Answer,
   type Call,
-  type CallResults,
+  type CallOf,
+  type CaseResults,
   create,
   data,
   type FunctionDescription,
@@ -16,10 +18,20 @@ import {
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { int, LONGEST_WAIT_MS, MONTH_MS, marked, similarNames, withOnly } from '../../shared/inputs.ts';
-import { type Fake, storage } from '../../shared/objects.ts';
+import { storage } from '../../shared/objects.ts';
 import { message, NOW } from './messages.ts';
 
-type Message = ReturnType<typeof message>;
+interface Submission extends CallOf<typeof ourSequence> {
+  draft: Draft;
+}
+
+interface Sequencing extends TestCase {
+  /** How each write ends. */
+  write: Answer;
+  /** What's on disk from before a restart. */
+  record: JournalRecord | undefined;
+  submissions: Submission[];
+}
 
 /** How long a write takes, in ms. It isn't a whole number, so that nothing else happens at the same moment. */
 const DISK_MS = 10.3;
@@ -60,30 +72,32 @@ function sequencing(
   write: Answer,
   drafts: readonly (typeof draft extends fc.Arbitrary<infer T> ? T : never)[],
   earlier?: number,
-): TestCase {
+): Sequencing {
   let at = 1;
-  const calls = drafts.map(({ user, room, id, gap, setBack }): Call => {
+  const submissions = drafts.map(({ user, room, id, gap, setBack }): Submission => {
     at += gap;
-    const content = CONTENTS[id % CONTENTS.length];
-    const draft = { roomId: rooms[room], userId: users[user], content, clientMessageId: ids[id] };
+    const content = CONTENTS[id % CONTENTS.length]!;
+    const draft = { roomId: rooms[room]!, userId: users[user]!, content, clientMessageId: ids[id]! };
     return {
       of: 'chat/sequence',
       name: 'sequence',
       args: [given(`room${room + 1}`), data('chat/message#Draft', draft), NOW + at - setBack],
       at,
+      draft,
     };
   });
   const record =
-    earlier !== undefined &&
-    data('chat/journal#JournalRecord', {
-      message: {
-        ...message(1, rooms[0]),
-        userId: users[0],
-        content: CONTENTS[earlier % CONTENTS.length],
-        timestamp: NOW,
-      },
-      clientMessageId: ids[earlier],
-    });
+    earlier === undefined
+      ? undefined
+      : data('chat/journal#JournalRecord', {
+          message: {
+            ...message(1, rooms[0]),
+            userId: users[0]!,
+            content: CONTENTS[earlier % CONTENTS.length]!,
+            timestamp: NOW,
+          },
+          clientMessageId: ids[earlier]!,
+        });
   const description = `room1 reads message 1 from its disk: ${JSON.stringify(users[0])} sent it as ${JSON.stringify(ids[earlier!])}`;
   const restart: Call = { of: 'room1', name: 'remember', args: [record], description };
   const room = create('chat/numbered-room#NumberedRoom', given('journal'));
@@ -94,12 +108,17 @@ function sequencing(
       room1: room,
       room2: room,
     },
-    calls: record ? [restart, ...calls] : calls,
+    calls: record ? [restart, ...submissions] : submissions,
+    // The rules say enough about a full disk.
+    rulesOnly: write.throws !== undefined,
+    write,
+    record,
+    submissions,
   };
 }
 
 /** Alice sends many messages. Then come users and ids that look the same once they're joined by a mark. */
-const manyMessages = ((): TestCase => {
+const manyMessages = (() => {
   const names = [...new Set(marked.flat())];
   const own = Array.from({ length: 1_100 }, (_, n) => `m${n}`);
   const drafts = [
@@ -115,33 +134,33 @@ const manyMessages = ((): TestCase => {
   );
 })();
 
-/** How each write ends in a test case. */
-const writeOf = ({ given }: TestCase): Answer => (given!.storage as { sync: Fake }).sync.answers[0]!;
-
 /** Ids are random, so the rules judge them. */
 const COMPARED = ['roomId', 'userId', 'content', 'timestamp', 'sequenceNumber'];
 
-function viewOfSequence(outcome: CallResults, testCase: TestCase): unknown {
-  // The rules say enough about a full disk.
-  if (writeOf(testCase).throws) return {};
-  const calls = resultsOf(outcome).map((result) =>
+function viewOfSequence(results: CaseResults): unknown {
+  const calls = resultsOf(results).map((result) =>
     result.returned?.id ? { returned: withOnly(result.returned, COMPARED) } : result,
   );
-  const appended = outcome.fakes.filter(({ name }) => name === 'append').length;
-  return { calls, 'the number of messages that it appended': appended };
+  return { calls, 'the number of messages that it appended': results.callsOf('append').length };
 }
 
+const keyOf = ({ roomId, userId, clientMessageId }: Draft) =>
+  JSON.stringify([roomId, userId, clientMessageId]);
+
 /** A draft gets the same message as an earlier one if it has the same room, user, and id, and only then. */
-const knowsEachDraft: Rule = ({ calls }, testCase) => {
-  const known: { key: string; draft: object; got: Message }[] = [];
-  for (const [about, { name, args }] of testCase.calls.entries()) {
-    const [record, given] = args as [JournalRecord, Draft?];
-    const got: Message | undefined = name === 'remember' ? record.message : calls[about]!.returned;
+const knowsEachDraft: Rule<[CaseResults, Sequencing]> = (yours, { record, submissions }) => {
+  const known: { key: string; draft: Draft; got: ChatMessage }[] = [];
+  if (record) {
+    const { roomId, userId, content } = record.message;
+    const draft = { roomId, userId, content, clientMessageId: record.clientMessageId };
+    known.push({ key: keyOf(draft), draft, got: record.message });
+  }
+  for (const submission of submissions) {
+    const { returned: got, index: about } = yours.of(submission);
     if (!got?.id) continue;
-    const { roomId, userId, content, clientMessageId } = given ?? { ...got, ...record };
-    const key = JSON.stringify([roomId, userId, clientMessageId]);
+    const key = keyOf(submission.draft);
     const other = known.find((each) => (each.key === key) !== (each.got.id === got.id));
-    known.push({ key, draft: { roomId, userId, content, clientMessageId }, got });
+    known.push({ key, draft: submission.draft, got });
     if (!other) continue;
     const [isRepeated, number] = [other.key === key, other.got.sequenceNumber];
     return {
@@ -156,11 +175,15 @@ const knowsEachDraft: Rule = ({ calls }, testCase) => {
 };
 
 /** When each message was on disk, by its id: once it has been appended and a later sync has ended, ms. */
-function timesOnDisk({ fakes }: CallResults, syncMs: number): Map<string, number> {
+function timesOnDisk({ fakes }: CaseResults, syncMs: number): Map<string, number> {
   const written = new Map<string, number>();
   let unwritten: string[] = [];
-  for (const { name, at, args } of fakes) {
-    if (name === 'append') unwritten.push(args[0].message.id);
+  for (const {
+    name,
+    at,
+    args: [record],
+  } of fakes) {
+    if (name === 'append') unwritten.push(record.message.id);
     if (name !== 'sync') continue;
     for (const id of unwritten) written.set(id, at + syncMs);
     unwritten = [];
@@ -169,23 +192,24 @@ function timesOnDisk({ fakes }: CallResults, syncMs: number): Map<string, number
   return written;
 }
 
-const rules: Rules = {
-  "doesn't blame the client for a full disk": ({ calls }, testCase) => {
+const rules: Rules<[CaseResults, Sequencing]> = {
+  "doesn't blame the client for a full disk": ({ calls }, { write }) => {
     const refusal = calls.find(
       ({ threw }) => threw?.error === 'FrameError' && threw.code !== 'internal',
     )?.threw;
-    if (!writeOf(testCase).throws || !refusal) return undefined;
+    if (!write.throws || !refusal) return undefined;
     return {
       expected: 'if the disk is full, sequence should throw an error that clients see as "internal"',
       seen: `throws "${refusal.code}"`,
       hint: '#error-changed',
     };
   },
-  'throws if the disk is full': ({ calls }, testCase) => {
-    const about = calls.findIndex(({ threw }) => !threw);
-    if (!writeOf(testCase).throws || about < 0) return undefined;
+  'throws if the disk is full': (yours, { write, submissions }) => {
+    const ended = submissions.map(yours.of).find(({ threw }) => !threw);
+    if (!write.throws || !ended) return undefined;
+    const about = ended.index;
     const expected = 'sequence should throw if the disk is full';
-    if (calls[about]!.at === undefined)
+    if (ended.at === undefined)
       return {
         expected,
         seen: 'waits forever',
@@ -194,16 +218,15 @@ const rules: Rules = {
       };
     return { expected, seen: 'returns', hint: '#not-on-disk', about };
   },
-  'returns only what is on disk': (outcome, testCase) => {
-    const written = timesOnDisk(outcome, Number(writeOf(testCase).after));
+  'returns only what is on disk': (yours, { write, submissions }) => {
+    const written = timesOnDisk(yours, Number(write.after));
+    const ends = submissions.map(yours.of);
     // A message that wasn't written now was on disk before the restart.
-    const about = outcome.calls.findIndex(
-      ({ returned, at }) => returned && (written.get(returned.id) ?? 0) > at! + 0.1,
-    );
-    if (about < 0) return undefined;
-    const { returned, at } = outcome.calls[about]!;
+    const early = ends.find(({ returned, at }) => returned && (written.get(returned.id) ?? 0) > at! + 0.1);
+    if (!early?.returned) return undefined;
+    const { returned, at, index: about } = early;
     const earlyMs = Math.round(written.get(returned.id)! - at!);
-    const isRepeat = outcome.calls.slice(0, about).some((each) => each.returned?.id === returned.id);
+    const isRepeat = ends.some((each) => each.index < about && each.returned?.id === returned.id);
     return {
       expected: `${isRepeat ? 'even for a repeated draft, ' : ''}sequence should return once message ${returned.sequenceNumber} is on disk`,
       seen: `returns ${Number.isFinite(earlyMs) ? `${earlyMs} ms before that` : 'without syncing it'}`,
@@ -214,7 +237,7 @@ const rules: Rules = {
   'tells repeated drafts from new ones': knowsEachDraft,
 };
 
-export const sequence: FunctionDescription = {
+export const sequence: FunctionDescription<Sequencing> = {
   id: 'sequence',
   exercise: 'sequence',
   file: 'chat/sequence',
@@ -234,11 +257,12 @@ export const sequence: FunctionDescription = {
   largest: manyMessages,
   rules,
   view: viewOfSequence,
-  hintFor: (_seen, _expected, _testCase, [, , , field]) =>
-    field === 'sequenceNumber' ? '#wrong-number' : field ? '#draft-changed' : undefined,
-  facts: (testCase) => {
-    const { after, throws } = writeOf(testCase);
-    return { 'the disk': throws ? 'is full' : `takes ${Math.round(Number(after))} ms to sync` };
+  hintFor: (_yours, _ours, _testCase, { field }) => {
+    if (!field) return undefined;
+    return field === 'sequenceNumber' ? '#wrong-number' : '#draft-changed';
   },
+  facts: ({ write: { after, throws } }) => ({
+    'the disk': throws ? 'is full' : `takes ${Math.round(Number(after))} ms to sync`,
+  }),
   untold: ['append'],
 };

@@ -1,33 +1,32 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription, Hint, TestCase } from '../../../src/verify/authoring.ts';
+import type { FunctionDescription, Hint } from '../../../src/verify/authoring.ts';
+import type { RaftCase } from '../../consensus/raft-nodes.ts';
 import {
   alsoInNewTerm,
   laterTerms,
-  type noEffects,
-  type RaftNode,
   raftCall,
   raftView,
+  startingWith,
+  stepOf,
 } from '../../consensus/raft-nodes.ts';
 import { RAFT_RECORDS } from '../../shared/records.ts';
 import { file, hintForPersist, voter } from './election.ts';
 
-type Effects = typeof noEffects;
+export type SteppingDown = RaftCase<{ term: number }>;
 
 /**
  * Makes the call in a step that has already asked for a new election timer, which must stay that way. That only happens
  * to a leader that steps down without having heard of a later term.
  */
-function afterReset(testCase: TestCase): TestCase {
-  const [call] = testCase.calls;
-  const [node, term] = call!.args as [RaftNode, number];
-  if (node.state !== 'leader' || term !== node.currentTerm) return testCase;
-  const effects = { ...(call!.args.at(-1) as Effects), resetElectionTimer: true };
-  return { calls: [{ ...call!, args: [...call!.args.slice(0, -1), effects] }] };
+function afterReset(testCase: SteppingDown): SteppingDown {
+  const { node, inputs, effects } = testCase;
+  if (node.state !== 'leader' || inputs.term !== node.currentTerm) return testCase;
+  return startingWith(testCase, { effects: { ...effects, resetElectionTimer: true } });
 }
 
 const calls = fc
   .tuple(voter, laterTerms(0, 2))
-  .map(([node, later]) => raftCall('election', 'becomeFollower', node, node.currentTerm + later));
+  .map(([node, later]) => raftCall('election', 'becomeFollower', node, { term: node.currentTerm + later }));
 
 /** By the first field that differs. */
 const HINTS: Record<string, Hint> = {
@@ -37,7 +36,7 @@ const HINTS: Record<string, Hint> = {
   resetElectionTimer: '#timer-changed',
 };
 
-export const becomeFollower: FunctionDescription = {
+export const becomeFollower: FunctionDescription<SteppingDown> = {
   id: 'becomeFollower',
   exercise: 'become-follower',
   file,
@@ -47,20 +46,20 @@ export const becomeFollower: FunctionDescription = {
   testCases: fc
     .tuple(alsoInNewTerm(calls), fc.constantFrom(false, false, true))
     .map(([testCase, isReset]) => (isReset ? afterReset(testCase) : testCase)),
-  view: (outcome, testCase) => {
-    const view = raftView(outcome, testCase);
-    const [node, , { resetElectionTimer }] = testCase.calls[0]!.args as [RaftNode, number, Effects];
+  view: (results, testCase) => {
+    const view = raftView(results, testCase);
+    const { node, effects } = testCase;
     // Nodes in other roles can restart their election timer when they become followers, but they don't have
     // to.
-    if (node.state !== 'follower' && !resetElectionTimer) delete view.effects.resetElectionTimer;
+    if (node.state !== 'follower' && !effects.resetElectionTimer) delete view.effects.resetElectionTimer;
     return view;
   },
-  hintFor: ({ calls: [ended] }, _expected, testCase, [, field]) => {
+  hintFor: (yours, _ours, testCase, { field }) => {
     if (field === 'persist') return hintForPersist(testCase);
     if (field !== 'votedFor') return HINTS[field!];
-    const [before, term] = testCase.calls[0]!.args as [RaftNode, number];
-    const { votedFor } = ended!.args[0];
-    if (term > before.currentTerm) return votedFor === before.votedFor ? '#old-vote' : undefined;
+    const { call, node: before, inputs } = testCase;
+    const { votedFor } = stepOf(yours.of(call)).node;
+    if (inputs.term > before.currentTerm) return votedFor === before.votedFor ? '#old-vote' : undefined;
     return votedFor ? undefined : '#forgotten-vote';
   },
 };

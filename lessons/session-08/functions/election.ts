@@ -1,7 +1,8 @@
 /** Nodes and messages in an election. */
 
 import * as fc from 'fast-check';
-import type { Hint, TestCase } from '../../../src/verify/authoring.ts';
+import type { Hint } from '../../../src/verify/authoring.ts';
+import type { RaftCase } from '../../consensus/raft-nodes.ts';
 import { newcomer, type RaftNode, raftMessage, raftNode, termOfMessage } from '../../consensus/raft-nodes.ts';
 
 export const file = 'consensus/election';
@@ -11,10 +12,10 @@ export const anyNode = raftNode('follower', 'candidate', 'leader');
 export const voter = fc.oneof(anyNode, newcomer);
 
 /** A message of the node's own term, or of one that's over. */
-export const message = (
+export const message = <Data extends object>(
   node: RaftNode,
   { peer, isOver }: { peer: number; isOver: boolean },
-  data: object,
+  data: Data,
 ) => {
   const term = termOfMessage(node, isOver);
   const type = 'voteGranted' in data ? 'RequestVoteResponse' : 'RequestVote';
@@ -22,5 +23,5 @@ export const message = (
 };
 
 /** For a call after which `effects.persist` is false, but shouldn't be. */
-export const hintForPersist = ({ calls: [call] }: TestCase): Hint =>
-  (call!.args.at(-1) as { persist: boolean }).persist ? '#persist-undone' : '#not-on-disk';
+export const hintForPersist = ({ effects }: RaftCase): Hint =>
+  effects.persist ? '#persist-undone' : '#not-on-disk';

@@ -1,13 +1,14 @@
 import * as fc from 'fast-check';
 import type { Effects } from '../../../solutions/consensus/effects.ts';
 import {
+  type CaseResults,
   type FunctionDescription,
   type Hint,
   isPreVote,
   type Rules,
-  type UncheckedJson,
 } from '../../../src/verify/authoring.ts';
-import { raftCall, raftCalls, raftNode, raftView } from '../../consensus/raft-nodes.ts';
+import type { RaftCase } from '../../consensus/raft-nodes.ts';
+import { raftCall, raftCalls, raftNode, raftView, stepOf } from '../../consensus/raft-nodes.ts';
 import { count } from '../../shared/count.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 import { RAFT_RECORDS } from '../../shared/records.ts';
@@ -16,25 +17,27 @@ import { file } from './election.ts';
 /** A node that can't reach the others starts one election after another. */
 const elections = fc
   .tuple(raftNode('follower', 'candidate'), int(2, 20))
-  .map(([node, times]) => raftCalls('election', 'onElectionTimeout', node, Array(times).fill([])));
+  .map(([node, times]) =>
+    raftCalls('election', 'onElectionTimeout', node, Array(times).fill({ inputs: {} })),
+  );
 
 /** A node that was just created, and has never heard of anyone. */
 const beginner = raftNode('follower').map((node) => {
   const nothing = { currentTerm: 0, log: [], votedFor: null, leader: null, commitIndex: 0, lastApplied: 0 };
-  return raftCall('election', 'onElectionTimeout', { ...node, ...nothing, firstIndexOfTerm: 1 });
+  return raftCall('election', 'onElectionTimeout', { ...node, ...nothing, firstIndexOfTerm: 1 }, {});
 });
 
-const rules: Rules = {
-  'sends whole messages': ({ calls: [ended] }) =>
-    ended!.args.at(-1).send.some((each: UncheckedJson) => !each?.to || !each.data) && {
+const rules: Rules<[CaseResults, RaftCase]> = {
+  'sends whole messages': (yours, { call }) =>
+    stepOf(yours.of(call)).effects.send.some((each) => !each?.to || !each.data) && {
       expected: 'each item in effects.send should be a message, with a term, a sender, a receiver, and data',
       seen: 'has one without a receiver or without data',
-      about: 0,
+      about: yours.of(call).index,
     },
-  "doesn't ask for pre-votes": ({ calls: [ended] }, testCase) => {
-    const { send, persist } = ended!.args.at(-1);
-    const { currentTerm } = testCase.calls[0]!.args[0] as { currentTerm?: number };
-    const isInOldTerm = !persist && !testCase.given && ended!.args[0].currentTerm === currentTerm;
+  "doesn't ask for pre-votes": (yours, { call, node: before }) => {
+    const { node, effects } = stepOf(yours.of(call));
+    const { send, persist } = effects;
+    const isInOldTerm = !persist && node.currentTerm === before.currentTerm;
     return (
       (send.some(isPreVote) || (send.length > 0 && isInOldTerm)) && {
         expected: 'onElectionTimeout should enter the next term before it asks the others',
@@ -42,22 +45,23 @@ const rules: Rules = {
           ? 'asks for pre-votes, which belongs in a function of its own'
           : 'asks while it is still in the old one',
         hint: send.some(isPreVote) ? '#pre-vote' : '#same-term',
-        about: 0,
+        about: yours.of(call).index,
       }
     );
   },
-  'starts an election each time': ({ calls }) => {
-    const [first, ...later] = calls.map(({ args }) => args.at(-1));
+  'starts an election each time': (yours, { call, calls }) => {
+    const first = stepOf(yours.of(call)).effects;
+    const [_first, ...later] = calls.map((each) => stepOf(yours.of(each)).effects);
     const isSame = ({ send, resetElectionTimer }: Effects, n: number) =>
       send.length === first.send.length &&
-      send[0]?.term === first.send[0]?.term + n + 1 &&
+      send[0]?.term === Number(first.send[0]?.term) + n + 1 &&
       resetElectionTimer === first.resetElectionTimer;
     const about = later.findIndex((effects, n) => !isSame(effects, n)) + 1;
     // If the first election is wrong, single calls show that more clearly.
     if (about === 0 || first.send.length === 0) return undefined;
-    const { send, resetElectionTimer } = later[about - 1];
+    const { send, resetElectionTimer } = later[about - 1]!;
     const what =
-      send.length === 0 ? 'sends nothing' : `sends ${count(send.length, 'request')} in term ${send[0].term}`;
+      send.length === 0 ? 'sends nothing' : `sends ${count(send.length, 'request')} in term ${send[0]!.term}`;
     return {
       expected: `timeout ${about + 1} in a row should start an election in a new term, like the first`,
       seen: `${what}${resetElectionTimer ? '' : ", and doesn't restart the timer"}`,
@@ -79,7 +83,7 @@ const HINTS: Record<string, Hint> = {
   send: '#wrong-requests',
 };
 
-export const onElectionTimeout: FunctionDescription = {
+export const onElectionTimeout: FunctionDescription<RaftCase> = {
   id: 'onElectionTimeout',
   exercise: 'election-timeout',
   file,
@@ -87,13 +91,12 @@ export const onElectionTimeout: FunctionDescription = {
   chapter: 'consensus/13-raft-leader-election.md#an-election',
   records: RAFT_RECORDS,
   testCases: mostly(
-    raftNode('follower', 'candidate').map((node) => raftCall('election', 'onElectionTimeout', node)),
+    raftNode('follower', 'candidate').map((node) => raftCall('election', 'onElectionTimeout', node, {})),
     fc.oneof(elections, beginner),
   ),
   rules,
-  view: (outcome, testCase) => {
-    if (testCase.given) return undefined;
-    const view = raftView(outcome, testCase);
+  view: (results, testCase) => {
+    const view = raftView(results, testCase);
     // Messages may say more than they have to.
     for (const message of view.effects.send) {
       const { lastLogIndex, lastLogTerm } = message.data;
@@ -101,5 +104,5 @@ export const onElectionTimeout: FunctionDescription = {
     }
     return view;
   },
-  hintFor: (_seen, _expected, _testCase, [, field]) => HINTS[field!],
+  hintFor: (_yours, _ours, _testCase, { field }) => HINTS[field!],
 };

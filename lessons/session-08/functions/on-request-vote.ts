@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import type { Message, RequestVote } from '../../../solutions/consensus/messages.ts';
-import type { FunctionDescription, TestCase } from '../../../src/verify/authoring.ts';
+import type { CallOf, FunctionDescription } from '../../../src/verify/authoring.ts';
+import type { RaftCase } from '../../consensus/raft-nodes.ts';
 import {
   alsoInNewTerm,
   largeNode,
   laterTerms,
-  type RaftNode,
   raftCall,
   raftCalls,
   raftView,
@@ -13,6 +13,8 @@ import {
 import { int, MONTH_MS, mostly } from '../../shared/inputs.ts';
 import { RAFT_RECORDS } from '../../shared/records.ts';
 import { file, hintForPersist, message, voter } from './election.ts';
+
+type Request = RaftCase<{ message: Message<RequestVote> }>;
 
 /** A candidate asks for a vote. Its log can be ahead of the voter's, or behind it. */
 const requests = fc
@@ -39,20 +41,27 @@ const requests = fc
     // A candidate has just entered its term, so its log can't have an entry from it.
     const lastLogTerm = Math.min(request.term - 1, Math.max(1, last.term + terms));
     if (lastLogIndex > 0 && lastLogTerm > 0) Object.assign(request.data, { lastLogIndex, lastLogTerm });
-    return raftCall('election', 'onRequestVote', node, request);
+    return raftCall('election', 'onRequestVote', node, { message: request });
   });
 
 /** A node gets a candidate's request, and a month later, still in that term, a rival's. */
-function lateRival(): TestCase {
+function lateRival(): Request {
   const node = { ...largeNode('follower', 0), votedFor: null, leader: null };
   const end = { lastLogIndex: 0, lastLogTerm: 0 };
-  const both = [0, 1].map((peer) => [message(node, { peer, isOver: false }, end)]);
-  const testCase = raftCalls('election', 'onRequestVote', node, both);
-  testCase.calls[1]!.at = MONTH_MS;
-  return testCase;
+  const from = (peer: number) => ({ message: message(node, { peer, isOver: false }, end) });
+  const remembersItsVote: CallOf['rule'] = (_ended, { calls }) =>
+    calls.every(({ returned }) => returned?.voteGranted) && {
+      expected: 'a node should refuse a second candidate in the same term, no matter how much later it asks',
+      seen: 'votes for both',
+      hint: '#second-vote',
+    };
+  return raftCalls('election', 'onRequestVote', node, [
+    { inputs: from(0) },
+    { inputs: from(1), at: MONTH_MS, rule: remembersItsVote },
+  ]);
 }
 
-export const onRequestVote: FunctionDescription = {
+export const onRequestVote: FunctionDescription<Request> = {
   id: 'onRequestVote',
   exercise: 'request-vote',
   file,
@@ -62,20 +71,10 @@ export const onRequestVote: FunctionDescription = {
   records: RAFT_RECORDS,
   testCases: alsoInNewTerm(requests),
   largest: lateRival(),
-  rules: {
-    'remembers its vote': ({ calls }) =>
-      calls.length > 1 &&
-      calls.every(({ returned }) => returned?.voteGranted) && {
-        expected:
-          'a node should refuse a second candidate in the same term, no matter how much later it asks',
-        seen: 'votes for both',
-        hint: '#second-vote',
-      },
-  },
-  view: (outcome, testCase) => {
-    if (testCase.given) return undefined;
-    const view = raftView(outcome, testCase);
-    const [node, { from, term }] = testCase.calls[0]!.args as [RaftNode, { from: string; term: number }];
+  view: (results, testCase) => {
+    const view = raftView(results, testCase);
+    const { node, inputs } = testCase;
+    const { from, term } = inputs.message;
     // A node can reset its timer when a candidate asks again, but it doesn't have to.
     if (node.votedFor === from) delete view.effects.resetElectionTimer;
     view.returned = { voteGranted: view.returned?.voteGranted };
@@ -84,13 +83,15 @@ export const onRequestVote: FunctionDescription = {
     if (node.votedFor === from && isLate) delete view.returned;
     return view;
   },
-  hintFor: ({ calls: [ended] }, _expected, testCase, [, field]) => {
-    const [node, { from, term, data }] = testCase.calls[0]!.args as [RaftNode, Message<RequestVote>];
+  hintFor: (yours, _ours, testCase, { field }) => {
+    const { call, node, inputs } = testCase;
+    const { from, term, data } = inputs.message;
     if (field === 'persist') return hintForPersist(testCase);
     if (field === 'resetElectionTimer') return '#timer-after-vote';
     if (term < node.currentTerm) return '#old-candidate';
     if (field === 'votedFor') return '#vote-not-noted';
-    if (field !== 'voteGranted' || typeof ended!.returned?.voteGranted !== 'boolean') return undefined;
+    if (field !== 'voteGranted' || typeof yours.of(call).returned?.voteGranted !== 'boolean')
+      return undefined;
     if (node.votedFor) return node.votedFor === from ? '#asks-again' : '#second-vote';
     const last = node.log.at(-1) ?? { index: 0, term: 0 };
     if (data.lastLogTerm !== last.term)

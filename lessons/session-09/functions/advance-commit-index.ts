@@ -1,16 +1,28 @@
-import type { FunctionDescription, HintFor, TestCase } from '../../../src/verify/authoring.ts';
+import type { advanceCommitIndex as ourAdvanceCommitIndex } from '../../../solutions/consensus/commit.ts';
+import {
+  type FunctionDescription,
+  type HintFor,
+  type OneCall,
+  oneCall,
+} from '../../../src/verify/authoring.ts';
 import { largeNode, type RaftNode, raftNode } from '../../consensus/raft-nodes.ts';
 import { RAFT_RECORDS } from '../../shared/records.ts';
 
-const advance = (node: RaftNode): TestCase => ({
-  calls: [{ of: 'consensus/commit', name: 'advanceCommitIndex', args: [node] }],
+interface Advancing extends OneCall<typeof ourAdvanceCommitIndex> {
+  node: RaftNode;
+}
+
+const advance = (node: RaftNode): Advancing => ({
+  ...oneCall({ of: 'consensus/commit', name: 'advanceCommitIndex', args: [node] }),
+  node,
 });
 const many = largeNode('leader', 5_000);
 
-const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, { calls: [call] }, [place]) => {
-  const [{ log, matchIndex, commitIndex, clusterSize: size }] = call!.args as [RaftNode];
-  const [index, should] = [ended, right].map((each) => each!.args[0].commitIndex);
-  if (place !== 'node.commitIndex' || !Number.isInteger(index)) return undefined;
+const hintFor: HintFor<Advancing> = (yours, ours, { call, node }, { part }) => {
+  const { log, matchIndex, commitIndex, clusterSize: size } = node;
+  const [{ commitIndex: index }] = yours.of(call).args;
+  const [{ commitIndex: should }] = ours.of(call).args;
+  if (part !== 'node.commitIndex' || !Number.isInteger(index)) return undefined;
   const stored = [log.length, ...matchIndex.values()];
   if (index < commitIndex) return '#commit-undone';
   if (index > log.length) return undefined;
@@ -20,7 +32,7 @@ const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, { calls: [call
   return values.nodes > size / 2 ? '#earlier-term' : { key: '#on-no-majority', values };
 };
 
-export const advanceCommitIndex: FunctionDescription = {
+export const advanceCommitIndex: FunctionDescription<Advancing> = {
   id: 'advanceCommitIndex',
   exercise: 'advance-commit-index',
   file: 'consensus/commit',
@@ -30,9 +42,9 @@ export const advanceCommitIndex: FunctionDescription = {
   records: RAFT_RECORDS,
   testCases: raftNode('leader').map(advance),
   largest: advance({ ...many, matchIndex: new Map(many.peers.map((peer) => [peer, many.log.length])) }),
-  view: ({ calls: [ended] }) => ({
-    'node.commitIndex': ended!.args[0].commitIndex,
-    'node.log': ended!.args[0].log,
-  }),
+  view: (results, { call }) => {
+    const [node] = results.of(call).args;
+    return { 'node.commitIndex': node.commitIndex, 'node.log': node.log };
+  },
   hintFor,
 };

@@ -1,17 +1,7 @@
 import * as fc from 'fast-check';
-import type {
-  AppendEntries,
-  AppendEntriesResponse,
-  Message,
-  RaftMessage,
-} from '../../../solutions/consensus/messages.ts';
-import type {
-  CallResults,
-  FunctionDescription,
-  HintFor,
-  Rule,
-  TestCase,
-} from '../../../src/verify/authoring.ts';
+import type { AppendEntries, AppendEntriesResponse, Message } from '../../../solutions/consensus/messages.ts';
+import type { CaseResults, FunctionDescription, HintFor, Rule } from '../../../src/verify/authoring.ts';
+import type { RaftCase } from '../../consensus/raft-nodes.ts';
 import {
   afterCommitting,
   type RaftNode,
@@ -21,13 +11,14 @@ import {
   raftMessage,
   raftNode,
   raftView,
+  stepOf,
   termOfMessage,
 } from '../../consensus/raft-nodes.ts';
 import { int } from '../../shared/inputs.ts';
 import { RAFT_RECORDS } from '../../shared/records.ts';
 import { anyIn, file, fromAnEarlierTerm } from './replication.ts';
 
-type Args = [node: RaftNode, sent: Message<AppendEntries>, response: Message<AppendEntriesResponse>];
+type Exchange = RaftCase<{ request: Message<AppendEntries>; response: Message<AppendEntriesResponse> }>;
 
 /**
  * A peer's possible responses to a leader: it accepts the entries of the latest request or of an old one, or
@@ -81,22 +72,20 @@ const responses = fc
       inFlight: new Set([...node.inFlight].filter((each) => each !== from)),
       ...(role === 'leader' && { heardFrom: new Set([...node.heardFrom, from]) }),
     };
-    return raftCall(
-      'replication',
-      'onAppendEntriesResponse',
-      own,
-      raftMessage('AppendEntries', { term, from: node.id, to: from, data: sent }),
-      raftMessage('AppendEntriesResponse', { term, from, to: node.id, data }),
-    );
+    return raftCall('replication', 'onAppendEntriesResponse', own, {
+      request: raftMessage('AppendEntries', { term, from: node.id, to: from, data: sent }),
+      response: raftMessage('AppendEntriesResponse', { term, from, to: node.id, data }),
+    });
   });
 
 /** A heartbeat does no harm, unless every response triggers another one. That never ends. */
-const sendsNoEcho: Rule = ({ calls: [ended] }, { calls: [call] }) => {
-  const [node, { data: sent }, { from, term, data }] = call!.args as Args;
-  const [after, effects] = [ended!.args[0], ended!.args.at(-1)];
+const sendsNoEcho: Rule<[CaseResults, Exchange]> = (yours, { call, node, inputs }) => {
+  const sent = inputs.request.data;
+  const { from, term, data } = inputs.response;
+  const { node: after, effects } = stepOf(yours.of(call));
   const isCurrent = node.state === 'leader' && term === node.currentTerm && data.success;
   const hasNoNews = sent.prevLogIndex === node.log.length && sent.leaderCommit === after.commitIndex;
-  if (!isCurrent || !hasNoNews || !effects.send.some(({ to }: RaftMessage) => to === from)) return undefined;
+  if (!isCurrent || !hasNoNews || !effects.send.some(({ to }) => to === from)) return undefined;
   return {
     expected: `onAppendEntriesResponse should send nothing to ${from}, which already has every entry`,
     seen: 'sends another heartbeat',
@@ -116,9 +105,10 @@ function onlyFor(peer: string, view: RaftView): RaftView {
   return view;
 }
 
-function viewOfResponse(outcome: CallResults, testCase: TestCase): unknown {
-  const [node, { data: sent }, { from, term, data }] = testCase.calls[0]!.args as Args;
-  const view = onlyFor(from, raftView(outcome, testCase));
+function viewOfResponse(results: CaseResults, testCase: Exchange): unknown {
+  const { node, inputs } = testCase;
+  const { from, term, data } = inputs.response;
+  const view = onlyFor(from, raftView(results, testCase));
   // The rest follows from matchIndex, so that's compared first.
   view.node = { state: view.node.state, matchIndex: view.node.matchIndex, ...view.node };
   // A message that leaves before the new entries are committed is fine. The next one says that they are.
@@ -145,7 +135,7 @@ function viewOfResponse(outcome: CallResults, testCase: TestCase): unknown {
   delete view.node.inFlight;
   // The leader can go back by one entry, to conflictIndex, or to the beginning, but not at all after an old refusal.
   const [match, next] = [node.matchIndex.get(from)!, node.nextIndex.get(from)!];
-  const { prevLogIndex } = sent;
+  const { prevLogIndex } = inputs.request.data;
   const conflict = prevLogIndex < next ? 0 : (data.conflictIndex ?? prevLogIndex);
   const earliest = Math.max(match + 1, Math.min(prevLogIndex, conflict));
   view.node.nextIndex[from] = anyIn(
@@ -156,32 +146,32 @@ function viewOfResponse(outcome: CallResults, testCase: TestCase): unknown {
   return view;
 }
 
-const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, { calls: [call] }, [, field]) => {
-  const [node, { data: sent }, { from, term, data }] = call!.args as Args;
+const hintFor: HintFor<Exchange> = (yours, ours, { call, node, inputs }, { field }) => {
+  const sent = inputs.request.data;
+  const { from, term, data } = inputs.response;
+  const [wrong, right] = [stepOf(yours.of(call)), stepOf(ours.of(call))];
   if (node.state !== 'leader' || term !== node.currentTerm) return '#late-response';
-  const { matchIndex, nextIndex } = ended!.args[0];
+  const { matchIndex, nextIndex } = wrong.node;
   if (!data.success && field !== 'nextIndex') return '#refusal-changes-more';
-  const isTooLow = nextIndex[from] <= node.matchIndex.get(from)!;
+  const isTooLow = nextIndex[from]! <= node.matchIndex.get(from)!;
   if (!data.success && sent.prevLogIndex >= node.nextIndex.get(from)! && !isTooLow) return '#old-refusal';
   const isUnchanged =
     matchIndex[from] === node.matchIndex.get(from) && nextIndex[from] === node.nextIndex.get(from);
   if (isUnchanged && (field === 'matchIndex' || field === 'nextIndex')) return '#no-effect';
   if (!data.success) return '#going-back';
-  const [match, should] = [matchIndex[from], right!.args[0].matchIndex[from]];
+  const [match, should] = [matchIndex[from]!, right.node.matchIndex[from]!];
   const confirmed = sent.prevLogIndex + sent.entries.length;
   if (match > should && match === node.log.length) return '#match-too-high';
   if (match < should && confirmed < node.matchIndex.get(from)!) return '#match-lowered';
   if (match !== should) return '#wrong-match';
-  if (field === 'commitIndex' && ended!.args[0].commitIndex === node.commitIndex) return '#not-committed';
+  if (field === 'commitIndex' && wrong.node.commitIndex === node.commitIndex) return '#not-committed';
   if (field === 'nextIndex') return '#wrong-next-index';
-  const [sends, shouldSend] = [ended, right].map((each) =>
-    each!.args.at(-1).send.some(({ to }: RaftMessage) => to === from),
-  );
+  const [sends, shouldSend] = [wrong, right].map(({ effects }) => effects.send.some(({ to }) => to === from));
   if (field !== 'send' || !shouldSend) return undefined;
   return sends ? '#wrong-message' : '#nothing-sent';
 };
 
-export const onAppendEntriesResponse: FunctionDescription = {
+export const onAppendEntriesResponse: FunctionDescription<Exchange> = {
   id: 'onAppendEntriesResponse',
   exercise: 'append-entries-response',
   file,

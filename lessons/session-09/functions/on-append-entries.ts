@@ -1,14 +1,15 @@
 import * as fc from 'fast-check';
+import type { AppendEntries, Message } from '../../../solutions/consensus/messages.ts';
 import {
-  type CallResults,
+  type CaseResults,
   type FunctionDescription,
   given,
   type Hint,
   type HintFor,
   plain,
   type Rule,
-  type TestCase,
 } from '../../../src/verify/authoring.ts';
+import type { RaftCase } from '../../consensus/raft-nodes.ts';
 import {
   alsoInNewTerm,
   type Entry,
@@ -21,6 +22,7 @@ import {
   raftMessage,
   raftNode,
   raftView,
+  stepOf,
   termOfMessage,
 } from '../../consensus/raft-nodes.ts';
 import { hintForPersist } from '../../session-08/functions/election.ts';
@@ -56,8 +58,10 @@ const followerAndLeader = fc
     return { node: { ...node, commitIndex, lastApplied: commitIndex }, log };
   });
 
-const receiving = <T extends { data: object }>(node: object, message: T) =>
-  raftCall('replication', 'onAppendEntries', node, raftMessage('AppendEntries', message));
+type Receiving = RaftCase<{ message: Message<AppendEntries> }>;
+
+const receiving = (node: RaftNode, message: Message<AppendEntries>): Receiving =>
+  raftCall('replication', 'onAppendEntries', node, { message: raftMessage('AppendEntries', message) });
 
 const appendEntries = fc
   .record({
@@ -103,7 +107,7 @@ const allEntries = (() => {
   const node = largeNode('follower', 0);
   const entries = largeNode('leader', 5_000).log;
   const data = { prevLogIndex: 0, prevLogTerm: 0, entries, leaderCommit: entries.length, round: 1 };
-  const message = { term: node.currentTerm, from: node.leader, to: node.id, data };
+  const message = { term: node.currentTerm, from: node.leader!, to: node.id, data };
   return receiving(node, message);
 })();
 
@@ -111,33 +115,37 @@ const allEntries = (() => {
  * The leader sends its whole log again. The entries that the node already has are named, which shows whether it keeps
  * them or replaces them with equal ones.
  */
-const sentAgain = followerAndLeader.map(({ node, log }): TestCase => {
+const sentAgain = followerAndLeader.map(({ node, log }): Receiving => {
   const names = node.log.map(({ index, term }) => `entry ${index} of term ${term}`);
   const message = { prevLogIndex: 0, prevLogTerm: 0, entries: log, leaderCommit: 0, round: 1 };
   const from = node.leader ?? node.peers[0]!;
   return {
     given: Object.fromEntries(names.map((name, n) => [name, node.log[n]])),
+    rulesOnly: true,
     ...receiving(
-      { ...node, log: names.map(given) },
+      { ...node, log: names.map(given) as unknown as Entry[] },
       { term: node.currentTerm, from, to: node.id, data: message },
     ),
   };
 });
 
 /** Anything else in a log makes its length meaningless, and with it, the rest of the result. */
-const hasOnlyEntries: Rule = ({ calls: [ended] }) =>
-  ended!.args[0].log.some(Array.isArray) && {
+const hasOnlyEntries: Rule<[CaseResults, Receiving]> = (yours, { call }) => {
+  const { log } = stepOf(yours.of(call)).node;
+  if (!log.some(Array.isArray)) return undefined;
+  return {
     expected: 'each item in node.log should be an entry',
     seen: 'has an item that is a list',
-    facts: { 'your log': ended!.args[0].log },
+    facts: { 'your log': log },
     hint: '#list-in-log',
   };
+};
 
 /** Entries that the node has confirmed must never be gone from its disk, not even for a moment. */
-const keepsWhatMatches: Rule = ({ calls: [ended] }, { given }) => {
+const keepsWhatMatches: Rule<[CaseResults, Receiving]> = (yours, { call, given }) => {
   if (!given) return undefined;
-  const { log } = ended!.args[0];
-  const again = log.find((entry: string | Entry) => {
+  const log: (string | Entry)[] = stepOf(yours.of(call)).node.log;
+  const again = log.find((entry): entry is Entry => {
     if (typeof entry === 'string') return false;
     const name = `entry ${entry.index} of term ${entry.term}`;
     return name in given && !log.includes(name);
@@ -151,11 +159,6 @@ const keepsWhatMatches: Rule = ({ calls: [ended] }, { given }) => {
   );
 };
 
-interface Message {
-  term: number;
-  data: { prevLogIndex: number; entries: Entry[]; leaderCommit: number };
-}
-
 /**
  * The two logs match up to the last entry of the message. But a node also knows that they match up to the last entry that
  * was committed, and the last one that this leader wrote. It can report either.
@@ -163,7 +166,7 @@ interface Message {
 function agreedOn(
   view: RaftView,
   { currentTerm, commitIndex }: RaftNode,
-  { prevLogIndex, entries, leaderCommit }: Message['data'],
+  { prevLogIndex, entries, leaderCommit }: AppendEntries,
 ): unknown {
   const { node, returned } = view;
   const end = prevLogIndex + entries.length;
@@ -179,10 +182,10 @@ function agreedOn(
   return view;
 }
 
-function viewOfAppend(outcome: CallResults, testCase: TestCase): unknown {
-  if (testCase.given) return undefined;
-  const view = raftView(outcome, testCase);
-  const [before, { term, data }] = testCase.calls[0]!.args as [RaftNode, Message];
+function viewOfAppend(results: CaseResults, testCase: Receiving): unknown {
+  const view = raftView(results, testCase);
+  const { node: before, inputs, effects } = testCase;
+  const { term, data } = inputs.message;
   const { success, matchIndex, conflictIndex } = view.returned ?? {};
   view.returned = { success, matchIndex };
   if (success) return agreedOn(view, before, data);
@@ -195,7 +198,7 @@ function viewOfAppend(outcome: CallResults, testCase: TestCase): unknown {
   // arrives.
   if (view.node.log.length === data.prevLogIndex - 1 && before.log.length >= data.prevLogIndex) {
     view.node.log = plain(before.log);
-    const { persist: isNewTerm } = testCase.calls[0]!.args.at(-1) as { persist: boolean };
+    const isNewTerm = effects.persist;
     if (!isNewTerm) view.effects.persist = 'as you like';
   }
   return view;
@@ -209,17 +212,19 @@ const HINTS: Record<string, Hint> = {
   conflictIndex: '#wrong-conflict-index',
 };
 
-const hintFor: HintFor = ({ calls: [ended] }, { calls: [right] }, testCase, [, field]) => {
-  const [before, { term, data }] = testCase.calls[0]!.args as [RaftNode, Message];
+const hintFor: HintFor<Receiving> = (yours, ours, testCase, { field }) => {
+  const { call, node: before, inputs } = testCase;
+  const { term, data } = inputs.message;
+  const [wrong, right] = [stepOf(yours.of(call)), stepOf(ours.of(call))];
   if (term < before.currentTerm) return field === 'matchIndex' ? '#after-refusal' : '#old-leader';
   if (field === 'persist') return hintForPersist(testCase);
   if (['state', 'leader', 'resetElectionTimer'].includes(field!)) return '#leader-not-followed';
-  if (!right!.returned.success && field === 'success') return '#logs-differ';
-  if (!right!.returned.success && field !== 'conflictIndex') return '#after-refusal';
-  const { log } = ended!.args[0];
-  if (field === 'log') return hintForLog(log, right!.args[0].log, before.log);
+  if (!right.returned.success && field === 'success') return '#logs-differ';
+  if (!right.returned.success && field !== 'conflictIndex') return '#after-refusal';
+  const { log } = wrong.node;
+  if (field === 'log') return hintForLog(log, right.node.log, before.log);
   const end = data.prevLogIndex + data.entries.length;
-  const isEndOfLog = field === 'matchIndex' && ended!.returned.matchIndex === log.length && log.length > end;
+  const isEndOfLog = field === 'matchIndex' && wrong.returned.matchIndex === log.length && log.length > end;
   return isEndOfLog ? { key: '#longer-log', values: { end } } : HINTS[field!];
 };
 
@@ -238,7 +243,7 @@ function hintForLog(
   return log.length === should.length ? undefined : '#entries-missing';
 }
 
-export const onAppendEntries: FunctionDescription = {
+export const onAppendEntries: FunctionDescription<Receiving> = {
   id: 'onAppendEntries',
   exercise: 'append-entries',
   file,

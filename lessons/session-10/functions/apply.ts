@@ -1,8 +1,11 @@
 import * as fc from 'fast-check';
+import type { Command } from '../../../solutions/consensus/messages.ts';
+import type { Outcome } from '../../../solutions/consensus/state-machine.ts';
 import type { FunctionDescription, TestCase } from '../../../src/verify/authoring.ts';
 import { logEntry } from '../../consensus/raft-nodes.ts';
-import { int, MONTH_MS, mostly } from '../../shared/inputs.ts';
-import { command, crowd, lookUpAll, MACHINE, machine, viewOfMachine } from './state-machine.ts';
+import { callsBefore, int, MONTH_MS, mostly } from '../../shared/inputs.ts';
+import type { Operation } from './state-machine.ts';
+import { command, crowd, isOperation, lookUpAll, MACHINE, machine, viewOfMachine } from './state-machine.ts';
 
 /** A client's request numbers go up, with gaps and repeats. A client that uses the time as its number skips many. */
 const request = fc.record({
@@ -21,24 +24,34 @@ const retry = [
   { op: 'append', key: 'x', value: 'a' },
   { clientId: 'c1', requestId: 8 },
 ] as const;
-const retryAfterCrowd = [retry, ...crowd, retry];
 
-type Numbered = readonly [command: object, from: { clientId: string; requestId: number } | null];
+type Numbered = readonly [command: Command, from: { clientId: string; requestId: number } | null];
 
 /** @param first is added to all request numbers */
-function applications(commands: readonly Numbered[], first: number): TestCase {
-  const entries = commands.map(([each, from], index) => {
-    const client = from && { ...from, requestId: first + from.requestId };
+function applications(commands: readonly Numbered[], first: number): Operation[] {
+  return commands.map(([each, from], index) => {
+    const command = { ...each, ...(from && { ...from, requestId: first + from.requestId }) };
     // Between two entries, there may have been many elections.
-    return logEntry({ index: index + 1, term: 10 * index + 1, command: { ...each, ...client } });
+    const entry = logEntry({ index: index + 1, term: 10 * index + 1, command });
+    return { of: 'machine', name: 'apply', args: [entry], command };
   });
-  return {
-    given: machine,
-    calls: [
-      ...entries.map((entry) => ({ of: 'machine', name: 'apply', args: [entry] })),
-      ...lookUpAll(commands.map(([each]) => each as { key: string })),
-    ],
-  };
+}
+
+function testCaseOf(operations: readonly Operation[]): TestCase {
+  return { given: machine, calls: [...operations, ...lookUpAll(operations.map(({ command }) => command))] };
+}
+
+function retryAfterCrowd(): TestCase {
+  const operations = applications([retry, ...crowd, retry], 0);
+  const [first, again] = [operations[0]!, operations.at(-1)!];
+  const inWords = (outcome: Outcome | undefined) => JSON.stringify([outcome?.result, outcome?.held]);
+  again.rule = ({ returned }, yours) =>
+    inWords(returned) !== inWords(yours.of(first).returned) && {
+      expected: `a client that repeats its request after those of ${crowd.length} other clients should get the same outcome again`,
+      seen: "doesn't return it",
+      hint: '#forgotten-client',
+    };
+  return testCaseOf(operations);
 }
 
 /** A client uses a number only for one command. If the number comes again, so does the command. */
@@ -75,46 +88,29 @@ export const apply: FunctionDescription = {
     )
     .map(([drawn, first, at]) => {
       const commands = oneCommandEach(drawn);
-      const testCase = applications(
-        at === undefined ? commands : [...commands, ...lastOfEach(commands)],
-        first,
-      );
-      if (at) testCase.calls[commands.length]!.at = at;
-      return testCase;
+      const repeats = at === undefined ? [] : lastOfEach(commands);
+      const operations = applications([...commands, ...repeats], first);
+      if (at) operations[commands.length]!.at = at;
+      return testCaseOf(operations);
     }),
-  largest: applications(retryAfterCrowd, 0),
-  rules: {
-    'remembers every client': ({ calls }) => {
-      const [first, last] = [calls[0]!, calls.at(-3)!].map(({ returned }) => [
-        returned?.result,
-        returned?.held,
-      ]);
-      if (calls.length < crowd.length || JSON.stringify(first) === JSON.stringify(last)) return undefined;
-      return {
-        expected: `a client that repeats its request after those of ${crowd.length} other clients should get the same outcome again`,
-        seen: "doesn't return it",
-        hint: '#forgotten-client',
-        about: calls.length - 3,
-      };
-    },
-  },
+  largest: retryAfterCrowd(),
   facts: () => ({}),
-  view: (outcome) => viewOfMachine(outcome),
-  hintFor: (seen, expected, { calls }, [, index]) => {
-    const commands = calls.map(({ args }) => (args[0] as { command?: Partial<Numbered[1]> }).command);
-    const command = commands[Number(index)];
-    if (!command) return undefined;
+  view: viewOfMachine,
+  hintFor: (yours, ours, { calls }, { call }) => {
+    if (!isOperation(call)) return undefined;
+    const { command } = call;
+    const before = callsBefore(call, calls.filter(isOperation));
     if (!('clientId' in command)) return '#no-request-number';
     // The simplest example begins with request 8, so it has a request 0 only if that number matters.
     if (command.requestId === 0) return '#request-zero';
-    if (calls.slice(0, Number(index) + 1).some(({ at }) => at)) return '#forgotten-in-time';
-    if (expected.calls[Number(index)]!.returned.result === 'stale_request') return '#stale-request';
+    if ([...before, call].some(({ at }) => at)) return '#forgotten-in-time';
+    if (ours.of(call).returned!.result === 'stale_request') return '#stale-request';
     const { clientId, requestId = 0 } = command;
-    const earlier = commands.slice(0, Number(index)).filter((each) => each?.requestId !== undefined);
-    const own = earlier.filter((each) => each!.clientId === clientId).map((each) => each!.requestId!);
-    if (seen.calls[Number(index)]!.returned?.result !== 'stale_request')
+    const earlier = before.map(({ command }) => command).filter((each) => each.requestId !== undefined);
+    const own = earlier.filter((each) => each.clientId === clientId).map((each) => each.requestId!);
+    if (yours.of(call).returned?.result !== 'stale_request')
       return own.includes(requestId) ? '#repeated-request' : '#new-request';
-    if (earlier.some((each) => each!.requestId! > requestId)) return '#other-client';
+    if (earlier.some((each) => each.requestId! > requestId)) return '#other-client';
     return requestId < 100 && own.some((last) => `${last}` > `${requestId}`)
       ? '#compared-as-text'
       : undefined;

@@ -1,26 +1,26 @@
-import type { FunctionDescription, TestCase } from '../../../src/verify/authoring.ts';
-import type { RaftNode, RaftView } from '../../consensus/raft-nodes.ts';
-import { pendingRead } from '../../consensus/raft-nodes.ts';
+import type { FunctionDescription } from '../../../src/verify/authoring.ts';
+import type { RaftView } from '../../consensus/raft-nodes.ts';
+import { pendingRead, startingWith, stepOf } from '../../consensus/raft-nodes.ts';
+import type { SteppingDown } from '../../session-08/functions/become-follower.ts';
 import { becomeFollower as before } from '../../session-08/functions/become-follower.ts';
 import { withOwnReads } from './readers.ts';
 
 /** A read that waits while its leader steps down. Either `becomeFollower` or `confirmReads` refuses it. */
 const waitingRead = pendingRead(5, 0, 1);
 
-function whileReading({ calls: [call] }: TestCase): TestCase {
-  const [node, ...others] = call!.args as [RaftNode];
-  const reads = node.state === 'leader' ? [waitingRead] : [];
-  return { calls: [{ ...call!, args: [{ ...node, reads }, ...others] }] };
+function whileReading(testCase: SteppingDown): SteppingDown {
+  const reads = testCase.node.state === 'leader' ? [waitingRead] : [];
+  return startingWith(testCase, { node: { ...testCase.node, reads } });
 }
 
-export const becomeFollower: FunctionDescription = {
+export const becomeFollower: FunctionDescription<SteppingDown> = {
   ...before,
   testCases: before.testCases.map(whileReading).map(withOwnReads),
   rules: {
-    'keeps the waiting reads': ({ calls: [ended] }, { calls: [call] }) => {
-      const [node, effects] = [ended!.args[0], ended!.args.at(-1)];
+    'keeps the waiting reads': (yours, { call, node: { reads } }) => {
+      const { node, effects } = stepOf(yours.of(call));
       const known = [...node.reads, ...effects.reads];
-      if (known.length >= (call!.args[0] as RaftNode).reads.length) return undefined;
+      if (known.length >= reads.length) return undefined;
       return {
         expected: 'becomeFollower should keep the reads in node.reads, so that confirmReads can refuse them',
         seen: 'drops them, so nobody tells the clients',
@@ -28,8 +28,8 @@ export const becomeFollower: FunctionDescription = {
       };
     },
   },
-  view: (outcome, testCase) => {
-    const view = before.view!(outcome, testCase) as RaftView;
+  view: (results, testCase) => {
+    const view = before.view!(results, testCase) as RaftView;
     delete view.node.reads;
     delete view.effects.reads;
     return view;

@@ -1,17 +1,20 @@
-import type { ReadAnswer } from '../../../solutions/consensus/effects.ts';
-import type { PendingRead } from '../../../solutions/consensus/state.ts';
-import type { FunctionDescription, Hint, Rules, TestCase } from '../../../src/verify/authoring.ts';
-import { data } from '../../../src/verify/authoring.ts';
-import { noEffects, type RaftNode } from '../../consensus/raft-nodes.ts';
+import {
+  type CaseResults,
+  data,
+  type FunctionDescription,
+  type Hint,
+  type Rules,
+} from '../../../src/verify/authoring.ts';
+import type { RaftCase } from '../../consensus/raft-nodes.ts';
+import { noEffects, type RaftNode, raftCall, startingWith, stepOf } from '../../consensus/raft-nodes.ts';
 import { busy, busyReader, READS, reading, withOwnReads } from './readers.ts';
 
-const confirm = (node: RaftNode): TestCase => {
+const confirm = (node: RaftNode): RaftCase => {
   // confirmReads is called after every step, so a node that doesn't lead may have just refused a read.
   const hasRefused = node.state !== 'leader' && node.reads.length === 0;
   const reads = hasRefused ? [data('consensus/effects#ReadAnswer', { id: 7, confirmed: false })] : [];
-  return withOwnReads({
-    calls: [{ of: READS, name: 'confirmReads', args: [node, { ...noEffects, reads }] }],
-  });
+  const testCase = raftCall('reads', 'confirmReads', node, {});
+  return withOwnReads(startingWith(testCase, { effects: { ...noEffects, reads } }));
 };
 
 type Fate = 'confirm' | 'refuse' | 'keep';
@@ -26,13 +29,11 @@ function verdictOn(node: RaftNode, { round, readIndex }: RaftNode['reads'][numbe
   return ['confirm', heard, '#read-is-certain'];
 }
 
-const rules: Rules = {
-  'keeps the answers from earlier in the step': ({ calls: [ended] }, { calls: [call] }) => {
-    const [earlier] = (call!.args[1] as { reads: { id: number }[] }).reads;
-    if (
-      !earlier ||
-      ended!.args[1].reads.some((read: ReadAnswer) => read.id === earlier.id && !read.confirmed)
-    )
+const rules: Rules<[CaseResults, RaftCase]> = {
+  'keeps the answers from earlier in the step': (yours, { call, effects: before }) => {
+    const [earlier] = before.reads;
+    const { effects } = stepOf(yours.of(call));
+    if (!earlier || effects.reads.some(({ id, confirmed }) => id === earlier.id && !confirmed))
       return undefined;
     return {
       expected: `the refusal of read ${earlier.id} should stay in effects.reads`,
@@ -40,18 +41,14 @@ const rules: Rules = {
       hint: '#effects-replaced',
     };
   },
-  'confirms, refuses, or keeps each read': ({ calls: [ended] }, { calls: [call] }) => {
-    const [before, [node, effects]] = [call!.args[0] as RaftNode, ended!.args];
-    const fates = Map.groupBy<number, { id: number; fate: Fate }>(
-      [
-        ...effects.reads.map(({ id, confirmed }: ReadAnswer) => ({
-          id,
-          fate: confirmed ? 'confirm' : 'refuse',
-        })),
-        ...node.reads.map(({ id }: PendingRead) => ({ id, fate: 'keep' })),
-      ],
-      ({ id }) => id,
-    );
+  'confirms, refuses, or keeps each read': (yours, { call, node: before }) => {
+    const { node, effects } = stepOf(yours.of(call));
+    const answered = effects.reads.map(({ id, confirmed }) => ({
+      id,
+      fate: confirmed ? 'confirm' : 'refuse',
+    }));
+    const kept = node.reads.map(({ id }) => ({ id, fate: 'keep' }));
+    const fates = Map.groupBy([...answered, ...kept], ({ id }) => id);
     for (const read of before.reads) {
       const [should, why, hint] = verdictOn(before, read);
       const did = fates.get(read.id)?.map(({ fate }) => fate) ?? [];
@@ -67,7 +64,7 @@ const rules: Rules = {
   },
 };
 
-export const confirmReads: FunctionDescription = {
+export const confirmReads: FunctionDescription<RaftCase> = {
   id: 'confirmReads',
   exercise: 'confirm-reads',
   file: READS,

@@ -1,13 +1,15 @@
 import * as fc from 'fast-check';
+import type { Command } from '../../../solutions/consensus/messages.ts';
 import {
-  type CallResults,
+  type CaseResults,
   type FunctionDescription,
   float,
   type HintFor,
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { lookalikes, withLongPause } from '../../shared/inputs.ts';
-import { command, crowd, lookUpAll, MACHINE, machine, viewOfMachine } from './state-machine.ts';
+import type { Operation } from './state-machine.ts';
+import { command, crowd, isOperation, lookUpAll, MACHINE, machine, viewOfMachine } from './state-machine.ts';
 
 /** Values that differ only deep inside. */
 const nested = [{ a: { b: 0 } }, { a: { b: false } }, { a: { b: null } }, { a: { c: 0 } }, { a: {} }];
@@ -31,38 +33,43 @@ const commands = fc.oneof(
 );
 
 /** More keys, and a longer text, than a node that saves memory would keep. A single request can have up to 1 MiB. */
-const muchToKeep = [
+const muchToKeep: Command[] = [
   { op: 'put', key: 'x', value: 'a' },
   { op: 'append', key: 'x', value: 'b'.repeat(700_000) },
   { op: 'append', key: 'x', value: 'c'.repeat(700_000) },
-  ...crowd.map((_, index) => ({ op: 'put', key: `key${index}`, value: index })),
+  ...crowd.map((_, index): Command => ({ op: 'put', key: `key${index}`, value: index })),
 ];
 
-const executions = (all: readonly { key: string }[]): TestCase => ({
+const executions = (all: readonly Command[]): TestCase => ({
   given: machine,
   calls: [
-    ...all.map((each, index) => ({ of: 'machine', name: 'execute', args: [each, index + 1] })),
+    ...all.map(
+      (command, index): Operation => ({
+        of: 'machine',
+        name: 'execute',
+        args: [command, index + 1],
+        command,
+      }),
+    ),
     ...lookUpAll(all),
   ],
 });
 
 /** The calls of `execute` that deleted a key. If there was no such key, nothing was deleted. */
-function deletions({ calls }: CallResults, testCase: TestCase): number[] {
-  const keys = new Set<unknown>();
-  return testCase.calls.flatMap(({ args: [command] }, index) => {
-    const { result, held } = calls[index]!.returned ?? {};
-    const { key } = command as { key?: string };
-    if (result !== 'done') return [];
-    if (held?.exists) keys.add(key);
-    return !held?.exists && keys.delete(key) ? [index] : [];
+function deletions(results: CaseResults, { calls }: TestCase): Operation[] {
+  const keys = new Set<string>();
+  return calls.filter(isOperation).filter((call) => {
+    const { result, held } = results.of(call).returned ?? {};
+    if (result !== 'done') return false;
+    if (held?.exists) keys.add(call.command.key);
+    return !held?.exists && keys.delete(call.command.key);
   });
 }
 
-const hintFor: HintFor = (seen, expected, { calls }, [, index]) => {
-  const [result, right] = [seen, expected].map((outcome) => outcome.calls[Number(index)]!.returned?.result);
-  const { probe, args } = calls[Number(index)]!;
-  const { op, expected: value } = args[0] as { op?: string; expected?: unknown };
-  if (probe) return '#key-changed';
+const hintFor: HintFor = (yours, ours, _testCase, { call }) => {
+  if (!isOperation(call)) return '#key-changed';
+  const [result, right] = [yours.of(call).returned?.result, ours.of(call).returned?.result];
+  const { op, expected: value } = call.command;
   if (result === undefined) return undefined;
   if (result === 'mismatch' && right === 'mismatch') return '#mismatch';
   if (op === 'append') return '#append';
@@ -80,9 +87,9 @@ export const execute: FunctionDescription = {
   property: '`execute` changes a key only if the command fits what it holds',
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
   parameters: ['command'],
-  testCases: withLongPause(commands.map((all) => executions(all as { key: string }[]))),
+  testCases: withLongPause(commands.map((all) => executions(all as Command[]))),
   largest: executions(muchToKeep),
-  view: (outcome, testCase) => viewOfMachine(outcome, deletions(outcome, testCase)),
+  view: (results, testCase) => viewOfMachine(results, testCase, deletions(results, testCase)),
   hintFor,
   facts: ({ calls }) => ({
     'in all':

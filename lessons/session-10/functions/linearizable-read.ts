@@ -1,31 +1,31 @@
 import * as fc from 'fast-check';
 import {
-  type CallResults,
+  type CaseResults,
   type FunctionDescription,
   firstViolation,
   type Rules,
-  type TestCase,
 } from '../../../src/verify/authoring.ts';
-import { type RaftNode, raftCall } from '../../consensus/raft-nodes.ts';
+import type { RaftCase, Step } from '../../consensus/raft-nodes.ts';
+import { type RaftNode, raftCall, stepOf } from '../../consensus/raft-nodes.ts';
 import { int } from '../../shared/inputs.ts';
 import { busyReader, READS, reading, withOwnReads } from './readers.ts';
+
+type Reading = RaftCase<{ id: number }>;
 
 /** A new read, and what a node did with it. */
 interface Read {
   /** The node when the read arrived. */
   before: RaftNode;
-  /** The node afterward. Its Maps and Sets have become objects and lists. */
-  after: Pick<RaftNode, 'reads' | 'round'>;
-  effects: { send: { to: string }[]; reads: { id: number; confirmed: boolean }[] };
+  after: Step['node'];
+  effects: Step['effects'];
   isRefused: boolean;
   isConfirmed: boolean;
   /** The read in `node.reads`, if it's there. */
   waiting: RaftNode['reads'][number] | undefined;
 }
 
-function readOf({ calls: [ended] }: CallResults, { calls: [call] }: TestCase): Read {
-  const [before, id] = call!.args as [RaftNode, number];
-  const [after, effects]: [Read['after'], Read['effects']] = [ended!.args[0], ended!.args.at(-1)];
+function readOf(yours: CaseResults, { call, node: before, inputs: { id } }: Reading): Read {
+  const { node: after, effects } = stepOf(yours.of(call));
   const isRefused = effects.reads.some((read) => read.id === id && !read.confirmed);
   const isConfirmed = effects.reads.some((read) => read.id === id && read.confirmed);
   return {
@@ -99,7 +99,7 @@ function rulesFor({ before, isRefused }: Read): Rules<[Read]> {
   return { ...ON_A_LEADER, ...FOR_AN_ACCEPTED_READ };
 }
 
-export const linearizableRead: FunctionDescription = {
+export const linearizableRead: FunctionDescription<Reading> = {
   id: 'linearizableRead',
   exercise: 'linearizable-read',
   file: READS,
@@ -107,11 +107,11 @@ export const linearizableRead: FunctionDescription = {
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
   testCases: fc
     .tuple(reading, int(7, 9))
-    .map(([node, id]) => withOwnReads(raftCall('reads', 'linearizableRead', node, id))),
-  largest: withOwnReads(raftCall('reads', 'linearizableRead', busyReader, 7)),
+    .map(([node, id]) => withOwnReads(raftCall('reads', 'linearizableRead', node, { id }))),
+  largest: withOwnReads(raftCall('reads', 'linearizableRead', busyReader, { id: 7 })),
   rules: {
-    'refuses the read, or lets it wait long enough': (outcome, testCase) => {
-      const read = readOf(outcome, testCase);
+    'refuses the read, or lets it wait long enough': (yours, testCase) => {
+      const read = readOf(yours, testCase);
       return firstViolation(rulesFor(read), read);
     },
   },

@@ -1,7 +1,8 @@
 /** Nodes with reads that are waiting. */
 
 import * as fc from 'fast-check';
-import { like, sample, type TestCase } from '../../../src/verify/authoring.ts';
+import { like, sample } from '../../../src/verify/authoring.ts';
+import type { RaftCase } from '../../consensus/raft-nodes.ts';
 import {
   afterCommitting,
   largeNode,
@@ -9,6 +10,7 @@ import {
   pendingRead,
   type RaftNode,
   raftNode,
+  startingWith,
 } from '../../consensus/raft-nodes.ts';
 import { int } from '../../shared/inputs.ts';
 
@@ -18,8 +20,8 @@ export const READS = 'consensus/reads';
 const MAX_SAMPLES = 3;
 
 /** Gives each waiting read the fields that the learner's `linearizableRead` would have added to it. */
-export function withOwnReads({ calls: [call] }: TestCase): TestCase {
-  const [node, ...others] = call!.args as [RaftNode];
+export function withOwnReads<Inputs extends object>(testCase: RaftCase<Inputs>): RaftCase<Inputs> {
+  const { node } = testCase;
   const samples = node.reads.slice(0, MAX_SAMPLES).map(({ id, readIndex, round }, n) => {
     const leader = {
       ...node,
@@ -34,7 +36,7 @@ export function withOwnReads({ calls: [call] }: TestCase): TestCase {
   const reads = node.reads.map((read, n) =>
     like([`read${Math.min(n, MAX_SAMPLES - 1)}`, 'args', 0, 'reads', 0], read),
   );
-  return { given: Object.fromEntries(samples), calls: [{ ...call!, args: [{ ...node, reads }, ...others] }] };
+  return { ...startingWith(testCase, { node: { ...node, reads } }), given: Object.fromEntries(samples) };
 }
 
 /** A node with reads that wait for different rounds. Each one began after the one before. */

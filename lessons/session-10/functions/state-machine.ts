@@ -1,7 +1,16 @@
 /** Commands for the state machine, and how their results are compared. */
 
 import * as fc from 'fast-check';
-import { type Call, type CallResults, create, resultsOf } from '../../../src/verify/authoring.ts';
+import type { Command } from '../../../solutions/consensus/messages.ts';
+import type { Outcome } from '../../../solutions/consensus/state-machine.ts';
+import {
+  type Call,
+  type CallOf,
+  type CaseResults,
+  create,
+  resultOf,
+  type TestCase,
+} from '../../../src/verify/authoring.ts';
 import { json, mostly, withOnly } from '../../shared/inputs.ts';
 
 export const MACHINE = 'consensus/state-machine';
@@ -30,6 +39,14 @@ export const crowd = Array.from({ length: 1_100 }, (_, index) => {
   ] as const;
 });
 
+/** A call of `execute` or `apply`. */
+export interface Operation extends CallOf<() => Outcome> {
+  command: Command;
+}
+
+export const isOperation = (call: Call | undefined): call is Operation =>
+  call !== undefined && 'command' in call;
+
 export const machine = { machine: create(`${MACHINE}#StateMachine`) };
 const lookUp = (key: string): Call => ({ of: 'machine', name: 'get', args: [key], probe: true });
 
@@ -44,15 +61,20 @@ export function lookUpAll(commands: readonly { key: string }[]): Call[] {
  *
  * @param deleted the calls that return the version of a key that they deleted
  */
-export function viewOfMachine(outcome: CallResults, deleted: readonly number[] = []): { calls: unknown[] } {
-  const calls = resultsOf(outcome).map((result, index) => {
+export function viewOfMachine(
+  results: CaseResults,
+  { calls }: TestCase,
+  deleted: readonly Call[] = [],
+): unknown {
+  const compared = calls.map((call) => {
+    const result = resultOf(results.of(call));
     const { returned } = result;
     let held = withOnly(returned?.held ?? returned, ['value', 'exists', 'version']);
-    if (held?.exists === false && !deleted.includes(index)) held = { ...held, version: undefined };
+    if (held?.exists === false && !deleted.includes(call)) held = { ...held, version: undefined };
     // The response to a stale request doesn't have to say what the key holds.
     if (returned?.result === 'stale_request') return { returned: { result: 'stale_request' } };
     if (!returned) return result;
     return { returned: returned.result ? { result: returned.result, held } : held };
   });
-  return { calls };
+  return { calls: compared };
 }
