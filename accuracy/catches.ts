@@ -9,6 +9,8 @@ import { type Alteration, type Mutant, mutantsOf, nameOf, type Of } from './alte
 /** What catches a mutant: a function that returns something wrong, the first check that fails, or both. */
 export interface Catch {
   function?: string | undefined;
+  /** The specific hint in that function's report, if it has one: `#out-of-time`. */
+  hint?: string | undefined;
   /** The check's id. */
   check?: string | undefined;
   /** Whether it fails only on live nodes. */

@@ -22,7 +22,7 @@ import { parseLanguages } from '../src/course/lessons/languages.ts';
 import { FROM_SCRATCH, GUIDED, trackOf } from '../src/course/workspace/track.ts';
 import type { RuntimeName } from '../src/stack/runtime.ts';
 import { causeOf } from '../src/verify/outcome.ts';
-import type { VerifyResult } from '../src/verify/result.ts';
+import type { CheckResult, VerifyResult } from '../src/verify/result.ts';
 import { firstHintOf, firstToExplain } from '../src/verify/result.ts';
 import { FIRST_DEEP_SEED } from '../src/verify/seeds.ts';
 import { type Mutant, mutantsOf, nameOf, type Of } from './alteration.ts';
@@ -93,7 +93,9 @@ async function catchMutant(mutant: Of<Mutant>): Promise<Catch> {
   }
   const before = catches.get(nameOf(mutant));
   if (!args.write && before && (await isStillCaught(mutant, before))) return before;
-  const byFunction = await firstFailure(mutant, { runtime: 'simulated', checks: [] });
+  const failure = await failureOf(mutant, { runtime: 'simulated', checks: [] });
+  const byFunction = failure?.id;
+  const hint = failure?.outcome.kind === 'wrong-function' ? failure.outcome.hintKey : undefined;
   if (byFunction && !args.write) return { function: byFunction };
   // If a function has failed, don't stop at the first check that doesn't pass: it might be one that can only
   // be judged live, and a later one might fail.
@@ -102,7 +104,7 @@ async function catchMutant(mutant: Of<Mutant>): Promise<Catch> {
     functions: false,
     untilFailure: byFunction === undefined,
   });
-  if (byFunction || check) return { function: byFunction, check };
+  if (byFunction || check) return { function: byFunction, hint, check };
   const deep = await firstFailure(mutant, { runtime: 'simulated', track: FROM_SCRATCH });
   if (deep) return { check: deep, isDeep: true };
   // Some bugs show up only on live nodes, and races don't show up every time. Learners run `dsc verify` more
@@ -171,10 +173,15 @@ async function isStillCaught(mutant: Of<Mutant>, caught: Catch): Promise<boolean
 type How = Omit<VerifySolutionOptions, 'session' | 'languages'>;
 
 /** @returns the first check or function that fails, if there is one */
-async function firstFailure(mutant: Of<Mutant>, how: How): Promise<string | undefined> {
+async function failureOf(mutant: Of<Mutant>, how: How): Promise<CheckResult | undefined> {
   const { results } = await verifyMutant(mutant, how);
   // A mistake that keeps the nodes from starting is caught without any check.
-  return results.find(({ outcome }) => ['broken', 'wrong-function'].includes(causeOf(outcome).kind))?.id;
+  return results.find(({ outcome }) => ['broken', 'wrong-function'].includes(causeOf(outcome).kind));
+}
+
+/** @returns its id */
+async function firstFailure(mutant: Of<Mutant>, how: How): Promise<string | undefined> {
+  return (await failureOf(mutant, how))?.id;
 }
 
 function verifyMutant(mutant: Of<Mutant>, how: How): Promise<VerifyResult> {

@@ -14,7 +14,7 @@ import { checkDemands } from './course/demands.ts';
 import { checkExerciseLabels } from './course/exercise-labels.ts';
 import { checkExercises } from './course/exercises.ts';
 import { checkHelpers } from './course/helpers.ts';
-import { checkHintKeys, checkHints } from './course/hints.ts';
+import { checkHintKeys, checkHints, checkHintsAreShown } from './course/hints.ts';
 import { checkMinutes } from './course/minutes.ts';
 import { checkMutants } from './course/mutants.ts';
 import { checkPredictions } from './course/predictions.ts';
@@ -45,6 +45,7 @@ for (const session of sessions) {
   report(await checkMutants(session, catches));
   report(await checkDemands(session));
 }
+report(await checkHintsAreShown(sessions, catches));
 for (const task of await loadTasks(await loadLessons())) report(await checkHelpers(task));
 report(await checkExerciseLabels());
 report(await checkCommands());

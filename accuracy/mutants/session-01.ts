@@ -699,6 +699,12 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'first-attempt-takes-all-the-time',
+    mistake: 'lets an attempt wait until the deadline, however far away that is',
+    file: 'messaging/retry.ts',
+    replace: [['Math.min(timing.attemptTimeoutMs, timeLeft)', 'timeLeft']],
+  },
 ];
 
 export const python: Mutant[] = [

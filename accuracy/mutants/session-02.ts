@@ -1058,6 +1058,51 @@ export const typescript: Mutant[] = [
     file: 'workqueue/work-loop.ts',
     replace: [['if (worker.stopping) return', "if (worker.stopping || path.endsWith('/fail')) return"]],
   },
+  {
+    id: 'every-copy-is-a-conflict',
+    mistake: 'refuses every request whose id is known, even with the same payload',
+    file: 'workqueue/broker.ts',
+    replace: [['known !== undefined && !sameJson(known.task.payload, payload)', 'known !== undefined']],
+  },
+  {
+    id: 'expiry-is-a-duration',
+    mistake: 'returns how long the lease lasts instead of when it ends',
+    file: 'workqueue/broker.ts',
+    replace: [
+      [
+        'leaseId: lease.id, expiresAt: lease.expiresAt }',
+        'leaseId: lease.id, expiresAt: this.#settings.leaseMs }',
+      ],
+    ],
+  },
+  {
+    id: 'falsy-result-is-dropped',
+    mistake: 'drops a result of 0, false, or an empty string',
+    file: 'workqueue/broker.ts',
+    replace: [['if (result !== undefined) entry', 'if (result) entry']],
+  },
+  {
+    id: 'burial-is-not-counted',
+    mistake: 'counts a failure only if the task gets another try',
+    file: 'workqueue/broker.ts',
+    replace: [
+      [
+        '    entry.task.retries += 1;\n    entry.task.error = error;\n    if (entry.task.retries > this.#settings.maxRetries) bury(entry);\n    else makePending(entry, nowMs() + pause);\n',
+        '    entry.task.error = error;\n    if (entry.task.retries >= this.#settings.maxRetries) bury(entry);\n    else {\n      entry.task.retries += 1;\n      makePending(entry, nowMs() + pause);\n    }\n',
+      ],
+    ],
+  },
+  {
+    id: 'expiry-only-ends-the-lease',
+    mistake: "ends an expired lease, but leaves its task's status as it is",
+    file: 'workqueue/broker.ts',
+    replace: [
+      [
+        '      if (entry.task.retries > this.#settings.maxRetries) bury(entry);\n      else makePending(entry, now);\n',
+        '      delete entry.lease;\n',
+      ],
+    ],
+  },
 ];
 
 export const python: Mutant[] = [

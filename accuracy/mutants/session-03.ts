@@ -606,6 +606,18 @@ export const typescript: Mutant[] = [
     file: 'store/partitioned/ring-change.ts',
     replace: [['if (!(error instanceof NoAnswer)) throw error;', 'if (error instanceof NoAnswer) return;']],
   },
+  {
+    id: 'walk-ends-at-the-last-point',
+    mistake: 'stops looking for more owners at the last point of the ring',
+    file: 'store/partitioned/ring.ts',
+    replace: [['[...ring.slice(start), ...ring.slice(0, start)]', 'ring.slice(start)']],
+  },
+  {
+    id: 'every-owner-has-to-confirm',
+    mistake: 'fails a write unless all owners confirm it',
+    file: 'store/partitioned/coordinator.ts',
+    replace: [['!canServe(confirmed, owners.length, this.#settings.mode)', 'confirmed < owners.length']],
+  },
 ];
 
 export const python: Mutant[] = [

@@ -533,6 +533,12 @@ export async function write(`,
     file: 'store/replicated/election.ts',
     replace: [['    await this.#state.sync();\n    return { granted', '    return { granted']],
   },
+  {
+    id: 'refuses-its-own-leader',
+    mistake: "refuses a leader whose term isn't later than its own",
+    file: 'store/replicated/take-over.ts',
+    replace: [['part.term < currentTerm', 'part.term <= currentTerm']],
+  },
 ];
 
 /** The same comparison in the Python solution. */

@@ -1048,4 +1048,10 @@ from collections.abc import Callable
     file: 'store/replicated/follower.py',
     replace: [['heard_from_leader(data["lastLogIndex"])', 'heard_from_leader(self._log.last_index)']],
   },
+  {
+    id: 'session-waits-in-seconds',
+    mistake: 'converts the time limit to seconds, as asyncio would need it',
+    file: 'store/replicated/reads.py',
+    replace: [['self._settings.session_wait_ms)', 'self._settings.session_wait_ms / 1000)']],
+  },
 ];

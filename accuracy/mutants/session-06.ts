@@ -552,6 +552,24 @@ export const typescript: Mutant[] = [
       ['    if (members?.size === 0) this.#members.delete(roomId);\n', ''],
     ],
   },
+  {
+    id: 'looks-before-it-leaves',
+    mistake: "looks for the user's other connections while this one is still in the room",
+    file: 'chat/rooms.ts',
+    replace: [
+      [
+        '    const wasThere = members?.delete(connection) === true;',
+        '    const isStillThere = this.#hasUser(connection.userId, roomId);\n    members?.delete(connection);',
+      ],
+      ['return wasThere && !this.#hasUser(connection.userId, roomId);', 'return !isStillThere;'],
+    ],
+  },
+  {
+    id: 'leaves-with-any-window',
+    mistake: 'says that a user has left as soon as one of their connections does',
+    file: 'chat/rooms.ts',
+    replace: [['return wasThere && !this.#hasUser(connection.userId, roomId);', 'return wasThere;']],
+  },
 ];
 
 export const python: Mutant[] = [

@@ -875,6 +875,12 @@ ${SEQUENCING}`,
       ],
     ],
   },
+  {
+    id: 'released-and-still-held',
+    mistake: 'keeps a message after it has released it',
+    file: 'chat/ordering-buffer.ts',
+    replace: [['      this.#held.delete(next.sequenceNumber);\n', '']],
+  },
 ];
 
 export const python: Mutant[] = [

@@ -451,6 +451,20 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'candidate-keeps-its-leader',
+    mistake: 'still names the old leader after it has started an election',
+    file: 'consensus/election.ts',
+    replace: [["  node.state = 'candidate';\n  node.leader = null;\n", "  node.state = 'candidate';\n"]],
+  },
+  {
+    id: 'stands-again-when-refused',
+    mistake: 'starts a new election as soon as one peer refuses',
+    file: 'consensus/election.ts',
+    replace: [
+      ['if (!data.voteGranted) return;', 'if (!data.voteGranted) return onElectionTimeout(node, effects);'],
+    ],
+  },
 ];
 
 const PY_ELECTION = 'consensus/election.py';

@@ -514,6 +514,53 @@ export const typescript: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'nothing-fits-at-the-beginning',
+    mistake: 'looks for an entry at index 0, so it refuses the first entries of a log',
+    file: 'consensus/replication.ts',
+    replace: [
+      ['termAt(node.log, prevLogIndex) !== prevLogTerm', 'node.log[prevLogIndex - 1]?.term !== prevLogTerm'],
+    ],
+  },
+  {
+    id: 'match-is-the-number-of-entries',
+    mistake: 'responds with the number of entries instead of the index of the last one',
+    file: 'consensus/replication.ts',
+    replace: [
+      ['return { success: true, matchIndex };', 'return { success: true, matchIndex: entries.length };'],
+    ],
+  },
+  {
+    id: 'conflict-is-the-end-of-the-log',
+    mistake: 'always sends the leader to the end of its own log, even if that is further on',
+    file: 'consensus/replication.ts',
+    replace: [
+      ['conflictIndex: conflictIndex(node.log, prevLogIndex)', 'conflictIndex: lastIndex(node.log) + 1'],
+    ],
+  },
+  {
+    id: 'every-response-gets-a-request',
+    mistake: 'sends another request after every success, even if the peer has everything',
+    file: 'consensus/replication.ts',
+    replace: [
+      ['    if (matchIndex === known) return;\n', ''],
+      ['if (node.nextIndex.get(from)! <= lastIndex(node.log)) sendAppendEntries', 'sendAppendEntries'],
+    ],
+  },
+  {
+    id: 'old-success-lowers-the-match',
+    mistake: 'lets the response to an older request lower matchIndex',
+    file: 'consensus/replication.ts',
+    replace: [
+      ['Math.max(known, sent.prevLogIndex + sent.entries.length)', 'sent.prevLogIndex + sent.entries.length'],
+    ],
+  },
+  {
+    id: 'match-is-the-next-index',
+    mistake: 'takes the index of the next entry for that of the last one that matches',
+    file: 'consensus/replication.ts',
+    replace: [['sent.prevLogIndex + sent.entries.length)', 'sent.prevLogIndex + sent.entries.length + 1)']],
+  },
 ];
 
 const PY_REPLICATION = 'consensus/replication.py';
@@ -786,6 +833,17 @@ export const python: Mutant[] = [
       [
         '            await self._storage.sync()\n            for',
         '            if self.node.state == "leader":\n                self._in_background(self._storage.sync())\n            else:\n                await self._storage.sync()\n            for',
+      ],
+    ],
+  },
+  {
+    id: 'appends-the-list',
+    mistake: 'appends the list of entries as a single item',
+    file: 'consensus/replication.py',
+    replace: [
+      [
+        'node.log.append(entry)',
+        'node.log.append(data.entries)\n        effects.persist = True\n        break',
       ],
     ],
   },

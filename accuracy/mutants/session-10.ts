@@ -754,6 +754,30 @@ export const typescript: Mutant[] = [
     file: 'consensus/state-machine.ts',
     replace: [["held.exists ? held.value : ''", "held.value || ''"]],
   },
+  {
+    id: 'read-waits-only-for-the-first-entry',
+    mistake: 'lets a read wait only for the first entry of the term',
+    file: 'consensus/reads.ts',
+    replace: [['Math.max(node.commitIndex, node.firstIndexOfTerm)', 'node.firstIndexOfTerm']],
+  },
+  {
+    id: 'leader-does-not-count-for-a-read',
+    mistake: "doesn't count the leader toward the majority for a read",
+    file: 'consensus/reads.ts',
+    replace: [['answered.length + 1', 'answered.length']],
+  },
+  {
+    id: 'confirmed-read-stays',
+    mistake: 'keeps a read waiting after it has confirmed it',
+    file: 'consensus/reads.ts',
+    replace: [['else node.reads.push(read);', "if (node.state === 'leader') node.reads.push(read);"]],
+  },
+  {
+    id: 'confirms-before-applying',
+    mistake: 'confirms a read before its readIndex is applied',
+    file: 'consensus/reads.ts',
+    replace: [[' && node.lastApplied >= read.readIndex', '']],
+  },
 ];
 
 const PY_MACHINE = 'consensus/state_machine.py';

@@ -1,4 +1,6 @@
 import { glob, readFile } from 'node:fs/promises';
+import { mutantsOf, nameOf } from '../../accuracy/alteration.ts';
+import type { Catches } from '../../accuracy/catches.ts';
 import { deriveTree } from '../../src/course/derive/derive-tree.ts';
 import type { Problem } from '../../src/course/lessons/problem.ts';
 import { sessionFolder } from '../../src/course/lessons/sessions.ts';
@@ -59,6 +61,25 @@ export async function checkHintKeys(session: number): Promise<Problem[]> {
   for (const key of (await hintsIn(folder)).keys()) {
     if (!used.has(key)) complain(key, `no function uses this hint: refer to it as '${key}', or remove it`);
     if (inherited?.has(key)) complain(key, 'this hint hides one of an earlier session: give it another name');
+  }
+  return problems;
+}
+
+/** Every specific hint must be in the report of some mutant, so that somebody has seen it beside a real mistake. */
+export async function checkHintsAreShown(sessions: readonly number[], catches: Catches): Promise<Problem[]> {
+  const problems: Problem[] = [];
+  // A session can show the hints of an earlier one, so a key stays here until a session defines it.
+  const shown = new Set<string | undefined>();
+  for (const session of sessions.toReversed()) {
+    for (const mutant of await mutantsOf(session)) shown.add(catches.get(nameOf(mutant))?.hint);
+    const folder = `lessons/${sessionFolder(session)}`;
+    const general = (await loadFunctions(session, 'typescript')).map(({ id }) => `#${id}`);
+    for (const key of (await hintsIn(folder)).keys()) {
+      if (shown.delete(key) || general.includes(key)) continue;
+      const command = `npm run accuracy -- mutants --session ${session} --only <its id> --write`;
+      const message = `no mutant is known to get this hint: remove it, or add a plausible mutant and run ${command}`;
+      problems.push(problemAt(`${folder}/hints.md`, new RegExp(`^#+ ${key.slice(1)}$`), message));
+    }
   }
   return problems;
 }

@@ -68,6 +68,8 @@ export interface WrongFunction extends Mismatch {
   blame: Blame;
   /** Help for this particular mistake. */
   hints?: Hints | undefined;
+  /** The heading of those hints in the session's `hints.md`, if the function's check chose them: `#out-of-time`. */
+  hintKey?: string | undefined;
 }
 
 /** Running nodes broke the check's property. */

@@ -41,8 +41,6 @@ interface Sending {
   message: unknown;
   timing: Timing;
   deadlineMs: number;
-  /** Whether the wall clock was set back meanwhile. */
-  isClockSetBack: boolean;
   attempts: Attempt[];
   ended: Ended;
   /** How long the node's other work had to wait, ms. */
@@ -64,7 +62,7 @@ interface Attempt {
   call: FakeCall;
 }
 
-function sendingOf(yours: CaseResults, { last: send, work, setBackMs }: SendCase): Sending {
+function sendingOf(yours: CaseResults, { last: send, work }: SendCase): Sending {
   const ended = yours.of(send);
   const { message, timing, deadlineMs } = send;
   const { answers, serial } = send.attempt;
@@ -84,7 +82,6 @@ function sendingOf(yours: CaseResults, { last: send, work, setBackMs }: SendCase
     message,
     timing,
     deadlineMs,
-    isClockSetBack: Boolean(setBackMs),
     attempts,
     ended: ended.at === undefined ? ended : { ...ended, at: ended.at - send.at },
     blockedMs: yours.of(work).at! - work.at,
@@ -145,21 +142,17 @@ const WHEN_AN_ATTEMPT_BEGINS: Rules<[Attempt, Sending]> = {
       hint: isFirst ? '#waits-first' : { key: '#wrong-pause', values: { failures: number - 2 } },
     };
   },
-  'has time left': ({ beganAt }, { deadlineMs, isClockSetBack }) =>
+  'has time left': ({ beganAt }, { deadlineMs }) =>
     beganAt > deadlineMs + GRAIN_MS && {
       expected: `no attempt should begin after the deadline of ${deadlineMs} ms`,
       seen: `begins one after ${Math.round(beganAt)} ms`,
-      hint: isClockSetBack ? '#wrong-clock' : '#past-the-deadline',
+      hint: '#past-the-deadline',
     },
-  'waits as long as it may': ({ number, beganAt, timeoutMs }, { timing, deadlineMs, isClockSetBack }) => {
+  'waits as long as it may': ({ number, beganAt, timeoutMs }, { timing, deadlineMs }) => {
     const rightMs = Math.min(timing.attemptTimeoutMs, deadlineMs - beganAt);
     if (Math.abs(timeoutMs - rightMs) <= GRAIN_MS) return undefined;
     const isUsual = rightMs === timing.attemptTimeoutMs;
-    const tooLong = isUsual
-      ? '#long-timeout'
-      : isClockSetBack
-        ? '#wrong-clock'
-        : '#timeout-past-the-deadline';
+    const tooLong = isUsual ? '#long-timeout' : '#timeout-past-the-deadline';
     const wrongLength = timeoutMs < rightMs ? '#short-timeout' : tooLong;
     return {
       expected: `the timeout of attempt ${number} should be ${Math.round(rightMs)} ms (${isUsual ? 'attemptTimeoutMs' : 'the time until the deadline'})`,
@@ -199,7 +192,7 @@ const WHEN_AN_ATTEMPT_ENDS: Rules<[Attempt, Sending]> = {
     return {
       expected: `sendWithRetry should return the reply to attempt ${number}, and the number of attempts`,
       seen: thrownBy(ended) ?? (ended.at === undefined ? 'waits forever' : 'returns something else'),
-      hint: ended.threw ? '#any-reply' : '#replied',
+      hint: ended.threw ? '#any-reply' : undefined,
     };
   },
 };

@@ -49,7 +49,6 @@ export const buildRing: FunctionDescription<Rings> = {
         .map((point) => point?.node)
         .sort();
     const [wrong, right] = [nodesIn(yours), nodesIn(ours)];
-    if (wrong.length === right.length && wrong.every((node) => node === undefined)) return '#no-node';
     if (!isDeepStrictEqual(wrong, right)) return '#wrong-points';
     const text = `${right[0]}#0`;
     return { key: '#wrong-hash', values: { text, hash: hash32(text) } };

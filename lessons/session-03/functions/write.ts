@@ -178,11 +178,10 @@ export const write: FunctionDescription<Writing> = {
       return {
         expected: 'two writes at the same time should get different versions',
         seen: `gives both version ${versions[0]}`,
-        hint: '#same-version',
       };
     },
   },
-  hintFor: (yours, ours, { ring }, { call, field }) => {
+  hintFor: (yours, ours, { ring }, { call }) => {
     if (!call || yours.of(call).at === undefined) return undefined;
     const [error, rightError] = [yours.of(call).threw, ours.of(call).threw];
     if (ring === 'changing') return error?.status === 504 ? '#ring-is-changing' : undefined;
@@ -191,8 +190,7 @@ export const write: FunctionDescription<Writing> = {
     if (rightError?.status === 503) return '#ask-first';
     if (!isSent(yours)) return error ? '#enough-respond' : '#not-sent';
     if (rightError) return error ? '#which-status' : '#too-few-confirm';
-    if (error) return '#enough-confirm';
-    return field === 'version' ? '#wrong-version' : undefined;
+    return error && '#enough-confirm';
   },
   view: (results, { calls, write, rival }) => {
     if (rival) return { calls: resultsOf(results).map(({ threw }) => ({ threw })) };

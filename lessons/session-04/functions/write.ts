@@ -189,7 +189,7 @@ export const write: FunctionDescription<Writes> = {
     const { threw, at, index } = yours.of(call);
     if (!threw) return '#wrong-entry';
     const asked = yours.callsOf('isSafe')[index];
-    return asked && !isBefore(at!, asked.at + takes.isSafe) ? '#safe-write' : '#own-time-limit';
+    return !asked || isBefore(at!, asked.at + takes.isSafe) ? '#own-time-limit' : undefined;
   },
   view: (results) => {
     // They can be called in any order, and more than once.

@@ -34,7 +34,6 @@ const rules: Rules<[CaseResults, Acknowledging]> = {
     return {
       expected: `isAcknowledged should ask about entry ${index}`,
       seen: `asks about ${others[0]}`,
-      hint: '#wrong-index',
     };
   },
   'waits only for a majority': (yours, { call, ack, majorityMs }) => {

@@ -59,8 +59,7 @@ const inWords = (numbers: readonly number[]) =>
 function hintFor(last: number, due: readonly number[], released: readonly number[]): Hint | undefined {
   if (released.some((number) => number <= last)) return '#released-again';
   if (released.some((number) => !due.includes(number))) return '#too-early';
-  if (released.length >= due.length) return undefined;
-  return released.length === 0 ? '#next-in-line' : '#left-waiting';
+  return released.length > 0 && released.length < due.length ? '#left-waiting' : undefined;
 }
 
 const releasesWhatIsDue: Rule<[CaseResults, Arrivals]> = (yours, testCase) => {

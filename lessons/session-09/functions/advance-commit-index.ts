@@ -24,8 +24,7 @@ const hintFor: HintFor<Advancing> = (yours, ours, { call, node }, { part }) => {
   const [{ commitIndex: should }] = ours.of(call).args;
   if (part !== 'node.commitIndex' || !Number.isInteger(index)) return undefined;
   const stored = [log.length, ...matchIndex.values()];
-  if (index < commitIndex) return '#commit-undone';
-  if (index > log.length) return undefined;
+  if (index < commitIndex || index > log.length) return undefined;
   const entry = Math.max(index, should);
   const values = { entry, size, nodes: stored.filter((last) => last >= entry).length };
   if (index < should) return { key: '#on-a-majority', values };

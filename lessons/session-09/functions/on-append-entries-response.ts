@@ -167,8 +167,7 @@ const hintFor: HintFor<Exchange> = (yours, ours, { call, node, inputs }, { field
   if (field === 'commitIndex' && wrong.node.commitIndex === node.commitIndex) return '#not-committed';
   if (field === 'nextIndex') return '#wrong-next-index';
   const [sends, shouldSend] = [wrong, right].map(({ effects }) => effects.send.some(({ to }) => to === from));
-  if (field !== 'send' || !shouldSend) return undefined;
-  return sends ? '#wrong-message' : '#nothing-sent';
+  return field === 'send' && shouldSend && !sends ? '#nothing-sent' : undefined;
 };
 
 export const onAppendEntriesResponse: FunctionDescription<Exchange> = {

@@ -20,6 +20,12 @@ const request = fc.record({
 /** The first number that the clients use. Python has one object per number only up to 256. */
 const firstRequest = fc.constantFrom(8, 0, 255);
 
+/**
+ * When the clients repeat their last requests, if at all. It shrinks step by step, so the simplest example has a month's
+ * delay only if the same calls pass without it.
+ */
+const repeatsAt = int(0, 3).map((choice) => [undefined, undefined, 0, MONTH_MS][choice]);
+
 const retry = [
   { op: 'append', key: 'x', value: 'a' },
   { clientId: 'c1', requestId: 8 },
@@ -83,8 +89,7 @@ export const apply: FunctionDescription = {
     .tuple(
       fc.array(fc.tuple(command, fc.option(request, { freq: 5 })), { minLength: 1, maxLength: 8 }),
       firstRequest,
-      // When the clients repeat their last requests, if at all.
-      fc.constantFrom(undefined, undefined, 0, MONTH_MS),
+      repeatsAt,
     )
     .map(([drawn, first, at]) => {
       const commands = oneCommandEach(drawn);
@@ -102,7 +107,8 @@ export const apply: FunctionDescription = {
     const before = callsBefore(call, calls.filter(isOperation));
     if (!('clientId' in command)) return '#no-request-number';
     // The simplest example begins with request 8, so it has a request 0 only if that number matters.
-    if (command.requestId === 0) return '#request-zero';
+    // The hints below would then be beside the point.
+    if (command.requestId === 0) return undefined;
     if ([...before, call].some(({ at }) => at)) return '#forgotten-in-time';
     if (ours.of(call).returned!.result === 'stale_request') return '#stale-request';
     const { clientId, requestId = 0 } = command;
@@ -110,7 +116,7 @@ export const apply: FunctionDescription = {
     const own = earlier.filter((each) => each.clientId === clientId).map((each) => each.requestId!);
     if (yours.of(call).returned?.result !== 'stale_request')
       return own.includes(requestId) ? '#repeated-request' : '#new-request';
-    if (earlier.some((each) => each.requestId! > requestId)) return '#other-client';
+    if (earlier.some((each) => each.requestId! > requestId)) return undefined;
     return requestId < 100 && own.some((last) => `${last}` > `${requestId}`)
       ? '#compared-as-text'
       : undefined;

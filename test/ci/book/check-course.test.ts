@@ -68,6 +68,13 @@ const BREAKS = [
     problem: /^lessons\/session-02\/hints.md:\d\d+: no function uses this hint: refer to it as '#spare'/,
   },
   {
+    what: 'a hint that no mutant gets',
+    file: 'accuracy/results/mutants.json',
+    from: /"hint":"#wide-range"/g,
+    to: '"hint":"#in-step"',
+    problem: /^lessons\/session-0[129]\/hints.md:\d+: no mutant is known to get this hint: remove it, or add/,
+  },
+  {
     what: 'a hint that hides one of an earlier session',
     file: 'lessons/session-09/hints.md',
     from: '## becomeLeader\n',

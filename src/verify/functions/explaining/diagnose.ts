@@ -14,6 +14,7 @@ import { helpWith } from '../../report/help.ts';
 import { ignoreIfNotCallable, type Judging } from '../comparing/search.ts';
 import type { FunctionCheck } from '../function-check.ts';
 import { lookUpHint, parseHints } from '../hints.ts';
+import { sameName } from '../names.ts';
 import type { Library } from '../test-case.ts';
 import { findCommonMistake } from './common-mistakes.ts';
 import { type Counterexample, findCounterexample } from './counterexample.ts';
@@ -137,7 +138,8 @@ async function explainOwnMistake(
     return (await judgeChanged(changed, check, INPUTS, inquiry)) === 'pass';
   };
   const provided = await blameProvidedCode({ ...setup, languages: [language] }, functions, passesWith);
-  if (provided) return { outcome: { ...outcome, blame: provided, hints: undefined }, call };
+  if (provided)
+    return { outcome: { ...outcome, blame: provided, hints: undefined, hintKey: undefined }, call };
 
   const commonMistake = await commonMistakeIn(check, check, traced, inquiry);
   const blame = blameFunction(check, commonMistake?.line, inquiry);
@@ -145,12 +147,14 @@ async function explainOwnMistake(
   // The general hint is about the task, so it would lead away from a crash or an endless loop.
   const hasEnded = found.complaint !== undefined && found.complaint.kind !== 'crash';
   const general = hasEnded ? check.hints : undefined;
-  return { outcome: { ...outcome, blame, hints: commonMistake?.hints ?? outcome.hints ?? general }, call };
+  if (commonMistake)
+    return { outcome: { ...outcome, blame, hints: commonMistake.hints, hintKey: undefined }, call };
+  return { outcome: { ...outcome, blame, hints: outcome.hints ?? general }, call };
 }
 
 /**
  * Explains a bug in a function that passes on its own, and fails only when `caller` uses it. The caller's hints are
- * left out, because they would point to the wrong function.
+ * left out, because they would point to the wrong function, unless a call of the culprit itself has broken a rule.
  */
 async function explainThroughCaller(
   culprit: FunctionCheck,
@@ -165,8 +169,12 @@ async function explainThroughCaller(
   const crashed = versions.fileOf(culprit, 'theirs').findLast(({ line }) => line <= crash);
   const commonMistake = await commonMistakeIn(culprit, caller, traced, inquiry);
   const line = commonMistake?.line ?? (crashed && isPartOf(crashed, culprit, language) ? crash : undefined);
+  const blame = blameFunction(culprit, line, inquiry);
   const hints = line === undefined ? undefined : commonMistake?.hints;
-  return { outcome: { ...outcome, blame: blameFunction(culprit, line, inquiry), hints }, call };
+  const breaker = found.complaint?.kind === 'rule' ? found.testCase.calls[Number(found.about)] : undefined;
+  if (!hints && breaker && sameName(breaker.name, culprit.id))
+    return { outcome: { ...outcome, blame }, call };
+  return { outcome: { ...outcome, blame, hints, hintKey: undefined }, call };
 }
 
 /**
