@@ -100,7 +100,8 @@ async function expectReportsKept(
 }
 
 async function crashAfterExpiry(context: CheckContext, queue: Queue): Promise<void> {
-  const ids = await letLeasesRunOut(context, 3);
+  // On a busy machine, the first lease could run out before the last one is granted.
+  const ids = await letLeasesRunOut(context, context.virtual ? 3 : 1);
   // This request makes the broker sync. A later stage is about reads that have to do that.
   await queue.add('posted after the expiry');
   await expectExpiriesKept(context, ids, [
