@@ -95,7 +95,7 @@ async function catchMutant(mutant: Of<Mutant>): Promise<Catch> {
   if (!args.write && before && (await isStillCaught(mutant, before))) return before;
   const failure = await failureOf(mutant, { runtime: 'simulated', checks: [] });
   const byFunction = failure?.id;
-  const hint = failure?.outcome.kind === 'wrong-function' ? failure.outcome.hintKey : undefined;
+  const hint = failure && hintOf(failure);
   if (byFunction && !args.write) return { function: byFunction };
   // If a function has failed, don't stop at the first check that doesn't pass: it might be one that can only
   // be judged live, and a later one might fail.
@@ -164,10 +164,18 @@ async function showFailure(mutant: Of<Mutant>): Promise<void> {
 async function isStillCaught(mutant: Of<Mutant>, caught: Catch): Promise<boolean> {
   const { function: id, check, isLive, isDeep = false } = caught;
   const runtime = !id && isLive ? 'process' : 'simulated';
-  return (
-    (await firstFailure(mutant, { runtime, only: id ?? check, track: isDeep ? FROM_SCRATCH : GUIDED })) !==
-    undefined
-  );
+  const failure = await failureOf(mutant, {
+    runtime,
+    only: id ?? check,
+    track: isDeep ? FROM_SCRATCH : GUIDED,
+  });
+  if (failure && hintOf(failure) !== caught.hint)
+    console.log(`session ${nameOf(mutant)}: its hint isn't the recorded one. Run it again with --write.`);
+  return failure !== undefined;
+}
+
+function hintOf({ outcome }: CheckResult): string | undefined {
+  return outcome.kind === 'wrong-function' ? outcome.hintKey : undefined;
 }
 
 type How = Omit<VerifySolutionOptions, 'session' | 'languages'>;
