@@ -129,8 +129,7 @@ export function divergence({ nodes }: ReplicasView): Violation[] {
 
 function differentValues(one: Replica, other: Replica): Violation[] {
   if (one.commitIndex !== other.commitIndex) return [];
-  const textAt = ({ held }: Replica, key: string) =>
-    valueText(held!.find((each) => each.key === key)?.value);
+  const textAt = ({ held }: Replica, key: string) => valueText(held!.find((each) => each.key === key)?.value);
   const keys = new Set([...one.held!, ...other.held!].map(({ key }) => key));
   const both = `${one.name} and ${other.name} have both committed index ${one.commitIndex}`;
   return [...keys]
