@@ -5,8 +5,8 @@ import type { FunctionDescription } from '../function-check.ts';
 import { sameName } from '../names.ts';
 import type { CallResults, TestCase } from '../test-case.ts';
 
-/** These fields hold a client's JSON, so a value of another type there is just a wrong value. */
-const OPEN_FIELDS = new Set(['payload', 'reply', 'result', 'value']);
+/** These fields hold a client's JSON, or in the case of `seen`, a map. Another shape there is just a wrong value. */
+const OPEN_FIELDS = new Set(['payload', 'reply', 'result', 'seen', 'value']);
 
 export interface WrongType {
   kind: 'type';
