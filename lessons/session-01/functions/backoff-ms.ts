@@ -48,7 +48,8 @@ function pausesAfter(failures: number, timing: Timing): Pauses {
 const returnsRandomPauses: Rule<[CaseResults, Pauses]> = (yours, { failures, timing, calls }) => {
   const ceiling = ceilingOf(failures, timing);
   const pauses = calls.map((call) => yours.of(call).returned!);
-  const [least, most] = [Math.min(...pauses), Math.max(...pauses)].map(Math.round) as [number, number];
+  const least = Math.round(Math.min(...pauses));
+  const most = Math.round(Math.max(...pauses));
   const violation = (seen: string, hint?: Hint, about = 0): Violation => ({
     expected: `backoffMs(${failures}, timing) should return a random pause from ${ceiling / 2} to ${ceiling}`,
     seen,

@@ -47,7 +47,9 @@ function arrivals(answers: Answer[], calls: Arrival[]): Arrivals {
 
 /** A few messages whose copies come late, and many others in between. */
 const manyMessages = (() => {
-  const [refused, long, early] = ['refused-once', 'long-reply', 'the-first'];
+  const refused = 'refused-once';
+  const long = 'long-reply';
+  const early = 'the-first';
   const receive = (id: string, at: number, type?: string) => arrival(message(id, type), at);
   const answers: Answer[] = [
     { when: [{ id: refused }], until: 2, throws: unknownType, after: 1 },
@@ -158,7 +160,8 @@ const FOR_EACH_ID: Rules<[Copies]> = {
     if (!first || !again) return undefined;
     const { returns, after } = first.answer;
     const arrivedBy = ({ at }: FakeCall) => copies.findLast((copy) => copy.at < at + 0.5)!;
-    const [one, other] = [arrivedBy(first.call), arrivedBy(again.call)];
+    const one = arrivedBy(first.call);
+    const other = arrivedBy(again.call);
     const allIds = testCase.calls.map(({ id }) => id);
     const before = new Set(allIds.slice(0, one.index + 1));
     const between = allIds.slice(one.index + 1, other.index);

@@ -48,8 +48,8 @@ export const buildRing: FunctionDescription<Rings> = {
       pointsIn(results, testCase)
         .map((point) => point?.node)
         .sort();
-    const [wrong, right] = [nodesIn(yours), nodesIn(ours)];
-    if (!isDeepStrictEqual(wrong, right)) return '#wrong-points';
+    const right = nodesIn(ours);
+    if (!isDeepStrictEqual(nodesIn(yours), right)) return '#wrong-points';
     const text = `${right[0]}#0`;
     return { key: '#wrong-hash', values: { text, hash: hash32(text) } };
   },

@@ -26,7 +26,8 @@ export const merge: FunctionDescription<Conflict> = {
     ...oneCall({ of: MERGE, name: 'merge', args: [a, b] }),
   })),
   hintFor: (yours, ours, { a, b, call }) => {
-    const [kept, winner] = [yours.of(call).returned, ours.of(call).returned!];
+    const kept = yours.of(call).returned;
+    const winner = ours.of(call).returned!;
     if (kept?.timestamp === winner.timestamp && kept.writer === winner.writer) return undefined;
     if (a.timestamp !== b.timestamp) return '#later-write';
     return a.writer === b.writer ? undefined : '#same-timestamp';

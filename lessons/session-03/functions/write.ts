@@ -183,7 +183,8 @@ export const write: FunctionDescription<Writing> = {
   },
   hintFor: (yours, ours, { ring }, { call }) => {
     if (!call || yours.of(call).at === undefined) return undefined;
-    const [error, rightError] = [yours.of(call).threw, ours.of(call).threw];
+    const error = yours.of(call).threw;
+    const rightError = ours.of(call).threw;
     if (ring === 'changing') return error?.status === 504 ? '#ring-is-changing' : undefined;
     if (messagesIn(yours).some(({ to, type }) => to === NEWCOMER && type !== 'read'))
       return { key: '#not-an-owner', values: { node: NEWCOMER } };

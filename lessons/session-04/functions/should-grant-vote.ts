@@ -39,8 +39,9 @@ export const shouldGrantVote: FunctionDescription<Ballot> = {
     })
     .map(({ term: least, isOver, votedFor, candidate, last: [lastTerm, index], terms, indexes }) => {
       // Nobody gets a vote whose log is behind, so a candidate that already has this one isn't.
-      const [later, longer] =
-        votedFor === candidate ? [Math.abs(terms), Math.abs(indexes)] : [terms, indexes];
+      const isAgain = votedFor === candidate;
+      const later = isAgain ? Math.abs(terms) : terms;
+      const longer = isAgain ? Math.abs(indexes) : indexes;
       const voters = lastEntry(lastTerm, index + Math.max(0, -longer));
       const candidates = lastEntry(lastTerm + later, index + Math.max(0, longer));
       // A candidate has just entered its term, so there are no entries from it yet.

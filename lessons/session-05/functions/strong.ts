@@ -119,7 +119,8 @@ export const strong: FunctionDescription<StrongReads> = {
   facts: () => ({}),
   hintFor: (yours, ours, _testCase, { call }) => {
     if (!call) return undefined;
-    const [wrong, right] = [yours.of(call), ours.of(call)];
+    const wrong = yours.of(call);
+    const right = ours.of(call);
     if (wrong.threw && right.returned) return '#fails-needlessly';
     if (!right.threw || !wrong.returned) return undefined;
     const wasReady = ours.callsOf('confirm').some(({ begun }) => begun === right.index + 1);

@@ -38,7 +38,8 @@ type Round = typeof round extends fc.Arbitrary<infer T> ? T : never;
 
 /** News from a room: somebody has said something, or has come. */
 function newsOf(isMessage: boolean, userId: string, sequenceNumber: number) {
-  const [roomId, timestamp] = ['r1', 1_700_000_000_000];
+  const roomId = 'r1';
+  const timestamp = 1_700_000_000_000;
   const message = { id: `id${sequenceNumber}`, roomId, userId, content: 'hi', timestamp, sequenceNumber };
   const presence = { userId, roomId, status: 'online', lastSeen: timestamp + sequenceNumber };
   const frame = isMessage ? { type: 'message', message } : { type: 'presence', ...presence };

@@ -230,7 +230,8 @@ const MOMENT_MS = 0.25;
 const FOR_EACH_JOIN: Rules<[ReturnType<typeof withResults>]> = {
   'reads and sends at once': ({ about, window, begin, history, read, sent, readAt, ended }) => {
     const isRead = read && read.at < begin + MOMENT_MS;
-    const [call, dueAt] = isRead ? [sent[0], readAt] : [read, begin];
+    const call = isRead ? sent[0] : read;
+    const dueAt = isRead ? readAt : begin;
     if (isRead && (!history || (call && call.at < dueAt + MOMENT_MS))) return undefined;
     // What goes on in the background has a rule of its own.
     if (isRead && call && ended.at! < call.at) return undefined;
@@ -256,7 +257,8 @@ const FOR_EACH_JOIN: Rules<[ReturnType<typeof withResults>]> = {
     if (!history) return undefined;
     const [excerpt] = sent!.args;
     if (isDeepStrictEqual(excerpt, history)) return undefined;
-    const [should, numbers] = [numbersIn(history), numbersIn(excerpt)];
+    const should = numbersIn(history);
+    const numbers = numbersIn(excerpt);
     const changed = history.messages.find((each, n) => !isDeepStrictEqual(each, excerpt.messages[n]));
     const what = changed ? `message ${changed.sequenceNumber}` : 'its sequenceNumber';
     return {

@@ -162,7 +162,8 @@ const knowsEachDraft: Rule<[CaseResults, Sequencing]> = (yours, { record, submis
     const other = known.find((each) => (each.key === key) !== (each.got.id === got.id));
     known.push({ key, draft: submission.draft, got });
     if (!other) continue;
-    const [isRepeated, number] = [other.key === key, other.got.sequenceNumber];
+    const isRepeated = other.key === key;
+    const number = other.got.sequenceNumber;
     return {
       expected: `a ${isRepeated ? `repeated draft should get message ${number} again` : 'new draft should get a new message'}`,
       seen: `${isRepeated ? `creates another one, number ${got.sequenceNumber}` : "returns an earlier draft's"}`,

@@ -34,7 +34,8 @@ const requests = fc
     const request = message(node, sender, { lastLogIndex: 0, lastLogTerm: 0 });
     // A candidate that already has this vote isn't behind.
     const isAgain = node.votedFor === request.from;
-    const [terms, indexes] = isAgain ? [Math.abs(later), Math.abs(longer)] : [later, longer];
+    const terms = isAgain ? Math.abs(later) : later;
+    const indexes = isAgain ? Math.abs(longer) : longer;
     // A log that ends in a later term has everything that was committed before.
     const least = terms > 0 ? node.commitIndex : 0;
     const lastLogIndex = Math.max(least, last.index + indexes);

@@ -39,7 +39,9 @@ const responses = fc
   .map(({ node: leader, peer, kind, count, conflict, isOver, role }) => {
     const node = afterCommitting(leader);
     const from = node.peers[peer % node.peers.length]!;
-    const [match, next, last] = [node.matchIndex.get(from)!, node.nextIndex.get(from)!, node.log.length];
+    const match = node.matchIndex.get(from)!;
+    const next = node.nextIndex.get(from)!;
+    const last = node.log.length;
     // A peer never refuses the first entry of a log, or entries that are known to match.
     const canRefuse = kind === 'refuses' ? match === 0 && next > 1 : next <= last;
     const isRefusal = kind.startsWith('refuse') && canRefuse;
@@ -113,7 +115,8 @@ function viewOfResponse(results: CaseResults, testCase: Exchange): unknown {
   view.node = { state: view.node.state, matchIndex: view.node.matchIndex, ...view.node };
   // A message that leaves before the new entries are committed is fine. The next one says that they are.
   for (const message of view.effects.send) {
-    const [before, after] = [node.commitIndex, view.node.commitIndex];
+    const before = node.commitIndex;
+    const after = view.node.commitIndex;
     message.data = {
       ...message.data,
       leaderCommit: anyIn([before, after], message.data.leaderCommit, after),
@@ -134,7 +137,8 @@ function viewOfResponse(results: CaseResults, testCase: Exchange): unknown {
   view.effects.send = [];
   delete view.node.inFlight;
   // The leader can go back by one entry, to conflictIndex, or to the beginning, but not at all after an old refusal.
-  const [match, next] = [node.matchIndex.get(from)!, node.nextIndex.get(from)!];
+  const match = node.matchIndex.get(from)!;
+  const next = node.nextIndex.get(from)!;
   const { prevLogIndex } = inputs.request.data;
   const conflict = prevLogIndex < next ? 0 : (data.conflictIndex ?? prevLogIndex);
   const earliest = Math.max(match + 1, Math.min(prevLogIndex, conflict));
@@ -149,7 +153,8 @@ function viewOfResponse(results: CaseResults, testCase: Exchange): unknown {
 const hintFor: HintFor<Exchange> = (yours, ours, { call, node, inputs }, { field }) => {
   const sent = inputs.request.data;
   const { from, term, data } = inputs.response;
-  const [wrong, right] = [stepOf(yours.of(call)), stepOf(ours.of(call))];
+  const wrong = stepOf(yours.of(call));
+  const right = stepOf(ours.of(call));
   if (node.state !== 'leader' || term !== node.currentTerm) return '#late-response';
   const { matchIndex, nextIndex } = wrong.node;
   if (!data.success && field !== 'nextIndex') return '#refusal-changes-more';
@@ -159,14 +164,16 @@ const hintFor: HintFor<Exchange> = (yours, ours, { call, node, inputs }, { field
     matchIndex[from] === node.matchIndex.get(from) && nextIndex[from] === node.nextIndex.get(from);
   if (isUnchanged && (field === 'matchIndex' || field === 'nextIndex')) return '#no-effect';
   if (!data.success) return '#going-back';
-  const [match, should] = [matchIndex[from]!, right.node.matchIndex[from]!];
+  const match = matchIndex[from]!;
+  const should = right.node.matchIndex[from]!;
   const confirmed = sent.prevLogIndex + sent.entries.length;
   if (match > should && match === node.log.length) return '#match-too-high';
   if (match < should && confirmed < node.matchIndex.get(from)!) return '#match-lowered';
   if (match !== should) return '#wrong-match';
   if (field === 'commitIndex' && wrong.node.commitIndex === node.commitIndex) return '#not-committed';
   if (field === 'nextIndex') return '#wrong-next-index';
-  const [sends, shouldSend] = [wrong, right].map(({ effects }) => effects.send.some(({ to }) => to === from));
+  const sends = wrong.effects.send.some(({ to }) => to === from);
+  const shouldSend = right.effects.send.some(({ to }) => to === from);
   return field === 'send' && shouldSend && !sends ? '#nothing-sent' : undefined;
 };
 

@@ -215,7 +215,8 @@ const HINTS: Record<string, Hint> = {
 const hintFor: HintFor<Receiving> = (yours, ours, testCase, { field }) => {
   const { call, node: before, inputs } = testCase;
   const { term, data } = inputs.message;
-  const [wrong, right] = [stepOf(yours.of(call)), stepOf(ours.of(call))];
+  const wrong = stepOf(yours.of(call));
+  const right = stepOf(ours.of(call));
   if (term < before.currentTerm) return field === 'matchIndex' ? '#after-refusal' : '#old-leader';
   if (field === 'persist') return hintForPersist(testCase);
   if (['state', 'leader', 'resetElectionTimer'].includes(field!)) return '#leader-not-followed';

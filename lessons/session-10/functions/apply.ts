@@ -49,7 +49,8 @@ function testCaseOf(operations: readonly Operation[]): TestCase {
 
 function retryAfterCrowd(): TestCase {
   const operations = applications([retry, ...crowd, retry], 0);
-  const [first, again] = [operations[0]!, operations.at(-1)!];
+  const first = operations[0]!;
+  const again = operations.at(-1)!;
   const inWords = (outcome: Outcome | undefined) => JSON.stringify([outcome?.result, outcome?.held]);
   again.rule = ({ returned }, yours) =>
     inWords(returned) !== inWords(yours.of(first).returned) && {

@@ -68,7 +68,8 @@ function deletions(results: CaseResults, { calls }: TestCase): Operation[] {
 
 const hintFor: HintFor = (yours, ours, _testCase, { call }) => {
   if (!isOperation(call)) return '#key-changed';
-  const [result, right] = [yours.of(call).returned?.result, ours.of(call).returned?.result];
+  const result = yours.of(call).returned?.result;
+  const right = ours.of(call).returned?.result;
   const { op, expected: value } = call.command;
   if (result === undefined) return undefined;
   if (result === 'mismatch' && right === 'mismatch') return '#mismatch';
