@@ -38,7 +38,7 @@ export function heightOf(texts: readonly string[], width: number): number {
 }
 
 /** Ends a line with dots, within this many columns. */
-export const cut = (text: string, width: number): string => `${text.slice(0, width - 4)} ...`;
+export const withDots = (text: string, width: number): string => `${text.slice(0, width - 4)} ...`;
 
 export function seconds(ms: number): string {
   return `${(ms / 1000).toFixed(1)} s`;

@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { typeErrorsTitle } from '../../verify/report/wording.ts';
 import type { TypeErrors } from '../../verify/result.ts';
 import { type Page, unbroken } from '../output/paragraph.ts';
-import { cut, heightOf, row } from '../output/rows.ts';
+import { heightOf, row, withDots } from '../output/rows.ts';
 
 /**
  * Empty if there are no errors.
@@ -27,7 +27,7 @@ export function compilerRows(
   const all = () => [title, ...errors.flatMap(({ lines }) => lines)];
   for (const { lines, least } of errors.toReversed()) {
     const keep = Math.max(least, lines.length - (heightOf(all(), page.width) - room));
-    if (keep < lines.length) lines.splice(keep - 1, lines.length, cut(lines[keep - 1]!, page.width));
+    if (keep < lines.length) lines.splice(keep - 1, lines.length, withDots(lines[keep - 1]!, page.width));
   }
   return all();
 }

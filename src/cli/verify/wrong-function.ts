@@ -3,7 +3,7 @@ import widthOf from 'fast-string-width';
 import type { CallReport, Fact, StoryEvent, WrongFunction } from '../../verify/outcome.ts';
 import { storyTimes, TITLES } from '../../verify/report/wording.ts';
 import { type Page, paragraph, unbroken, wrap } from '../output/paragraph.ts';
-import { cut, FOLD, heightOf, row, stacked } from '../output/rows.ts';
+import { FOLD, heightOf, row, stacked, withDots } from '../output/rows.ts';
 
 /** Labels are padded to the longest one, within these limits. */
 const LABEL = { least: 9, most: 16 };
@@ -64,14 +64,14 @@ function rows(facts: readonly Fact[], room: number, { paint, width }: Page): str
   });
   for (const lines of all.toReversed()) {
     const keep = Math.max(2, lines.length - (all.flat().length - room));
-    if (keep < lines.length) lines.splice(keep - 1, lines.length, cut(lines[keep - 1]!, width));
+    if (keep < lines.length) lines.splice(keep - 1, lines.length, withDots(lines[keep - 1]!, width));
   }
   return all.flat();
 }
 
 /** Cuts an event to one line. Its result can use half of the width, or more if its text is short. */
 function onOneLine({ text, result }: StoryEvent, width: number): string {
-  const within = (part: string, room: number) => (part.length <= room ? part : cut(part, room));
+  const within = (part: string, room: number) => (part.length <= room ? part : withDots(part, room));
   const end = within(result, Math.max(width - text.length, Math.floor(width / 2)));
   return within(text, width - end.length) + end;
 }
