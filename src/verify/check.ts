@@ -443,19 +443,3 @@ export interface Check extends CheckInfo {
  * timers keep firing, so whatever counts, doubles, leaks, or expires has time to do so. Its fields replace the check's.
  */
 export type LongRun = Pick<Check, 'run'> & Partial<Pick<Check, 'services' | 'settings'>>;
-
-/** The workload that's measured after a from-scratch program passes: `lessons/session-NN/benchmark.ts`. */
-export interface Benchmark extends Pick<Check, 'services' | 'settings'> {
-  /** What a request is called: `write`. If unset, requests only poll the nodes, and messages are counted per second. */
-  per?: string;
-  clients(context: CheckContext): BenchmarkClients;
-}
-
-interface BenchmarkClients {
-  /** Makes the nth request, and returns whether it was served. Several can be under way at once. */
-  request(number: number): Promise<boolean>;
-  /** Picks the node to kill. `isNeeded` means that no other node can take its place, so it has to be restarted. */
-  victim(): Promise<{ node: string; isNeeded?: boolean }>;
-  /** How many messages the clients have gotten so far, apart from responses. */
-  pushed?(): number;
-}

@@ -130,7 +130,6 @@ export function conclude(
     phases,
     needLive: needLive.map(({ id }) => id),
     notSimulated: virtual && notJudgedIn(virtual).find(({ reason }) => reason === 'not-simulated')?.why,
-    ...(virtual?.comparison && { comparison: virtual.comparison }),
   };
 }
 

@@ -12,9 +12,8 @@ import type { JobResult } from './pool/jobs.ts';
 import { Workers } from './pool/workers.ts';
 import { notJudgedIn, type VerifyResult } from './result.ts';
 import type { RunOptions, VerifyEvent } from './run.ts';
-import { compare } from './virtual/benchmark.ts';
 import { Reference } from './virtual/reference.ts';
-import { unlessAborted, unlessSimulated, verifySimulated } from './virtual/virtual-phase.ts';
+import { unlessSimulated, verifySimulated } from './virtual/virtual-phase.ts';
 
 /** The code to judge, and the track whose rules apply. */
 export interface Target extends AnyCode {
@@ -144,27 +143,16 @@ export class Engine {
   }
 
   async #simulate(options: PhaseOptions): Promise<Verified> {
-    const { workers } = this;
-    const reference = this.#reference;
-    const { track, whole, signal, onEvent } = options;
     let failed: JobResult | undefined;
     const result = await verifySimulated({
       ...options,
       languages: options.languages.filter(isCourseLanguage),
-      workers,
-      ...(track.hasReference && { reference }),
+      workers: this.workers,
+      ...(options.track.hasReference && { reference: this.#reference }),
       onFailure(job) {
         failed = job;
       },
     });
-    if (!track.hasProvidedCode && whole && result.verdict === 'pass') {
-      onEvent({ type: 'step', text: 'comparing with our solution' });
-      const comparison = await compare(
-        (job) => workers.judge(job, signal),
-        (job) => unlessAborted(reference.judge(job, options), signal),
-      );
-      if (comparison) result.comparison = comparison;
-    }
     return { result, failed };
   }
 }

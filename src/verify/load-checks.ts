@@ -4,7 +4,7 @@ import { hasLessonModule, importLessonModule, lessonModulesIn } from '../course/
 import { loadLesson, sessionFolder } from '../course/lessons/sessions.ts';
 import type { ProgramKind } from '../course/workspace/programs.ts';
 import { lessonsPath } from '../machine/package-root.ts';
-import type { Benchmark, Check } from './check.ts';
+import type { Check } from './check.ts';
 import { readSection } from './contract.ts';
 import type { Predict } from './predictions/prediction.ts';
 
@@ -106,12 +106,6 @@ async function loadListed(session: number, lessons: string): Promise<Listed[]> {
 export async function loadPredictions(session: number, lessons = lessonsPath()): Promise<Predict> {
   const folder = join(lessons, sessionFolder(session));
   return (await importFrom<{ predictions: Predict }>(folder, 'predictions')).predictions;
-}
-
-/** Loads `benchmark.ts` from the session's folder. */
-export async function loadBenchmark(session: number): Promise<Benchmark> {
-  const folder = join(lessonsPath(), sessionFolder(session));
-  return (await importFrom<{ benchmark: Benchmark }>(folder, 'benchmark')).benchmark;
 }
 
 /** By each function's TypeScript name: the runs in which its listed mutants broke a rule, most useful first. */

@@ -45,8 +45,6 @@ export interface VerifyResult {
   notSimulated?: string | undefined;
   /** The id of a failed stage that live nodes should confirm, if this run had none, or they gave no verdict. */
   unconfirmed?: string | undefined;
-  /** Set if a program that's built from scratch has passed all checks in virtual time. */
-  comparison?: Comparison;
   /** Set if this pass finishes a project. `lines` counts the learner's lines of code. */
   finishedProject?: { title: string; lines: number };
   /** Set only on the on-call track. */
@@ -63,21 +61,6 @@ export interface TypeErrors {
   first: { file: string; line: number; message: string }[];
   /** How many there are. Those with the same message count as one. */
   count: number;
-}
-
-/** A program's benchmark results, and those of our solution with the same seeds. */
-export interface Comparison {
-  yours: BenchmarkResult;
-  ours: BenchmarkResult;
-}
-
-export interface BenchmarkResult {
-  /** The unit that `messages` is counted per: `write`, or `second`. */
-  per: string;
-  /** Requests between nodes, and frames to clients. Responses don't count. */
-  messages: number;
-  /** From a crash to the first request that's served after it, virtual ms. */
-  outageMs: number;
 }
 
 /** The worst verdict among these results. If none of them counts, the run is inconclusive. */

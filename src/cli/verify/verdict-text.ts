@@ -15,7 +15,6 @@ import {
 } from '../../verify/report/wording.ts';
 import {
   type CheckResult,
-  type Comparison,
   factsOf,
   firstHintOf,
   firstToExplain,
@@ -314,7 +313,6 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
   const limits = `${result.notSimulated} Live nodes can't show power failures, or the rarest timing.`;
   if (result.notSimulated) lines.push(paint.dim(paragraph('', limits, options.width)));
   lines.push(...unseenWords(result).map((text) => paint.dim(paragraph('', text, options.width))));
-  if (result.comparison) lines.push(paragraph('', comparisonLine(result.comparison), options.width));
   lines.push(...factsSection(result, lesson, options), ...notJudgedSection(notJudged, options));
   if (!own || (options.hasKeys && result.passed)) return lines;
   if (!whole) return [...lines, '', row('Next', `${options.command} ${paint.dim('(all checks)')}`, options)];
@@ -335,11 +333,6 @@ function passed(result: VerifyResult, lesson: Lesson, options: SummaryOptions): 
 
 function finishedWords({ title, lines }: NonNullable<VerifyResult['finishedProject']>): string {
   return `You've finished the project "${title}," in ${lines.toLocaleString('en')} lines of your own code.`;
-}
-
-function comparisonLine({ yours, ours }: Comparison): string {
-  const messages = `${yours.messages.toFixed(1)} messages per ${yours.per} (ours: ${ours.messages.toFixed(1)})`;
-  return `${messages}, down ${Math.round(yours.outageMs)} ms after a crash (ours: ${Math.round(ours.outageMs)})`;
 }
 
 /** The facts from the checks in `lesson.survived`. With --verbose, or if checks were named, those from all checks. */

@@ -6,7 +6,6 @@ import type { ComposeModel } from '../../stack/compose/model.ts';
 import type { SystemView } from '../../systems/systems.ts';
 import type { TestCase } from '../functions/test-case.ts';
 import type { NotJudged } from '../outcome.ts';
-import type { BenchmarkResult } from '../result.ts';
 import type { Attempt, VerifyEvent } from '../run.ts';
 import type { PlayedStep, ScenarioPlan } from '../scenario/scenario-plan.ts';
 
@@ -162,8 +161,6 @@ export interface JobResult extends Attempt {
   requests?: Recording['messages'];
   /** The result of each step of a scenario. */
   played?: PlayedStep[];
-  /** What a benchmark has measured. */
-  figures?: BenchmarkResult;
   /** The test case that a function failed. */
   call?: { testCase: TestCase; language: Language };
   /** Set if a program did something that can't be simulated, so this run says nothing about it. */

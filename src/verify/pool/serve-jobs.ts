@@ -19,8 +19,7 @@ import type { Check } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import { judgeFunctionJob } from '../functions/judge-job.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
-import { loadBenchmark, loadProjectStages } from '../load-checks.ts';
-import { BENCHMARK, measuring } from '../virtual/benchmark.ts';
+import { loadProjectStages } from '../load-checks.ts';
 import type { FromWorker, Job, JobResult, NodeProgram, Setup, ToWorker } from './jobs.ts';
 import { withoutSimulator } from './jobs.ts';
 import { judgeCheck } from './judge-check.ts';
@@ -136,35 +135,22 @@ async function judgeJob(job: Job, lane: number, cluster: NodeProgram | undefined
   // A function's inputs go to Python in batches, so pinning it to a CPU with `inLane` would gain little.
   if (job.isFunction) return judgeFunctionJob(functions, job, setup, python, workerData.counter);
   const whole = { ...setup, ...cluster! };
-  const measured: Measured = {};
-  const check = await checkOf(job, checks, setup, measured);
-  if (check.randomRuns) {
-    const { judgeRandomRuns } = await import('../random-runs/judge-runs.ts');
-    return judgeRandomRuns(check.randomRuns, job, whole, python, workerData.counter);
-  }
-  const run = () => judgeCheck(check, job, whole, nodesOf(whole, python), workerData.counter);
-  return { ...(await (python ? python.inLane(lane, run) : run())), ...measured };
-}
-
-type Measured = Pick<JobResult, 'figures' | 'played'>;
-
-/** @param measured where the check puts what it finds out besides its outcome */
-async function checkOf(
-  job: Job,
-  checks: readonly Check[],
-  { lesson }: Setup,
-  measured: Measured,
-): Promise<Check> {
+  const judge = (check: Check) => {
+    const run = () => judgeCheck(check, job, whole, nodesOf(whole, python), workerData.counter);
+    return python ? python.inLane(lane, run) : run();
+  };
   if (job.scenario) {
-    measured.played = [];
     const { scenarioCheck } = await import('../scenario/scenario-check.ts');
-    return scenarioCheck(job.scenario, measured.played);
+    const played: JobResult['played'] = [];
+    const result = await judge(await scenarioCheck(job.scenario, played));
+    return { ...result, played };
   }
-  if (job.id === BENCHMARK)
-    return measuring(await loadBenchmark(lesson.number), (figures) => Object.assign(measured, { figures }));
   const isWanted = ({ id }: Check) => id === job.id;
   // Loading a project's stages in advance would delay everyone's first verdict.
-  return checks.find(isWanted) ?? (await loadProjectStages(lesson.number)).find(isWanted)!;
+  const check = checks.find(isWanted) ?? (await loadProjectStages(setup.lesson.number)).find(isWanted)!;
+  if (!check.randomRuns) return judge(check);
+  const { judgeRandomRuns } = await import('../random-runs/judge-runs.ts');
+  return judgeRandomRuns(check.randomRuns, job, whole, python, workerData.counter);
 }
 
 function nodesOf(

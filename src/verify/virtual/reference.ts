@@ -1,7 +1,7 @@
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import type { Code, Swap } from '../pool/code.ts';
 import { Copies } from '../pool/copies.ts';
-import type { Job, JobResult } from '../pool/jobs.ts';
+import type { Job } from '../pool/jobs.ts';
 import { prepare } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
 
@@ -16,18 +16,14 @@ export class Reference {
   #copies: Copies | undefined;
   #isClosed = false;
 
-  async passes(job: Job, code: Pick<Code, 'lesson'>): Promise<boolean> {
-    return (await this.judge(job, code)).outcome.kind === 'passed';
-  }
-
-  async judge(job: Job, { lesson }: Pick<Code, 'lesson'>): Promise<JobResult> {
+  async passes(job: Job, { lesson }: Pick<Code, 'lesson'>): Promise<boolean> {
     if (this.#session !== lesson.number) {
       const code = await this.#openCopies().ofSolution(lesson);
       const setup = await prepare(code);
       this.#open().setUp(setup);
       this.#session = lesson.number;
     }
-    return this.#open().judge(job);
+    return (await this.#open().judge(job)).outcome.kind === 'passed';
   }
 
   /** Whether a copy of the learner's code passes, with one file swapped. A copy that doesn't start doesn't pass. */

@@ -1,1 +1,0 @@
-export { benchmark } from '../session-04/benchmark.ts';
