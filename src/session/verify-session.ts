@@ -164,8 +164,8 @@ class SessionRun {
         this.#recorder?.handle(event);
         onEvent(event);
       },
-      withNodes: async (judge, { canWait }) => {
-        if (canWait && liveDelayMs) await sleep(liveDelayMs, signal);
+      withNodes: async (judge, { hasPassedInVirtualTime }) => {
+        if (hasPassedInVirtualTime && liveDelayMs) await sleep(liveDelayMs, signal);
         signal.throwIfAborted();
         const nodes = await this.#startNodes();
         const onWait = (notice: string) => onEvent({ type: 'preparing', text: `${notice} Waiting` });

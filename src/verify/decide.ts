@@ -25,8 +25,8 @@ export interface VerifyRequest {
 /** What's left for live nodes to do. */
 export interface LivePhase {
   checks: readonly Check[];
-  /** Whether the live phase can be delayed, because every check has already passed in virtual time. */
-  canWait: boolean;
+  /** Whether every check has already passed in virtual time. */
+  hasPassedInVirtualTime: boolean;
 }
 
 const LEFT_OUT: NotJudged = {
@@ -49,20 +49,22 @@ export function decideLivePhase(
   virtual: VerifyResult | undefined,
 ): LivePhase | undefined {
   const possible = wanted.checks.filter(canBeLive);
-  if (!virtual) return { checks: possible, canWait: false };
+  if (!virtual) return { checks: possible, hasPassedInVirtualTime: false };
   if (wanted.phases === 'virtual' || hasProblem(virtual)) return undefined;
   // If what the live nodes run was simulated, they get only the checks that need them. Otherwise, all they can judge.
-  const isSimulated = wanted.checks.every((check) => check.randomRuns || hasPassed(virtual, check));
+  const hasPassedInVirtualTime = wanted.checks.every(
+    (check) => check.randomRuns || hasPassed(virtual, check),
+  );
   const needsLive = ({ live, stage }: Check) =>
     live !== undefined || (wanted.hasOwnImage && !stage?.fromSession);
-  const needed = isSimulated ? possible.filter(needsLive) : possible;
+  const needed = hasPassedInVirtualTime ? possible.filter(needsLive) : possible;
   if (needed.length === 0) return undefined;
   // What live nodes can't show doesn't matter if virtual time has shown it.
   const withoutCaveat = ({ liveCannotShow: _, ...check }: Check) => check;
   const passed = needed.filter((check) => hasPassed(virtual, check)).map(withoutCaveat);
   // Checks that haven't passed in virtual time come first, because they're the likeliest to fail.
   const open = needed.filter((check) => !hasPassed(virtual, check));
-  return { checks: [...open, ...passed], canWait: isSimulated };
+  return { checks: [...open, ...passed], hasPassedInVirtualTime };
 }
 
 /**

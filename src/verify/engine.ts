@@ -72,7 +72,9 @@ export class Engine {
       return result;
     };
     const doubted = virtual && checkToConfirm(plan, virtual, failed);
-    const phase = doubted ? { checks: [doubted], canWait: false } : decideLivePhase(plan, virtual);
+    const phase = doubted
+      ? { checks: [doubted], hasPassedInVirtualTime: false }
+      : decideLivePhase(plan, virtual);
     const inVirtualTimeOnly = () => {
       const result = conclude(plan, virtual, undefined);
       if (doubted) result.unconfirmed = doubted.id;
@@ -84,12 +86,7 @@ export class Engine {
 
     const { notBuilt, verifyLive } = await import('./live-phase.ts');
     const judge = async (stack: Stack) => {
-      const live = await verifyLive({
-        ...options,
-        checks: phase.checks,
-        stack,
-        hasPassedInVirtualTime: phase.canWait,
-      });
+      const live = await verifyLive({ ...options, ...phase, stack });
       if (!virtual || !doubted || live.verdict === 'fail') return finish(conclude(plan, virtual, live));
       // Live nodes without a verdict, as on a busy machine, say nothing against the failure.
       if (live.verdict !== 'pass') return inVirtualTimeOnly();

@@ -96,9 +96,9 @@ test.each<[string, Partial<VerifyRequest>, Says | undefined, string[] | undefine
   ['leaving it on a bad day alone', { checks: [BAD_DAY] }, { 'bad-day': 'not-simulated' }, undefined],
   ["a platform that can't simulate", {}, ON_WINDOWS, ['echo', 'signal'], false],
   ['--live', {}, undefined, ['echo', 'signal'], false],
-])('which checks go to live nodes after %s', async (_, wanted, virtual, checks, canWait) => {
+])('which checks go to live nodes after %s', async (_, wanted, virtual, checks, hasPassed) => {
   const live = decideLivePhase({ ...SESSION, ...wanted }, virtual && (await phaseOf('simulated', virtual)));
-  expect([live?.checks.map(({ id }) => id), live?.canWait]).toEqual([checks, canWait]);
+  expect([live?.checks.map(({ id }) => id), live?.hasPassedInVirtualTime]).toEqual([checks, hasPassed]);
 });
 
 const LIVE: Says = { echo: 'pass', signal: 'pass' };
