@@ -16,8 +16,6 @@ import type { OptionsOf } from '../program/program.ts';
 import { offerSolution } from '../session/offer-solution.ts';
 import { requireOwnNodes, reviveOwnProxy, warnAboutCode, warnAboutData } from '../session/own-nodes.ts';
 
-const BETWEEN_SENTENCES = /(?<=\.) /;
-
 /**
  * Breaks something in the running stack, or heals it. With `--for`, the command undoes what it broke, no
  * matter how it ends.
@@ -64,7 +62,7 @@ export async function run(options: OptionsOf<'chaos'>, context: Context): Promis
       if (watch) {
         const { result } = await reportElection(watch, { ...options, did, advice, lastsMs }, context);
         if (result.kind === 'no-leader') await warnAboutData({ stack, target }, context);
-      } else if (tryNow) say(...[did, ...advice].flatMap((text) => text.split(BETWEEN_SENTENCES)));
+      } else if (tryNow) say(did, ...advice);
       else say([did, ...advice].join(' '));
     };
     if (lastsMs === undefined || !revert) await report();
