@@ -2,7 +2,7 @@
  * Runs the matrix (testing/pieces.ts), and ends with a line `N passed, N failed`, which counts pieces.
  *   npm run test:matrix -- [start of a name...] [--rig]
  *   npm run test:matrix -- --changed-since <commit> [--rig]
- *   npm run test:matrix -- --list [--json] [--changed-since <commit>]
+ *   npm run test:matrix -- --list [--json] [--changed-since <commit> | --nightly]
  * It skips the pieces that have already passed with the same code, so you can interrupt it and run it again.
  * `--changed-since` runs those that a change touches, within CI's budget. `--rig` runs the Docker tests in test/rig.
  */
@@ -17,7 +17,7 @@ import { atomicWrite } from '../src/machine/files/atomic-write.ts';
 import { readCache } from '../src/machine/files/json-file.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 import { ExitCode } from '../src/machine/user-error.ts';
-import { BUDGET_MINUTES, minutesOf, PIECES, type Piece, touchedBy } from './testing/pieces.ts';
+import { BUDGET_MINUTES, minutesOf, nightly, PIECES, type Piece, touchedBy } from './testing/pieces.ts';
 
 /** For each piece, the version of the code with which it last passed. */
 const PASSED_FILE = packagePath('dist', 'matrix.json');
@@ -27,6 +27,7 @@ const { values: args, positionals: names } = parseArgs({
     'changed-since': { type: 'string' },
     rig: { type: 'boolean', default: false },
     list: { type: 'boolean', default: false },
+    nightly: { type: 'boolean', default: false },
     json: { type: 'boolean', default: false },
   },
   allowPositionals: true,
@@ -37,9 +38,10 @@ const passedWith = (await readCache(PASSED_FILE, v.record(v.string(), v.string()
 const hasPassed = ({ name }: Piece) => passedWith[name] === version;
 
 const since = args['changed-since'];
-if (args.list) list(since === undefined ? PIECES : await allTouchedSince(since));
+const all = args.nightly ? nightly(new Date()) : PIECES;
+if (args.list) list(since === undefined ? all : await allTouchedSince(since));
 else if (since !== undefined) await runTouched(since);
-else await runAll(names.length > 0 ? [...new Set(names.flatMap(piecesNamed))] : PIECES);
+else await runAll(names.length > 0 ? [...new Set(names.flatMap(piecesNamed))] : all);
 
 function list(pieces: readonly Piece[]): void {
   const rows = pieces.map((piece) => [piece.name, `${piece.minutes} min`, hasPassed(piece) ? 'passed' : '']);

@@ -1,4 +1,5 @@
-# Runs the pieces of the matrix (scripts/testing/pieces.ts), each in a job of its own. Every night, that's all of them.
+# Runs the pieces of the matrix (scripts/testing/pieces.ts), each in a job of its own. A release runs all of them.
+# So does every night, except that the sessions take turns with their random runs.
 name: Matrix
 
 on:
@@ -28,9 +29,10 @@ jobs:
       - run: npm ci
       - id: list
         run: |
-          pieces=$(npm run --silent test:matrix -- --list --json ${SINCE:+--changed-since "$SINCE"})
+          pieces=$(npm run --silent test:matrix -- --list --json ${NIGHTLY:+--nightly} ${SINCE:+--changed-since "$SINCE"})
           echo "pieces=$pieces" >> "$GITHUB_OUTPUT"
         env:
+          NIGHTLY: ${{ github.event.schedule }}
           SINCE: ${{ inputs.changed-since }}
 
   piece:

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import {
   BUDGET_MINUTES,
   minutesOf,
+  nightly,
   PIECES,
   type Piece,
   testsOf,
@@ -50,4 +51,10 @@ test("a changed test runs itself first, and what doesn't fit in the budget is na
   expect(namesOf(chosen)[0]).toBe('platforms/windows-basics');
   expect(minutesOf(chosen)).toBeLessThanOrEqual(BUDGET_MINUTES);
   expect(namesOf(overBudget)).toContain('docker/grade-class');
+});
+
+test("each night has one session's random runs, and five nights have every piece", () => {
+  const nights = [1, 2, 3, 4, 5].map((day) => namesOf(nightly(new Date(Date.UTC(2027, 0, day, 3)))));
+  for (const names of nights) expect(names.filter((name) => name.startsWith('random-runs'))).toHaveLength(1);
+  expect(new Set(nights.flat())).toEqual(new Set(namesOf(PIECES)));
 });
