@@ -53,7 +53,8 @@ function inspectProc(pid: number): ReturnType<ProcessControl['inspect']> {
   }
 }
 
-function inspectPs(pid: number): ReturnType<ProcessControl['inspect']> {
+/** For systems without /proc, such as macOS. */
+export function inspectPs(pid: number): ReturnType<ProcessControl['inspect']> {
   try {
     // The format of the start time depends on locale and time zone, which can differ between dsc commands.
     const env = { ...process.env, LC_ALL: 'C', TZ: 'UTC' };

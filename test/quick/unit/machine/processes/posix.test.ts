@@ -1,0 +1,23 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { expect, onTestFinished, test } from 'vitest';
+import { inspectPs } from '../../../../../src/machine/processes/posix.ts';
+import { isWindows } from '../../../../../src/machine/system.ts';
+
+test.runIf(!isWindows)('ps tells whether a process is running, paused, or gone', async () => {
+  const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)']);
+  onTestFinished(() => void child.kill('SIGKILL'));
+  const inspect = () => inspectPs(child.pid!);
+  const { state, startedAt } = inspect()!;
+  expect(state).toBe('running');
+  expect(startedAt).toMatch(/^\w{3}-\w{3}(-\d+){5}$/);
+
+  child.kill('SIGSTOP');
+  await expect.poll(inspect).toEqual({ state: 'paused', startedAt });
+  child.kill('SIGCONT');
+  await expect.poll(inspect).toEqual({ state: 'running', startedAt });
+
+  child.kill('SIGKILL');
+  await once(child, 'exit');
+  expect(inspect()).toBeUndefined();
+});
