@@ -7,6 +7,9 @@ import type { Directive, Use } from './directive.ts';
 /** The most that a session can take, in minutes. */
 export const SESSION_MINUTES = 95;
 
+/** Nobody has been timed, so readers see only multiples of this, in minutes. */
+const PLAN_STEP = 10;
+
 /** The parts of a chapter in which learners do something themselves. */
 const OWN_WORK = new Set(['exercise', 'run']);
 
@@ -21,7 +24,7 @@ const CLASS: readonly { activity: ClassActivity; title: string; minutes: number 
   { activity: 'summary', title: 'Summary and preview', minutes: 5 },
 ];
 
-/** `{{#schedule}}`: the sessions, and the minutes that each takes a reader. */
+/** `{{#schedule}}`: the sessions, and the minutes that are planned for each. */
 export const schedule: Directive = { html: sessionsTable, terminal: sessionsTable };
 
 /** `{{#plan 3}}`: the plan for teaching a session to a class. */
@@ -33,16 +36,20 @@ export const plan: Directive = {
 function sessionsTable({ sources }: Use): string {
   const rows = sources.lessons.map(({ number, title }) => {
     const chapters = sources.chapters.filter(({ session }) => session === number);
-    const minutes = chaptersDuring(number, sources).reduce((sum, chapter) => sum + minutesOf(chapter), 0);
+    const minutes = chaptersDuring(number, sources).reduce((sum, each) => sum + plannedMinutes(each), 0);
     const links = chapters.map((chapter) => linkTo(chapter, sources)).join(', ');
     return `| ${number} | ${title} | ${links} | ${minutes} |`;
   });
-  return ['| no. | session | chapters | minutes |', '| ---: | --- | --- | ---: |', ...rows].join('\n');
+  return ['| no. | session | chapters | planned minutes |', '| ---: | --- | --- | ---: |', ...rows].join(
+    '\n',
+  );
 }
 
 function linkTo(chapter: Chapter, sources: Sources): string {
   const link = `[${chapterNumber(chapter)}](${chapter.page})`;
-  return isReadBeforehand(chapter, sources) ? `${link} (${minutesOf(chapter)} minutes beforehand)` : link;
+  return isReadBeforehand(chapter, sources)
+    ? `${link} (${plannedMinutes(chapter)} minutes beforehand)`
+    : link;
 }
 
 /** For each chapter of the session, a bar that shows where a reader's minutes go. */
@@ -55,7 +62,7 @@ function readingBars({ sources, argument }: Use): string {
         const own = OWN_WORK.has(activity) ? ' class="do"' : '';
         return `<li${own} style="--min:${minutes[activity]}">${activity} <b>${minutes[activity]}</b></li>`;
       });
-      const title = `Alone, chapter ${chapterNumber(chapter)} takes about ${minutesOf(chapter)} minutes:`;
+      const title = `The plan for reading chapter ${chapterNumber(chapter)} alone, in minutes:`;
       return `${title}\n\n<ol class="minutes">${parts.join('')}</ol>`;
     });
   return bars.join('\n\n');
@@ -86,7 +93,8 @@ export function chaptersDuring(session: number, sources: Sources): Chapter[] {
   );
 }
 
-/** How many minutes a chapter takes in all. */
-export function minutesOf({ minutes }: Chapter): number {
-  return Object.values(minutes).reduce((sum, each) => sum + each, 0);
+/** The estimate for a whole chapter, rounded for its readers. */
+export function plannedMinutes({ minutes }: Chapter): number {
+  const estimate = Object.values(minutes).reduce((sum, each) => sum + each, 0);
+  return Math.round(estimate / PLAN_STEP) * PLAN_STEP;
 }

@@ -1,6 +1,6 @@
 import { type Chapter, chapterNumber } from '../../course/lessons/chapter.ts';
 import { escapeHtml } from '../../web/drawing/escape-html.ts';
-import { isReadBeforehand, minutesOf } from '../directives/schedule.ts';
+import { isReadBeforehand, plannedMinutes } from '../directives/schedule.ts';
 import type { PageEntry } from './list-pages.ts';
 import type { Sources } from './sources.ts';
 
@@ -49,7 +49,8 @@ export function frameOf(path: string, sources: Sources): PageFrame | undefined {
 
 function placeHtml(chapter: Chapter, { part }: PageEntry, sources: Sources): string {
   const when = isReadBeforehand(chapter, sources) ? 'Before session' : 'Session';
-  const about = `<b>${escapeHtml(part)}</b><br>${when} ${chapter.session}, about ${minutesOf(chapter)} minutes`;
+  const plan = `Plan on ${plannedMinutes(chapter)} minutes for this chapter.`;
+  const about = `<b>${escapeHtml(part)}</b><br>${when} ${chapter.session}. ${plan}`;
   return `<p class="where"><span class="number">${chapterNumber(chapter)}</span> <span>${about}</span></p>`;
 }
 
