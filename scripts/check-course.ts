@@ -12,7 +12,7 @@ import { checkChecks, checkFunctions, checkStages } from './course/checks.ts';
 import { checkCommands } from './course/commands.ts';
 import { checkDemands } from './course/demands.ts';
 import { checkExerciseLabels } from './course/exercise-labels.ts';
-import { checkExercises } from './course/exercises.ts';
+import { checkExercises, checkStubsAreListed } from './course/exercises.ts';
 import { checkHelpers } from './course/helpers.ts';
 import { checkHintKeys, checkHints, checkHintsAreShown } from './course/hints.ts';
 import { checkMinutes } from './course/minutes.ts';
@@ -32,7 +32,10 @@ const report = (found: readonly Problem[]) => void problems.push(...found);
 const starters = await deriveStarters(report);
 const mypy = await hasMypy();
 if (!mypy) console.log("Without mypy, starters in Python aren't type-checked: pip install -e 'python[dev]'");
-for (const starter of starters) report(await checkExercises(starter));
+for (const starter of starters) {
+  report(checkStubsAreListed(starter));
+  report(await checkExercises(starter));
+}
 const catches = await readCatches();
 for (const session of sessions) {
   report(await checkChecks(session, catches));

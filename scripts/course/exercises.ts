@@ -46,6 +46,18 @@ export async function checkExercises({ lesson, language, files }: Starter): Prom
   });
 }
 
+/** Every stub in a starter must be one of its lesson's exercises. Otherwise, dsc would never ask for it. */
+export function checkStubsAreListed({ lesson, files }: Starter): Problem[] {
+  const stubs = [...files.values()].flatMap((text) => [...text.matchAll(/not implemented: ([a-z-]+)/g)]);
+  return stubs
+    .map(([, id]) => id)
+    .filter((id) => !lesson.exercises.some((exercise) => exercise.id === id))
+    .map((id) => {
+      const message = `the starter has a stub for "${id}": add it to "exercises" here, or remove its @exercise marker`;
+      return problemAt(`lessons/${sessionFolder(lesson.number)}/lesson.ts`, 'exercises:', message);
+    });
+}
+
 function withoutMutant({ id, symbol }: Exercise, session: number, language: Language): Problem {
   const command = `npm run accuracy -- mutants --session ${session} --only <id> --write`;
   const message = `no mutant has a mistake in ${symbol} (${id}): add one, then ${command}`;

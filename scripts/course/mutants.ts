@@ -10,10 +10,14 @@ import { packagePath } from '../../src/machine/package-root.ts';
 import { anchorsOfBook } from './checks.ts';
 import { problemAt } from './problem-at.ts';
 
-/** Every mutant must be caught by a check, and if it links to the book, that heading must exist. */
+/** Every mutant must have an id of its own and be caught by a check, and if it links to the book, that heading must exist. */
 export async function checkMutants(session: number, catches: Catches): Promise<Problem[]> {
   const problems: Problem[] = [];
   const mutants = await mutantsOf(session);
+  for (const [first, second] of Map.groupBy(mutants, nameOf).values()) {
+    if (!second) continue;
+    problems.push(problemWith(first!, 'mutants', `two mutants have the id ${second.id}: rename one`));
+  }
   for (const mutant of mutants.filter((each) => !catches.has(nameOf(each)))) {
     const command = `npm run accuracy -- mutants --session ${session} --only ${mutant.id} --write`;
     const message = `no check is known to catch ${mutant.id} in ${mutant.language}: ${command}`;

@@ -25,6 +25,20 @@ const BREAKS = [
       /^python\/solutions\/workqueue\/broker.py:\d+: the starter has no stub for "enqueue": put "# @exercise 2 enqueue" /,
   },
   {
+    what: "a stub that its lesson doesn't list",
+    file: 'solutions/chat/publish.ts',
+    from: /^( +\/\/ )@exercise 6 publish\n/m,
+    to: "$&$1~ throw new Error('not implemented: publish, not implemented: unlisted');\n",
+    problem: /^lessons\/session-06\/lesson.ts:\d+: .* stub for "unlisted": add it to "exercises" here/,
+  },
+  {
+    what: 'an id that two mutants have',
+    file: 'accuracy/mutants/session-08.ts',
+    from: "id: 'votes-expire'",
+    to: "id: 'half-is-enough'",
+    problem: /^accuracy\/mutants\/session-08.ts:\d+: two mutants have the id half-is-enough: rename one$/,
+  },
+  {
     what: "a stub that doesn't type-check",
     file: 'solutions/workqueue/broker.ts',
     from: /^( +\/\/ )@exercise 2 enqueue\n/m,
