@@ -6,6 +6,7 @@ export const impactRuns = {
     { id: 'any-key', seed: 1 },
     { id: 'owner-by-the-ring', seed: 1 },
     { id: 'minority-refuses', seed: 1 },
+    { id: 'half-is-no-majority', seed: 1 },
   ],
   merge: [
     { id: 'both-sides-respond', seed: 1 },

@@ -11,8 +11,8 @@ export const impactRuns = {
     { id: 'majority-has-it', seed: 1 },
   ],
   takeOver: [
-    { id: 'what-fits-is-taken', seed: 1 },
     { id: 'long-wrong-log', seed: 1 },
+    { id: 'what-fits-is-taken', seed: 1 },
     { id: 'old-leader-is-refused', seed: 1 },
   ],
   shouldGrantVote: [

@@ -9,7 +9,7 @@ export const impactRuns = {
     { id: 'cut-apart', seed: 1 },
   ],
   accept: [
-    { id: 'bad-day', seed: 1 },
+    { id: 'two-servers-one-room', seed: 1 },
     { id: 'overtaken-deliveries', seed: 1 },
   ],
 };

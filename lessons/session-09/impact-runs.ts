@@ -1,16 +1,16 @@
 /** The runs that the search for impact tries first for each function. Written by `npm run accuracy -- impact-runs`. */
 export const impactRuns = {
   onAppendEntries: [
-    { id: 'commits-what-it-has', seed: 1 },
     { id: 'wrong-entries-are-replaced', seed: 1 },
-    { id: 'old-messages-cut-nothing', seed: 1 },
-    { id: 'taken-is-on-disk', seed: 1 },
+    { id: 'commits-what-it-has', seed: 1 },
     { id: 'far-behind', seed: 1 },
+    { id: 'only-what-fits', seed: 1 },
     { id: 'power-failure', seed: 1 },
     { id: 'old-leader-is-refused', seed: 1 },
+    { id: 'old-messages-cut-nothing', seed: 1 },
     { id: 'conflicts-are-cut', seed: 1 },
     { id: 'entries-of-earlier-terms', seed: 1 },
-    { id: 'only-what-fits', seed: 1 },
+    { id: 'taken-is-on-disk', seed: 1 },
   ],
   advanceCommitIndex: [
     { id: 'entries-of-earlier-terms', seed: 1 },

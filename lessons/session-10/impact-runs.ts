@@ -7,7 +7,6 @@ export const impactRuns = {
   ],
   apply: [
     { id: 'nothing-twice', seed: 1 },
-    { id: 'nothing-twice-over-leaders', seed: 1 },
     { id: 'state-follows-the-log', seed: 1 },
   ],
   linearizableRead: [
@@ -17,5 +16,7 @@ export const impactRuns = {
   confirmReads: [
     { id: 'read-asks-a-majority', seed: 1 },
     { id: 'minority-refuses', seed: 1 },
+    { id: 'written-anywhere', seed: 1 },
+    { id: 'new-leader-looks-first', seed: 1 },
   ],
 };
