@@ -46,7 +46,9 @@ export const lesson: Lesson = {
   },
   inMemory: { what: 'its inbox and its counter', listedAt: '/inbox' },
   withoutLeader: {
-    tryNow:
-      'Now run dsc status. Once your code works, send the dead node a message from another one, and count the attempts.',
+    tryNow: [
+      'Now run dsc status.',
+      'Once your code works, send the dead node a message from another one, and count the attempts.',
+    ],
   },
 };

@@ -66,7 +66,9 @@ export const lesson: Lesson = {
   },
   withoutLeader: {
     instead: 'broker',
-    tryNow:
-      'Now run dsc logs worker1. Once your code works, every task that got a 201 is still there when the broker comes back.',
+    tryNow: [
+      'Now run dsc logs worker1.',
+      'Once your code works, every task that got a 201 is still there when the broker comes back.',
+    ],
   },
 };

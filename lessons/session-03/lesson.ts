@@ -50,7 +50,10 @@ export const lesson: Lesson = {
     commands: ['dsc chaos partition node1 node2,node3 --predict'],
   },
   withoutLeader: {
-    tryNow:
-      'Now run dsc status. Once your code works, write and read a key on another node. A majority of its owners is enough.',
+    tryNow: [
+      'Now run dsc status.',
+      'Once your code works, write and read a key on another node.',
+      'A majority of its owners is enough.',
+    ],
   },
 };

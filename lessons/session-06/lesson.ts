@@ -41,7 +41,9 @@ export const lesson: Lesson = {
     commands: ['dsc chaos pause chat1 --predict'],
   },
   withoutLeader: {
-    tryNow:
-      'Now run dsc status. Once your code works, keep a chat open while its server dies and comes back, and watch it reconnect.',
+    tryNow: [
+      'Now run dsc status.',
+      'Once your code works, keep a chat open while its server dies and comes back, and watch it reconnect.',
+    ],
   },
 };

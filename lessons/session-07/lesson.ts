@@ -46,7 +46,9 @@ export const lesson: Lesson = {
   },
   withoutLeader: {
     instead: 'sequencer',
-    tryNow:
-      "Now run dsc status. Once your code works, chat on the other server: the dead server's rooms wait for it, and the others go on.",
+    tryNow: [
+      'Now run dsc status.',
+      "Once your code works, chat on the other server: the dead server's rooms wait for it, and the others go on.",
+    ],
   },
 };

@@ -55,14 +55,14 @@ export async function run(options: OptionsOf<'chaos'>, context: Context): Promis
   try {
     const how: InjectOptions = { ...options, ...waiting(context, signal), report: progress.step };
     if (!target.lesson.withoutLeader) how.beforeDeposing = beforeDeposing;
-    const { did, tryNow, undo, revert } = await injectFault(stack, target.lesson, fault, args, how);
+    const { did, choice, undo, revert } = await injectFault(stack, target.lesson, fault, args, how);
     progress.stop();
-    const advice = lastsMs === undefined || !revert ? [tryNow ?? [], undo ?? []].flat() : [];
+    const advice = lastsMs === undefined || !revert ? [choice?.tryNow ?? [], undo ?? []].flat() : [];
     const report = async () => {
       if (watch) {
         const { result } = await reportElection(watch, { ...options, did, advice, lastsMs }, context);
         if (result.kind === 'no-leader') await warnAboutData({ stack, target }, context);
-      } else if (tryNow) say(did, ...advice);
+      } else if (choice?.tryNow) say(...choice.did, ...advice);
       else say([did, ...advice].join(' '));
     };
     if (lastsMs === undefined || !revert) await report();

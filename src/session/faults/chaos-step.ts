@@ -6,13 +6,13 @@ import { type Action, CLIENT, parseWords } from '../../scenario/step.ts';
 import { LIVE_STEPS } from '../../scenario/usage.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { CHAOS_USAGE } from './chaos-usage.ts';
-import { chooseVictim, findFollower, findLeader } from './choose-victim.ts';
+import { type Choice, chooseVictim, findFollower, findLeader } from './choose-victim.ts';
 
 export interface ChaosStep {
   /** A restart without names is for the nodes that are dead. */
   step: Extract<Action, { kind: 'fault' | 'lose-reply' | 'restart' | 'resume' | 'heal' }>;
-  /** If dsc has chosen the node to kill: a sentence that says which and why, and what to try next. */
-  choice?: { did: string; tryNow?: string };
+  /** Set if dsc has chosen the node to kill. */
+  choice?: Choice;
 }
 
 const ROLE = new RegExp(String.raw`(?<![\w/-])(${ROLES.join('|')})(?![\w-])`, 'g');

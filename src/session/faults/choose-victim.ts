@@ -14,12 +14,16 @@ const ASK_EVERY_MS = 100;
 /** How long to wait for a server's list of rooms, ms. */
 const ROOMS_WITHIN_MS = 2_000;
 
-export interface Victim {
-  node: string;
-  /** Says that it was killed, and why this one. */
-  did: string;
+/** What to say about a node that dsc has chosen to kill. Each item is one sentence. */
+export interface Choice {
+  /** That it was killed, and why this one. */
+  did: readonly string[];
   /** What to try while it's dead. */
-  tryNow?: string;
+  tryNow?: readonly string[];
+}
+
+export interface Victim extends Choice {
+  node: string;
 }
 
 /**
@@ -37,7 +41,7 @@ export async function chooseVictim(stack: Stack, lesson: Lesson): Promise<Victim
   const { instead, tryNow } = withoutLeader;
   const victim = (node: string, because: string) => ({
     node,
-    did: `${node} was killed. This session has no leader, ${because}.`,
+    did: [`${node} was killed.`, `This session has no leader, ${because}.`],
     tryNow,
   });
   const firstOne = 'so dsc chose the first running node';
@@ -46,7 +50,7 @@ export async function chooseVictim(stack: Stack, lesson: Lesson): Promise<Victim
       return victim('broker', 'but every task goes through the broker');
     return {
       ...victim(first.name, `and the broker is already down, ${firstOne}`),
-      tryNow: 'Now run dsc status.',
+      tryNow: ['Now run dsc status.'],
     };
   }
   if (instead === 'sequencer') {
@@ -84,7 +88,7 @@ export async function findLeader(stack: Stack, lesson: Lesson): Promise<Victim> 
     const nodes = await stack.status();
     const leader = leaderAmong(nodes);
     if (leader)
-      return { node: leader.node, did: `${leader.node}, the leader of term ${leader.term}, was killed.` };
+      return { node: leader.node, did: [`${leader.node}, the leader of term ${leader.term}, was killed.`] };
     const running = nodes.filter(isRunning).length;
     if (running <= nodes.length / 2) {
       const { name, state } = nodes.find((node) => !isRunning(node))!;

@@ -10,13 +10,13 @@ import { NO_PORT, type Report } from '../../stack/runtime.ts';
 import type { Stack } from '../../stack/stack.ts';
 import { parseSettings } from '../settings.ts';
 import { type ChaosStep, readChaosStep } from './chaos-step.ts';
-import { type Leader, leaderAmong } from './choose-victim.ts';
+import { type Choice, type Leader, leaderAmong } from './choose-victim.ts';
 
 export interface Injected {
   /** What it did, in a sentence. */
   did: string;
-  /** What to try while the fault lasts, if the command's name doesn't make that clear. */
-  tryNow?: string;
+  /** Set if dsc has chosen the node to kill. */
+  choice?: Choice;
   /** How to undo it, in words that end in a command; absent if nothing was broken. */
   undo?: string;
   /** Undoes it, and says what that has changed; absent if nothing was broken. */
@@ -52,7 +52,8 @@ export function injectFault(
 ): Promise<Injected> {
   const inject = async () => {
     const { step, choice } = await readChaosStep(stack, lesson, name, args);
-    return { ...(await perform(stack, step, options)), ...choice };
+    const injected = await perform(stack, step, options);
+    return choice ? { ...injected, did: choice.did.join(' '), choice } : injected;
   };
   return stack.undisturbed(`chaos ${name}`, inject, { onWait: options.onWait, signal: options.signal });
 }

@@ -81,7 +81,7 @@ export async function predictFault<T>(
   try {
     const prediction = await (await loadPredictions(lesson.number))(cluster);
     if (!prediction) throw await notReady(stack, lesson, notes, repair);
-    const did = read.choice?.did ?? `This is what happened with ${words(fault)}.`;
+    const did = read.choice?.did.join(' ') ?? `This is what happened with ${words(fault)}.`;
     const aboutCode = codeNotes(await runningCode(stack, target));
     const aboutFaults = notes.length === 0 ? [] : [...notes, `That can change the answers. Undo: ${repair}`];
     // A save in the meantime waits for the measurement.
