@@ -52,7 +52,7 @@ test('directives are filled in, even in nested chapters', async () => {
   );
   const { stdout } = await mdbook([], given(parent));
   const { content } = JSON.parse(stdout).items[0].Chapter.sub_items[0].Chapter;
-  expect(content).toContain('Session 1, ');
+  expect(content).toMatch(/Session 1\. Plan on \d0 minutes/);
   expect(content).toMatch(
     /data-language="typescript"[\s\S]*<summary>Our version: How long<\/summary>\n\n<pre>[\s\S]*backoffMs/,
   );
