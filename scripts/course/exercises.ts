@@ -5,6 +5,7 @@ import { exerciseFile } from '../../src/course/lessons/languages.ts';
 import type { Exercise } from '../../src/course/lessons/lesson.ts';
 import type { Problem } from '../../src/course/lessons/problem.ts';
 import { sessionFolder } from '../../src/course/lessons/sessions.ts';
+import { NOT_IMPLEMENTED } from '../../src/verify/report/not-implemented.ts';
 import { problemAt } from './problem-at.ts';
 import type { Starter } from './starters.ts';
 
@@ -48,7 +49,7 @@ export async function checkExercises({ lesson, language, files }: Starter): Prom
 
 /** Every stub in a starter must be one of its lesson's exercises. Otherwise, dsc would never ask for it. */
 export function checkStubsAreListed({ lesson, files }: Starter): Problem[] {
-  const stubs = [...files.values()].flatMap((text) => [...text.matchAll(/not implemented: ([a-z-]+)/g)]);
+  const stubs = [...files.values()].flatMap((text) => [...text.matchAll(new RegExp(NOT_IMPLEMENTED, 'g'))]);
   return stubs
     .map(([, id]) => id)
     .filter((id) => !lesson.exercises.some((exercise) => exercise.id === id))

@@ -7,7 +7,7 @@ import type { Directive, Use } from './directive.ts';
 /** The most that a session can take, in minutes. */
 export const SESSION_MINUTES = 95;
 
-/** Nobody has been timed, so readers see only multiples of this, in minutes. */
+/** Nobody has been timed, so a chapter's plan is rounded to this many minutes. */
 const PLAN_STEP = 10;
 
 /** The parts of a chapter in which learners do something themselves. */
@@ -40,9 +40,8 @@ function sessionsTable({ sources }: Use): string {
     const links = chapters.map((chapter) => linkTo(chapter, sources)).join(', ');
     return `| ${number} | ${title} | ${links} | ${minutes} |`;
   });
-  return ['| no. | session | chapters | planned minutes |', '| ---: | --- | --- | ---: |', ...rows].join(
-    '\n',
-  );
+  const header = ['| no. | session | chapters | planned minutes |', '| ---: | --- | --- | ---: |'];
+  return [...header, ...rows].join('\n');
 }
 
 function linkTo(chapter: Chapter, sources: Sources): string {

@@ -32,7 +32,7 @@ export interface Lesson {
   withoutLeader?: {
     /** The node that matters most. By default, it's the first one that's running. */
     instead?: 'broker' | 'sequencer';
-    /** What to try while it's dead, a sentence for each line. It must make sense on an untouched starter, too. */
+    /** What to try while it's dead, one sentence per item. It must make sense on an untouched starter, too. */
     tryNow: readonly string[];
   };
 }

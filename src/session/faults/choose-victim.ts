@@ -16,7 +16,7 @@ const ROOMS_WITHIN_MS = 2_000;
 
 /** What to say about a node that dsc has chosen to kill. Each item is one sentence. */
 export interface Choice {
-  /** That it was killed, and why this one. */
+  /** Says that it was killed, and why this one. */
   did: readonly string[];
   /** What to try while it's dead. */
   tryNow?: readonly string[];
