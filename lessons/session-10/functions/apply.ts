@@ -108,8 +108,7 @@ export const apply: FunctionDescription = {
     const before = callsBefore(call, calls.filter(isOperation));
     if (!('clientId' in command)) return '#no-request-number';
     // The simplest example begins with request 8, so it has a request 0 only if that number matters.
-    // The hints below would then be beside the point.
-    if (command.requestId === 0) return undefined;
+    if (command.requestId === 0) return '#request-zero';
     if ([...before, call].some(({ at }) => at)) return '#forgotten-in-time';
     if (ours.of(call).returned!.result === 'stale_request') return '#stale-request';
     const { clientId, requestId = 0 } = command;
