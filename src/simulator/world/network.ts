@@ -57,6 +57,8 @@ export class Network {
   #lastPort = 50_000;
   /** How many messages have been sent so far. */
   sent = 0;
+  /** How many bytes their bodies had. */
+  sentBytes = 0;
   /** Hears of each HTTP request when it's sent. */
   onRequest?: (from: SimulatedProcess, port: number, request: WholeRequest) => void;
 
@@ -77,8 +79,9 @@ export class Network {
   }
 
   /** Counts a message. @returns how long it takes, ms */
-  send(): number {
+  send(bytes: number): number {
     this.sent++;
+    this.sentBytes += bytes;
     return this.latency();
   }
 

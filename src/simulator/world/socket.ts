@@ -75,7 +75,7 @@ export class Socket extends Duplex {
       this.#bytesUnderWay -= bytes.length;
       if (peer.#isGone) this.#deliverBack(() => this.destroy(systemError('ECONNRESET', 'write')));
       else peer.setTimeout(peer.#idleMs).push(bytes);
-    });
+    }, bytes.length);
     this.#writeOn();
   }
 
@@ -168,11 +168,11 @@ export class Socket extends Duplex {
   }
 
   /** Makes something happen at the other end, after everything that was sent earlier has arrived. */
-  #deliver(what: (peer: Socket) => void): void {
+  #deliver(what: (peer: Socket) => void, bytes = 0): void {
     const peer = this.#peer;
     if (!peer) return;
     const { now } = this.#network.scheduler;
-    this.#lastArrival = Math.max(this.#lastArrival, now + this.#network.send());
+    this.#lastArrival = Math.max(this.#lastArrival, now + this.#network.send(bytes));
     peer.#process.after(this.#lastArrival - now, () => {
       if (!peer.destroyed || peer.#isGone) what(peer);
     });

@@ -42,6 +42,9 @@ export class LeftSimulation extends Error {
 /** How many times slower than usual a network or a disk can be. Each value is equally likely. */
 const SLOWNESS = [1, 1, 4, 12];
 
+/** Sending this many bytes takes about as much CPU time as one event. */
+const BYTES_PER_EVENT = 4_000;
+
 /** A deterministic world: what happens in it depends only on the seed and on the programs. */
 export class World {
   readonly seed: number;
@@ -50,6 +53,8 @@ export class World {
   readonly disk: Disk;
   /** Once this is set, the run ends without a verdict, because it no longer shows what the programs would really do. */
   unsimulated: Unsimulated | undefined;
+  /** The run is given up once its `work` is above this. */
+  maxWork = Infinity;
   /**
    * Events during which a node got stuck in an earlier run, by event number. When this run reaches such an
    * event, its value becomes the node's name, and the node does nothing more.
@@ -70,6 +75,11 @@ export class World {
     this.scheduler = new Scheduler(counter);
     this.network = new Network(this.scheduler, seededRandom(seed, 'network'), slowness());
     this.disk = new Disk(seededRandom(seed, 'disk'), { slowness: slowness(), tears: isRough });
+  }
+
+  /** How much has been simulated, in events. Large messages count as several. Unlike CPU time, it's the same everywhere. */
+  get work(): number {
+    return this.scheduler.count + Math.floor(this.network.sentBytes / BYTES_PER_EVENT);
   }
 
   /** Random numbers for the next process with this name. Other processes don't affect them. */

@@ -87,6 +87,8 @@ export interface Job {
   endless?: readonly Hang[];
   /** When to ask the nodes for the system's view, epoch ms. */
   polls?: readonly number[];
+  /** The most work that a check's run may take (`World.work`). Beyond that, it ends as `unsimulated`. */
+  maxWork?: number;
 }
 
 /** The system's view at a step of a timeline, as an event of a recording. */
@@ -146,6 +148,8 @@ export interface JobResult extends Attempt {
   ms: number;
   /** How much virtual time passed, without what was skipped, ms. */
   virtualMs: number;
+  /** For a check's run: `World.work`. */
+  work?: number;
   /** Faults and notes, in order. */
   events: VerifyEvent[];
   /** The steps of a random run, including those that were left out. */
