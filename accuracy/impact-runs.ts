@@ -17,7 +17,7 @@ import { prepare } from '../src/verify/pool/prepare.ts';
 import { Workers } from '../src/verify/pool/workers.ts';
 import { FIRST_DEEP_SEED } from '../src/verify/seeds.ts';
 import { loadSuite } from '../src/verify/suite.ts';
-import { jobsFor, showsImpact } from '../src/verify/virtual/impact.ts';
+import { jobsFor, SHORT_SEARCH, showsImpact } from '../src/verify/virtual/impact.ts';
 import { mutantsOf, nameOf } from './alteration.ts';
 import { sideBySide } from './batch.ts';
 import { readCatches } from './results.ts';
@@ -76,9 +76,10 @@ async function clearestRun(groups: Job[][], workers: Workers): Promise<Job | und
   for (const jobs of groups) {
     let broken: Job | undefined;
     for (const job of jobs) {
-      const result = await workers.judge(job);
+      const result = await workers.judge({ ...job, maxWork: SHORT_SEARCH.maxWork });
       if (showsImpact(result)) return job;
-      if (result.unsimulated) break;
+      // Another run might show this bug with less work.
+      if (result.unsimulated && !result.unsimulated.isLoop) break;
       if (result.outcome.kind === 'broken') broken ??= job;
     }
     if (broken) return broken;

@@ -1,4 +1,12 @@
-import type { CheckContext, EventuallyOptions, Hints, UncheckedJson } from '../../src/verify/authoring.ts';
+import {
+  type CheckContext,
+  describeFrame,
+  type EventuallyOptions,
+  type Hints,
+  lookAt,
+  type Step,
+  type UncheckedJson,
+} from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { history } from './history.ts';
 import { listedRoom, presenceOf } from './presence.ts';
@@ -86,10 +94,10 @@ export class ChatModel {
   }
 
   /** Lets a user end a connection. */
-  close(window: Window, how: (socket: Window['socket']) => void = (socket) => socket.close()): void {
+  close(window: Window, how: (socket: Window['socket']) => Step = (socket) => socket.close()): void {
     window.read();
     this.windows = this.windows.filter((each) => each !== window);
-    how(window.socket);
+    window.lastMove = how(window.socket);
   }
 
   /** Runs faults, during which connections can break. All servers must be running again afterward. */
@@ -122,7 +130,8 @@ export class ChatModel {
       this.#context.expect(wasSilent || isSlow || (window.mayBreak && code === 1006), {
         expected: `${window.who} stays connected: it got a pong ${Math.round(at - window.heardAt)} ms before`,
         seen: code === 1006 ? 'its connection was broken' : `it was closed with ${code}`,
-        impact: `${window.user} gets disconnected`,
+        impact: `${window.socket.name} gets disconnected`,
+        shownBy: [window.socket.ended],
         about: { nodes: [window.socket.name] },
       });
       this.windows = this.windows.filter((each) => each !== window);
@@ -156,7 +165,12 @@ export class ChatModel {
       () => window.pending.length + window.pings.length === 0,
       {
         seen: () => `its ${window.pending[0]?.type ?? 'ping'} got none`,
-        impact: `${window.user} waits for a response forever`,
+        impact: () =>
+          `${window.socket.name} still has no response to its ${window.pending[0]?.type ?? 'ping'}`,
+        shownBy: () => [
+          ...window.pending.slice(0, 1).map(({ sent }) => sent),
+          window.looks('has no response yet'),
+        ],
       },
     );
   }
@@ -182,7 +196,10 @@ export class ChatModel {
     };
     await this.until(window, `can use ${room.id}, whose sequencer is up and within reach`, isDone, {
       seen: () => `its ${window.rooms.has(room) ? "messages don't get through" : "join doesn't succeed"}`,
-      impact: `${room.id} doesn't work at ${server}, although nothing is in the way`,
+      impact: `${window.socket.name} still can't use ${room.id}, although its sequencer is up and within reach`,
+      shownBy: () => [
+        window.looks(window.rooms.has(room) ? 'is still waiting for messages' : `still isn't in ${room.id}`),
+      ],
     });
     const hasLasted = this.windows.includes(window);
     this.close(window);
@@ -225,7 +242,8 @@ export class ChatModel {
       () => known().has >= room.last,
       {
         seen: () => `it has them up to ${known().has}`,
-        impact: `${window.user} misses messages in ${room.id}`,
+        impact: () => `${window.socket.name} still lacks message ${room.last} of ${room.id}`,
+        shownBy: () => [room.firstSeen(room.last), window.looks(`has ${room.id} only up to #${known().has}`)],
         about,
       },
     );
@@ -233,7 +251,14 @@ export class ChatModel {
     const isRight = () => this.#usersIn(room).join() === [...known().online].sort().join();
     await this.until(window, `knows who is online in ${room.id}: ${brief(this.#usersIn(room))}`, isRight, {
       seen: () => this.#withMoves(`it was told: ${told()}`, room, [...known().online]),
-      impact: `${window.user} sees the wrong users online in ${room.id}`,
+      impact: () =>
+        `${window.socket.name} still sees ${usersInWords([...known().online])} online in ${room.id}, instead of ${usersInWords(this.#usersIn(room))}`,
+      shownBy: () => [
+        ...this.#misjudged(room, [...known().online])
+          .slice(-1)
+          .map(({ lastMove }) => lastMove),
+        window.looks(`sees ${usersInWords([...known().online])} online in ${room.id}`),
+      ],
       about: { nodes: about.nodes, fields: { type: 'presence', roomId: room.id } },
       hints: WHO_IS_ONLINE,
     });
@@ -245,14 +270,21 @@ export class ChatModel {
     let seen: unknown;
     const hasAll = async () => {
       const messages = await history(this.#context, server, room.id);
-      for (const message of messages) room.see(message, `a client that asks ${server} over HTTP`);
+      for (const message of messages) {
+        const listed = lookAt(server, `lists ${describeFrame({ type: 'message', message })}`);
+        room.see(message, `a client that asks ${server} over HTTP`, listed);
+      }
       seen = messages.length;
       return messages.length >= room.last;
     };
     if (this.keepsMessages)
       await this.#context.eventually(`${server} lists the ${room.last} messages of ${room.id}`, hasAll, {
         seen: () => `it lists ${seen}`,
-        impact: `a message in ${room.id} was seen, and then lost`,
+        impact: `${server} still doesn't list message ${room.last} of ${room.id}, which a client has seen`,
+        shownBy: () => [
+          room.firstSeen(room.last),
+          lookAt(server, `lists only ${seen} messages of ${room.id}`),
+        ],
         about: { nodes: [server], values: [room.id] },
       });
     let online: string[] = [];
@@ -293,4 +325,8 @@ export class ChatModel {
   #usersIn(room: RoomRecord): string[] {
     return [...new Set(this.windows.filter(({ rooms }) => rooms.has(room)).map(({ user }) => user))].sort();
   }
+}
+
+function usersInWords(users: readonly string[]): string {
+  return new Intl.ListFormat('en').format(users.toSorted()) || 'no one';
 }

@@ -5,7 +5,9 @@ import {
   describeFrame,
   type EventuallyOptions,
   type Frame,
+  lookAt,
   runs,
+  type Step,
   type UncheckedJson,
 } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
@@ -47,6 +49,8 @@ export class ChatClient {
   readonly #context: CheckContext;
   readonly #views: Views;
   readonly #mayBeMissed: boolean;
+  /** By the message that `say` has returned: its ack. */
+  readonly #acks = new Map<unknown, Frame>();
   #beat: NodeJS.Timeout | undefined;
 
   private constructor(context: CheckContext, user: string, socket: ClientSocket, mayBeMissed: boolean) {
@@ -116,7 +120,7 @@ export class ChatClient {
     const send = () => this.socket.send({ type: 'join', roomId, ...(after !== undefined && { after }) });
     send();
     const isIt = (body: UncheckedJson) => body?.type === 'joined' && body.roomId === roomId;
-    const joined = await this.reply(`joined ${roomId}`, isIt, from, send);
+    const joined = await this.reply(`"joined" for ${roomId}`, isIt, from, send);
     const { sequenceNumber, messages, presence } = joined;
     this.#context.expect(
       Number.isInteger(sequenceNumber) && Array.isArray(messages) && Array.isArray(presence),
@@ -135,7 +139,7 @@ export class ChatClient {
     const from = this.socket.frames.length;
     this.socket.send({ type: 'leave', roomId });
     const isIt = (body: UncheckedJson) => body?.type === 'left' && body.roomId === roomId;
-    await this.reply(`left ${roomId}`, isIt, from);
+    await this.reply(`"left" for ${roomId}`, isIt, from);
   }
 
   /** Sends a message without waiting. Returns its clientMessageId. */
@@ -151,13 +155,15 @@ export class ChatClient {
     const isIt = (body: UncheckedJson) => body?.type === 'ack' && body.clientMessageId === id;
     const again = () => this.post(roomId, content, id);
     const isOwn = (error: UncheckedJson) => (error.clientMessageId ?? id) === id;
-    const ack = await this.reply(`an ack of ${id}`, isIt, from, again, isOwn);
-    const message = readMessage(this.#context, ack.message, `the message in the ack of ${id}`);
+    const ack = await this.#replyFrame(`an ack of ${id}`, isIt, from, again, isOwn);
+    const message = readMessage(this.#context, ack.body.message, `the message in the ack of ${id}`);
     const { roomId: room, userId, content: text } = message;
     this.#context.expect(room === roomId && userId === this.user && text === content, () => ({
       expected: `the ack of ${id} contains the message that ${this.user} sent to ${roomId}: ${brief(content)}`,
       seen: brief(message),
+      shownBy: [ack],
     }));
+    this.#acks.set(message, ack);
     return message;
   }
 
@@ -189,17 +195,23 @@ export class ChatClient {
     const from = this.socket.frames.length;
     act();
     const expected = `${what} gets an error frame with the code ${[code].flat().join(' or ')}`;
-    const error = await this.#context.eventually(
+    const frame = await this.#context.eventually(
       expected,
       () => {
         this.expectOpen(expected);
-        return this.socket.frames.slice(from).find(({ body }) => body?.type === 'error')?.body;
+        return this.socket.frames.slice(from).find(({ body }) => body?.type === 'error');
       },
-      { withinMs: WITHIN_MS, seen: () => this.#seenSince(from) },
+      {
+        withinMs: WITHIN_MS,
+        seen: () => this.#seenSince(from),
+        shownBy: () => [this.#looks('has no error frame yet')],
+      },
     );
+    const error = frame.body;
     this.#context.expect([code].flat().includes(error.code) && typeof error.message === 'string', {
       expected,
       seen: brief(error),
+      shownBy: [frame],
     });
     return error;
   }
@@ -215,7 +227,8 @@ export class ChatClient {
     this.#context.broken({
       expected,
       seen: `the connection of ${this.who} ${how}`,
-      impact: `${this.user} gets disconnected`,
+      impact: `${this.socket.name} gets disconnected`,
+      shownBy: [ended],
     });
   }
 
@@ -227,11 +240,12 @@ export class ChatClient {
   /** Expects this client to have gotten no messages and no presence from a room that it hasn't joined. */
   expectNothingOf(roomId: string): void {
     const { messages, presence } = this.view(roomId);
-    this.#context.expect(messages.length === 0 && presence.length === 0, {
+    this.#context.expect(messages.length === 0 && presence.length === 0, () => ({
       expected: `${this.who} gets no messages from ${roomId}, which it hasn't joined`,
       seen: brief(messages[0] ?? presence[0]),
-      impact: `${this.user} sees what happens in ${roomId} without having joined it`,
-    });
+      impact: `${this.socket.name} sees what happens in ${roomId} without having joined it`,
+      shownBy: [this.frameWith(messages[0] ?? presence[0])],
+    }));
   }
 
   /** Waits for a pong. By then, the server has handled everything that was sent before. */
@@ -239,6 +253,12 @@ export class ChatClient {
     const from = this.socket.frames.length;
     this.socket.send({ type: 'ping' });
     return this.#replyFrame('a pong for its ping', (body) => body?.type === 'pong', from);
+  }
+
+  /** The frame that brought this message or presence: one from a `view`, or one that `say` or `sees` has returned. */
+  frameWith(news: unknown): Frame | undefined {
+    const contentsOf = (body: UncheckedJson) => [body, body?.message, body?.messages, body?.presence].flat();
+    return this.#acks.get(news) ?? this.socket.frames.find(({ body }) => contentsOf(body).includes(news));
   }
 
   view(roomId: string): RoomView {
@@ -260,7 +280,11 @@ export class ChatClient {
     this.#context.broken({
       expected: `${this.who} gets the messages of ${roomId} in order from ${before + 1} on, each once: the next is ${before + 1 + wrong}`,
       seen: wrong > 0 ? `${numbers[wrong]} came after ${numbers[wrong - 1]}` : `${numbers[wrong]} came first`,
-      impact: `${this.user} gets message ${numbers[wrong]} of ${roomId} when message ${before + 1 + wrong} is next`,
+      impact: `${this.socket.name} gets message ${numbers[wrong]} of ${roomId} when message ${before + 1 + wrong} is next`,
+      shownBy: [
+        ...messages.slice(Math.max(0, wrong - 1), wrong).map((each) => this.frameWith(each)),
+        this.frameWith(messages[wrong]),
+      ],
       about: { nodes: [this.socket.name], fields: { roomId, sequenceNumber: numbers[wrong] } },
       evidence: [`${this.who} got ${runs(numbers)}`],
       invariant: IN_ORDER,
@@ -295,7 +319,8 @@ export class ChatClient {
       {
         ...options,
         seen: () => `it got ${runs(this.view(roomId).messages.map(({ sequenceNumber }) => sequenceNumber))}`,
-        impact: `${this.user} misses messages in ${roomId}`,
+        impact: () => `${this.socket.name} still lacks message ${this.lastOf(roomId) + 1} of ${roomId}`,
+        shownBy: () => [this.#looks(`still lacks #${this.lastOf(roomId) + 1} of ${roomId}`)],
         about: { nodes: [this.socket.name], values: [roomId] },
       },
     );
@@ -314,7 +339,8 @@ export class ChatClient {
       {
         withinMs: WITHIN_MS,
         seen: () => `it was told: ${this.view(roomId).statusesOf(userId).join(', ') || 'nothing'}`,
-        impact: `${userId} is ${status}, but ${this.user} never finds out`,
+        impact: `${this.socket.name} still hasn't been told that ${userId} is ${status}, although ${why}`,
+        shownBy: () => [this.#looks(`hasn't been told that ${userId} is ${status}`)],
         about: { nodes: [this.socket.name, userId], values: [roomId] },
       },
     );
@@ -338,7 +364,7 @@ export class ChatClient {
           if (isIt(frame.body)) return frame;
           if (frame.body?.type !== 'error' || !isOwn(frame.body)) continue;
           if (again === undefined || frame.body.code !== 'room_unavailable')
-            this.#context.broken({ expected, seen: describeFrame(frame.body) });
+            this.#context.broken({ expected, seen: describeFrame(frame.body), shownBy: [frame] });
           unavailableAt = performance.now();
         }
         this.expectOpen(expected);
@@ -350,10 +376,15 @@ export class ChatClient {
       {
         withinMs: WITHIN_MS,
         seen: () => this.#seenSince(from),
-        impact: `${this.user} never gets ${what}`,
+        impact: `${this.socket.name} is still waiting for ${what}`,
+        shownBy: () => [this.#looks(`is still waiting for ${what}`)],
         about: { nodes: [this.socket.name] },
       },
     );
+  }
+
+  #looks(finding: string): Step {
+    return lookAt(this.socket.name, finding);
   }
 
   #startBeating(): void {
@@ -385,8 +416,15 @@ export async function expectClosed(
   code: number,
   expected: string,
 ): Promise<void> {
-  const ended = await context.eventually(expected, () => socket.ended, { withinMs: WITHIN_MS });
-  context.expect(ended.code === code, { expected, seen: `it was closed with ${ended.code}` });
+  const ended = await context.eventually(expected, () => socket.ended, {
+    withinMs: WITHIN_MS,
+    shownBy: () => [lookAt(socket.name, 'is still connected')],
+  });
+  context.expect(ended.code === code, {
+    expected,
+    seen: `it was closed with ${ended.code}`,
+    shownBy: [ended],
+  });
 }
 
 function pathFor(user: string): string {

@@ -192,7 +192,8 @@ export class Day {
     };
     await this.#chat.until(window, `is closed after ${timeoutMs} ms without a ping`, othersTalk, {
       withinMs: 1.3 * timeoutMs,
-      impact: `${window.user} is gone, but stays online`,
+      impact: `${window.socket.name} is still connected, although it's been silent for longer than ${timeoutMs} ms`,
+      shownBy: () => [window.looks('is silent, and still connected')],
     });
   }
 
@@ -213,17 +214,18 @@ export class Day {
     const reader = (await this.#chat.enter('reader', this.#server(), room))!;
     const hog = (await this.#chat.enter('hog', this.#server(), room))!;
     await this.#chat.settle();
-    hog.socket.pauseReading();
+    const stopsReading = hog.socket.pauseReading();
     const speaker = oneOf(this.#rng, [hog, hog, reader]);
     // A real network's buffers hold several megabytes.
     const megabytes = this.#context.virtual ? 3 : 24;
     while (hog.rooms.has(room) && reader.socket.isOpen && reader.rooms.get(room)?.online.has('hog')) {
       const last = room.last;
-      this.#context.expect(last * MAX_CONTENT_BYTES < megabytes * 1e6, {
+      this.#context.expect(last * MAX_CONTENT_BYTES < megabytes * 1e6, () => ({
         expected: `${hog.who}, which doesn't read, is dropped when more than MAX_BUFFER_BYTES are waiting for it`,
         seen: `it's still in ${room.id} after ${megabytes} MB`,
-        impact: "one client stops reading, and the server's memory fills up with its messages",
-      });
+        impact: `${hog.socket.name} stops reading, and ${megabytes} MB later, the server still hasn't dropped it`,
+        shownBy: [stopsReading, hog.looks(`is still in ${room.id}, ${megabytes} MB later`)],
+      }));
       const draft = this.#chat.say(speaker, room, 'z'.repeat(MAX_CONTENT_BYTES));
       let sentAt = Date.now();
       const isOver = () => {

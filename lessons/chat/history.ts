@@ -1,4 +1,4 @@
-import { type CheckContext, runs } from '../../src/verify/authoring.ts';
+import { type CheckContext, lookAt, runs } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { type ChatMessage, readMessage } from './message.ts';
 import { SERVERS } from './servers.ts';
@@ -68,6 +68,10 @@ async function sameHistory(context: CheckContext, room: string, atLeast: number)
         expected: `number ${first + 1} of ${room} is the same message at both servers`,
         seen: `chat1: "${one![first]!.content}", chat2: "${two![first]!.content}"`,
         impact: `chat1 and chat2 show different messages as number ${first + 1} of ${room}`,
+        shownBy: [
+          lookAt('chat1', `lists "${one![first]!.content}" as #${first + 1}`),
+          lookAt('chat2', `lists "${two![first]!.content}" as #${first + 1}`),
+        ],
         about: { values: [one![first]!.content, two![first]!.content] },
         conclusive: true,
       }));

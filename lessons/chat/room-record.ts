@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../src/verify/authoring.ts';
+import type { Check, CheckContext, FailureDetails, Step } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { type ChatMessage, readMessage } from './message.ts';
 
@@ -38,7 +38,7 @@ export class RoomRecord {
   sequencer: string | undefined;
   readonly #context: CheckContext;
   readonly #clocks: readonly Clock[];
-  readonly #seen = new Map<number, { message: ChatMessage; who: string }>();
+  readonly #seen = new Map<number, { message: ChatMessage; who: string; step: Step }>();
 
   constructor(context: CheckContext, id: string, clocks: readonly Clock[]) {
     this.#context = context;
@@ -46,84 +46,103 @@ export class RoomRecord {
     this.#clocks = clocks;
   }
 
-  /** Judges a message that a client got, in whatever way. @returns its number */
-  see(body: unknown, who: string): number {
+  /** The step in which a client first saw the message with this number. */
+  firstSeen(number: number): Step {
+    return this.#seen.get(number)?.step;
+  }
+
+  /** Judges a message that a client got in this step, in whatever way. @returns its number */
+  see(body: unknown, who: string, step: Step): number {
     const message = readMessage(this.#context, body, `what ${who} gets from ${this.id}`);
     const number = message.sequenceNumber;
     const known = this.#seen.get(number);
-    if (!known) this.#expectNew(message);
+    if (!known) this.#expectNew(message, step);
     for (const [field, value] of Object.entries(known?.message ?? {})) {
       const now = message[field as keyof ChatMessage];
       if (now === value) continue;
-      this.#broken(
-        message,
-        `message ${number} of ${this.id} has the ${field} ${brief(value)}, as it had for ${known!.who}`,
-        `for ${who}, it has ${brief(now)}`,
-        `${this.id} has two different messages with the number ${number}`,
-        field === 'id' ? NUMBER_REUSED : undefined,
-      );
+      const isSame = isOf(known!.message, message);
+      this.#broken(message, {
+        expected: `message ${number} of ${this.id} has the ${field} ${brief(value)}, as it had for ${known!.who}`,
+        seen: `for ${who}, it has ${brief(now)}`,
+        impact: isSame
+          ? `message ${number} of ${this.id} is seen twice, with a different ${field}`
+          : `two different messages get the number ${number} in ${this.id}`,
+        shownBy: [known!.step, step],
+        ...(field === 'id' && { hints: NUMBER_REUSED }),
+      });
     }
-    this.#seen.set(number, known ?? { message, who });
+    this.#seen.set(number, known ?? { message, who, step });
     this.last = Math.max(this.last, number);
     return number;
   }
 
   /** Judges the message in a draft's ack. */
-  acknowledge(draft: Draft, message: ChatMessage, who: string): void {
-    const number = this.see(message, who);
+  acknowledge(draft: Draft, message: ChatMessage, who: string, ack: Step): void {
+    const earlier = this.firstSeen(message?.sequenceNumber);
+    const number = this.see(message, who, ack);
     const expected = `the ack of ${draft.clientMessageId} from ${draft.userId} has its own message, always with the same number`;
     if (!isOf(draft, message) || this.drafts.some((other) => other !== draft && other.number === number))
-      this.#broken(message, expected, `it has ${brief(message)}`, 'a message is acknowledged, and then lost');
-    if ((draft.number ?? number) !== number)
-      this.#broken(
-        message,
+      this.#broken(message, {
         expected,
-        `it had ${draft.number}, and then ${number}`,
-        'a message changes its number',
-      );
+        seen: `it has ${brief(message)}`,
+        impact: `the ack of ${draft.clientMessageId} has another message's number`,
+        shownBy: earlier ? [earlier, ack] : [ack],
+      });
+    if ((draft.number ?? number) !== number)
+      this.#broken(message, {
+        expected,
+        seen: `it had ${draft.number}, and then ${number}`,
+        impact: `${draft.clientMessageId} is acknowledged as message ${draft.number}, and then as message ${number}`,
+        shownBy: [this.firstSeen(draft.number!), ack],
+      });
     draft.number = number;
   }
 
-  #expectNew(message: ChatMessage): void {
-    const { id, roomId, userId, content, timestamp, sequenceNumber } = message;
+  #expectNew(message: ChatMessage, step: Step): void {
+    const { id, roomId, content, timestamp, sequenceNumber } = message;
     const what = `message ${sequenceNumber} of ${this.id}`;
     const drafts = this.drafts.filter((draft) => roomId === this.id && isOf(draft, message));
     if (drafts.length === 0) {
-      const impact = `${this.id} shows a message that nobody sent there`;
-      this.#broken(message, `${what} is exactly what somebody sent there`, brief(message), impact);
+      this.#broken(message, {
+        expected: `${what} is exactly what somebody sent there`,
+        seen: brief(message),
+        impact: `${this.id} shows a message that no one sent there`,
+        shownBy: [step],
+      });
     }
     const others = [...this.#seen.values()].map((each) => each.message);
     const copies = others.filter((other) => isOf(other, message));
     if (copies.length >= drafts.length) {
-      const seen = `it's number ${copies.at(-1)!.sequenceNumber} and number ${sequenceNumber}`;
-      const impact = `a message from ${userId} was said once, and shows up twice`;
-      this.#broken(
-        message,
-        `${brief(content)} is in ${this.id} once, however often it was sent`,
-        seen,
-        impact,
-      );
+      const first = copies.at(-1)!.sequenceNumber;
+      this.#broken(message, {
+        expected: `${brief(content)} is in ${this.id} once, however often it was sent`,
+        seen: `it's number ${first} and number ${sequenceNumber}`,
+        impact: `one message shows up twice in ${this.id}, as number ${first} and as number ${sequenceNumber}`,
+        shownBy: [this.firstSeen(first), step],
+      });
     }
     if (others.some((other) => other.id === id))
-      this.#broken(message, `${what} has an id of its own`, `an earlier message has ${brief(id)}, too`);
+      this.#broken(message, {
+        expected: `${what} has an id of its own`,
+        seen: `an earlier message has ${brief(id)}, too`,
+        shownBy: [step],
+      });
     const { sentAt } = drafts[0]!;
     const fits = ({ skewMs, until }: Clock) =>
       until >= sentAt && timestamp - skewMs > sentAt - DRIFT_MS && timestamp - skewMs < Date.now() + DRIFT_MS;
     if (!this.#clocks.some((clock) => clock.server === (this.sequencer ?? clock.server) && fits(clock))) {
       const seen = `it's ${Math.round((timestamp - sentAt) / 1000)} s from dsc's clock, which isn't the sequencer's skew`;
-      this.#broken(message, `the timestamp of ${what} is its sequencer's time plus CLOCK_SKEW_MS`, seen);
+      this.#broken(message, {
+        expected: `the timestamp of ${what} is its sequencer's time plus CLOCK_SKEW_MS`,
+        seen,
+        shownBy: [step],
+      });
     }
   }
 
-  #broken(
-    { sequenceNumber }: ChatMessage,
-    expected: string,
-    seen: string,
-    impact?: string,
-    hints?: Check['hints'],
-  ): never {
+  #broken({ sequenceNumber }: ChatMessage, how: FailureDetails): never {
     const about = { fields: { roomId: this.id, sequenceNumber } };
-    return this.#context.broken({ expected, seen, impact, about, conclusive: true, ...(hints && { hints }) });
+    return this.#context.broken({ ...how, about, conclusive: true });
   }
 }
 

@@ -11,7 +11,7 @@ const MAX_ROOMS = 40;
  * @returns the room's name, and the number of its last message
  */
 export async function roomOf(context: CheckContext, server: Server): Promise<{ room: string; last: number }> {
-  const scout = await ChatClient.connect(context, 'chat1', 'scout');
+  const scout = await ChatClient.connect(context, 'chat1', 'scott');
   for (let n = 0; n < MAX_ROOMS; n++) {
     const room = context.unique('den');
     await scout.join(room);

@@ -2,7 +2,10 @@ import {
   type CheckContext,
   type ClientSocket,
   describeFrame,
+  type Frame,
+  lookAt,
   runs,
+  type Step,
   type UncheckedJson,
 } from '../../src/verify/authoring.ts';
 import type { Draft, RoomRecord } from './room-record.ts';
@@ -21,6 +24,8 @@ interface Request {
   draft?: Draft;
   /** Whether it can succeed. That's known once the joins and leaves before it have their responses. */
   isAllowed?: boolean;
+  /** Its frame, once it's sent. */
+  sent?: Step;
 }
 
 /** What a window knows about a room that it's in. */
@@ -29,6 +34,8 @@ interface Membership {
   has: number;
   /** The first live message can be as early as this: it was on its way, or the server's copy was behind. */
   earliest: number;
+  /** The frame from which it knows `has`. */
+  knownFrom: Step;
   online: Set<string>;
 }
 
@@ -50,6 +57,8 @@ export class Window {
   heardAt: number;
   /** Whether it has stopped sending. */
   isSilent = false;
+  /** The latest step in which it joined or left a room, or disconnected. */
+  lastMove: Step;
   /** Whether its server may have been killed. */
   mayBreak = false;
   readonly #context: CheckContext;
@@ -86,6 +95,11 @@ export class Window {
     return `${this.socket.name} ${new Intl.ListFormat('en').format(moves)}`;
   }
 
+  /** The check's look at this window, as a step of a failure. */
+  looks(finding: string): Step {
+    return lookAt(this.socket.name, finding);
+  }
+
   /** Whether it's in the room, or has asked to be. */
   wants(room: RoomRecord): boolean {
     const last = this.pending.findLast((each) => each.room === room && each.type !== 'message');
@@ -96,7 +110,7 @@ export class Window {
     const { type, room, after, draft } = request;
     const text = draft && { content: draft.content, clientMessageId: draft.clientMessageId };
     this.pending.push(request);
-    this.socket.send({ type, roomId: room.id, after, ...text });
+    request.sent = this.socket.send({ type, roomId: room.id, after, ...text });
   }
 
   ping(): void {
@@ -122,7 +136,7 @@ export class Window {
     const [room, membership] = [...this.rooms].find(([{ id }]) => id === roomId) ?? [];
     if (!room || !membership) {
       const isJoining = this.pending.some(({ type, room }) => type === 'join' && room.id === roomId);
-      const impact = `${this.user} sees what happens in ${roomId} without being in it`;
+      const impact = `${this.socket.name} sees what happens in ${roomId} without being in it`;
       const isOwn = body.userId === this.user;
       this.#expect(isJoining || isOwn, body, `gets nothing from ${roomId}, which it isn't in`, impact);
       if (body.type === 'message') this.#early = body;
@@ -133,9 +147,12 @@ export class Window {
         membership.has = Math.min(membership.has, sequenceNumber - 1);
       membership.earliest = Infinity;
       const next = ++membership.has;
-      const impact = `${this.user} gets message ${sequenceNumber} of ${roomId} when message ${next} is next`;
-      this.#expect(sequenceNumber === next, body, `gets message ${next} of ${roomId} next`, impact);
-      room.see(body.message, this.who);
+      const impact = `${this.socket.name} gets message ${sequenceNumber} of ${roomId} when message ${next} is next`;
+      this.#expect(sequenceNumber === next, body, `gets message ${next} of ${roomId} next`, impact, [
+        membership.knownFrom,
+      ]);
+      membership.knownFrom = this.#frame;
+      room.see(body.message, this.who, this.#frame);
     }
   }
 
@@ -157,9 +174,12 @@ export class Window {
     this.#expect(request !== undefined, body, expected);
     this.pending.splice(this.pending.indexOf(request), 1);
     const { room, type, draft, after } = request;
-    if (type !== 'message' && body.type !== 'error') this.moves.push(request);
+    if (type !== 'message' && body.type !== 'error') {
+      this.moves.push(request);
+      this.lastMove = this.#frame;
+    }
     if (body.type === 'error') this.#early = type === 'join' ? undefined : this.#early;
-    else if (draft) room.acknowledge(draft, body.message, this.who);
+    else if (draft) room.acknowledge(draft, body.message, this.who, this.#frame);
     else if (type === 'leave') this.rooms.delete(room);
     else this.#onJoined(room, after, body);
   }
@@ -184,23 +204,41 @@ export class Window {
     const hasHistory = this.#keepsMessages || messages.length > 0;
     const from = hasHistory ? (after ?? Math.max(0, last - LATEST)) : last;
     const wanted = Array.from({ length: Math.min(last - from, room.drafts.length) }, (_, n) => from + n + 1);
-    const numbers = messages.map((message: unknown) => room.see(message, this.who));
-    const impact = `${this.user} gets the wrong history of ${room.id}`;
+    const numbers = messages.map((message: unknown) => room.see(message, this.who, this.#frame));
+    const impact = `the history of ${room.id} that ${this.socket.name} gets has ${runs(numbers)} instead of ${runs(wanted)}`;
     this.#expect(numbers.join() === wanted.join(), body, `gets ${runs(wanted)} as the history`, impact);
     const online = new Set(this.#welcomed.delete(room.id) || this.rooms.has(room) ? [this.user] : []);
     for (const each of presence) note(online, each);
     const before = hasHistory ? undefined : this.rooms.get(room);
     const earliest = hasHistory ? last + 1 : 1;
-    this.rooms.set(room, { has: Math.max(last, after ?? 0), earliest, ...before, online });
+    this.rooms.set(room, {
+      has: Math.max(last, after ?? 0),
+      earliest,
+      knownFrom: this.#frame,
+      ...before,
+      online,
+    });
   }
 
-  #expect(condition: boolean, frame: UncheckedJson, expected: string, impact?: string): asserts condition {
+  /** The frame that's being judged. */
+  get #frame(): Frame {
+    return this.socket.frames[this.#read - 1]!;
+  }
+
+  /** @param earlier the steps before this frame that the impact speaks of */
+  #expect(
+    condition: boolean,
+    frame: UncheckedJson,
+    expected: string,
+    impact?: string,
+    earlier: Step[] = [],
+  ): asserts condition {
     this.#context.expect(condition, () => ({
       expected: `${this.who} ${expected}`,
       seen: `it got ${describeFrame(frame)}`,
       impact,
       about: { nodes: [this.socket.name], values: [frame?.roomId ?? frame?.message?.roomId] },
-      at: this.socket.frames[this.#read - 1]!.at,
+      shownBy: [...earlier, this.#frame],
       conclusive: true,
     }));
   }

@@ -1,10 +1,17 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { CheckContext, Invariant } from '../../src/verify/authoring.ts';
+import {
+  type CheckContext,
+  type Invariant,
+  requestOf,
+  responseOf,
+  type Step,
+} from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { LogCluster } from '../shared/cluster.ts';
 import { expectFigure3, type Statement } from '../shared/figure-3.ts';
 import { APPLIES_COMMITTED, COMMITTED_IS_FINAL } from '../shared/invariants.ts';
 import { parseJson } from '../shared/parse-json.ts';
+import { entryWords } from '../shared/position.ts';
 import type { LogEntry, Status } from './messages.ts';
 import { NODES } from './nodes.ts';
 
@@ -18,7 +25,7 @@ const STAYS_COMMITTED: Invariant = {
 /** Nodes that speak Raft to each other. Whatever they say is checked against Raft's safety properties. */
 export class RaftCluster extends LogCluster<LogEntry> {
   /** By index: the committed entry, and the node that first reported it. */
-  readonly #committed = new Map<number, { entry: LogEntry; node: string }>();
+  readonly #committed = new Map<number, { entry: LogEntry; node: string; step: Step }>();
   readonly #statements: Statement[] = [];
   /** By node: the commitIndex that it last reported. */
   readonly #commitIndexes = new Map<string, number>();
@@ -42,19 +49,25 @@ export class RaftCluster extends LogCluster<LogEntry> {
     this.context.expect(complete, {
       expected: `GET /status at ${node} returns id, state, votedFor, leader, and the whole numbers ${numbers.join(', ')}`,
       seen: brief(response.body),
+      shownBy: [response],
     });
-    this.#expectStillCommitted(status);
+    const indexes = responseOf(
+      response,
+      `commitIndex=${status.commitIndex} lastApplied=${status.lastApplied} lastLogIndex=${status.lastLogIndex}`,
+    );
+    this.#expectStillCommitted(status, indexes);
     this.context.expect(
       status.lastApplied <= status.commitIndex && status.commitIndex <= status.lastLogIndex,
       {
         expected: `${node} applies only what is committed, and commits only what is in its log`,
         seen: `lastApplied ${status.lastApplied}, commitIndex ${status.commitIndex}, lastLogIndex ${status.lastLogIndex}`,
+        shownBy: [indexes],
         invariant: APPLIES_COMMITTED,
         conclusive: true,
       },
     );
-    if (status.state === 'leader') this.sawLeader(node, status.currentTerm);
-    this.#statements.push({ ...status, at: askedAt });
+    if (status.state === 'leader') this.sawLeader(node, status.currentTerm, response);
+    this.#statements.push({ ...status, at: askedAt, response });
     return status;
   }
 
@@ -68,9 +81,9 @@ export class RaftCluster extends LogCluster<LogEntry> {
    * proxy.
    */
   async expectOneLeaderATerm(): Promise<void> {
-    for (const { body } of await this.context.proxy.messages({ path: '/raft' })) {
-      const message = parseJson(body);
-      if (message?.type === 'AppendEntries') this.sawLeader(message.from, message.term);
+    for (const sent of await this.context.proxy.messages({ path: '/raft' })) {
+      const message = parseJson(sent.body);
+      if (message?.type === 'AppendEntries') this.sawLeader(message.from, message.term, requestOf(sent));
     }
   }
 
@@ -85,15 +98,17 @@ export class RaftCluster extends LogCluster<LogEntry> {
       const log = await this.log(node);
       for (const entry of log.slice(0, commitIndex)) {
         const known = this.#committed.get(entry.index);
+        const read = () => this.lastRead(node, `has committed ${entryWords(entry.index, entry)}`);
         this.context.expect(known === undefined || isDeepStrictEqual(known.entry, entry), () => ({
           expected: `entry ${entry.index}, which is committed, stays the same on every node`,
           seen: `${known!.node} had ${brief(known!.entry)}, ${node} has ${brief(entry)}`,
           impact: `entry ${entry.index} was committed at ${known!.node}, but ${node} has committed a different one`,
+          shownBy: [known!.step, read()],
           about: { nodes: [node], fields: { index: entry.index } },
           invariant: COMMITTED_IS_FINAL,
           conclusive: true,
         }));
-        this.#committed.set(entry.index, known ?? { entry, node });
+        this.#committed.set(entry.index, known ?? { entry, node, step: read() });
       }
     }
   }
@@ -102,10 +117,11 @@ export class RaftCluster extends LogCluster<LogEntry> {
   async applied(index: number, nodes: readonly string[] = this.nodes): Promise<void> {
     let seen = '';
     let behind = nodes;
+    let all: Status[] = [];
     await this.context.eventually(
       `${nodes.join(', ')} have applied entry ${index}`,
       async () => {
-        const all = await Promise.all(nodes.map((node) => this.status(node)));
+        all = await Promise.all(nodes.map((node) => this.status(node)));
         seen = all
           .map(
             ({ id, commitIndex, lastApplied }) =>
@@ -118,17 +134,28 @@ export class RaftCluster extends LogCluster<LogEntry> {
       {
         withinMs: COMMITTED_WITHIN_MS,
         seen: () => seen,
+        impact: () => `${behind[0]} still hasn't applied entry ${index}`,
+        shownBy: () => {
+          const { id, commitIndex, lastApplied } = all.find(({ id }) => id === behind[0])!;
+          return [
+            responseOf(
+              this.context.lastRequest(id, 'GET /status'),
+              `commitIndex=${commitIndex} lastApplied=${lastApplied}`,
+            ),
+          ];
+        },
         about: () => ({ nodes: behind, fields: { index } }),
       },
     );
   }
 
   /** If a node has applied more than it has committed, the cause can be that its commitIndex went down. */
-  #expectStillCommitted({ id, commitIndex, lastApplied }: Status): void {
+  #expectStillCommitted({ id, commitIndex, lastApplied }: Status, step: Step): void {
     const before = this.#commitIndexes.get(id) ?? 0;
     this.context.expect(lastApplied <= commitIndex || lastApplied > before, {
       expected: `the commitIndex of ${id}, which has applied entry ${lastApplied}, stays at ${before} or higher`,
       seen: `it went down to ${commitIndex}`,
+      shownBy: [step],
       invariant: STAYS_COMMITTED,
       conclusive: true,
     });

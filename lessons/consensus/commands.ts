@@ -1,4 +1,11 @@
-import type { CallOptions, CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
+import {
+  type CallOptions,
+  type CheckContext,
+  CLIENT,
+  lookAt,
+  type NodeResponse,
+  type Step,
+} from '../../src/verify/authoring.ts';
 import { type Acknowledged, expectInLog } from '../shared/acknowledged.ts';
 import { brief } from '../shared/brief.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
@@ -32,6 +39,7 @@ export async function command(
 ): Promise<Acknowledgement> {
   let node = believed;
   let seen = 'nothing';
+  let last: Step;
   return context.eventually(
     `POST /command is acknowledged by ${among.join(' or ')}`,
     async () => {
@@ -40,12 +48,17 @@ export async function command(
         const what = `POST /command at ${node}, which leads,`;
         return { ...readAcknowledged(context, response, key, value, what), node, ms: response.ms };
       }
+      last = response ?? context.lastRequest(node, 'POST /command', JSON.stringify(key));
       seen = `${node} responded with ${response ? `${response.status} ${brief(response.body)}` : 'nothing'}`;
       const leaderHint = response?.status === 421 ? response.body?.leader : undefined;
       node = among.includes(leaderHint) ? leaderHint : among[(among.indexOf(node) + 1) % among.length]!;
       return undefined;
     },
-    { seen: () => seen, impact: `a client's write of ${key} is never acknowledged, however often it tries` },
+    {
+      seen: () => seen,
+      impact: `a client's write of ${key} still isn't acknowledged, although it keeps trying`,
+      shownBy: () => [last],
+    },
   );
 }
 
@@ -64,16 +77,18 @@ export async function tryCommand(
 
 function readAcknowledged(
   context: CheckContext,
-  { body }: NodeResponse,
+  response: NodeResponse,
   key: string,
   value: unknown,
   what: string,
 ): Acknowledged {
+  const { body } = response;
   context.expect(Number.isInteger(body?.index) && Number.isInteger(body.term), {
     expected: `${what} returns the index and term of its entry, both whole numbers`,
     seen: brief(body),
+    shownBy: [response],
   });
-  return { key, value, index: body.index, term: body.term };
+  return { key, value, index: body.index, term: body.term, step: response };
 }
 
 /** Clients that send commands until they are stopped, each with a new key. */
@@ -99,7 +114,7 @@ export function startCommandClients(
   { pauseMs = 0, timeoutMs }: { pauseMs?: number; timeoutMs?: number } = {},
 ): CommandClients {
   const acknowledged: Acknowledged[] = [];
-  const refused = new Set<unknown>();
+  const refused = new Map<unknown, NodeResponse>();
   /** @returns whether the command was acknowledged, and which node leads according to the response */
   async function sendTo(node: string, options?: CallOptions): Promise<{ isDone: boolean; leader?: string }> {
     const key = context.unique('c');
@@ -109,7 +124,7 @@ export function startCommandClients(
       acknowledged.push(readAcknowledged(context, response, key, value, `POST /command at ${node}`));
       return { isDone: true, leader: node };
     }
-    if (response && response.status !== 504) refused.add(key);
+    if (response && response.status !== 504) refused.set(key, response);
     const leader = response?.status === 421 ? response.body?.leader : undefined;
     return { isDone: false, ...(nodes.includes(leader) && { leader }) };
   }
@@ -132,14 +147,17 @@ export function startCommandClients(
       expectInLog(context, acknowledged, log, 'all logs');
       const written = log.filter(({ command }) => command);
       for (const [key, entries] of Map.groupBy(written, ({ command }) => command?.key)) {
-        const what = refused.has(key) ? 'was refused' : 'was sent once';
-        context.expect(entries.length === 1 && !refused.has(key), {
-          expected: `the command for ${key}, which ${what}, is ${refused.has(key) ? 'not in the log' : 'in the log at most once'}`,
-          seen: `it's entry ${entries.map(({ index }) => index).join(' and ')}`,
-          impact: `a command ${what}, but takes effect ${refused.has(key) ? 'anyway' : 'twice'}`,
+        const refusal = refused.get(key);
+        const what = refusal ? 'was refused' : 'was sent once';
+        const place = `entry ${entries.map(({ index }) => index).join(' and ')}`;
+        context.expect(entries.length === 1 && !refusal, () => ({
+          expected: `the command for ${key}, which ${what}, is ${refusal ? 'not in the log' : 'in the log at most once'}`,
+          seen: `it's ${place}`,
+          impact: `the command for ${key} ${what}, but ends up in the log as ${place}`,
+          shownBy: [...(refusal ? [refusal] : []), lookAt(CLIENT, `finds ${key} as ${place}`)],
           about: { values: [key] },
           conclusive: true,
-        });
+        }));
       }
     },
   };

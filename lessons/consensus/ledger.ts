@@ -1,4 +1,4 @@
-import type { CheckContext } from '../../src/verify/authoring.ts';
+import { type CheckContext, responseOf } from '../../src/verify/authoring.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
 import { headersOf, KeyValues, pathOf } from './key-values.ts';
 
@@ -51,12 +51,19 @@ export function startLedgerClients(
           own.slice(0, last).join() === expected.join() &&
           own.length <= last + 1 &&
           new Set(own).size === own.length;
-        context.expect(fits, {
+        const wrong = [...expected, undefined].findIndex((text, n) => text !== own[n]);
+        context.expect(fits, () => ({
           expected: `requests 1 to ${last} of client ${client} are in the ledger, each once and in order`,
           seen: own.join(' '),
-          impact: `client ${client}'s requests don't take effect exactly once and in order`,
+          impact: "one client's numbered appends don't take effect exactly once and in order",
+          shownBy: [
+            responseOf(
+              context.lastRequest(nodes[0]!, `GET ${pathOf(key)}`),
+              wrong < 0 ? own.join(' ') : `${own[wrong] ?? 'nothing'} after ${own[wrong - 1] ?? 'the start'}`,
+            ),
+          ],
           about: { values: [client] },
-        });
+        }));
       }
       return done.length;
     },

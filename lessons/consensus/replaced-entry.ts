@@ -73,6 +73,7 @@ export async function expectMaybeWhenReplaced(
   context.expect(response?.status === 504, {
     expected: `the client whose command was entry ${index}, which was replaced by another entry, gets 504`,
     seen: response ? `${response.status} ${brief(response.body)}` : `no response (${silence?.kind})`,
+    shownBy: [response ?? silence],
     about: { nodes: [NODE_UNDER_TEST], fields: { index } },
     ...(response?.status === 503 && {
       hints: [

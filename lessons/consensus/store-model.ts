@@ -42,6 +42,8 @@ interface Request {
   writes?: boolean;
   /** That value, as it's spelled in JSON. */
   json?: string;
+  /** If it's a repetition: the first result. */
+  first?: NodeResponse;
 }
 
 /**
@@ -58,6 +60,8 @@ export class StoreModel {
   readonly #held = new Map<string, { value: unknown; json: string; version: number }>();
   /** By client: its latest write, which expects the result that it got the first time. */
   readonly #latest = new Map<string, Request>();
+  /** By key: the response to its last write. */
+  readonly #written = new Map<string, NodeResponse>();
   #version = 0;
   #pending: Request | undefined;
 
@@ -81,10 +85,15 @@ export class StoreModel {
     this.#expect(this.#pending, response, node);
     const { version } = response.body;
     if (writes) this.#version = version;
+    if (writes) this.#written.set(key, response);
     if (writes && json) this.#held.set(key, { value: expected.value, json, version });
     else if (writes) this.#held.delete(key);
     if (numbered && expected.error !== 'stale_request') {
-      const again = { expected: { ...expected, ...(writes && { version }) }, writes: false };
+      const again = {
+        expected: { ...expected, ...(writes && { version }) },
+        writes: false,
+        first: this.#pending.first ?? response,
+      };
       const why = 'the client is repeating its latest request, which gets the same result as before';
       this.#latest.set(numbered.client, { ...this.#pending, ...again, why });
     }
@@ -175,21 +184,27 @@ export class StoreModel {
   }
 
   #expect(request: Request, response: NodeResponse, node: string): void {
-    const { key, expected, why, writes, numbered } = request;
+    const { method, key, expected, why, writes, first } = request;
     const got = { ...response.body, status: response.status };
     const wrong = Object.keys(expected).find((name) => !isDeepStrictEqual(got[name], expected[name]));
     if (!wrong && (!writes || (Number.isInteger(got.version) && got.version > this.#version))) return;
     const wanted = wrong ? `the ${wrong} ${brief(expected[wrong])}` : `a version above ${this.#version}`;
-    const isRepeated = numbered && this.#latest.get(numbered.client) === request;
-    this.#context.broken({
+    const how = {
       expected: `${describe(request, node)} gets ${wanted}, because ${wrong ? why : 'it comes after that write'}`,
       seen: `${response.status} ${brief(response.body)}`,
-      impact: isRepeated
-        ? `a client repeats a write of ${key}, and gets a different result`
-        : `${node} responds as if ${key} held something other than what was last written`,
-      about: { values: [key], message: response },
+      about: { values: [key] },
       conclusive: true,
-    });
+    };
+    if (first) {
+      const impact = `a client repeats a write of ${key}, and gets a different result`;
+      this.#context.broken({ ...how, impact, shownBy: [first, response] });
+    }
+    const written = this.#written.get(key);
+    if (written && method === 'GET' && [200, 404].includes(response.status)) {
+      const impact = `a read of ${key} at ${node} doesn't return what the last acknowledged write left`;
+      this.#context.broken({ ...how, impact, shownBy: [written, response] });
+    }
+    this.#context.broken({ ...how, shownBy: [response] });
   }
 }
 

@@ -1,4 +1,9 @@
-import type { CheckContext, FakePeerResponse } from '../../src/verify/authoring.ts';
+import {
+  type CheckContext,
+  type FakePeerResponse,
+  requestOf,
+  type Step,
+} from '../../src/verify/authoring.ts';
 import { below, oneOf, type RandomSource, streamOf } from '../shared/rng.ts';
 import { padded, silence, timeoutOf } from '../shared/swarm.ts';
 import { type Envelope, Messages } from './messages.ts';
@@ -23,7 +28,8 @@ export class MessageModel {
   #handled: { to: string; envelope: Envelope; reply: unknown }[] = [];
   /** How dsc responds in a peer's place, by the message's mark. */
   readonly #fakePeers = new Map<string, () => FakePeerResponse>();
-  readonly #ids = new Set<string>();
+  /** The ids so far. For a client's message, the response that had it. */
+  readonly #ids = new Map<string, Step>();
 
   constructor(context: CheckContext) {
     this.#context = context;
@@ -101,7 +107,7 @@ export class MessageModel {
     const sent = await Promise.all(
       clients.map(() => this.#messages.deliver(from, to, type, data, deadlineMs)),
     );
-    for (const { id, reply } of sent) this.#expectSent(to, { id, type, from, data }, reply);
+    for (const { id, reply, step } of sent) this.#expectSent(to, { id, type, from, data }, reply, step);
     await this.#messages.expectHandled(to, data.mark, sent.length, "that's how often clients sent it");
   }
 
@@ -140,20 +146,26 @@ export class MessageModel {
     const other = async () => {
       await context.elapse(20);
       const third = NODES.find((node) => node !== from && node !== to)!;
-      const { status } = await this.#messages.send(from, third, 'echo', 1, FAILURE_MS / 3);
-      context.expect(status === 200, {
+      const response = await this.#messages.send(from, third, 'echo', 1, FAILURE_MS / 3);
+      context.expect(response.status === 200, {
         expected: `${from}'s message to ${third} doesn't wait for its many messages to the silent ${to}`,
-        seen: `it got a ${status}`,
-        impact: `${to} is silent, and so ${from} can't reach ${third} either`,
+        seen: `it got a ${response.status}`,
+        impact: `while ${to} is silent, ${from}'s message to ${third} fails, too`,
+        shownBy: [response],
       });
     };
     await Promise.all(isCrowd ? [...Array.from({ length: CROWD }, giveUp), other()] : [giveUp()]);
     await context.elapse(FAILURE_MS);
-    const { length } = await this.#messages.attemptsAtTheProxy(from, to, data.mark);
+    const made = await this.#messages.attemptsAtTheProxy(from, to, data.mark);
+    const { length } = made;
     context.expect(length <= attempts, {
       expected: `${from} stops trying when it responds with a 504, after ${attempts} attempts`,
       seen: `it made ${length}`,
-      impact: `${from} tells its client that it gave up, and keeps sending the message`,
+      impact: `${from} says that it gave up after ${attempts} attempts, but it makes ${length}`,
+      shownBy: [
+        context.lastRequest(from, 'POST /send', data.mark),
+        requestOf(made.at(-1)?.message, `attempt ${length}`),
+      ],
       about: { values: [data.mark] },
     });
   }
@@ -184,20 +196,24 @@ export class MessageModel {
     this.#handled = this.#handled.filter(({ to }) => to !== node);
   }
 
-  #expectSent(to: string, envelope: Envelope, reply: unknown): void {
+  #expectSent(to: string, envelope: Envelope, reply: unknown, step: Step): void {
     const { id, from } = envelope;
     this.#context.expect(!this.#ids.has(id), {
       expected: 'each send has a new id, even after a restart',
       seen: `${from} used ${id}, which an earlier message had`,
       impact: `${from} gives two messages the same id, so one can be taken for a copy`,
+      shownBy: [this.#ids.get(id), step],
       about: { values: [id] },
       conclusive: true,
     });
-    this.#context.expectEqual(reply, this.#remember(to, envelope), `the reply to ${id}`, { values: [id] });
+    this.#context.expectEqual(reply, this.#remember(to, envelope, step), `the reply to ${id}`, {
+      about: { values: [id] },
+      shownBy: [step],
+    });
   }
 
   /** Notes that a node handles a message. Returns the reply. */
-  #remember(to: string, envelope: Envelope): unknown {
+  #remember(to: string, envelope: Envelope, step?: Step): unknown {
     const { id, type, data } = envelope;
     const last = this.#handled.findLast((each) => each.to === to && each.envelope.type === 'add')?.reply as
       | { counter: number }
@@ -205,7 +221,7 @@ export class MessageModel {
     const reply = { echo: data, slow: { ms: data.ms }, add: { counter: (last?.counter ?? 0) + data.n } }[
       type
     ];
-    this.#ids.add(id);
+    this.#ids.set(id, step);
     this.#handled.push({ to, envelope, reply });
     return reply;
   }

@@ -1,4 +1,12 @@
-import type { CheckContext, NodeResponse, UncheckedJson } from '../../src/verify/authoring.ts';
+import {
+  type CheckContext,
+  type MessageStep,
+  type NodeResponse,
+  responseOf,
+  type Step,
+  type UncheckedJson,
+} from '../../src/verify/authoring.ts';
+import { timesWords } from '../shared/count.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import { tooBusy } from '../shared/too-busy.ts';
 import { shortTimeouts } from './settings.ts';
@@ -12,6 +20,14 @@ export interface Envelope {
 }
 
 export type InboxEntry = Required<Envelope> & { receivedAt: number };
+
+/** A request that has reached the proxy. */
+export interface Attempt {
+  id: string;
+  /** Epoch ms. */
+  at: number;
+  message: MessageStep;
+}
 
 /** The longest that a send can take on an idle machine if every fault is temporary, ms. */
 const GENEROUS_MS = 5_000;
@@ -38,17 +54,17 @@ export class Messages {
     return this.#context.node(from).call('POST', '/send', { to, type, data, deadlineMs }, { timeoutMs });
   }
 
-  /** Sends a message, which must succeed. @returns the body of the response: id, reply, attempts */
+  /** Sends a message, which must succeed. @returns the body of the response, and the response as a step */
   async deliver(
     from: string,
     to: string,
     type: string,
     data: unknown,
     deadlineMs = this.#context.scaleTimeout(GENEROUS_MS),
-  ): Promise<{ id: string; reply: UncheckedJson; attempts: number }> {
+  ): Promise<{ id: string; reply: UncheckedJson; attempts: number; step: Step }> {
     const response = await this.send(from, to, type, data, deadlineMs);
     this.#context.expectStatus(response, 200, `POST /send of ${type} from ${from} to ${to}`);
-    return response.body;
+    return { ...response.body, step: response };
   }
 
   /** Sends `POST /message`, as a peer would. */
@@ -66,7 +82,10 @@ export class Messages {
     const { body } = response;
     const seen = { id: body?.id, from: body?.from, reply: body?.reply };
     const about = { nodes: [to], values: [envelope.id] };
-    this.#context.expectEqual(seen, { id: envelope.id, from: to, reply }, `the response to ${what}`, about);
+    this.#context.expectEqual(seen, { id: envelope.id, from: to, reply }, `the response to ${what}`, {
+      about,
+      shownBy: [response],
+    });
     return response;
   }
 
@@ -74,18 +93,18 @@ export class Messages {
   expectTimeout(response: NodeResponse, deadlineMs: number, whom: string): void {
     const { body, ms } = response;
     this.#context.expectStatus(response, 504, `POST /send with a deadline of ${deadlineMs} ms to ${whom}`);
-    this.#context.expectEqual(body?.error, 'timeout', 'the error', { message: response });
+    this.#context.expectEqual(body?.error, 'timeout', 'the error', { shownBy: [response] });
     this.#context.expect(typeof body.id === 'string' && Number.isInteger(body.attempts), {
       expected: "the 504 has the message's id, and says how many attempts were made",
       seen: JSON.stringify(body),
-      about: { message: response },
+      shownBy: [response],
     });
     // A slow machine only makes the response later. Timers can be a little early.
     this.#context.expect(ms > deadlineMs - Number(shortTimeouts.BACKOFF_MAX_MS) - 20, {
       expected: `the sender keeps trying until its next pause would last beyond the deadline of ${deadlineMs} ms`,
       seen: `it gave up after ${Math.round(ms)} ms`,
       impact: `a client is willing to wait ${deadlineMs} ms, but its node gives up after ${Math.round(ms)} ms`,
-      about: { message: response },
+      shownBy: [response],
     });
   }
 
@@ -117,11 +136,23 @@ export class Messages {
     this.#context.expect(entries.length === times, () => ({
       expected: `${node} handles the message ${times === 1 ? 'once' : `${times} times`}: ${why}`,
       seen: `its inbox has it ${entries.length} times`,
-      impact: entries.length > times ? `${node} handles the same message ${entries.length} times` : undefined,
+      impact:
+        times === 1 && entries.length > 1
+          ? `${node} handles the same message ${timesWords(entries.length)}`
+          : undefined,
+      shownBy: [this.inboxHas(node, mark, entries.length)],
       about: { nodes: [node], values: [mark, ...entries.map(({ id }) => id)], fields: { event: 'apply' } },
       evidence: entries.map((entry) => `inbox of ${node}: ${JSON.stringify(entry)}`),
       conclusive: entries.length > times,
     }));
+  }
+
+  /** The check's last read of a node's inbox, which had a message this many times. */
+  inboxHas(node: string, mark: string, times: number): Step {
+    return responseOf(
+      this.#context.lastRequest(node, 'GET /inbox'),
+      times === 0 ? `without ${mark}` : `has ${mark} ${timesWords(times)}`,
+    );
   }
 
   /** The sum of all `add` messages at a node so far, read by adding 0. */
@@ -133,11 +164,11 @@ export class Messages {
   }
 
   /** The ids of all attempts at the proxy that have the mark in their data. */
-  async attemptsAtTheProxy(from: string, to: string, mark: string): Promise<{ id: string; at: number }[]> {
+  async attemptsAtTheProxy(from: string, to: string, mark: string): Promise<Attempt[]> {
     const messages = await this.#context.proxy.messages({ from, to, path: '/message' });
     return messages
       .filter((message) => message.body.includes(mark))
-      .map((message) => ({ id: String(parseJson(message.body)?.id), at: message.sentAt }));
+      .map((message) => ({ id: String(parseJson(message.body)?.id), at: message.sentAt, message }));
   }
 
   /**

@@ -1,4 +1,4 @@
-import type { CheckContext, Hints } from '../../src/verify/authoring.ts';
+import { type CheckContext, type Hints, responseOf } from '../../src/verify/authoring.ts';
 import { Queue } from './queue.ts';
 import { expiring } from './settings.ts';
 
@@ -30,11 +30,14 @@ export async function expectExpiriesKept(
   await context.faults.kill('broker');
   await context.faults.restart('broker');
   for (const id of ids) {
-    const { retries } = await new Queue(context, expiring).task(id);
+    const queue = new Queue(context, expiring);
+    const before = responseOf(context.lastRequest('broker', `GET /task/${id}`), 'retries 1');
+    const { retries } = await queue.task(id);
     context.expect(retries === 1, {
       expected: `${id} has retries 1 after the crash, because a read showed that its lease had run out`,
       seen: `it has retries ${retries}`,
-      impact: 'a task that kills its workers never becomes a dead letter',
+      impact: `${id} has failed once, but after a crash, its retries are ${retries}`,
+      shownBy: [before, queue.lastRead],
       about: { values: [id] },
       hints,
     });

@@ -40,9 +40,9 @@ export async function expectPauses(
   context.expect(sent.length <= MAX_PER_SECOND, {
     expected: `after ${FAILURES[action]}, ${from} pauses before it sends POST ${path} again`,
     seen: `it sent that request ${sent.length} times in one second`,
-    impact: `${from} floods a broker that's already in trouble`,
-    about: { nodes: [from], message: sent[2] },
-    at: sent[2]?.sentAt,
+    impact: `${from} sends POST ${path} ${sent.length} times in one second to a broker that's failing`,
+    shownBy: [sent[0], sent[1]],
+    about: { nodes: [from] },
     hints: [
       `This request fails right away, with ${FAILURES[action]}. Follow that case through your loop: what happens before the next attempt?`,
       'Every request needs a pause before it is repeated, whether it got a 5xx or no response.',

@@ -1,5 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
+import {
+  type CheckContext,
+  CLIENT,
+  lookAt,
+  type NodeResponse,
+  responseOf,
+  type Step,
+} from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { below, oneOf, type RandomSource, streamOf } from '../shared/rng.ts';
 import { padded, silence, timeoutOf } from '../shared/swarm.ts';
@@ -62,6 +69,8 @@ interface Expected extends Pick<Task, 'id' | 'payload' | 'status' | 'retries' | 
   isVoid?: boolean;
   /** What has changed its `retries`, in words, oldest first. */
   setbacks: string[];
+  /** The last step that changed it. */
+  changedBy: Step;
 }
 
 /** Sends a broker random requests, one after another, and knows what each response must be. */
@@ -76,6 +85,8 @@ export class QueueModel {
   #freshStarts = 0;
   /** Tasks whose leases ran out. That needn't be on disk until a response has shown it. */
   readonly #unsaved = new Set<Expected>();
+  /** The step in which each lease was given out. */
+  readonly #grants = new Map<string, Step>();
 
   constructor(context: CheckContext, settings: Settings) {
     this.#context = context;
@@ -133,12 +144,10 @@ export class QueueModel {
       await this.#expect([], '/task', { id, data: payload }, 200);
       if (status === 'completed') {
         const retried = await this.#broker.call('POST', `${pathOf(task)}/retry`);
-        this.#context.expectStatus(
-          retried,
-          409,
-          `a retry of ${id}, which is completed,`,
-          `${id} is done twice`,
-        );
+        this.#context.expectStatus(retried, 409, `a retry of ${id}, which is completed,`, {
+          status: 200,
+          impact: `${id} is completed, but the broker accepts a retry of it`,
+        });
       }
       for (const leaseId of leases.slice(-2)) {
         await this.#expect([], `${pathOf(task)}/extend`, { leaseId }, 409);
@@ -194,6 +203,7 @@ export class QueueModel {
       retries: 0,
       leases: [],
       setbacks: [],
+      changedBy: response,
       since,
       result: undefined,
     });
@@ -240,11 +250,15 @@ export class QueueModel {
     const ready = this.#tasks.filter(({ status, ends }) => status === 'pending' && !ends);
     for (const response of responses) {
       const task = ready.find(({ id }) => id === response.body?.task?.id);
+      const given = this.#tasks.find(({ id }) => id === response.body?.task?.id);
+      const step = responseOf(response, `lease ${response.body?.leaseId}`);
       if (response.status === 204 && ready.length >= count) await this.#failWithheld(ready, response);
       this.#context.expect(response.status === 204 || task !== undefined, () => ({
         expected: `a worker that asks gets ${ready.map(({ id }) => id).join(' or ') || 'a 204, because no task is ready'}`,
         seen: `it got ${this.#describe(response.body?.task?.id)}`,
-        impact: `a worker gets ${this.#describe(response.body?.task?.id)}`,
+        impact:
+          response.status === 200 ? `a worker gets ${this.#describe(response.body?.task?.id)}` : undefined,
+        shownBy: given ? [given.changedBy, step] : [response],
         about: { values: [...ready.map(({ id }) => id), response.body?.task?.id] },
         conclusive: true,
       }));
@@ -254,22 +268,31 @@ export class QueueModel {
         expected: `a worker gets the task that has been ready the longest: ${older!.id}`,
         seen: `it got ${task.id}`,
         impact: `${task.id} jumps the queue, ahead of ${older!.id}`,
+        shownBy: [older!.changedBy, step],
         about: { values: [older!.id, task.id] },
         conclusive: true,
       }));
       ready.splice(ready.indexOf(task), 1);
       task.status = 'processing';
       task.isVoid = false;
-      const { leaseId, task: given } = response.body;
-      this.#context.expectEqual(given.payload, task.payload, `the payload given out as ${leaseId}`);
+      task.changedBy = step;
+      const { leaseId } = response.body;
+      this.#context.expectEqual(
+        response.body.task.payload,
+        task.payload,
+        `the payload given out as ${leaseId}`,
+        { shownBy: [response] },
+      );
       this.#context.expect(!task.leases.includes(leaseId), {
         expected: `each lease of ${task.id} has a new number`,
         seen: `${leaseId} was given out twice`,
-        impact: `two workers get the same lease, ${leaseId}, so the broker can't tell them apart`,
+        impact: `the lease ${leaseId} is given out twice, so the broker can't tell its holders apart`,
+        shownBy: [this.#grants.get(leaseId), step],
         about: { values: [leaseId] },
         conclusive: true,
       });
       task.leases.push(leaseId);
+      this.#grants.set(leaseId, step);
       task.ends = this.#endOfLease({ from: requestedAt, by: now });
       this.#unsaved.delete(task);
     }
@@ -294,7 +317,8 @@ export class QueueModel {
       seen: 'it got a 204',
       impact: `${ids[0]} is ready, but a worker is told that there's nothing to do`,
       evidence,
-      about: { values: ids, message: refusal },
+      about: { values: ids },
+      shownBy: [ready[0]!.changedBy, refusal],
       conclusive: true,
     });
   }
@@ -325,8 +349,9 @@ export class QueueModel {
     const status = isHolder || isRepeated ? 200 : 409;
     const path = `${pathOf(task)}/${action}`;
     if (action === 'complete') await this.#hangUp(path, body);
-    await this.#expect([task], path, body, status);
+    const response = await this.#expect([task], path, body, status);
     if (!isHolder) return;
+    task.changedBy = response;
     const now = { from, by: performance.now() };
     if (action === 'extend') task.ends = this.#endOfLease(now);
     else if (action === 'fail') this.#failed(Object.assign(task, { error }), now);
@@ -353,7 +378,7 @@ export class QueueModel {
     const task = this.#tasks.find(({ status }) => status === 'failed');
     if (!task) return;
     const from = performance.now();
-    await this.#expect([], `${pathOf(task)}/retry`, undefined, 200);
+    task.changedBy = await this.#expect([], `${pathOf(task)}/retry`, undefined, 200);
     task.setbacks.push('it was retried as a dead letter');
     Object.assign(task, { status: 'pending', retries: 0, since: { from, by: performance.now() } });
     this.#unsaved.delete(task);
@@ -376,6 +401,7 @@ export class QueueModel {
       if (task.status === 'processing') {
         delete task.ends;
         Object.assign(task, { status: 'pending', isVoid: true });
+        task.changedBy = lookAt(CLIENT, `knows that the crash has voided ${task.leases.at(-1)}`);
       }
       // It can keep its old place in line, or go to the end.
       if (task.isVoid) task.since = { from: 0, by };
@@ -398,7 +424,7 @@ export class QueueModel {
     for (const task of this.#tasks) {
       const response = await this.#read(task);
       const { id, payload, status, retries, result, error } = task;
-      const lost = response.status === 404 ? `${id} was accepted, and then lost` : undefined;
+      const lost = { status: 404, impact: `${id} was accepted, and then lost`, after: [task.changedBy] };
       this.#context.expectStatus(response, 200, `GET /task/${id} ${when}`, lost);
       const { body } = response;
       const seen = {
@@ -410,14 +436,20 @@ export class QueueModel {
       const impact =
         seen.status === status
           ? undefined
-          : `${when}, ${id} is ${seen.status}, though it should be ${status}`;
+          : `${when}, ${id} is ${seen.status}, although it should be ${status}`;
       const about = { values: [id] };
       this.#context.expectEqual(
         seen,
         { payload, status, retries, result: result ?? null },
         `task ${id} ${when}`,
-        about,
-        impact,
+        {
+          about,
+          impact,
+          shownBy: [
+            task.changedBy,
+            impact ? responseOf(response, `${seen.status}, retries ${seen.retries}`) : response,
+          ],
+        },
       );
       const isOwn = typeof body.error === 'string' && !body.error.startsWith('burnt');
       if (error && status !== 'completed' && retries > 0)
@@ -425,20 +457,25 @@ export class QueueModel {
           isOwn && error === EXPIRED ? error : body.error,
           error,
           `the error of ${id} ${when}`,
-          about,
+          { about, shownBy: [response] },
         );
       this.#unsaved.delete(task);
     }
   }
 
-  async #expect(about: Expected[], path: string, body: unknown, status: number): Promise<void> {
+  async #expect(about: Expected[], path: string, body: unknown, status: number): Promise<NodeResponse> {
     const response = await this.#call(about, path, body);
     const wrong =
       path === '/task'
-        ? 'other data for a task that it has'
+        ? 'other data for a task that it already has'
         : `POST ${path} from a worker that no longer holds the task`;
-    const impact = status === 409 && response.status === 200 ? `the broker accepts ${wrong}` : undefined;
-    this.#context.expectStatus(response, status, `POST ${path} with ${brief(body)}`, impact);
+    const harm = {
+      status: 200,
+      impact: `the broker accepts ${wrong}`,
+      after: about.map(({ changedBy }) => changedBy),
+    };
+    this.#context.expectStatus(response, status, `POST ${path} with ${brief(body)}`, harm);
+    return response;
   }
 
   /** Posts a request whose response depends on these tasks. A 404 or a 5xx is wrong however late it is. */
@@ -491,6 +528,7 @@ export class QueueModel {
       delete task.ends;
       if (task.status !== 'processing') continue;
       this.#countRetry(task, 'a lease ran out');
+      task.changedBy = lookAt(CLIENT, `knows that the lease ${task.leases.at(-1)} has run out`);
       task.error = EXPIRED;
       task.since = { from: ends.from, by: ends.by + MARGIN_MS };
       this.#unsaved.add(task);

@@ -1,4 +1,11 @@
-import type { CheckContext, NodeClient, NodeResponse, UncheckedJson } from '../../src/verify/authoring.ts';
+import {
+  type CheckContext,
+  type NodeClient,
+  type NodeResponse,
+  responseOf,
+  type Step,
+  type UncheckedJson,
+} from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { COMPLETED_IS_FINAL, LEASES_GROW, ONE_HOLDER } from '../shared/invariants.ts';
 import { isAboutNow } from '../shared/is-about-now.ts';
@@ -23,6 +30,8 @@ export interface Grant {
   worker: string;
   askedAt: number;
   gotAt: number;
+  /** The request for it, and the response. */
+  step: Step;
 }
 
 /** Both clocks count whole milliseconds, so a span can look this much shorter than it was, ms. */
@@ -42,6 +51,10 @@ export class Queue {
   readonly #running = new Map<string, { grant: Grant; since: number }>();
   readonly #completed = new Map<string, Grant>();
   readonly #newest = new Map<string, Grant>();
+  /** The latest read of a single task, with its status and retries. */
+  lastRead: Step;
+  /** The latest request for a task. */
+  lastLease: Step;
 
   /** @param settings the check's settings, which have the LEASE_MS */
   constructor(context: CheckContext, settings: { readonly LEASE_MS: string }) {
@@ -60,7 +73,9 @@ export class Queue {
   async task(id: string): Promise<Task> {
     const response = await this.broker.call('GET', `/task/${encodeURIComponent(id)}`);
     this.#context.expectStatus(response, 200, `GET /task/${id}`);
-    return this.readTask(response.body, `GET /task/${id}`);
+    const task = this.readTask(response.body, `GET /task/${id}`);
+    this.lastRead = responseOf(response, `${task.status}, retries ${task.retries}`);
+    return task;
   }
 
   /** Lists all tasks, or those with one status. */
@@ -75,6 +90,11 @@ export class Queue {
     return response.body as Task[];
   }
 
+  /** The latest list of tasks, and what the check found in it. */
+  lastList(finding: string): Step {
+    return responseOf(this.#context.lastRequest('broker', 'GET /tasks'), finding);
+  }
+
   /** Expects that no accepted task was lost. Returns all tasks by id. */
   async expectKept(ids: readonly string[], when: string): Promise<Map<string, Task>> {
     const tasks = new Map((await this.tasks()).map((task) => [task.id, task]));
@@ -84,6 +104,10 @@ export class Queue {
       seen:
         lost.length === 1 ? `${lost[0]} is gone` : `${lost.length} of them are gone, for example ${lost[0]}`,
       impact: `${lost[0]} was accepted, and then lost`,
+      shownBy: [
+        this.#context.lastRequest('broker', 'POST /task', JSON.stringify(lost[0])),
+        this.lastList(`without ${lost[0]}`),
+      ],
       about: { values: [lost[0]] },
       conclusive: true,
     }));
@@ -115,7 +139,8 @@ export class Queue {
         seen: () =>
           open.map(({ id, status, retries }) => `${id} is ${status} (retries ${retries})`).join(', ') ||
           'some are not in GET /tasks, or are there twice',
-        impact: 'the broker accepts tasks that never get done',
+        impact: () => `${open[0]?.id ?? 'a task'} still isn't listed as completed`,
+        shownBy: () => [open[0] && this.lastList(`${open[0].id} is ${open[0].status}`)],
       },
     );
   }
@@ -158,12 +183,15 @@ export class Queue {
 
   /** Asks for a task. There must be one within the given time, scaled to this machine. */
   async expectLease(worker: string, why: string, withinMs = 3_000): Promise<Grant> {
-    const grant = await this.lease(worker, Math.min(30_000, this.#context.scaleTimeout(withinMs)));
+    const waitMs = Math.min(30_000, this.#context.scaleTimeout(withinMs));
+    const grant = await this.lease(worker, waitMs);
     if (grant) return grant;
+    const waited = `${(waitMs / 1000).toFixed(1)} s`;
     return this.#context.broken({
       expected: `${worker} is given a task: ${why}`,
-      seen: `POST /lease returned no task for ${(this.#context.scaleTimeout(withinMs) / 1000).toFixed(1)} s`,
-      impact: `a task is waiting, but ${worker} never gets it`,
+      seen: `POST /lease returned no task for ${waited}`,
+      impact: `worker ${worker} waits ${waited} for a task, and gets none, although ${why}`,
+      shownBy: [this.lastLease],
     });
   }
 
@@ -197,7 +225,7 @@ export class Queue {
   async finish(ids: readonly string[]): Promise<void> {
     const open = new Set(ids);
     for (let round = 0; open.size > 0 && round < 50; round++) {
-      const grant = await this.expectLease('worker-last', `${[...open].join(', ')} must still be done`);
+      const grant = await this.expectLease('w9', `${[...open].join(', ')} must still be done`);
       const response = await this.complete(grant, 'done');
       if (response.status === 409 && performance.now() > grant.askedAt + this.#leaseMs) continue;
       this.#context.expectStatus(response, 200, `completing ${grant.task.id} under its running lease`);
@@ -213,14 +241,18 @@ export class Queue {
   /** The response must be 409 `lease_lost`. */
   expectLeaseLost(response: NodeResponse, what: string): void {
     this.#context.expectStatus(response, 409, what);
-    this.#context.expectEqual(response.body?.error, 'lease_lost', `the error of ${what}`);
+    this.#context.expectEqual(response.body?.error, 'lease_lost', `the error of ${what}`, {
+      shownBy: [response],
+    });
   }
 
   /** Does something that must not change the task. */
   async expectUnchanged(id: string, what: string, act: () => Promise<unknown>): Promise<void> {
     const before = contractFields(await this.task(id));
     await act();
-    this.#context.expectEqual(contractFields(await this.task(id)), before, `task ${id} after ${what}`);
+    this.#context.expectEqual(contractFields(await this.task(id)), before, `task ${id} after ${what}`, {
+      shownBy: [this.lastRead],
+    });
   }
 
   /** Checks a task's shape. */
@@ -255,6 +287,7 @@ export class Queue {
     const response = await this.broker.call('POST', '/lease', { worker, waitMs }, { timeoutMs });
     const gotAt = performance.now();
     this.#context.expectStatus(response, [200, 204], 'POST /lease');
+    this.lastLease = response;
     if (response.status === 204) return undefined;
     const { leaseId, expiresAt } = response.body ?? {};
     const task = this.readTask(response.body?.task, 'the "task" in the response to POST /lease');
@@ -267,7 +300,9 @@ export class Queue {
       expected: `"expiresAt" of the lease ${leaseId} is a time in epoch ms`,
       seen: brief(expiresAt),
     });
-    const grant = { task, leaseId, number, worker, askedAt, gotAt };
+    const step = responseOf(response, `lease ${leaseId}`);
+    this.lastLease = step;
+    const grant = { task, leaseId, number, worker, askedAt, gotAt, step };
     this.#record(grant);
     return grant;
   }
@@ -290,6 +325,7 @@ export class Queue {
         expected: `each lease of ${id} has a higher number than the one before it (${newest?.leaseId})`,
         seen: `${grant.worker} got the lease ${grant.leaseId}`,
         about: { values: [newest?.leaseId, grant.leaseId] },
+        shownBy: [newest?.step, grant.step],
         invariant: LEASES_GROW,
         conclusive: true,
       }),
@@ -298,7 +334,8 @@ export class Queue {
     this.#context.expect(done === undefined || grant.number < done.number, () => ({
       expected: `${id} is never given out again: it was completed under the lease ${done?.leaseId}`,
       seen: `${grant.worker} got it again, under the lease ${grant.leaseId}`,
-      impact: `${id} was completed, and then ${grant.worker} gets it again`,
+      impact: `${id} is completed, and then worker ${grant.worker} gets it again`,
+      shownBy: [this.#context.lastRequest('broker', `POST ${settlePath(grant, 'complete')}`), grant.step],
       about: { values: [done?.leaseId, grant.leaseId] },
       invariant: COMPLETED_IS_FINAL,
       conclusive: true,
@@ -318,7 +355,8 @@ export class Queue {
     this.#context.expect(!overlap, () => ({
       expected: `no other worker gets ${grant.task.id} while ${first.worker} holds it under the lease ${first.leaseId} (${this.#leaseMs} ms)`,
       seen: `${Math.round(grant.gotAt - since)} ms later, ${grant.worker} had it too, under the lease ${grant.leaseId}`,
-      impact: `${first.worker} and ${grant.worker} both work on ${grant.task.id} at the same time`,
+      impact: `workers ${first.worker} and ${grant.worker} both hold ${grant.task.id} at the same time`,
+      shownBy: [first.step, grant.step],
       about: { values: [first.leaseId, grant.leaseId] },
       invariant: ONE_HOLDER,
       conclusive: true,

@@ -1,4 +1,4 @@
-import type { CheckContext } from '../../src/verify/authoring.ts';
+import { type CheckContext, CLIENT, lookAt } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { outliers } from '../shared/outliers.ts';
 import { type Operation, type Served, StoreModel, told } from '../store/store-model.ts';
@@ -56,7 +56,12 @@ export class RingModel extends StoreModel {
       {
         seen: () =>
           `${wrong} belongs to ${this.ownersOf(wrong!).join(', ')}. ${nodes.map((node) => `${node}: ${held(node, wrong!)}`).join('; ')}`,
-        impact: 'the faults are over, but the nodes keep different values for one key',
+        impact: () =>
+          `${wrong} still isn't the same on all of its owners and absent everywhere else, although the faults are over`,
+        shownBy: () => [
+          ...nodes.map((node) => lookAt(node, `holds ${held(node, wrong!)}`)),
+          lookAt(CLIENT, `stops waiting: the owners are ${this.ownersOf(wrong!).join(', ')}`),
+        ],
         about: () => {
           const owners = this.ownersOf(wrong!);
           const strays = nodes.filter((node) => !owners.includes(node) && held(node, wrong!) !== 'nothing');
@@ -94,7 +99,7 @@ export class RingModel extends StoreModel {
       this.fail(
         operation,
         `gets at most version ${most}, one for each write of the key`,
-        `${key} is written more often than clients asked for`,
+        `${key} has version ${served.version}, although clients have written it at most ${most} times`,
       );
     super.judge(operation, known);
     if (this.#settings.mode === 'cp' || writes !== undefined) return;
@@ -105,6 +110,7 @@ export class RingModel extends StoreModel {
         operation,
         `returns the last write, and ${told(later)} with a later timestamp`,
         `${told(later)}, but then an earlier write won`,
+        [later.served.response, served.response],
       );
   }
 

@@ -1,3 +1,4 @@
+import { responseOf, type Step } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { KeyValues } from '../store/key-values.ts';
 import { NODES } from '../store/nodes.ts';
@@ -27,6 +28,11 @@ export class Store extends KeyValues {
     return new Map(body.map((entry) => [entry.key, entry]));
   }
 
+  /** The check's last call of `local`, and what it found. */
+  lastLocal(node: string, finding: string): Step {
+    return responseOf(this.context.lastRequest(node, 'GET /_local'), finding);
+  }
+
   /** Waits until each of these nodes holds this value itself, or with undefined, none. */
   async expectHeld(nodes: readonly string[], key: string, value: string | undefined): Promise<void> {
     for (const node of nodes) {
@@ -37,7 +43,11 @@ export class Store extends KeyValues {
           held = (await this.local(node)).get(key);
           return value ? held?.value === value : !held;
         },
-        { seen: () => (held ? `it lists ${brief(held)}` : "it doesn't"), about: { values: [key] } },
+        {
+          seen: () => (held ? `it lists ${brief(held)}` : "it doesn't"),
+          about: { values: [key] },
+          shownBy: () => [this.lastLocal(node, held ? `${key} is ${brief(held.value)}` : `without ${key}`)],
+        },
       );
     }
   }
@@ -68,17 +78,23 @@ export class Store extends KeyValues {
   /** Waits until every node returns this value at the same time. `expected` says what should happen. */
   async expectAgreement(key: string, value: string, expected: string): Promise<void> {
     let seen = '';
+    let last: Step;
     await this.context.eventually(
       expected,
       async () => {
         for (const node of NODES) {
           const response = await this.get(node, key);
+          last = response;
           seen = `${node} returns ${response.status} ${brief(response.body?.value)}`;
           if (response.status !== 200 || response.body.value !== value) return false;
         }
         return true;
       },
-      { seen: () => seen, impact: `the nodes never agree that ${key} is ${brief(value)}` },
+      {
+        seen: () => seen,
+        impact: `the nodes still don't all return ${brief(value)} for ${key}`,
+        shownBy: () => [last],
+      },
     );
   }
 }

@@ -149,7 +149,7 @@ async function expectCrowdServed(context: CheckContext, when: string): Promise<v
       expected: `${when}, ${crowd.length} clients can join and talk at once`,
       seen: `${client.who} got ${describeFrame(error?.body)}`,
       about: { nodes: [client.socket.name], fields: { type: 'error' } },
-      at: error?.at,
+      shownBy: [error],
     }));
   }
   const path = `/rooms/${ROOM}/messages`;

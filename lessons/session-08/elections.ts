@@ -1,5 +1,11 @@
 /** A model of session 8's contract, for what figure 3 of the paper doesn't cover. */
-import { type CheckContext, isPreVote } from '../../src/verify/authoring.ts';
+import {
+  type CheckContext,
+  CLIENT,
+  isPreVote,
+  lookAt,
+  type NodeResponse,
+} from '../../src/verify/authoring.ts';
 import type { RaftCluster } from '../consensus/cluster.ts';
 import { ELECTION_MAX_MS, electionMaxOf } from '../consensus/settings.ts';
 import type { Health } from '../shared/cluster.ts';
@@ -28,8 +34,8 @@ export class Elections {
   readonly #cluster: RaftCluster;
   /** Where each node's log ended before the faults began. */
   readonly #ends = new Map<string, Position>();
-  /** What the nodes said about themselves, and when (epoch ms). */
-  readonly #said: (Health & { at: number })[] = [];
+  /** What the nodes said about themselves. */
+  readonly #said: (Health & { response: NodeResponse })[] = [];
   /** The proxy may not show who led in this term, or in earlier ones. */
   #unseenTerm = 0;
 
@@ -55,7 +61,8 @@ export class Elections {
       {
         withinMs: 2 * ELECTION_MAX_MS,
         seen: () => `${silent.join(' and ')} sent nothing for twice that long`,
-        impact: 'a node that has no leader stops trying to become one',
+        impact: () => `${silent[0]} still hasn't asked for votes again, although it has no leader`,
+        shownBy: () => [lookAt(silent[0]!, 'is alone, and has sent nothing more')],
         about: () => ({ nodes: silent }),
       },
     );
@@ -79,7 +86,8 @@ export class Elections {
       context.expect(response.term >= term, {
         expected: `${to} enters term ${term} when it hears from that term's leader`,
         seen: `it responds in term ${response.term}`,
-        impact: `${to} can't follow a leader whose term is far ahead`,
+        impact: `${to} hears from the leader of term ${term}, but stays in term ${response.term}`,
+        shownBy: [cluster.lastSent(to)],
       });
     }
     await context.faults.heal();
@@ -97,7 +105,7 @@ export class Elections {
     const ask = async (node: string) => {
       for (; !isOver; await context.elapse(context.scaleTimeout(ASK_EVERY_MS))) {
         const { response } = await context.node(node).try('GET', '/health');
-        if (response?.body?.leader) this.#said.push({ ...response.body, at: Date.now() });
+        if (response?.body?.leader) this.#said.push({ ...response.body, response });
       }
     };
     // If the check is aborted, the work finds out, too.
@@ -124,7 +132,8 @@ export class Elections {
       {
         withinMs: LASTING_WITHIN_MS,
         seen: () => `the leaders of terms ${ended.join(', ')} were all gone sooner`,
-        impact: `${names} can reach each other, but hold one election after another`,
+        impact: `${names} still have no leader that lasts for ${lastsMs} ms`,
+        shownBy: () => [lookAt(CLIENT, `has seen ${ended.length} leaders come and go`)],
         about: { nodes: among },
       },
     );
@@ -143,7 +152,7 @@ export class Elections {
     for (const { message, request, response } of all) {
       if (request?.type !== 'RequestVote' || isPreVote(request) || !response?.data?.voteGranted) continue;
       const { from, to, term, data } = request;
-      const evidence = { about: { message }, at: message.respondedAt!, conclusive: true };
+      const evidence = { shownBy: [message], conclusive: true } as const;
       context.expect(response.term <= term, {
         expected: `${to}, which is in term ${response.term}, refuses ${from}'s request from term ${term}`,
         seen: 'it granted its vote',
@@ -154,19 +163,19 @@ export class Elections {
       context.expect((data.lastLogTerm - own.term || data.lastLogIndex - own.index) >= 0, {
         expected: `${to}, whose log ends with entry ${own.index} from term ${own.term}, votes for no log that's behind`,
         seen: `it voted for ${from}, whose log ends with entry ${data.lastLogIndex} from term ${data.lastLogTerm}`,
-        impact: `${to} votes for ${from}, which lacks entries that may be committed`,
+        impact: `${to} votes for ${from}, whose log is behind its own`,
         ...evidence,
       });
     }
     const led = new Set(appends.map(({ message, request }) => `${message.from} ${request?.term}`));
-    for (const { id, term, leader, at } of isComplete ? this.#said : []) {
+    for (const { id, term, leader, response } of isComplete ? this.#said : []) {
       const hasLed = leader === id || led.has(`${leader} ${term}`) || led.has(`${leader} undefined`);
       context.expect(hasLed || term <= this.#unseenTerm, {
         expected: `in term ${term}, ${id} names the leader of that term, or none`,
         seen: `it named ${leader}, which never led in term ${term}`,
         impact: `${id} says that ${leader} leads in term ${term}, but it doesn't`,
         about: { nodes: [id, leader!], fields: { term } },
-        at,
+        shownBy: [response],
         conclusive: true,
       });
     }

@@ -1,6 +1,6 @@
-import type { CheckContext } from '../../src/verify/authoring.ts';
+import { type CheckContext, CLIENT, lookAt, type Step } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
-import type { Position } from './position.ts';
+import { entryWords, type Position, type WrittenEntry } from './position.ts';
 import { sentEntries } from './sent-entries.ts';
 
 /** A write that got a 200, and the log entry that the response named. */
@@ -10,10 +10,9 @@ export interface Acknowledged {
   index: number;
   /** Since session 9. */
   term?: number;
+  /** The request, and its 200. */
+  step: Step;
 }
-
-/** In session 4, an entry is a write. In session 9, its command is. */
-type LogEntry = Position & { key?: unknown; value?: unknown; command?: Record<string, unknown> | null };
 
 /**
  * Expects every acknowledged write to be in the log, at the index in its response.
@@ -23,17 +22,18 @@ type LogEntry = Position & { key?: unknown; value?: unknown; command?: Record<st
 export function expectInLog(
   context: CheckContext,
   acknowledged: readonly Acknowledged[],
-  log: readonly LogEntry[],
+  log: readonly WrittenEntry[],
   where: string,
 ): void {
-  for (const { key, value, index, term } of acknowledged) {
+  for (const { key, value, index, term, step } of acknowledged) {
     const entry = log[index - (log[0]?.index ?? 1)];
     const write = entry?.command ?? entry;
     const isThere = write?.key === key && write.value === value && (term ?? entry?.term) === entry?.term;
     context.expect(isThere, () => ({
       expected: `the write of ${key}, acknowledged as entry ${index}${term === undefined ? '' : ` of term ${term}`}, is that entry in ${where}`,
       seen: entry === undefined ? 'the log ends before it' : `entry ${index} is ${brief(entry)}`,
-      impact: `${key} = ${brief(value)} was acknowledged, and then lost`,
+      impact: `the write of ${key} is acknowledged as entry ${index}, but the log has ${entry ? 'a different entry' : 'nothing'} there`,
+      shownBy: [step, lookAt(CLIENT, `finds ${entryWords(index, entry)}`)],
       about: { values: [key], fields: { index } },
       evidence: [`writes acknowledged in total: ${acknowledged.length}`],
       conclusive: true,
@@ -48,17 +48,18 @@ export function expectInLog(
 export function expectOnDisks(
   context: CheckContext,
   acknowledged: readonly Acknowledged[],
-  logs: readonly (readonly LogEntry[])[],
+  logs: readonly (readonly WrittenEntry[])[],
 ): void {
-  for (const { key, index } of acknowledged) {
+  for (const { key, index, step } of acknowledged) {
     const count = logs.filter((log) => (log[index - 1]?.command ?? log[index - 1])?.key === key).length;
-    context.expect(count > logs.length / 2, {
+    context.expect(count > logs.length / 2, () => ({
       expected: `more than half of ${logs.length} nodes had entry ${index}, the write of ${key}, on disk when a client got a 200 for it`,
       seen: `after the power failure, ${count === 1 ? 'only one node has' : count === 0 ? 'no node has' : `only ${count} nodes have`} it`,
-      impact: `the write of ${key} was acknowledged, but after a power failure, most nodes don't have it`,
+      impact: `the write of ${key} is acknowledged, but after a power failure, no majority has it`,
+      shownBy: [step, lookAt(CLIENT, `finds ${key} in ${count} of ${logs.length} logs`)],
       about: { values: [key], fields: { index } },
       conclusive: true,
-    });
+    }));
   }
 }
 
@@ -82,6 +83,9 @@ export async function expectConfirmedOnDisks(
       context.expect(logs.get(node)![index - 1]?.term === term, {
         expected: `${node} had entry ${index} on disk when it confirmed it to ${leader}`,
         seen: "after the power failure, it doesn't have that entry",
+        shownBy: [
+          lookAt(node, `has ${entryWords(index, logs.get(node)![index - 1])}, but confirmed term ${term}`),
+        ],
         about: { nodes: [node, leader], fields: { index } },
         hints: [
           "A leader counts a follower's yes as a copy on disk. Where was the entry when that response left?",

@@ -1,4 +1,4 @@
-import type { CheckContext } from '../../src/verify/authoring.ts';
+import { type CheckContext, CLIENT, lookAt } from '../../src/verify/authoring.ts';
 
 /** Clients that send one request after another until they are stopped. */
 export interface RunningClients {
@@ -55,9 +55,11 @@ export function startClients(
     async more(count) {
       const goal = succeeded + count;
       const reached = new Promise<void>((resolve) => waiting.set(goal, resolve));
+      const done = () => succeeded - goal + count;
       const inTime = context.eventually(`${count} more ${what}`, () => succeeded >= goal, {
-        seen: () => `${succeeded - goal + count} of ${count}`,
-        impact: `clients keep trying, but hardly any ${what}`,
+        seen: () => `${done()} of ${count}`,
+        impact: () => `${done() > 0 ? `only ${done()}` : 'none'} of the next ${count} ${what}`,
+        shownBy: () => [lookAt(CLIENT, `gives up: ${done()} of ${count} ${what}`)],
       });
       await Promise.race([reached, inTime, running.then(() => inTime)]);
     },

@@ -1,9 +1,18 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { CheckContext, Hints, UncheckedJson } from '../../src/verify/authoring.ts';
+import {
+  type CheckContext,
+  CLIENT,
+  type Hints,
+  lookAt,
+  type MessageStep,
+  responseOf,
+  type Step,
+  type UncheckedJson,
+} from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import { LOGS_MATCH, ONE_LEADER } from './invariants.ts';
 import { outliers } from './outliers.ts';
-import type { Position } from './position.ts';
+import { entryWords, type Position } from './position.ts';
 
 /** How soon a running node responds to GET /health, ms. */
 const HEALTH_WITHIN_MS = 1_000;
@@ -53,8 +62,8 @@ export interface Message<Data = UncheckedJson> {
 export class Cluster {
   protected readonly context: CheckContext;
   readonly nodes: readonly string[];
-  /** The node seen leading in each term. */
-  readonly #leaders = new Map<number, string>();
+  /** The node seen leading in each term, and the step in which it took over. */
+  readonly #leaders = new Map<number, { node: string; step: Step }>();
 
   /** @param nodes all nodes that replicate one log */
   constructor(context: CheckContext, nodes: readonly string[]) {
@@ -76,8 +85,9 @@ export class Cluster {
     this.context.expect(id === node && isRole && Number.isInteger(term) && isLeader, {
       expected: `GET /health at ${node} returns its id, role, term, and the leader (or null)`,
       seen: brief(response.body),
+      shownBy: [response],
     });
-    if (role === 'leader') this.sawLeader(node, term);
+    if (role === 'leader') this.sawLeader(node, term, response);
     return response.body;
   }
 
@@ -108,7 +118,11 @@ export class Cluster {
       {
         withinMs,
         seen: () => among.map((node, index) => `${node}: ${describe(seen[index])}`).join('; '),
-        impact: `${new Intl.ListFormat('en').format(among)} can reach each other, but can't agree on a leader`,
+        impact: `${new Intl.ListFormat('en').format(among)} still don't agree on a ${after > 0 ? 'new ' : ''}leader`,
+        shownBy: () => [
+          ...among.map((node, index) => lookAt(node, describe(seen[index]))),
+          lookAt(CLIENT, 'stops waiting for them to agree'),
+        ],
         // If candidates ask a silent peer first, and the others only after that, nine elections in ten end in a split
         // vote. That's slow, but correct.
         isTrying: () =>
@@ -129,22 +143,34 @@ export class Cluster {
     await this.context.eventually(
       `the isolated ${node} no longer names a leader`,
       async () => (await this.health(node))?.leader === null,
-      { withinMs: SUCCESSOR_WITHIN_MS, about: { nodes: [node] }, hints: STILL_NAMES_A_LEADER },
+      {
+        withinMs: SUCCESSOR_WITHIN_MS,
+        about: { nodes: [node] },
+        shownBy: () => [this.context.lastRequest(node, 'GET /health')],
+        hints: STILL_NAMES_A_LEADER,
+      },
     );
   }
 
-  /** Notes that a node leads in a term. No other node may ever lead in it. */
-  protected sawLeader(node: string, term: number): void {
-    const known = this.#leaders.get(term) ?? node;
-    this.context.expect(known === node, {
+  /** The step in which a leader that the check has seen took over. */
+  takeoverOf({ term }: Leader): Step {
+    return this.#leaders.get(term)?.step;
+  }
+
+  /** Notes that a message shows a node leading in a term. No other node may ever lead in it. */
+  protected sawLeader(node: string, term: number, message: Step): void {
+    const step = { node, state: { role: 'leader', term }, otherwise: message };
+    const known = this.#leaders.get(term) ?? { node, step };
+    this.context.expect(known.node === node, {
       expected: `only one node leads in term ${term}`,
-      seen: `${known} and ${node} both did`,
-      impact: `${known} and ${node} both lead in term ${term}`,
-      about: { nodes: [known, node], fields: { term }, state: { role: 'leader', term } },
+      seen: `${known.node} and ${node} both did`,
+      impact: `${known.node} and ${node} both lead in term ${term}`,
+      shownBy: [known.step, step],
+      about: { nodes: [known.node, node], fields: { term } },
       invariant: ONE_LEADER,
       conclusive: true,
     });
-    this.#leaders.set(term, node);
+    this.#leaders.set(term, known);
   }
 }
 
@@ -169,8 +195,19 @@ export class LogCluster<Entry extends Position> extends Cluster {
     this.context.expect(isResponse && typeof data === 'object' && data !== null, {
       expected: `${what} gets the response {"type": "${type}Response", "term", "from", "to", "data"}`,
       seen: brief(response.body),
+      shownBy: [response],
     });
     return response.body;
+  }
+
+  /** The last message that `send` has sent to this node, with its response. */
+  lastSent(node: string): MessageStep | undefined {
+    return this.context.lastRequest(node, `POST ${this.#paths.message}`);
+  }
+
+  /** The check's last read of a node's log, and what it found there. */
+  lastRead(node: string, finding: string): Step {
+    return responseOf(this.context.lastRequest(node, `GET ${this.#paths.log}`), finding);
   }
 
   /**
@@ -185,6 +222,7 @@ export class LogCluster<Entry extends Position> extends Cluster {
     this.context.expect(Array.isArray(response.body), {
       expected: `${what} returns a list of entries`,
       seen: brief(response.body),
+      shownBy: [response],
     });
     const entries: Entry[] = response.body;
     let term = 0;
@@ -192,6 +230,9 @@ export class LogCluster<Entry extends Position> extends Cluster {
       this.context.expect(entry?.index === from + position && entry.term >= term, () => ({
         expected: `in ${what}, the next entry has index ${from + position} and a term no earlier than the one before`,
         seen: brief(entries.slice(Math.max(0, position - 1), position + 1)),
+        shownBy: [
+          responseOf(response, `item ${position + 1} is entry ${entry?.index} of term ${entry?.term}`),
+        ],
         invariant: LOGS_MATCH,
         conclusive: true,
       }));
@@ -217,7 +258,12 @@ export class LogCluster<Entry extends Position> extends Cluster {
       {
         withinMs: EQUAL_WITHIN_MS,
         seen: () => describeDifference(nodes, logs),
-        impact: 'the nodes can reach each other, but their logs stay different',
+        impact: () => `the nodes' logs still differ at entry ${firstDifference(logs)}`,
+        shownBy: () => {
+          const index = firstDifference(logs) ?? 0;
+          const looks = nodes.map((node, n) => lookAt(node, `has ${entryWords(index, logs[n]![index - 1])}`));
+          return [...looks, lookAt(CLIENT, `stops waiting: entry ${index} still differs`)];
+        },
         about: () => {
           const index = firstDifference(logs) ?? 0;
           const entries = logs.map((log) => log[index - 1]);
@@ -234,14 +280,18 @@ export class LogCluster<Entry extends Position> extends Cluster {
       for (const entry of log) {
         const other = logs[0]![entry.index - 1];
         if (other === undefined || other.term !== entry.term) continue;
-        this.context.expect(isDeepStrictEqual(other, entry), {
+        this.context.expect(isDeepStrictEqual(other, entry), () => ({
           expected: 'two entries with the same index and term are the same on every node',
           seen: `${nodes[0]} has ${brief(other)}, ${nodes[n]} has ${brief(entry)}`,
           impact: `${nodes[0]} and ${nodes[n]} disagree about what entry ${entry.index} is`,
+          shownBy: [
+            this.lastRead(nodes[0]!, entryWords(entry.index, other)),
+            this.lastRead(nodes[n]!, entryWords(entry.index, entry)),
+          ],
           about: { nodes: [nodes[0]!, nodes[n]!], fields: { index: entry.index } },
           invariant: LOGS_MATCH,
           conclusive: true,
-        });
+        }));
       }
     }
   }

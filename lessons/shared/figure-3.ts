@@ -1,5 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type CheckContext, type Invariant, isPreVote, type Subject } from '../../src/verify/authoring.ts';
+import {
+  type CheckContext,
+  type Invariant,
+  isPreVote,
+  type MessageStep,
+  requestOf,
+  responseOf,
+  type Step,
+  type Subject,
+} from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import {
   COMMITTED_BY_MAJORITY,
@@ -11,7 +20,7 @@ import {
   REMEMBERS_VOTE,
 } from './invariants.ts';
 import { parseJson } from './parse-json.ts';
-import type { Position } from './position.ts';
+import { entryWords, type Position } from './position.ts';
 
 /** How many terms there may have been before the check began, and how many entries were committed in them. */
 const UNSEEN_TERMS = 2;
@@ -23,21 +32,27 @@ export interface Statement {
   id: string;
   currentTerm: number;
   votedFor: string | null;
+  response: MessageStep;
+}
+
+interface SentEntry {
+  entry: Position;
+  step: Step;
 }
 
 /** What happened in a term, as far as the nodes' messages show. */
 class Term {
   leader: string | undefined;
-  /** When the leader first acted as one, epoch ms. */
-  ledAt: number | undefined;
-  /** When it sent that message, epoch ms. */
+  /** The step in which the leader took over. */
+  takeover: Step;
+  /** When it sent its first message as the leader, epoch ms. */
   claimedAt: number | undefined;
   /** Each vote that has reached its candidate, and when it did, epoch ms. */
   readonly votes: { voter: string; candidate: string; at: number }[] = [];
-  /** The entries that the leader sent, by index, and when it first did, epoch ms. */
-  readonly entries = new Map<number, { entry: Position; at: number }>();
-  /** Each index that the leader reported as committed, and when it first did, epoch ms. Oldest first. */
-  readonly commits = new Map<number, number>();
+  /** The entries that the leader sent, by index, and the first message that had them. */
+  readonly entries = new Map<number, SentEntry>();
+  /** Each index that the leader reported as committed, and the first message that did. Oldest first. */
+  readonly commits = new Map<number, Step>();
   /** By node: the highest index up to which its log is known to match the leader's. */
   readonly confirmed = new Map<string, number>();
 
@@ -64,9 +79,8 @@ export async function expectFigure3(
     if (!terms.has(number)) terms.set(number, new Term());
     return terms.get(number)!;
   };
-  for (const { body, response: returned, sentAt, respondedAt, returnedAt } of await context.proxy.messages({
-    path,
-  })) {
+  for (const sent of await context.proxy.messages({ path })) {
+    const { body, response: returned, sentAt, respondedAt, returnedAt } = sent;
     const message = parseJson(body);
     const response = parseJson(returned);
     if (!message) {
@@ -78,12 +92,12 @@ export async function expectFigure3(
     // A pre-vote binds no node, and it can name a term that no node has entered.
     if (isPreVote(message)) continue;
     const { type, term: number, from, to, data } = message;
-    const at = respondedAt ?? sentAt;
+
     const term = termOf(number);
     const isGranted = (response?.data?.voteGranted ?? response?.data?.granted) === true;
     const vote = isGranted && response.term === number ? from : undefined;
     if (Number.isInteger(response?.term)) {
-      expectRemembered(context, { at: respondedAt!, id: to, term: response.term, vote }, statements);
+      expectRemembered(context, { at: respondedAt!, id: to, term: response.term, vote, sent }, statements);
     }
     const votes = type === 'RequestVote' ? [from, ...(vote ? [to] : [])] : [];
     for (const voter of votes) {
@@ -91,47 +105,43 @@ export async function expectFigure3(
         ONE_VOTE,
         `${voter}'s vote in term ${number}`,
         from,
-        at,
-        {
-          nodes: [voter],
-          fields: { type: 'RequestVote', term: number },
-        },
+        voter === from ? requestOf(sent) : sent,
+        { nodes: [voter], fields: { type: 'RequestVote', term: number } },
         (before) => `${voter} votes for both ${before} and ${from} in term ${number}, so both could win`,
       );
       const arrivedAt = voter === from ? sentAt : returnedAt;
       if (arrivedAt !== null) term.votes.push({ voter, candidate: from, at: arrivedAt });
     }
     if (!['AppendEntries', 'Replicate', 'Heartbeat'].includes(type)) continue;
+    const takeover = { node: from, state: { role: 'leader', term: number }, otherwise: requestOf(sent) };
     settled.once(
       ONE_LEADER,
       `the leader of term ${number}`,
       from,
-      at,
-      {
-        nodes: [from, term.leader],
-        fields: { term: number },
-        state: { role: 'leader', term: number },
-      },
+      takeover,
+      { nodes: [from, term.leader], fields: { term: number } },
       (before) => `${before} and ${from} both lead in term ${number}`,
     );
     term.leader = from;
-    term.ledAt ??= at;
+    term.takeover ??= takeover;
     term.claimedAt ??= sentAt;
     const commitIndex = data.leaderCommit ?? data.commitIndex;
-    if (!term.commits.has(commitIndex)) term.commits.set(commitIndex, at);
+    if (!term.commits.has(commitIndex))
+      term.commits.set(commitIndex, requestOf(sent, `committed up to entry ${commitIndex}`));
     let previous = { index: data.prevLogIndex ?? data.prevIndex, term: data.prevLogTerm ?? data.prevTerm };
     for (const entry of data.entries ?? []) {
+      const step = requestOf(sent, entryWords(entry.index, entry));
       settled.once(
         LOGS_MATCH,
         `entry ${entry.index} of term ${entry.term}`,
         { ...entry, after: previous.term },
-        at,
+        step,
         {
           fields: { index: entry.index },
         },
       );
       if (term.entries.get(entry.index)?.entry.term !== entry.term)
-        term.entries.set(entry.index, { entry, at });
+        term.entries.set(entry.index, { entry, step });
       previous = entry;
     }
     if (response?.data?.success === true) term.confirm(to, previous.index);
@@ -148,42 +158,44 @@ export async function expectFigure3(
  */
 function expectRemembered(
   context: CheckContext,
-  report: { at: number; id: string; term: number; vote: string | undefined },
+  report: { at: number; id: string; term: number; vote: string | undefined; sent: MessageStep },
   statements: readonly Statement[],
 ): void {
-  const { id, term, vote } = report;
-  for (const { at, currentTerm, votedFor } of statements.filter((each) => each.id === id)) {
+  const { id, term, vote, sent } = report;
+  for (const { at, currentTerm, votedFor, response } of statements.filter((each) => each.id === id)) {
     if (at <= report.at) continue;
     const isKept = currentTerm > term || (currentTerm === term && (!vote || votedFor === vote));
-    context.expect(isKept, {
+    context.expect(isKept, () => ({
       expected: `${id} remembers what it told another node: that it was in term ${term}${vote ? `, and voted for ${vote}` : ''}`,
       seen: `later, it was in term ${currentTerm}, and had voted for ${votedFor ?? 'no node'}`,
       impact: vote && `${id} votes for ${vote} in term ${term}, and then forgets it, so it could vote twice`,
+      shownBy: [sent, responseOf(response, `currentTerm=${currentTerm} votedFor=${votedFor}`)],
       about: { nodes: [id], fields: { term } },
-      at,
       invariant: REMEMBERS_VOTE,
       conclusive: true,
-    });
+    }));
   }
 }
 
 /** Every committed entry is in the logs of all later leaders. */
 function expectLeadersComplete(context: CheckContext, terms: readonly [number, Term][]): void {
-  const committed = new Map<number, { entry: Position; by: number }>();
+  const committed = new Map<number, SentEntry & { by: number; commit: Step }>();
   for (const [number, { entries, commits }] of terms) {
     const commitIndex = Math.max(0, ...commits.keys());
-    for (const [index, { entry, at }] of entries) {
+    for (const [index, { entry, step }] of entries) {
       const known = committed.get(index);
       context.expect(known === undefined || known.entry.term === entry.term, () => ({
         expected: `entry ${index}, which the leader of term ${known!.by} had committed, stays the same: ${brief(known!.entry)}`,
         seen: `the leader of term ${number} has ${brief(entry)}`,
         impact: `entry ${index} was committed, and then the leader of term ${number} replaced it`,
+        shownBy: [known!.step, known!.commit, step],
         about: { fields: { index } },
-        at,
         invariant: COMMITTED_IS_FINAL,
         conclusive: true,
       }));
-      if (index <= commitIndex && !known) committed.set(index, { entry, by: number });
+      if (index > commitIndex || known) continue;
+      const [, commit] = [...commits].find(([upTo]) => upTo >= index)!;
+      committed.set(index, { entry, step, by: number, commit });
     }
   }
 }
@@ -194,7 +206,10 @@ function expectMajorities(context: CheckContext, terms: readonly [number, Term][
   const isMajority = (nodes: readonly unknown[]) => nodes.length > size / 2;
   /** The highest index that any majority has confirmed so far. */
   let safe = FIRST_ENTRIES;
-  for (const [place, [number, { leader, ledAt, claimedAt, votes, confirmed, commits }]] of terms.entries()) {
+  for (const [
+    place,
+    [number, { leader, takeover, claimedAt, votes, confirmed, commits }],
+  ] of terms.entries()) {
     if (!leader) continue;
     const inTime = votes.filter(({ candidate, at }) => candidate === leader && at <= claimedAt!);
     const voters = [...new Set(inTime.map(({ voter }) => voter))];
@@ -205,9 +220,8 @@ function expectMajorities(context: CheckContext, terms: readonly [number, Term][
       about: {
         nodes: [leader],
         fields: { type: 'RequestVote', term: number },
-        state: { role: 'leader', term: number },
       },
-      at: ledAt,
+      shownBy: [takeover],
       invariant: ELECTED_BY_MAJORITY,
       conclusive: true,
     }));
@@ -218,13 +232,13 @@ function expectMajorities(context: CheckContext, terms: readonly [number, Term][
     }
     // In sessions 4 and 5, nodes also confirm entries in other ways.
     if (confirmed.size === 0) continue;
-    for (const [commitIndex, at] of commits) {
+    for (const [commitIndex, step] of commits) {
       context.expect(commitIndex <= safe, () => ({
         expected: `${leader}, which leads in term ${number}, commits only what more than half of ${size} nodes have: up to entry ${safe}`,
         seen: `it told the others that everything up to entry ${commitIndex} was committed`,
-        impact: `${leader} commits entry ${commitIndex} before a majority has it, so one crash could lose it`,
+        impact: `${leader} commits entry ${commitIndex} before a majority has confirmed it`,
         about: { nodes: [leader], fields: { index: commitIndex } },
-        at,
+        shownBy: [step],
         invariant: COMMITTED_BY_MAJORITY,
         conclusive: true,
       }));
@@ -235,7 +249,7 @@ function expectMajorities(context: CheckContext, terms: readonly [number, Term][
 /** Facts that can never change. */
 class Settled {
   readonly #context: CheckContext;
-  readonly #facts = new Map<string, unknown>();
+  readonly #facts = new Map<string, { value: unknown; step: Step }>();
 
   constructor(context: CheckContext) {
     this.#context = context;
@@ -243,25 +257,25 @@ class Settled {
 
   /**
    * @param what names the fact: "the leader of term 3"
-   * @param at when a message showed it, epoch ms
+   * @param step the step that showed it
    */
   once(
     invariant: Invariant,
     what: string,
     value: unknown,
-    at: number,
+    step: Step,
     about: Subject,
     impact?: (before: unknown) => string,
   ): void {
-    if (!this.#facts.has(what)) this.#facts.set(what, value);
-    const before = this.#facts.get(what);
+    if (!this.#facts.has(what)) this.#facts.set(what, { value, step });
+    const { value: before, step: first } = this.#facts.get(what)!;
     // The fields of an entry can be in any order.
     this.#context.expect(isDeepStrictEqual(before, value), () => ({
       expected: `${what} never changes: ${brief(before)}`,
       seen: brief(value),
       impact: impact?.(before),
       about,
-      at,
+      shownBy: [first, step],
       invariant,
       conclusive: true,
     }));

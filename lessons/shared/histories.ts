@@ -8,6 +8,7 @@ import {
   type NodeClient,
   type NodeResponse,
   type SentRequest,
+  type Step,
 } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import { type RunningClients, startClients } from './clients.ts';
@@ -93,7 +94,7 @@ function unheardOf(node: string, { kind, key }: KeyValueInput, response: NodeRes
   return {
     expected: `${kind} of ${key} at ${node} succeeds, is refused (503), or gets a "maybe" (504)`,
     seen: `${response.status} ${brief(response.body)}`,
-    about: { message: response },
+    shownBy: [response],
   };
 }
 
@@ -111,16 +112,23 @@ async function expectLinearizable(
     );
   }
   if (judgment.verdict === 'not-linearizable') {
+    const stepsOf = (role: string) =>
+      judgment.bars.filter((bar) => bar.role === role).map(({ request }) => stepOf(request));
     context.broken({
       expected: `${workload.name} look as if there were one copy of ${judgment.key}`,
       seen: judgment.sentence,
       impact: judgment.isSpecific
         ? judgment.sentence.slice(0, -1)
         : `clients get responses about ${judgment.key} that can't all be true`,
+      shownBy: [...stepsOf('contradiction'), stepsOf('last')[0]],
       about: { values: [judgment.key] },
       conclusive: true,
       history: judgment.bars,
     });
   }
   return history.size;
+}
+
+function stepOf(request: SentRequest | undefined): Step {
+  return request?.seq === undefined ? undefined : { seq: request.seq };
 }

@@ -69,7 +69,7 @@ export async function expectKeepsServing(
     context.expect(response.status === 200, () => ({
       expected: `${when}, all ${name} at ${node} succeed`,
       seen: `one got ${response.status} ${brief(response.body)} after ${Math.round(response.ms)} ms`,
-      about: { message: response },
+      shownBy: [response],
     }));
   };
 
@@ -154,6 +154,7 @@ async function expectCaughtUp(
   context.broken({
     expected: `${to}, which was down for 2 min, gets the entries that it missed from ${from}`,
     seen: `after ${CATCH_UP_MS / 1_000} s, its log ends at ${has}, not at ${length}`,
-    about: { nodes: [from, to], message: (await context.proxy.messages({ from, to })).at(-1) },
+    about: { nodes: [from, to] },
+    shownBy: [cluster.lastRead(to, `ends at entry ${has}`)],
   });
 }

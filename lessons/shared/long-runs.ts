@@ -1,5 +1,5 @@
 /** What the long runs of all systems share. See `LongRun`. */
-import type { CheckContext } from '../../src/verify/authoring.ts';
+import { type CheckContext, lookAt } from '../../src/verify/authoring.ts';
 
 export const MINUTE_MS = 60_000;
 
@@ -28,6 +28,7 @@ export async function expectStillSending(
   context.expect(silentMs <= withinMs, {
     expected,
     seen: last ? `it last did ${(silentMs / 1_000).toFixed(1)} s ago` : "it hasn't for a long time",
-    about: { nodes: [link.from], message: last },
+    about: { nodes: [link.from] },
+    shownBy: [last, lookAt(link.from, 'has sent no such request since')],
   });
 }

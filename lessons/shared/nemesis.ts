@@ -1,5 +1,7 @@
 import {
   type CheckContext,
+  CLIENT,
+  lookAt,
   type RandomChoices,
   type RandomFault,
   randomFaultsOn,
@@ -176,7 +178,8 @@ export class Nemesis {
     };
     await this.#context.eventually(`${what} at ${node}, because ${when}`, probe, {
       withinMs: PROGRESS_WITHIN_MS,
-      impact: `${when}, but ${node} doesn't serve its clients`,
+      impact: `${node} still doesn't serve its clients, although ${when}`,
+      shownBy: () => [lookAt(CLIENT, `gives up on ${node}`)],
       about: { nodes: [node, ...this.#nodes.filter((other) => !healthy.includes(other))] },
       // Votes can split many times in a row.
       isTrying: () => healths.some((health) => health?.role === 'candidate') && extensions-- > 0,

@@ -37,15 +37,15 @@ export async function expectVotesForNewerLogs<Entry extends Position>(
       about: { fields: { type: 'RequestVote', term: candidateTerm } },
       expected: `${NODE_UNDER_TEST}, whose log ends with entry ${last.index} from term ${last.term}, ${granted ? 'votes' : "doesn't vote"} for a candidate whose log ${why}`,
       seen: `it ${vote.granted ? 'did' : "didn't"}, and that log ends with entry ${log.index} from term ${log.term}`,
-      impact: granted
-        ? undefined
-        : `${NODE_UNDER_TEST} votes for a candidate that may lack committed entries`,
+      impact: `${NODE_UNDER_TEST} ${granted ? 'refuses its vote to' : 'votes for'} a candidate whose log ${why}`,
+      shownBy: [vote.step],
     });
     await withHints(ENTERS_THE_TERM, () =>
       context.expectEqual(
         vote.term,
         candidateTerm,
         `the term of the response to a candidate in term ${candidateTerm}`,
+        { shownBy: [vote.step] },
       ),
     );
   }

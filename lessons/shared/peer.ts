@@ -1,7 +1,8 @@
-import type { CheckContext } from '../../src/verify/authoring.ts';
+import { isDeepStrictEqual } from 'node:util';
+import type { CheckContext, Step } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import type { LogCluster } from './cluster.ts';
-import type { Position } from './position.ts';
+import { entryWords, type Position } from './position.ts';
 
 /** The node under test when the checker plays all other nodes, which aren't running. */
 export const NODE_UNDER_TEST = 'node1';
@@ -18,6 +19,13 @@ export interface AppendOptions {
   term?: number;
   from?: string;
   leaderCommit?: number;
+}
+
+/** node1's response to a candidate. */
+export interface Vote {
+  granted: boolean;
+  term: number;
+  step: Step;
 }
 
 /** node1's response to a leader. */
@@ -38,13 +46,18 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
   /** Where node1's log ended at that time. */
   readonly end: Position;
   /** The candidate that got node1's vote in each term, as `expectVote` saw it. */
-  readonly #votes = new Map<number, string>();
+  readonly #votes = new Map<number, { candidate: string; step: Step }>();
 
   protected constructor(context: CheckContext, cluster: LogCluster<Entry>, term: number, end: Position) {
     this.context = context;
     this.cluster = cluster;
     this.term = term;
     this.end = end;
+  }
+
+  /** The last message that this peer has sent to node1, with its response. */
+  get lastSent(): Step {
+    return this.cluster.lastSent(NODE_UNDER_TEST);
   }
 
   /** Sends entries that follow `prev`, as the leader of a term. */
@@ -101,32 +114,25 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
     this.context.expect(response.success === success, {
       expected: `${NODE_UNDER_TEST} ${success ? 'accepts' : 'refuses'} ${what}`,
       seen: `it ${success ? 'refused' : 'accepted'}: ${this.describe(response)}`,
+      shownBy: [this.lastSent],
     });
     return response;
   }
 
   /** Asks for a vote as a candidate whose log ends at `last`. */
-  async askForVote(
-    term: number,
-    last: Position,
-    from = 'node2',
-  ): Promise<{ granted: boolean; term: number }> {
+  async askForVote(term: number, last: Position, from = 'node2'): Promise<Vote> {
     const data = { lastLogIndex: last.index, lastLogTerm: last.term };
     const response = await this.cluster.send({ type: 'RequestVote', term, from, to: NODE_UNDER_TEST, data });
     // Session 4 calls it `granted`, and Raft calls it `voteGranted`.
     const { granted, voteGranted } = response.data;
-    return { granted: (granted ?? voteGranted) === true, term: response.term };
+    return { granted: (granted ?? voteGranted) === true, term: response.term, step: this.lastSent };
   }
 
   /**
    * Like askForVote, but the request has to be considered. A node that stays with its leader forgets that leader in a
    * restart, and is then asked again. (Raft paper, section 6)
    */
-  async requestVoteWithRetry(
-    term: number,
-    last: Position,
-    from?: string,
-  ): Promise<{ granted: boolean; term: number }> {
+  async requestVoteWithRetry(term: number, last: Position, from?: string): Promise<Vote> {
     const vote = await this.askForVote(term, last, from);
     if (vote.granted || vote.term >= term || !(await this.cluster.health(NODE_UNDER_TEST))?.leader)
       return vote;
@@ -143,15 +149,16 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
     last: Position = this.end,
   ): Promise<number> {
     const vote = await this.requestVoteWithRetry(term, last, from);
-    const earlier = this.#votes.get(term) ?? from;
-    const twice = `${NODE_UNDER_TEST} votes for both ${earlier} and ${from} in term ${term}, so both could win`;
-    if (vote.granted) this.#votes.set(term, from);
-    this.context.expect(vote.granted === granted, {
-      expected: `in term ${term}, ${NODE_UNDER_TEST} ${granted ? 'votes' : "doesn't vote"} for ${from}, ${why}`,
-      seen: vote.granted ? 'it did' : "it didn't",
-      impact: vote.granted && earlier !== from ? twice : undefined,
-    });
-    return vote.term;
+    const earlier = this.#votes.get(term);
+    if (vote.granted) this.#votes.set(term, { candidate: from, step: vote.step });
+    if (vote.granted === granted) return vote.term;
+    const expected = `in term ${term}, ${NODE_UNDER_TEST} ${granted ? 'votes' : "doesn't vote"} for ${from}, ${why}`;
+    const seen = vote.granted ? 'it did' : "it didn't";
+    if (vote.granted && earlier && earlier.candidate !== from) {
+      const impact = `${NODE_UNDER_TEST} votes for both ${earlier.candidate} and ${from} in term ${term}, so both could win`;
+      this.context.broken({ expected, seen, impact, shownBy: [earlier.step, vote.step] });
+    }
+    return this.context.broken({ expected, seen, shownBy: [vote.step] });
   }
 
   /** Reads node1's log after an index. */
@@ -164,7 +171,19 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
     const part = this.end.index > 0 ? ` from entry ${this.end.index + 1} on` : '';
     const what = `${when}, the log of ${NODE_UNDER_TEST}${part}`;
     const log = await this.logAfter(this.end.index);
-    const loss = `${NODE_UNDER_TEST} loses an entry that it has confirmed, which the leader may have committed`;
-    this.context.expectEqual(log, entries, what, undefined, log.length < entries.length ? loss : undefined);
+    const wrong = [...entries, undefined].findIndex((entry, n) => !isDeepStrictEqual(entry, log[n]));
+    const index = this.end.index + wrong + 1;
+    this.context.expectEqual(log, entries, what, {
+      impact:
+        log.length < entries.length
+          ? `${NODE_UNDER_TEST}'s log lacks an entry that it has confirmed`
+          : undefined,
+      shownBy: [
+        this.cluster.lastRead(
+          NODE_UNDER_TEST,
+          `${entryWords(index, log[wrong])}, instead of ${entryWords(index, entries[wrong])}`,
+        ),
+      ],
+    });
   }
 }

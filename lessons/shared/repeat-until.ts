@@ -1,4 +1,4 @@
-import type { CheckContext, EventuallyOptions, NodeResponse } from '../../src/verify/authoring.ts';
+import type { CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 
 /** Responses that say nothing about the key: the request had no effect (503), or may have had one (504). */
@@ -17,17 +17,16 @@ export function repeatUntil(
   expected: string,
   send: () => Promise<NodeResponse>,
   isExpected: (response: NodeResponse) => boolean,
-  { withinMs = 10_000, impact }: Pick<EventuallyOptions, 'withinMs' | 'impact'> = {},
+  { withinMs = 10_000, impact }: { withinMs?: number; impact?: string } = {},
 ): Promise<NodeResponse> {
-  let seen = '';
+  let response: NodeResponse;
   return context.eventually(
     expected,
     async () => {
-      const response = await send();
-      seen = `${response.status} ${brief(response.body)}`;
+      response = await send();
       return isExpected(response) && response;
     },
-    { withinMs, seen: () => seen, impact },
+    { withinMs, seen: () => `${response.status} ${brief(response.body)}`, impact, shownBy: () => [response] },
   );
 }
 
@@ -53,6 +52,6 @@ export function decided(
       context.expectStatus(response, statuses, what);
       return true;
     },
-    { impact: `${what} fails, however often the client tries` },
+    { impact: `${what} still fails, although the client keeps trying` },
   );
 }

@@ -1,10 +1,18 @@
-import type { CallOptions, CheckContext, NodeResponse, UncheckedJson } from '../../src/verify/authoring.ts';
+import type {
+  CallOptions,
+  CheckContext,
+  NodeResponse,
+  Step,
+  UncheckedJson,
+} from '../../src/verify/authoring.ts';
 import { brief } from './brief.ts';
 import { decided, UNAVAILABLE } from './repeat-until.ts';
 
 /** The checker as a client of a key-value store on several nodes. `Options` are the options of a request. */
 export abstract class StoreClient<Options> {
   protected readonly context: CheckContext;
+  /** The acknowledged writes, oldest first. */
+  readonly #writes: NodeResponse[] = [];
 
   constructor(context: CheckContext) {
     this.context = context;
@@ -34,6 +42,11 @@ export abstract class StoreClient<Options> {
     return (await decided(this.context, what, 200, () => this.put(node, key, value, options))).body;
   }
 
+  /** The last write that was acknowledged, as a step of a failure. */
+  get lastWrite(): Step {
+    return this.#writes.at(-1);
+  }
+
   /** Deletes a key, which must succeed before long. Returns the body. */
   async erase(node: string, key: string): Promise<UncheckedJson> {
     const what = this.describe('DELETE', node, key);
@@ -50,17 +63,13 @@ export abstract class StoreClient<Options> {
   ): Promise<UncheckedJson> {
     const what = `${this.describe('GET', node, key, options)} (${why})`;
     const response = await decided(this.context, what, [200, 404], () => this.get(node, key, options));
-    const found =
-      response.status === 404 ? "says that there's no such key" : `returns ${brief(response.body?.value)}`;
-    const impact = `${key} should be ${brief(value)}, but ${node} ${found}`;
-    this.context.expectStatus(response, 200, what, impact);
-    this.context.expectEqual(
-      response.body?.value,
-      value,
-      `the value that ${what} returns`,
-      undefined,
+    const impact = `${key} should be ${brief(value)}, but ${node} ${describeRead(response)}`;
+    const after = this.#writeOf(key, value);
+    this.context.expectStatus(response, 200, what, { status: 404, impact, after });
+    this.context.expectEqual(response.body?.value, value, `the value that ${what} returns`, {
       impact,
-    );
+      shownBy: [...after, response],
+    });
     return response.body;
   }
 
@@ -69,7 +78,9 @@ export abstract class StoreClient<Options> {
     const what = `${this.describe('GET', node, key)} (${why})`;
     const response = await decided(this.context, what, [200, 404], () => this.get(node, key));
     this.context.expectStatus(response, 404, what);
-    this.context.expectEqual(response.body?.error, 'no_such_key', `the error of ${what}`);
+    this.context.expectEqual(response.body?.error, 'no_such_key', `the error of ${what}`, {
+      shownBy: [response],
+    });
   }
 
   /** Reads a key, which must return this value, a 503, or a 504. Any other value is stale. */
@@ -85,14 +96,16 @@ export abstract class StoreClient<Options> {
     this.context.expect(UNAVAILABLE.includes(status) || (status === 200 && body?.value === value), {
       expected: `${this.describe('GET', node, key, options)} (${why}) returns ${JSON.stringify(value)}, or 503 or 504, and nothing older`,
       seen: `${status} ${brief(body)}`,
-      impact: `${key} = ${brief(value)} was acknowledged, but ${node} still returns ${brief(body?.value ?? status)}`,
-      about: { message: response },
+      impact: [200, 404].includes(status)
+        ? `${key} = ${brief(value)} was acknowledged, but ${node} ${describeRead(response)}`
+        : undefined,
+      shownBy: [...this.#writeOf(key, value), response],
       conclusive: true,
     });
     return response;
   }
 
-  protected send(
+  protected async send(
     node: string,
     method: string,
     key: string,
@@ -100,10 +113,21 @@ export abstract class StoreClient<Options> {
     options: Options = {} as Options,
   ): Promise<NodeResponse> {
     const { path, ...callOptions } = this.request(key, options);
-    return this.context.node(node).call(method, path, body, callOptions);
+    const response = await this.context.node(node).call(method, path, body, callOptions);
+    if (method !== 'GET' && response.status === 200) this.#writes.push(response);
+    return response;
+  }
+
+  /** The write that gave the key this value, if this client sent it. */
+  #writeOf(key: string, value: unknown): Step[] {
+    return this.#writes.filter(({ body }) => body?.key === key && body.value === value).slice(-1);
   }
 
   protected describe(method: string, node: string, key: string, options: Options = {} as Options): string {
     return `${method} ${this.request(key, options).path} at ${node}`;
   }
+}
+
+function describeRead({ status, body }: NodeResponse): string {
+  return status === 404 ? "says that there's no such key" : `returns ${brief(body?.value)}`;
 }

@@ -15,6 +15,6 @@ export async function expectEventually(
     `GET /${key}?consistency=eventual at ${node} returns ${JSON.stringify(value)}`,
     () => store.get(node, key, { level: 'eventual' }),
     ({ status, body }) => status === 200 && body?.value === value,
-    { withinMs: 5_000, impact: `${key} = ${JSON.stringify(value)} never shows up at ${node}` },
+    { withinMs: 5_000, impact: `${node} still doesn't return ${key} = ${JSON.stringify(value)}` },
   );
 }

@@ -1,4 +1,4 @@
-import type { CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
+import { type CheckContext, type NodeResponse, responseOf } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { NODE_UNDER_TEST } from '../shared/peer.ts';
 import { UNAVAILABLE } from '../shared/repeat-until.ts';
@@ -64,12 +64,14 @@ async function loseEntriesAndLead(context: CheckContext, drafts: readonly string
   await context.holds(
     'old responses commit nothing',
     async () => {
-      const { commitIndex } = (await context.node(NODE_UNDER_TEST).call('GET', '/health')).body ?? {};
+      const health = await context.node(NODE_UNDER_TEST).call('GET', '/health');
+      const { commitIndex } = health.body ?? {};
       if (!(commitIndex > other.index)) return undefined;
       return {
         expected: `${NODE_UNDER_TEST} commits nothing after entry ${other.index}, because no majority has confirmed that in term ${term}`,
         seen: `its commitIndex is ${commitIndex}: in term ${base.term}, followers confirmed other entries at that index`,
         impact: `entry ${commitIndex} counts as committed, although most nodes don't have it`,
+        shownBy: [responseOf(health, `commitIndex=${commitIndex}`)],
         about: { nodes: [NODE_UNDER_TEST], fields: { type: 'Replicate' } },
         conclusive: true,
       };
@@ -86,7 +88,7 @@ async function loseEntriesAndLead(context: CheckContext, drafts: readonly string
     context.expect(UNAVAILABLE.includes(response.status), {
       expected: `a write whose entry the leader of term ${other.term} has replaced gets a 503 or a 504`,
       seen: `${response.status} ${brief(response.body)}`,
-      about: { message: response },
+      shownBy: [response],
       hints: [
         "The write was still waiting when its leader was replaced. Which entry is at the write's index now?",
         'When a node stops leading, fail the writes that are waiting. Or compare the term of the entry at that index before you respond.',

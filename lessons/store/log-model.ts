@@ -1,8 +1,9 @@
-import type { CheckContext } from '../../src/verify/authoring.ts';
+import { type CheckContext, CLIENT, lookAt } from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { expectFigure3 } from '../shared/figure-3.ts';
 import { killAll } from '../shared/kill-all.ts';
 import { Nemesis } from '../shared/nemesis.ts';
+import { entryWords } from '../shared/position.ts';
 import { oneOf, type RandomSource } from '../shared/rng.ts';
 import { type LogEntry, StoreCluster } from './cluster.ts';
 import { LEVELS, type RequestOptions } from './key-values.ts';
@@ -46,14 +47,14 @@ class LogModel extends StoreModel {
       this.fail(
         this.served.at(-1)!,
         `gets no 200, because only ${half} of ${2 * half} nodes can have it`,
-        'a write is acknowledged, though only half of the nodes have it',
+        'a write is acknowledged, although only half of the nodes can have it',
       );
     await context.faults.heal();
   }
 
   /** Expects the log to have everything that clients were told, and nothing that they didn't ask for. */
   expectLog(log: readonly LogEntry[]): void {
-    const taken = new Set<number>();
+    const taken = new Map<number, Served>();
     for (const operation of this.served.filter(isCommitted)) {
       const { version, value } = operation.served;
       const entry = log[version - 1];
@@ -62,17 +63,20 @@ class LogModel extends StoreModel {
         this.fail(
           operation,
           `matches entry ${version} of all logs, ${there}`,
-          `${told(operation)}, and then that was lost`,
+          `${told(operation)}, but in the end, entry ${version} is ${entry ? 'a different one' : 'missing'}`,
+          [operation.served.response, lookAt(CLIENT, `finds ${entryWords(version, entry)}`)],
         );
       }
       if (operation.writes === undefined) continue;
-      if (taken.has(version))
+      const other = taken.get(version);
+      if (other)
         this.fail(
           operation,
           'gets an entry of its own',
           `two writes of ${operation.key} get the same version`,
+          [other.served.response, operation.served.response],
         );
-      taken.add(version);
+      taken.set(version, operation);
     }
     const unused = this.writes();
     for (const entry of log.filter(({ key }) => key !== null)) {
@@ -80,7 +84,8 @@ class LogModel extends StoreModel {
       this.context.expect(at >= 0, () => ({
         expected: 'each write is in the log at most once, and one that was refused never is',
         seen: `no write accounts for ${brief(entry)}`,
-        impact: `a write of ${entry.key} takes effect twice, or although it was refused`,
+        impact: `the logs end up with one more write of ${entry.key} than clients' requests account for`,
+        shownBy: [lookAt(CLIENT, `finds ${entryWords(entry.index, entry)}`)],
         about: { values: [entry.key], fields: { index: entry.index } },
         conclusive: true,
       }));

@@ -30,8 +30,12 @@ export async function expectOwnRound(
   const [, second, missing] = await reads;
   const where = `at ${from}, whose messages have reached no other node since the read arrived,`;
   const stale = `${from} is cut off, but serves a ${level} read, which could be stale`;
-  const impact = second.response?.status === 200 ? stale : undefined;
-  if (second.response) context.expectStatus(second.response, UNAVAILABLE, `a ${level} read ${where}`, impact);
+
+  if (second.response)
+    context.expectStatus(second.response, UNAVAILABLE, `a ${level} read ${where}`, {
+      status: 200,
+      impact: stale,
+    });
   if (missing.response)
     context.expectStatus(missing.response, UNAVAILABLE, `a ${level} read of a missing key ${where}`);
   await context.faults.heal();

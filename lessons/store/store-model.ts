@@ -1,4 +1,10 @@
-import type { CheckContext, NodeResponse } from '../../src/verify/authoring.ts';
+import {
+  type CheckContext,
+  lookAt,
+  type NodeResponse,
+  type Step,
+  type Steps,
+} from '../../src/verify/authoring.ts';
 import { brief } from '../shared/brief.ts';
 import { type RunningClients, startClients } from '../shared/clients.ts';
 import { below, oneOf, type RandomSource, streamOf } from '../shared/rng.ts';
@@ -28,6 +34,8 @@ export interface Operation extends Request {
   from: number;
   /** Whether it's certain to have had no effect. */
   isRefused?: boolean;
+  /** Set once it has ended. */
+  step?: Step;
   served?: { by: number; value: string | null; version: number; servedBy: string; response: NodeResponse };
 }
 export type Served = Operation & Required<Pick<Operation, 'served'>>;
@@ -93,6 +101,7 @@ export abstract class StoreModel {
         timeoutMs,
         headers: token ? { 'x-session-token': token } : {},
       });
+    operation.step = response ?? silence;
     operation.isRefused = silence?.kind === 'refused' || response?.status === 503;
     if (!response) return false;
     const statuses = [
@@ -110,7 +119,7 @@ export abstract class StoreModel {
       () => ({
         expected: `${describe(request)} returns the key, its version, servedBy, and the value if there is one`,
         seen: brief(response.body),
-        about: { message: response },
+        shownBy: [response],
       }),
     );
     const found = writes !== undefined ? writes : response.status === 404 ? null : value;
@@ -135,7 +144,10 @@ export abstract class StoreModel {
       () => this.send(request, this.context.scaleTimeout(5_000)),
       {
         seen: () => 'it got nothing but a 503, a 504, or no response',
-        impact: `the faults are over, but ${request.node} doesn't serve its clients`,
+        impact: `${describe(request)} still doesn't succeed, although the faults are over`,
+        shownBy: () => [
+          this.context.lastRequest(request.node, `${methodOf(request)} ${pathOf(request.key)}`),
+        ],
       },
     );
   }
@@ -165,7 +177,11 @@ export abstract class StoreModel {
         () => has(write),
         {
           seen: () => `it doesn't have version ${write.served.version} of ${write.key}`,
-          impact: `${away} never catches up`,
+          impact: `${away} still lacks a write that it missed while it was down`,
+          shownBy: () => [
+            write.served.response,
+            lookAt(away, `lacks version ${write.served.version} of ${write.key}`),
+          ],
           about: { nodes: [away], values: [write.key] },
         },
       );
@@ -190,6 +206,7 @@ export abstract class StoreModel {
       isRead
         ? `${told(newer)}, but then ${told(operation)}`
         : `a new write of ${operation.key} gets no higher version than an older one`,
+      [newer.served.response, operation.served.response],
     );
   }
 
@@ -207,14 +224,23 @@ export abstract class StoreModel {
     );
   }
 
-  /** @param expected what the operation should have done: "gets at least version 7" */
-  protected fail(operation: Served, expected: string, impact: string): never {
+  /**
+   * @param expected what the operation should have done: "gets at least version 7"
+   * @param shownBy by default, the operation itself
+   */
+  protected fail(
+    operation: Served,
+    expected: string,
+    impact: string,
+    shownBy: Steps = [operation.served.response],
+  ): never {
     const { key, node, served } = operation;
     this.context.broken({
       expected: `${describe(operation)} ${expected}`,
       seen: `${served.response.status} with version ${served.version}${served.value === null ? '' : ` and ${short(served.value)}`}, served by ${served.servedBy}`,
       impact,
-      about: { nodes: [node, served.servedBy], values: [key], message: served.response },
+      about: { nodes: [node, served.servedBy], values: [key] },
+      shownBy,
       conclusive: true,
     });
   }
@@ -238,6 +264,7 @@ export abstract class StoreModel {
       operation,
       `returns what a write has stored, with that write's version, but ${why}`,
       `${told(operation)}, but ${why}`,
+      [...same.slice(-1).map(({ step }) => step), served.response],
     );
   }
 }

@@ -28,7 +28,8 @@ export function startWriters(
     const { response } = await context.node(node).try('PUT', pathOf(key), { value: key }, options);
     if (!response) return false;
     context.expectStatus(response, [200, 503, 504], `PUT /${key} at ${node}`);
-    if (response.status === 200) acknowledged.push({ key, value: key, index: response.body?.version });
+    if (response.status === 200)
+      acknowledged.push({ key, value: key, index: response.body?.version, step: response });
     return response.status === 200;
   }
   return { acknowledged, ...startClients(context, clients, 'writes are acknowledged', write, pauseMs) };

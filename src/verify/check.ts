@@ -4,6 +4,7 @@ import type { Fault, FaultFunctions } from '../stack/faults/fault.ts';
 import type { Interceptor, ProxyMessage } from '../stack/proxy/protocol.ts';
 import type { Bar } from './linearizability/explain.ts';
 import type { RandomRuns } from './random-runs/random-runs.ts';
+import type { MessageStep, Step, Steps } from './report/steps.ts';
 import type { ScenarioPlan } from './scenario/scenario-plan.ts';
 
 /** A node's response. */
@@ -22,7 +23,7 @@ export interface NodeResponse {
  * No complete response arrived. Only `refused` means that nothing happened. Otherwise, the request might have
  * been carried out.
  */
-interface Silence {
+export interface Silence {
   /** Which of the check's requests it belongs to. */
   seq: number;
   kind: 'refused' | 'timeout' | 'broken';
@@ -56,6 +57,9 @@ export interface NodeClient {
 
 /** A frame that a node sent. */
 export interface Frame {
+  /** With `from`, the node, it says which of the check's messages this is. */
+  seq: number;
+  from: string;
   /** When it was read, in epoch ms. */
   at: number;
   /** Parsed JSON, or the text if it isn't JSON. */
@@ -64,6 +68,9 @@ export interface Frame {
 
 /** How a connection ended, as the client saw it. */
 export interface Ending {
+  /** With `from`, the node, it says which of the check's messages this is. */
+  seq: number;
+  from: string;
   /** Epoch ms. */
   at: number;
   /** A close code from RFC 6455, section 7.4; 1006 if the connection broke without a close frame. */
@@ -84,18 +91,18 @@ export interface ClientSocket {
   readonly frames: readonly Frame[];
   readonly ended: Ending | undefined;
   /** Sends JSON in a text frame. Does nothing if the connection is no longer open. */
-  send(frame: unknown): void;
+  send(frame: unknown): MessageStep;
   /** Sends a text (string) or binary (Buffer) frame unchanged; `what` names it in the timeline. */
   sendRaw(data: string | Buffer, what: string): void;
   /** Sends the first half of a frame of at most 64 KiB and breaks the connection. */
-  cutInMidFrame(frame: unknown): void;
+  cutInMidFrame(frame: unknown): Step;
   /** Stops reading. From then on, whatever the node sends fills up the network's buffers. */
-  pauseReading(): void;
+  pauseReading(): Step;
   resumeReading(): void;
   /** Breaks the connection without a close frame. */
-  cut(): void;
+  cut(): Step;
   /** Closes the connection with a close frame. */
-  close(): void;
+  close(): Step;
 }
 
 /**
@@ -152,44 +159,46 @@ export interface ProxyView {
   respondAs(to: string, handler: FakePeerHandler): void;
 }
 
-/**
- * What a failure is about. The timeline shows the events that have to do with it, however long ago they were,
- * and marks the last one as the place where the property broke.
- */
+/** What a failure is about. The timeline prefers the events that have to do with it, however long ago they were. */
 export interface Subject {
   /**
    * Their events are preferred, so name the nodes that are wrong, rather than all that were asked. Default: the node
-   * that responded to `message`, or else to a client's last request.
+   * that responded in the last of the failure's steps, or else to a client's last request.
    */
   nodes?: readonly (string | undefined)[];
-  /** Texts in the paths and bodies of messages: keys, ids, values that were written. Default: the ids in `message`. */
+  /** Texts in the paths and bodies of messages: keys, ids, values that were written. Default: the ids in that request. */
   values?: readonly unknown[];
   /** A message or a trace matches if it has all of these fields, at any depth: `{ type: 'RequestVote', term: 3 }`. */
   fields?: Readonly<Record<string, unknown>>;
-  /** What the nodes became when the rule broke, if their traces show that: `{ role: 'leader', term: 3 }`. */
-  state?: Readonly<Record<string, unknown>>;
-  /** The response or the proxy's message that's wrong. */
-  message?: { seq: number; from?: string } | undefined;
 }
 
-export interface FailureDetails {
+/** A check that states an impact has to name the steps that show it. */
+type Shown<Words, Named> =
+  | { impact?: undefined; shownBy?: Named | undefined }
+  | { impact: Words | undefined; shownBy: Named };
+
+/**
+ * How a failure is told and drawn.
+ * - `impact` is the harm to a client or to the cluster's safety, as a short clause that makes sense without the check:
+ *   `node1 and node3 both lead in term 4`. Learners read it when one of their functions has a bug. It says only what
+ *   this run has shown, and calls clients what the timeline calls them.
+ * - `shownBy` has the steps that prove the failure. The timeline marks them, and the last one is where it broke. If
+ *   something didn't happen, that's the check's last look at it. Without steps, nothing is marked.
+ */
+export type Explanation = Shown<string, Steps> & { about?: Subject | undefined };
+
+export type FailureDetails = Explanation & {
   /** What the property says should have happened, with this run's values. */
   expected: string;
   /** What happened instead. */
   seen: string;
-  /**
-   * The harm to a client or to the cluster's safety, as a short clause that makes sense without the check:
-   * `node1 and node3 both lead in term 4`. Learners read it when one of their functions has a bug.
-   */
-  impact?: string | undefined;
-  /** Default: the last response or frame that a client got. */
-  about?: Subject | undefined;
+  /** Both of those as one clause, for a failure without an impact: `GET /x gets a 404 instead of a 200`. */
+  inWords?: string;
   /** Lines that prove the failure: requests, responses, states. At most twelve are shown. */
   evidence?: string[];
   /** Operations that contradict each other. They're drawn as bars, and the timeline shows only them and the faults. */
   history?: readonly Bar[];
-  /** When it happened, in epoch ms, if that was some time ago. The timeline ends there. */
-  at?: number | undefined;
+
   /**
    * Set if this is wrong regardless of timing, such as two leaders in one term, or a lost acknowledged write.
    * Other failures don't count if dsc itself was suspended during the check.
@@ -199,6 +208,14 @@ export interface FailureDetails {
   hints?: Hints;
   /** Set if what broke holds in every check. A stage then shows this in place of its own title and hint. */
   invariant?: Invariant;
+};
+
+/** The impact of one particular wrong status. Another status would mean something else. */
+export interface StatusHarm {
+  status: number;
+  impact: string;
+  /** The steps before the response that the impact speaks of. */
+  after?: readonly Step[];
 }
 
 /** A rule that holds at all times, such as one leader for each term. */
@@ -219,23 +236,25 @@ export type Hints =
   | readonly [nudge: string, where: string]
   | readonly [nudge: string, where: string, whereInProject: string];
 
-/** How `eventually` waits. */
-export interface EventuallyOptions {
+/**
+ * How `eventually` waits. For `impact` and `shownBy`, see `Explanation`. Functions are called when the time is up, and
+ * the impact is told after the time that has passed: "after 5 s, bob still has no ack".
+ */
+export type EventuallyOptions = Shown<string | (() => string), () => Steps> & {
   /** The time limit on an idle machine, ms. */
   withinMs?: number;
   /** Describes what was seen instead. */
   seen?: () => string;
-  /** See `FailureDetails`. */
-  impact?: string | undefined;
+
   /** See `FailureDetails`. */
   hints?: Hints;
-  /** See `FailureDetails`. A function is called when the time is up. */
+
   about?: Subject | (() => Subject);
   /** Whether the nodes might only have had bad luck so far. If so, the time limit starts over, a few times. */
   isTrying?: () => boolean;
   /** Called at the deadline: whether the nodes have finished their work. If so, the result is wrong, not late. */
   isSettled?: () => Promise<boolean>;
-}
+};
 
 /**
  * The API through which a check drives the nodes. Each run of a check gets its own context, and everything the check
@@ -261,12 +280,19 @@ export interface CheckContext {
   /** Calls `broken` unless the condition holds. */
   expect(condition: boolean, how: FailureDetails | (() => FailureDetails)): asserts condition;
   /**
-   * The response's status must be one of these.
+   * The response's status must be one of these. The response is the step that shows the failure.
    * @param what names the request in a learner's words. A verb follows, so a clause needs its closing comma.
+   
    */
-  expectStatus(response: NodeResponse, statuses: number | number[], what: string, impact?: string): void;
-  /** Deep equality of JSON values. For `about` and `impact`, see `FailureDetails`. */
-  expectEqual(actual: unknown, expected: unknown, what: string, about?: Subject, impact?: string): void;
+  expectStatus(response: NodeResponse, statuses: number | number[], what: string, harm?: StatusHarm): void;
+  /** Deep equality of JSON values. */
+  expectEqual(actual: unknown, expected: unknown, what: string, explanation?: Explanation): void;
+  /**
+   * The check's latest request to this node that has ended, as a step of a failure.
+   * @param route a method and a path, without a query: `GET /log`
+   * @param containing a text in the request's body
+   */
+  lastRequest(node: string, route: string, containing?: string): MessageStep | undefined;
   /**
    * Polls until the probe returns something other than undefined, null, or false, and returns that. After
    * `withinMs` (scaled for a slow machine), the check fails. An error from the probe ends the polling.
@@ -359,7 +385,10 @@ export interface VirtualFaults {
 }
 
 /** What a check context can do only in virtual time. */
-export type Simulation = Pick<CheckContext, 'leavesOut' | 'afterMessages'> & VirtualFaults;
+export interface Simulation extends Pick<CheckContext, 'leavesOut' | 'afterMessages'>, VirtualFaults {
+  /** The first node that has run into an endless loop, if any. */
+  stuckNode(): string | undefined;
+}
 
 /** What every kind of check has: the property that it tests, and help for when it fails. */
 export interface CheckInfo {

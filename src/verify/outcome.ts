@@ -85,6 +85,8 @@ export interface BrokenProperty extends Mismatch {
   output: string[];
   /** The harm that was done, as a clause: `node1 and node3 both lead in term 4`. */
   impact?: string | undefined;
+  /** `expected` and `seen` as one clause, if they can be put that way. */
+  inWords?: string;
   blame?: Blame;
   /** Help for this particular mistake. */
   hints?: Hints | undefined;

@@ -1,5 +1,6 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext, Step } from '../../../src/verify/authoring.ts';
 import { type RunningClients, startClients } from '../../shared/clients.ts';
+import { timesWords } from '../../shared/count.ts';
 import { Nemesis } from '../../shared/nemesis.ts';
 import { oneOf } from '../../shared/rng.ts';
 import { timeoutOf } from '../../shared/swarm.ts';
@@ -21,6 +22,8 @@ interface Sent {
   at: number;
   /** Whether the client was told that it was handled. */
   succeeded: boolean;
+  /** The client's request, once it has ended. */
+  step?: Step;
 }
 
 export const check: Check = {
@@ -61,7 +64,7 @@ export const check: Check = {
     await clients.stop();
     for (const node of NODES) {
       const inbox = (await messages.inbox(node)).map(({ data }) => data?.mark);
-      for (const { mark, at, succeeded } of sent.filter(({ to }) => to === node)) {
+      for (const { mark, at, succeeded, step } of sent.filter(({ to }) => to === node)) {
         const times = inbox.filter((each) => each === mark).length;
         const isKept = succeeded && at > (backSince.get(node) ?? 0);
         context.expect(times === 1 || (times === 0 && !isKept), () => ({
@@ -69,8 +72,9 @@ export const check: Check = {
           seen: `its inbox has it ${times} times`,
           impact:
             times > 1
-              ? `a client adds 1 once, and ${node} adds it ${times} times`
-              : `${mark} was acknowledged, but ${node} never handled it`,
+              ? `a client adds 1 once, and ${node} adds it ${timesWords(times)}`
+              : `${mark} was acknowledged, but isn't in ${node}'s inbox`,
+          shownBy: [step, messages.inboxHas(node, mark, times)],
           about: { nodes: [node], values: [mark] },
           conclusive: true,
         }));
@@ -106,7 +110,8 @@ function startSenders(context: CheckContext, sent: Sent[]): RunningClients {
     sent.push(message);
     const body = { to, type: 'add', data: { n: 1, mark: message.mark }, deadlineMs: DEADLINE_MS };
     const timeoutMs = timeoutOf(context, 2 * DEADLINE_MS);
-    const { response } = await context.node(from).try('POST', '/send', body, { timeoutMs });
+    const { response, silence } = await context.node(from).try('POST', '/send', body, { timeoutMs });
+    message.step = response ?? silence;
     if (response) context.expectStatus(response, [200, 504], `POST /send from ${from} to ${to}`);
     if (response?.status === 504) new Messages(context).expectTimeout(response, DEADLINE_MS, to);
     message.succeeded = response?.status === 200;

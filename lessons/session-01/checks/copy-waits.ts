@@ -1,5 +1,6 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
 import { brief } from '../../shared/brief.ts';
+import { timesWords } from '../../shared/count.ts';
 import { postAndHangUp } from '../../shared/hang-up.ts';
 import { Messages } from '../messages.ts';
 import { NODES, shortTimeouts } from '../settings.ts';
@@ -31,7 +32,7 @@ export const check: Check = {
     const [original, copy] = await Promise.all([first, messages.message('node2', envelope)]);
     context.expectStatus(original, 200, 'the slow message');
     context.expectStatus(copy, 200, 'its copy, sent while the first was being handled,');
-    context.expectEqual(copy.body, original.body, 'the response to the copy', { message: copy });
+    context.expectEqual(copy.body, original.body, 'the response to the copy', { shownBy: [original, copy] });
     await messages.expectHandled('node2', mark, 1, 'a copy arrived while the first was being handled');
     await expectWorkGoesOn(context, messages);
     context.fact(`the copy waited ${Math.round(copy.ms)} ms for the first one's reply`);
@@ -59,20 +60,22 @@ async function expectWorkGoesOn(context: CheckContext, messages: Messages): Prom
       hints,
     },
   );
-  const { response } = await context
+  const { response, silence } = await context
     .node('node2')
     .try('POST', '/message', { to: 'node2', ...envelope }, { timeoutMs: 10 * ms });
   context.expect(response?.status === 200 && response.body?.reply?.ms === ms, {
     expected: `a copy of ${id} gets the reply, although the first sender has hung up`,
     seen: response ? `${response.status} ${brief(response.body)}` : 'it got no response',
-    impact: `a sender gives up on one attempt, and then ${id} never gets a reply`,
+    impact: `a sender gives up on one attempt, and its next one doesn't get the reply`,
+    shownBy: [response ?? silence],
     hints,
   });
   const times = await count();
   context.expect(times === 1, {
     expected: `node2 handles ${id} once: the first sender hung up, and then a copy arrived`,
     seen: `its inbox has it ${times} times`,
-    impact: `node2 handles the same message ${times} times`,
+    impact: `node2 handles the same message ${timesWords(times)}`,
+    shownBy: [messages.inboxHas('node2', id, times)],
     about: { nodes: ['node2'], values: [id] },
     conclusive: true,
     hints,

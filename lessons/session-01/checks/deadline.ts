@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, type MessageStep, requestOf } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
 import { NODES, shortTimeouts } from '../settings.ts';
 
@@ -51,17 +51,23 @@ async function sendInVain(context: CheckContext, to: string, type: string, data:
       expected: `the response about ${whom} comes after ${DEADLINE_MS} ms`,
       seen: `it came after ${ms} ms, even allowing for ${Math.round(context.slackMs)} ms of delay on this machine`,
       impact: `a client with a deadline of ${DEADLINE_MS} ms has to wait for ${ms} ms`,
+      shownBy: [response],
     });
     context.note(`the 504 about ${whom} came after ${ms} ms`);
   }
 }
 
-function expectNoLateAttempt(context: CheckContext, to: string, attempts: { sentAt: number }[]): void {
+function expectNoLateAttempt(
+  context: CheckContext,
+  to: string,
+  attempts: (MessageStep & { sentAt: number })[],
+): void {
   const last = Math.round((attempts.at(-1)?.sentAt ?? 0) - (attempts[0]?.sentAt ?? 0));
   context.expect(last <= DEADLINE_MS + context.slackMs, {
     expected: `no attempt starts after the deadline of ${DEADLINE_MS} ms`,
     seen: `the last attempt to ${to} started ${last} ms after the first`,
     impact: `node1 is still sending a message ${last} ms later, though its deadline was ${DEADLINE_MS} ms`,
+    shownBy: [requestOf(attempts[0]), requestOf(attempts.at(-1))],
     about: { nodes: ['node1', to], fields: { to } },
   });
 }

@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, requestOf } from '../../../src/verify/authoring.ts';
 import { parseJson } from '../../shared/parse-json.ts';
 import { Messages } from '../messages.ts';
 import { NODES, shortTimeouts } from '../settings.ts';
@@ -65,7 +65,8 @@ async function expectEnvelope(context: CheckContext): Promise<void> {
     {
       expected: 'node1 posts {"id","type","from","to","data"} to /message at node2',
       seen: first ? `it posted ${first.body}` : 'it posted nothing',
-      about: { nodes: ['node1'], message: first },
+      about: { nodes: ['node1'] },
+      shownBy: [requestOf(first)],
     },
   );
 }

@@ -24,7 +24,7 @@ export const check: Check = {
     );
     for (const refused of refusals) {
       context.expectStatus(refused, 400, `one of ${COPIES} copies of a message of an unknown type`);
-      context.expectEqual(refused.body?.error, 'unknown_type', 'the error', { message: refused });
+      context.expectEqual(refused.body?.error, 'unknown_type', 'the error', { shownBy: [refused] });
     }
     await messages.expectHandled('node2', mark, 0, 'its type is unknown');
     const fixed = await messages.message('node2', { id, type: 'echo', data: { mark } });

@@ -1,5 +1,5 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
-import { Messages } from '../messages.ts';
+import { type Check, type CheckContext, requestOf, type Step } from '../../../src/verify/authoring.ts';
+import { type Attempt, Messages } from '../messages.ts';
 import { NODES, shortTimeouts } from '../settings.ts';
 
 const SENDS = 8;
@@ -48,7 +48,8 @@ export const check: Check = {
     const marks = Array.from({ length: SENDS }, () => context.unique('pause'));
     await Promise.all(marks.map((mark) => messages.send('node1', 'node2', 'echo', { mark }, deadlineMs)));
     await messages.requireTraffic('node1', 'node2');
-    const pauses = await Promise.all(marks.map((mark) => pausesOf(messages, 'node1', mark)));
+    const sends = await Promise.all(marks.map((mark) => messages.attemptsAtTheProxy('node1', 'node2', mark)));
+    const pauses = sends.map(pausesOf);
     // Levels that only a few sends reached prove little: a single late timestamp could decide the verdict.
     const lengths = pauses.map((each) => each.length).sort((a, b) => a - b);
     const levels = Math.min(8, lengths[SENDS / 2]!);
@@ -57,10 +58,10 @@ export const check: Check = {
       seen: `half of the ${SENDS} sends made no more than ${levels + 1} attempts`,
       evidence: pauses.map(row),
     });
-    for (let level = 0; level < levels; level++) judgeGrowth(context, pauses, level);
-    judgeMaximum(context, pauses);
+    for (let level = 0; level < levels; level++) judgeGrowth(context, sends, level);
+    judgeMaximum(context, sends);
     judgeShortest(context, pauses);
-    judgeJitter(context, pauses);
+    judgeJitter(context, sends);
     context.fact(
       `two senders, two sets of pauses: ${list(pauses[0]!.slice(0, 6))} and ${list(pauses[1]!.slice(0, 6))} ms`,
     );
@@ -72,29 +73,44 @@ export const check: Check = {
  * That can't be seen within a single node.
  */
 async function expectOutOfStep(context: CheckContext, messages: Messages, deadlineMs: number): Promise<void> {
-  const pauses = await Promise.all(
+  const sends = await Promise.all(
     ['node1', 'node3'].map(async (from) => {
       const mark = context.unique('in-step');
       await messages.send(from, 'node2', 'echo', { mark }, deadlineMs);
-      return pausesOf(messages, from, mark);
+      return messages.attemptsAtTheProxy(from, 'node2', mark);
     }),
   );
-  const [one, other] = pauses as [number[], number[]];
+  const [one, other] = sends.map(pausesOf) as [number[], number[]];
   const count = Math.min(one.length, other.length);
   const areEqual = one.slice(0, count).every((pause, index) => Math.abs(pause - other[index]!) < GRAIN_MS);
-  context.expect(count < ENOUGH_PAUSES || !areEqual, {
+  context.expect(count < ENOUGH_PAUSES || !areEqual, () => ({
     expected: 'two nodes that send to the same peer pause for different times, so that they get out of step',
     seen: `node1 and node3 both paused for ${list(one.slice(0, count))} ms`,
-    impact: 'node1 and node3 retry in lockstep, so they hit a struggling peer at the same moments',
+    impact: `node1 and node3 retry in lockstep: their first ${count} pauses are the same`,
+    shownBy: [...pauseIn(sends[0]!, count - 1), ...pauseIn(sends[1]!, count - 1)],
     hints: [
       'Both nodes run the same code. What could make their pauses different?',
       'Look at the random numbers for the pauses. With a fixed seed, every node draws the same ones.',
     ],
-  });
+  }));
 }
 
-async function pausesOf(messages: Messages, from: string, mark: string): Promise<number[]> {
-  const attempts = await messages.attemptsAtTheProxy(from, 'node2', mark);
+/** The two attempts around one of a send's pauses. @param level how many pauses came before it */
+function pauseIn(attempts: Attempt[], level: number): [Step, Step] {
+  const ms = Math.round(pausesOf(attempts)[level]!);
+  return [
+    requestOf(attempts[level]!.message, `attempt ${level + 1}`),
+    requestOf(attempts[level + 1]!.message, `attempt ${level + 2}, ${ms} ms later`),
+  ];
+}
+
+/** The two attempts around a pause that took this many ms. */
+function pauseOf(sends: Attempt[][], ms: number): [Step, Step] {
+  const attempts = sends.find((each) => pausesOf(each).includes(ms))!;
+  return pauseIn(attempts, pausesOf(attempts).lastIndexOf(ms));
+}
+
+function pausesOf(attempts: Attempt[]): number[] {
   return attempts.slice(1).map(({ at }, index) => at - attempts[index]!.at);
 }
 
@@ -102,26 +118,30 @@ async function pausesOf(messages: Messages, from: string, mark: string): Promise
  * Delays can only make gaps longer. So if even the longest gap of eight sends is too short, the pauses don't
  * grow.
  */
-function judgeGrowth(context: CheckContext, pauses: number[][], level: number): void {
+function judgeGrowth(context: CheckContext, sends: Attempt[][], level: number): void {
+  const pauses = sends.map(pausesOf);
   const gaps = pauses.map((each) => each[level]).filter((gap) => gap !== undefined);
   const least = ceilingOf(level) / 2;
   context.expect(Math.max(...gaps) >= least - GRAIN_MS, () => ({
     expected: `after ${level + 1} failed attempts, the pause is at least ${least} ms`,
     seen: `the longest of ${gaps.length} pauses was ${Math.round(Math.max(...gaps))} ms`,
-    impact: `after ${level + 1} failures in a row, senders still hammer their peer every ${Math.round(Math.max(...gaps))} ms`,
+    impact: `after ${level + 1} failures in a row, senders pause for at most ${Math.round(Math.max(...gaps))} ms, instead of at least ${least}`,
+    shownBy: pauseIn(sends.find(({ length }) => length > level + 1)!, level),
     evidence: pauses.map(row),
   }));
 }
 
 /** Without a limit, pauses at this level are more than twice the maximum. No machine is that late half of the time. */
-function judgeMaximum(context: CheckContext, pauses: number[][]): void {
+function judgeMaximum(context: CheckContext, sends: Attempt[][]): void {
+  const pauses = sends.map(pausesOf);
   const late = pauses.flatMap((gaps) => gaps.slice(FAR_LEVEL)).sort((a, b) => a - b);
   if (late.length < SENDS / 2) return;
   const middle = late[Math.floor(late.length / 2)]!;
   context.expect(middle <= Math.max(2 * MAX_MS, context.scaleTimeout(MAX_MS)), () => ({
     expected: `the pauses stop growing at ${MAX_MS} ms (BACKOFF_MAX_MS)`,
     seen: `after ${FAR_LEVEL + 1} or more failed attempts, half of the pauses were longer than ${Math.round(middle)} ms`,
-    impact: `senders pause for ${Math.round(middle)} ms and more, so they're slow to notice that a peer is back`,
+    impact: `senders pause for ${Math.round(middle)} ms and more, although the limit is ${MAX_MS} ms`,
+    shownBy: pauseOf(sends, middle),
     evidence: pauses.map(row),
   }));
 }
@@ -145,7 +165,8 @@ function judgeShortest(context: CheckContext, pauses: number[][]): void {
  * Random pauses are spread over their whole range. Without randomness, all pauses at the maximum are the same, and only
  * delays spread them. The lowest and the highest tenth are left out, so that a few late ones can't hide that.
  */
-function judgeJitter(context: CheckContext, pauses: number[][]): void {
+function judgeJitter(context: CheckContext, sends: Attempt[][]): void {
+  const pauses = sends.map(pausesOf);
   const longest = pauses.flatMap((gaps) => gaps.filter((_, level) => ceilingOf(level) === MAX_MS));
   longest.sort((a, b) => a - b);
   if (longest.length < 5 * SENDS) return;
@@ -154,7 +175,8 @@ function judgeJitter(context: CheckContext, pauses: number[][]): void {
   context.expect(spread >= MAX_MS / 4, () => ({
     expected: `the ${longest.length} longest pauses of ${SENDS} senders are spread over about ${MAX_MS / 2} ms`,
     seen: `most of them are within ${spread.toFixed(1)} ms of each other`,
-    impact: `${SENDS} senders retry in lockstep, so they all hit a struggling peer at once`,
+    impact: `${SENDS} senders retry at nearly the same pace: most of their longest pauses are within ${Math.ceil(spread)} ms of each other`,
+    shownBy: [...pauseOf(sends, longest[tenth]!), ...pauseOf(sends.toReversed(), longest.at(-1 - tenth)!)],
     evidence: pauses.map(row),
   }));
 }

@@ -39,7 +39,7 @@ export const check: Check = {
           message.body,
           responses[0]!.body,
           'the response to a copy, compared with the first one,',
-          { message },
+          { shownBy: [responses[0], message] },
         );
       }
       context.expectEqual(

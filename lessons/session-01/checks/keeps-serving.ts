@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, CLIENT, lookAt } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
 import { NODES, shortTimeouts } from '../settings.ts';
 
@@ -43,20 +43,21 @@ export const check: Check = {
     const firstToEnd = Promise.race([
       slow.then((response) => {
         context.expectStatus(response, 200, 'the slow message');
-        return 'that message';
+        return { what: 'that message', response };
       }),
       Promise.race(inVain).then((response) => {
         messages.expectTimeout(response, busyMs, 'a peer that resets the connection');
-        return 'one of those sends';
+        return { what: 'one of those sends', response };
       }),
     ]);
     const began = performance.now();
     const ended = await Promise.race([firstToEnd, echo(context, messages)]);
-    context.expect(ended === undefined, {
+    context.expect(ended === undefined, () => ({
       expected: `node2 responds to ${SENDS} echoes while one message keeps it busy for ${busyMs} ms and ${IN_VAIN} of its own sends wait for a peer`,
-      seen: `the echoes were still waiting when ${ended} ended`,
-      impact: 'one slow message keeps all other clients of node2 waiting',
-    });
+      seen: `the echoes were still waiting when ${ended!.what} ended`,
+      impact: 'quick messages to node2 are still waiting when its slow work ends',
+      shownBy: [ended!.response, lookAt(CLIENT, 'is still waiting for the echoes')],
+    }));
     const tookMs = Math.round(performance.now() - began);
     await messages.requireTraffic('node2', 'node3');
     context.fact(

@@ -30,6 +30,7 @@ export const check: Check = {
       copy.body,
       first.body,
       `the response to a copy that arrives ${OTHERS} messages later`,
+      { shownBy: [first, copy] },
     );
     await messages.expectHandled('node3', mark, 1, `a copy arrived ${OTHERS} messages later`);
     context.fact(`a copy was recognized ${OTHERS} messages later`);

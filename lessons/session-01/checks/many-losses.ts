@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, responseOf } from '../../../src/verify/authoring.ts';
 import { Messages } from '../messages.ts';
 import { NODES, shortTimeouts } from '../settings.ts';
 
@@ -41,6 +41,9 @@ export const check: Check = {
       expected: `node2's counter grows by ${ADDS}${unknown > 0 ? `, less up to ${unknown} of unknown outcome` : ''}`,
       seen: `it grew by ${grown}`,
       impact: `clients add 1 to a counter ${ADDS} times, and it grows by ${grown}`,
+      shownBy: [
+        responseOf(context.lastRequest('node2', 'POST /message'), `the counter has grown by ${grown}`),
+      ],
     });
     const attempts = responses.reduce((sum, response) => sum + (response.body?.attempts ?? 0), 0);
     context.fact(

@@ -26,7 +26,7 @@ export const check: Check = {
           action: 'lose-request',
           times: LOST,
         });
-        const { id, attempts } = await messages.deliver('node1', to, 'add', { n: 1, mark });
+        const { id, attempts, step } = await messages.deliver('node1', to, 'add', { n: 1, mark });
         const atTheProxy = (await messages.attemptsAtTheProxy('node1', to, mark)).map(
           (attempt) => attempt.id,
         );
@@ -35,24 +35,29 @@ export const check: Check = {
           expected: `all attempts of one send have the id that the client gets (${id})`,
           seen: `${atTheProxy.length} attempts had ${new Set(atTheProxy).size} different ids`,
           about: { values: atTheProxy },
+          shownBy: [step],
           evidence: atTheProxy.map((each, index) => `attempt ${index + 1}: id ${each}`),
         });
         context.expect(attempts > LOST, {
           expected: `with ${LOST} requests lost, "attempts" is at least ${LOST + 1}`,
           seen: String(attempts),
+          shownBy: [step],
         });
-        return id;
+        return { id, step };
       }),
     );
-    const sendSame = async () => (await messages.deliver('node1', 'node2', 'echo', 'the same')).id;
+    const sendSame = () => messages.deliver('node1', 'node2', 'echo', 'the same');
     sends.push(await sendSame(), await sendSame());
     await context.faults.restart('node1');
     sends.push(await sendSame());
-    const repeated = sends.find((id, n) => sends.indexOf(id) < n);
+    const [first, second] =
+      [...Map.groupBy(sends, ({ id }) => id).values()].find(({ length }) => length > 1) ?? [];
+    const repeated = first?.id;
     context.expect(repeated === undefined, {
       expected: 'each send has a new id, even with the same content, or after a restart',
       seen: `node1 used ${repeated} twice`,
-      impact: 'node1 gives two messages the same id, so the second one is taken for a copy',
+      impact: 'node1 gives two messages the same id',
+      shownBy: [first?.step, second?.step],
       about: { values: [repeated] },
       conclusive: true,
       hints: [

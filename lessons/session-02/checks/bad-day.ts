@@ -52,8 +52,12 @@ async function workOffBacklog(context: CheckContext): Promise<void> {
   const ids: string[] = [];
   while (ids.length < BACKLOG) ids.push((await queue.add(null)).id);
   for (const id of ids) {
-    const { task } = await queue.expectLease('w1', `${id} is waiting`);
+    const { task, step } = await queue.expectLease('w1', `${id} is waiting`);
     const impact = `${task.id} jumps the queue, ahead of ${id}`;
-    context.expectEqual(task.id, id, 'the next task of a long backlog', { values: [id] }, impact);
+    context.expectEqual(task.id, id, 'the next task of a long backlog', {
+      about: { values: [id] },
+      impact,
+      shownBy: [step],
+    });
   }
 }

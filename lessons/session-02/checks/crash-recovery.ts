@@ -90,7 +90,7 @@ async function expectReportsKept(
     [kept.status, kept.result],
     ['completed', 'well done'],
     `${done}, completed before the crash,`,
-    { values: [done] },
+    { about: { values: [done] }, shownBy: [queue.lastRead] },
   );
   context.expectEqual(
     (await queue.task(failed)).retries,
@@ -117,6 +117,7 @@ async function expectLeaseRevoked(context: CheckContext, queue: Queue, old: Gran
     { status, retries },
     { status: 'pending', retries: 0 },
     `${id}, whose lease was running when the broker died,`,
+    { shownBy: [queue.lastRead] },
   );
   await refused(queue, old);
 }
@@ -138,6 +139,7 @@ async function leaseAgain(context: CheckContext, queue: Queue, { task }: Grant):
   context.expect(grant.task.id === task.id, {
     expected: `w2 gets ${task.id}, because the other tasks are completed, or still in the pause after a failure`,
     seen: `it got ${grant.task.id}`,
+    shownBy: [grant.step],
     about: { values: [task.id, grant.task.id] },
     hints: NOT_AVAILABLE,
   });

@@ -70,7 +70,8 @@ async function deliverUntilFailed(
       context.expect(rows.length <= MAX_RETRIES + 1, {
         expected: `${id} is given out ${MAX_RETRIES + 1} times, and then its status is "failed" (MAX_RETRIES is ${MAX_RETRIES})`,
         seen: `it was given out again, in delivery ${rows.length}`,
-        impact: `${id} keeps failing, and the broker doesn't give up on it when it should`,
+        impact: `${id} has failed ${MAX_RETRIES + 1} times, and is given out again, although MAX_RETRIES is ${MAX_RETRIES}`,
+        shownBy: [grant.step],
         about: { values: [id] },
         evidence: rows,
       });
@@ -85,6 +86,7 @@ async function deliverUntilFailed(
   context.expect(rows.length === MAX_RETRIES + 1, {
     expected: `${id} is given out ${MAX_RETRIES + 1} times before its status is "failed" (MAX_RETRIES is ${MAX_RETRIES})`,
     seen: `it was given out only ${rows.length} times`,
+    shownBy: [queue.lastRead],
     about: { values: [id] },
     evidence: rows,
   });
@@ -95,7 +97,7 @@ async function expectAlive(context: CheckContext, queue: Queue, id: string): Pro
   await context.eventually(
     `${id} comes back from its silent worker or is set aside`,
     async () => (await queue.task(id)).status !== 'processing',
-    { withinMs: 3_000, about: { values: [id] } },
+    { withinMs: 3_000, about: { values: [id] }, shownBy: () => [queue.lastRead] },
   );
 }
 
@@ -106,6 +108,7 @@ async function expectStillFailed(context: CheckContext, queue: Queue, ids: strin
       status,
       'failed',
       `the status of ${id} after ${MAX_RETRIES + 1} failed deliveries and a restart`,
+      { shownBy: [queue.lastRead] },
     );
   }
   const failed = (await queue.tasks('failed')).filter(({ id }) => ids.includes(id));
@@ -119,6 +122,7 @@ async function expectStillFailed(context: CheckContext, queue: Queue, ids: strin
   context.expect(none === undefined, {
     expected: "a failed task isn't given out",
     seen: `w9 got ${none?.leaseId}`,
+    shownBy: [queue.lastLease],
   });
 }
 
@@ -132,6 +136,7 @@ async function startsOver(context: CheckContext, queue: Queue, id: string): Prom
   context.expect(first.task.id === ahead.id, {
     expected: `${ahead.id} is given out first, because it was available before ${id} was retried`,
     seen: `${first.task.id} was given out first`,
+    shownBy: [first.step],
     about,
   });
   await queue.complete(first);
@@ -143,6 +148,7 @@ async function startsOver(context: CheckContext, queue: Queue, id: string): Prom
     expected: `after its retry by hand, ${id} fails once, and is given out again within ${pauseMs} ms (BACKOFF_BASE_MS)`,
     seen: `w2 got a 204, and the task is ${status} with retries ${retries}`,
     about,
+    shownBy: [queue.lastLease],
   });
   await expectLowerLimit(context, queue, id);
 }
@@ -156,6 +162,7 @@ async function expectLowerLimit(context: CheckContext, queue: Queue, id: string)
   context.expect(status === 'failed', {
     expected: `${id} is failed, because MAX_RETRIES is 0 since the restart`,
     seen: `it's ${status} with retries ${retries}`,
+    shownBy: [queue.lastRead],
     about: { values: [id] },
     hints: [
       'The limit was lowered, so this task was already past it. How does your code compare retries with the limit?',
@@ -173,13 +180,17 @@ async function revive(context: CheckContext, queue: Queue, ids: string[]): Promi
       { status, retries },
       { status: 'pending', retries: 0 },
       `${id} after the retry by hand`,
+      { shownBy: [queue.lastRead] },
     );
   }
   await queue.finish(ids);
   for (const id of ids) {
     const what = `POST /task/${id}/retry, now that it's completed,`;
     const response = await retry(id);
-    context.expectStatus(response, 409, what, `${id} is done twice`);
+    context.expectStatus(response, 409, what, {
+      status: 200,
+      impact: `${id} is completed, but the broker accepts a retry of it`,
+    });
     context.expectEqual(response.body?.error, 'not_failed', `the error of ${what}`);
   }
   context.expectStatus(await retry('unknown'), 404, 'POST /task/unknown/retry');

@@ -21,16 +21,14 @@ export const check: Check = {
     const first = await queue.expectLease('w1', 'two are waiting');
     context.expectEqual(first.task.id, failing.id, 'the id of the task that is given out first, the oldest,');
     const failedAt = performance.now();
-    context.expectStatus(
-      await queue.fail(first, 'the oven is cold'),
-      200,
-      `failing ${failing.id} under its lease`,
-    );
+    const failure = await queue.fail(first, 'the oven is cold');
+    context.expectStatus(failure, 200, `failing ${failing.id} under its lease`);
     const { status, retries } = await queue.task(failing.id);
     context.expectEqual(
       { status, retries },
       { status: 'pending', retries: 1 },
       `${failing.id} after it failed once`,
+      { shownBy: [failure, queue.lastRead] },
     );
     const late = 'the lease under which it failed, used again';
     await queue.expectUnchanged(failing.id, late, async () =>
@@ -40,7 +38,8 @@ export const check: Check = {
     context.expect(second !== undefined, {
       expected: `${behind.id}, which is ready, is given out while the failed ${failing.id} waits out its pause`,
       seen: 'POST /lease returned 204: no task is ready',
-      impact: `${failing.id} fails, and holds up ${behind.id}, which is ready`,
+      impact: `${failing.id} fails, and then a worker gets no task, although ${behind.id} is ready`,
+      shownBy: [failure, queue.lastLease],
       about: { values: [behind.id, failing.id] },
     });
     await expectPause(second.task.id, second.gotAt);
@@ -59,6 +58,7 @@ export const check: Check = {
         expected: `${failing.id} waits at least ${SHORTEST_PAUSE_MS} ms after it failed (BACKOFF_BASE_MS is ${longTimeouts.BACKOFF_BASE_MS})`,
         seen: `it was given out again after ${Math.round(pauseMs)} ms`,
         about: { values: [failing.id] },
+        shownBy: [failure, queue.lastLease],
       });
     }
   },

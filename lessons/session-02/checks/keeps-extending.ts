@@ -1,4 +1,4 @@
-import type { CheckContext } from '../../../src/verify/authoring.ts';
+import { type CheckContext, lookAt } from '../../../src/verify/authoring.ts';
 import { stageCheck } from '../../shared/stages.ts';
 import { longWork } from '../long-runs/long-work.ts';
 import { ACTIONS, expectPauses, FAILURES, type Outage } from '../outage.ts';
@@ -50,7 +50,7 @@ async function expectAnotherExtension(context: CheckContext, { from, path, actio
       (await context.proxy.messages({ from, to: 'broker', path })).some(({ seq }) => seq > failed.seq),
     {
       seen: () => 'it sent no more extensions',
-      about: { message: failed },
+      shownBy: () => [failed, lookAt(from, 'has sent no more extensions')],
       hints: [
         'One extension has failed, but the lease is still running. What happens to the next one?',
         'Only a 409 means that the lease is lost. After any other failure, keep extending.',
@@ -69,7 +69,8 @@ async function expectExtendingStops(context: CheckContext, queue: Queue): Promis
   context.expect(late.length <= 2 * MAX_LATE_EXTENSIONS, {
     expected: `worker1 stops extending the two leases of ${id} once it has reported on them`,
     seen: `it sent ${late.length} more extensions after the task was completed`,
-    about: { values: [id], message: late.at(-1) },
+    about: { values: [id] },
+    shownBy: [late.at(-1)],
     hints: [
       'The work can end with a result or with an error. What stops the extensions in each case?',
       'Stop the timer that extends the lease in a finally block.',

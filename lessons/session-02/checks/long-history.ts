@@ -95,11 +95,12 @@ async function expectOnlySilentExpire(
   context.virtual?.skip(LEASE_MS / 2);
   await context.elapse(NOTICE_MS);
   const pending = (await queue.tasks('pending')).map(({ id }) => id);
-  for (const { task } of silent)
+  for (const { task, step } of silent)
     context.expect(pending.includes(task.id), {
       expected: `${task.id} is pending again: its lease is one of ${silent.length} that ran out, while ${working.length} others were extended`,
       seen: `${NOTICE_MS} ms later, GET /tasks?status=pending doesn't list it`,
-      impact: `the worker of ${task.id} is gone, but no other one gets that task`,
+      impact: `the lease of ${task.id} has run out, but the task isn't pending again`,
+      shownBy: [step, queue.lastList(`without ${task.id}`)],
       about: { values: [task.id] },
       hints: [
         'A single lease runs out as it should. Does your code look at every lease, and go on after the first one that has run out?',
@@ -111,12 +112,10 @@ async function expectOnlySilentExpire(
 async function expectRemembered(context: CheckContext, queue: Queue, done: Grant): Promise<void> {
   const { id, payload } = done.task;
   const post = (data: unknown) => queue.broker.call('POST', '/task', { id, data });
-  context.expectStatus(
-    await post(payload),
-    200,
-    `POST /task of ${id} again, ${LATER},`,
-    `${id} is done twice`,
-  );
+  context.expectStatus(await post(payload), 200, `POST /task of ${id} again, ${LATER},`, {
+    status: 201,
+    impact: `${id} is completed, but the broker accepts it again as a new task`,
+  });
   context.expectStatus(await post('cake'), 409, `POST /task of ${id} with other data, ${LATER},`);
   context.expectStatus(await queue.complete(done, 'hot'), 200, `completing ${id} again, ${LATER},`);
   context.expectEqual((await queue.task(id)).result, 'hot', `the result of ${id}, ${LATER},`);

@@ -1,5 +1,5 @@
 import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
-import { type Grant, Queue } from '../queue.ts';
+import { type Grant, Queue, type Task } from '../queue.ts';
 import { longTimeouts } from '../settings.ts';
 
 export const check: Check = {
@@ -15,7 +15,7 @@ export const check: Check = {
   settings: longTimeouts,
   async run(context: CheckContext) {
     const queue = new Queue(context, longTimeouts);
-    const tasks = [];
+    const tasks: Task[] = [];
     for (const dish of ['soup', 'pasta', 'cake']) tasks.push(await queue.add({ dish }));
     const grants: Grant[] = [];
     for (const worker of ['w1', 'w2']) grants.push(await leaseNow(queue, worker));
@@ -26,7 +26,10 @@ export const check: Check = {
       grants.map(({ task }) => task.id),
       tasks.map(({ id }) => id),
       'the order in which the tasks, posted one after another, are given out',
-      { values: tasks.map(({ id }) => id) },
+      {
+        about: { values: tasks.map(({ id }) => id) },
+        shownBy: [grants.find(({ task }, n) => task.id !== tasks[n]?.id)?.step],
+      },
     );
     for (const { task, leaseId, worker } of grants) {
       context.expectEqual(

@@ -54,11 +54,13 @@ async function allAtOnce(context: CheckContext, queue: Queue): Promise<void> {
   );
   for (const response of responses)
     context.expectStatus(response, [200, 201], `one of ${COPIES} posts of ${id} at once`);
-  const created = responses.filter(({ status }) => status === 201).length;
+  const creations = responses.filter(({ status }) => status === 201);
+  const created = creations.length;
   context.expect(created === 1, {
     expected: `of ${COPIES} simultaneous posts of ${id}, one creates the task (201), and the others find it (200)`,
     seen: `${created} got a 201`,
     impact: `a client posts ${id} ${COPIES} times, and is told ${created} times that it's new`,
+    shownBy: created > 1 ? [creations[0], creations[1]] : [responses[0]],
     about: { values: [id] },
   });
   await expectOne(context, queue, id);
@@ -92,6 +94,7 @@ async function expectOne(context: CheckContext, queue: Queue, id: string): Promi
   context.expect(found.length === 1, {
     expected: `GET /tasks lists ${id} once`,
     seen: `it lists it ${found.length} times`,
+    shownBy: [queue.lastList(`has ${id} ${found.length} times`)],
     about: { values: [id] },
   });
 }

@@ -33,7 +33,7 @@ export const check: Check = {
     const kept = await queue.expectKept([...load.accepted.keys()], 'after the restart');
     for (const [id, data] of load.accepted)
       context.expectEqual(kept.get(id)?.payload, data, `the payload of ${id} after the restart`, {
-        values: [id],
+        about: { values: [id] },
       });
     context.fact(`killed under load: all ${load.accepted.size} accepted tasks were there after the restart`);
   },

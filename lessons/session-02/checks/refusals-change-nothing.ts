@@ -93,6 +93,7 @@ async function expectLine(context: CheckContext, queue: Queue, line: Task[]): Pr
       expected: `w2 gets ${leaseId ?? 'a 204'}, as it would have without the refused and repeated requests`,
       seen: `it got ${grant?.leaseId ?? 'a 204'}`,
       about: { values: [grant?.task.id, leaseId] },
+      shownBy: [queue.lastLease],
       hints: [
         "A task's place in line, its pause, and its number of leases are state, too. Can a refused or repeated request touch them?",
         HINTS[1],
@@ -116,7 +117,8 @@ async function expectLeaseRunsOut(context: CheckContext): Promise<void> {
     {
       withinMs: 3_000,
       seen: () => `${id} still isn't pending`,
-      impact: `the worker that holds ${id} is dead, but no other worker gets the task`,
+      impact: `${id} still isn't pending again, although its worker is silent`,
+      shownBy: () => [queue.lastRead],
       about: { values: [id] },
       hints: [
         "None of these requests came from the lease's holder. Can one of them move the end of the lease, or stop its timer?",

@@ -138,7 +138,8 @@ async function observeAndCrash(
     expected: `${id} ${change} after the crash, because the ${shown.status} for ${method} ${path} showed that before it`,
     seen: `GET /task/${id} now gets ${again.status} ${brief(again.body)}`,
     impact: `a client sees that ${id} ${change}, and then a crash undoes that`,
-    about: { values: [id], message: again },
+    about: { values: [id] },
+    shownBy: [shown, again],
     hints: HINTS[changeArrives],
     conclusive: true,
   });

@@ -1,4 +1,10 @@
-import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
+import {
+  type Check,
+  type CheckContext,
+  type Hints,
+  responseOf,
+  withHints,
+} from '../../../src/verify/authoring.ts';
 import { CLOCK_GRAIN_MS, type Grant, Queue } from '../queue.ts';
 import { expiring } from '../settings.ts';
 
@@ -37,17 +43,18 @@ export const check: Check = {
     for (let n = 0; n < SILENT; n++) tasks.push(await queue.add(n));
     const ids = tasks.map(({ id }) => id);
     const silent = await Promise.all(
-      ids.map(() => queue.expectLease('silent', `${ids.join(', ')} are waiting`)),
+      ids.map((_, n) => queue.expectLease(`w${n + 1}`, `${ids.join(', ')} are waiting`)),
     );
     const younger = await queue.add('posted while the others were in progress');
     const inTime =
       performance.now() < Math.min(...silent.map(({ askedAt }) => askedAt)) + LEASE_MS - CLOCK_GRAIN_MS;
     for (const id of ids) await takenBack(context, queue, id);
-    const first = await queue.expectLease('w2', 'four are waiting');
+    const first = await queue.expectLease('w4', 'four are waiting');
     // This task was posted last, but it has been ready for longer than the ones that came back.
     context.expect(!inTime || first.task.id === younger.id, {
       expected: `${younger.id}, ready before any lease ran out, is given out before the tasks that came back later`,
       seen: `${first.task.id} was given out first`,
+      shownBy: [first.step],
       about: { values: [younger.id, first.task.id] },
       hints: [
         'One task arrived last, but it has been available the longest. Which order does the broker go by?',
@@ -60,7 +67,7 @@ export const check: Check = {
     for (const grant of silent) await expectReportsRefused(context, queue, grant);
     await expectCountedLater(context, queue);
     context.fact(
-      `${SILENT} tasks of a silent worker were taken back after ${LEASE_MS} ms, and others did them`,
+      `${SILENT} tasks of silent workers were taken back after ${LEASE_MS} ms, and others did them`,
     );
   },
 };
@@ -68,7 +75,7 @@ export const check: Check = {
 /** While the broker is paused, a lease runs out. That counts as a failed delivery, too, however late it is noticed. */
 async function expectCountedLater(context: CheckContext, queue: Queue): Promise<void> {
   const { id } = await queue.add('in progress while the broker is paused');
-  await queue.expectLease('silent', `${id} is waiting`);
+  await queue.expectLease('w1', `${id} is waiting`);
   await context.faults.pause('broker');
   await context.elapse(3 * LEASE_MS);
   await context.faults.resume('broker');
@@ -85,14 +92,27 @@ async function takenBack(context: CheckContext, queue: Queue, id: string): Promi
       seen = `it is still ${now.status}`;
       return now.status === 'pending' && now;
     },
-    { withinMs: 3_000, seen: () => seen },
+    {
+      withinMs: 3_000,
+      seen: () => seen,
+      impact: `${id} still isn't pending again, although its lease of ${LEASE_MS} ms has run out`,
+      shownBy: () => [queue.lastRead],
+    },
   );
   await withHints(COUNTS_AS_FAILURE, () =>
-    context.expectEqual(task.retries, 1, `the retries of ${id} after one lease ran out`),
+    context.expectEqual(task.retries, 1, `the retries of ${id} after one lease ran out`, {
+      shownBy: [queue.lastRead],
+    }),
   );
   context.expect(typeof task.error === 'string' && task.error !== '', {
     expected: `the "error" of ${id} says that its lease ran out`,
-    seen: JSON.stringify(task),
+    seen: `it's ${JSON.stringify(task.error) ?? 'missing'}`,
+    shownBy: [
+      responseOf(
+        context.lastRequest('broker', `GET /task/${id}`),
+        `error ${JSON.stringify(task.error) ?? 'missing'}`,
+      ),
+    ],
     hints: COUNTS_AS_FAILURE,
   });
 }
@@ -104,7 +124,7 @@ async function expectReportsRefused(
 ): Promise<void> {
   for (const action of ['complete', 'fail', 'extend']) {
     const body = { leaseId, result: 'late', error: 'late' };
-    const what = `POST /task/${task.id}/${action} under the lease ${leaseId}, which ran out`;
+    const what = `POST /task/${task.id}/${action} under the lease ${leaseId}, which ran out,`;
     const response = await queue.broker.call('POST', `/task/${task.id}/${action}`, body);
     await withHints(LEASE_IS_OVER, () => queue.expectLeaseLost(response, what));
   }

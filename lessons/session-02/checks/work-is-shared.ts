@@ -36,7 +36,7 @@ export const check: Check = {
         done.get(id)?.result,
         { hello: id },
         `the result of ${id}, which should return its payload,`,
-        { values: [id] },
+        { about: { values: [id] } },
       );
     }
     const { retries } = done.get(failing)!;

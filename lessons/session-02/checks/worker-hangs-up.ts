@@ -40,7 +40,8 @@ export const check = stageCheck({
     context.broken({
       expected: 'w1 gets a new task, because the only other worker has hung up',
       seen: lost,
-      impact: 'a task waits for a whole lease, because the broker gave it to a worker that was gone',
+      impact: "one worker hangs up while it's waiting, and then worker w1 doesn't get the next task",
+      shownBy: [queue.lastLease, queue.lastRead],
     });
   },
 });

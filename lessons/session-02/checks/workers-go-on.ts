@@ -51,6 +51,6 @@ export const check = stageCheck({
     }
     const tasks = await queue.expectKept(ids, 'in the end');
     for (const [id, data] of load.accepted)
-      context.expectEqual(tasks.get(id)?.result, data, `the result of ${id}`, { values: [id] });
+      context.expectEqual(tasks.get(id)?.result, data, `the result of ${id}`, { about: { values: [id] } });
   },
 });

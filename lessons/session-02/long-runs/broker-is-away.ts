@@ -131,7 +131,7 @@ function expectSteadyAttempts(
     about: { nodes: [from] },
   });
   for (const [n, message] of attempts.slice(0, MAX_FAILURES - 1).entries()) {
-    const evidence = { expected, about: { nodes: [from], message }, at: message.sentAt };
+    const evidence = { expected, about: { nodes: [from] }, shownBy: [message] } as const;
     const pauseMs = (attempts[n + 1]?.sentAt ?? Date.now()) - message.sentAt;
     context.expect(pauseMs <= MAX_PAUSE_MS, {
       seen: `after ${n + 1} such failures, it didn't try again for ${Math.round(pauseMs / SECOND_MS)} s`,

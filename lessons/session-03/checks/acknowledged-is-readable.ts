@@ -29,7 +29,8 @@ export const check: Check = {
       const entry = await store.write(here[0]!, key, `round ${round}`);
       context.expect(entry.version > newest, {
         expected: `the write at ${here[0]} has a higher version than the one before, ${newest}`,
-        seen: `version ${entry.version}: this majority doesn't know what the last one was told`,
+        seen: `it has version ${entry.version}`,
+        shownBy: [store.lastWrite],
       });
       newest = entry.version;
       await store.expectValue(here[1]!, key, entry.value, `acknowledged by ${here[0]}`);

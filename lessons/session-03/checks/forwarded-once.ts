@@ -31,7 +31,7 @@ export const check: Check = {
     const { version } = await store.expectValue(owner, key, value, `written through ${other}`);
     context.expect(version === 1, {
       expected: `${owner} gets the write of ${key} from ${other} once, although its response was lost`,
-      seen: `version ${version}: it got the write ${version} times`,
+      seen: `it has version ${version} there`,
       about: { nodes: [owner, other], values: [key] },
     });
     if (caught.length > 0)

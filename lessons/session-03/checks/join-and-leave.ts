@@ -86,6 +86,7 @@ async function expectPlaces(
   when: string,
 ): Promise<void> {
   let seen = '';
+  let finding = '';
   let culprit: string | undefined;
   let wrong: string | undefined;
   await context.eventually(
@@ -97,6 +98,7 @@ async function expectPlaces(
         wrong = keys.find((key) => held.has(key) !== (rule(key)[0] === node));
         if (!wrong) continue;
         culprit = node;
+        finding = `${held.has(wrong) ? 'with' : 'without'} ${wrong}`;
         seen = held.has(wrong)
           ? `${node} holds ${wrong}, which belongs to ${rule(wrong)[0]}`
           : `${node} doesn't hold ${wrong}, which belongs to it`;
@@ -108,7 +110,8 @@ async function expectPlaces(
       seen: () => seen,
       about: () => ({ nodes: [culprit], values: [wrong] }),
       withinMs: 5_000,
-      impact: 'after the ring changes, some keys end up on the wrong node',
+      impact: () => `${seen}, ${when}`,
+      shownBy: () => [store.lastLocal(culprit!, finding)],
     },
   );
 }

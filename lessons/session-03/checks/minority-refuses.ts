@@ -36,13 +36,15 @@ export const check: Check = {
         seen: `${response.status} ${brief(response.body)}`,
         impact:
           response.status === 200
-            ? `node1 is cut off, and still serves ${key} as if it were up to date`
+            ? `node1 is cut off from two of three owners, and still ${response === write ? 'accepts a write' : 'serves a read'} of ${key}`
             : undefined,
-        about: { message: response },
+        shownBy: [response],
       });
     }
     if (write.status === 503)
-      context.expectEqual(write.body?.error, 'no_quorum', 'the error of the refused PUT', { message: write });
+      context.expectEqual(write.body?.error, 'no_quorum', 'the error of the refused PUT', {
+        shownBy: [write],
+      });
     context.expect(read.headers['retry-after'] !== undefined, {
       expected: 'a 503 says in Retry-After when to try again',
       seen: `its headers are ${Object.keys(read.headers).join(', ')}`,
@@ -55,7 +57,7 @@ export const check: Check = {
       'written through node2, while node1 is cut off',
     );
     await context.faults.heal();
-    for (const node of NODES) await healed(context, store, node, key, entry.version);
+    for (const node of NODES) await healed(context, store, node, key, entry.version, write);
     context.fact(
       `cut off, node1 returned ${write.status} for a write and ${read.status} for a read, while node2 and node3 went on`,
     );
@@ -69,17 +71,21 @@ async function healed(
   node: string,
   key: string,
   version: number,
+  refusal: NodeResponse,
 ): Promise<void> {
   const expected = `${node} returns what the majority acknowledged, after the network heals`;
-  const isIt = ({ status, body }: NodeResponse) => {
+  const isIt = (response: NodeResponse) => {
+    const { status, body } = response;
     context.expect(status !== 200 || body.version >= version, {
       expected: `${node} returns the value that was acknowledged with version ${version}, or a later one`,
       seen: brief(body),
+      shownBy: [response],
     });
     context.expect(body?.value !== 'from the minority', {
       expected: 'a write that was refused never shows up',
       seen: `${node} returned ${brief(body)}`,
-      impact: `a write was refused, but ${node} returns it anyway`,
+      impact: `a write gets a ${refusal.status}, but ${node} returns it in place of a later one that was acknowledged`,
+      shownBy: [refusal, response],
     });
     return status === 200;
   };

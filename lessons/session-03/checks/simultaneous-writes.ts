@@ -22,10 +22,15 @@ export const check: Check = {
     const numbers = Array.from({ length: WRITES }, (_, at) => at);
     const written = await Promise.all(numbers.map((value) => store.write('node1', key, value)));
     const versions = new Set(written.map(({ version }) => version));
+    const byVersion = Map.groupBy(numbers, (n) => written[n]!.version);
+    const [first, second] = [...byVersion.values()].find(({ length }) => length > 1) ?? [];
+    const writeOf = (value?: number) =>
+      context.lastRequest('node1', `PUT /${key}`, JSON.stringify({ value }));
     context.expect(versions.size === WRITES, {
       expected: `${WRITES} simultaneous writes of ${key} at node1 have ${WRITES} different versions`,
       seen: `only ${versions.size}, so nobody can tell which write came last`,
       impact: `different writes of ${key} get the same version, so no node can tell which came last`,
+      shownBy: [writeOf(first), writeOf(second)],
       about: { nodes: ['node1'], values: [key] },
     });
     const last = written.reduce((one, other) => (one.version > other.version ? one : other));

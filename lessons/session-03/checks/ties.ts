@@ -1,4 +1,4 @@
-import type { Check, CheckContext, Subject } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext, Steps, Subject } from '../../../src/verify/authoring.ts';
 import { outliers } from '../../shared/outliers.ts';
 import { NODES } from '../../store/nodes.ts';
 import { available } from '../settings.ts';
@@ -37,15 +37,16 @@ export const check: Check = {
     await context.faults.heal();
     let seen = '';
     let differing: Subject = {};
+    let reads: Steps;
     await context.eventually(
       `all three nodes return the same value for each of ${PAIRS} keys`,
       async () => {
         for (const key of keys) {
-          const values = await Promise.all(
-            NODES.map(async (node) => (await store.get(node, key)).body?.value),
-          );
+          const responses = await Promise.all(NODES.map((node) => store.get(node, key)));
+          const values = responses.map(({ body }) => body?.value);
           const other = values.findIndex((value) => value !== values[0]);
           if (other === -1) continue;
+          reads = [responses[0], responses[other]];
           differing = { nodes: outliers(NODES, values), values: [key] };
           seen = `${key} is "${values[0]}" at node1 and "${values[other]}" at ${NODES[other]}`;
           return false;
@@ -55,7 +56,8 @@ export const check: Check = {
       {
         seen: () => seen,
         about: () => differing,
-        impact: 'the network heals, but the nodes keep different values for one key',
+        impact: () => `${seen}, although the network has healed`,
+        shownBy: () => reads,
       },
     );
     context.fact(`${PAIRS} keys were written on both sides at once, and all owners agree on each of them`);

@@ -43,12 +43,10 @@ export const check: Check = {
         'A node reaches its peers only by their URLs in PEERS. The provided code does that.',
       );
     }
-    context.expectStatus(
-      response,
-      504,
-      `PUT /${key} at node1, which reached no other owner,`,
-      response.status === 200 ? `a write of ${key} is acknowledged, though only node1 has it` : undefined,
-    );
+    context.expectStatus(response, 504, `PUT /${key} at node1, which reached no other owner,`, {
+      status: 200,
+      impact: `a write of ${key} is acknowledged, although only node1 has it`,
+    });
     context.expectEqual(response.body?.error, 'timeout', 'the error of that PUT');
     await Promise.all(interceptors.map((interceptor) => interceptor.remove()));
     // The write may or may not have happened. But no other value may appear.

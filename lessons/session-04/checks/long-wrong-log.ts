@@ -33,7 +33,7 @@ export const check: Check = {
       ({ response }) => response?.status === 200,
     ).length;
     context.expectEqual(acknowledged, 0, `how many writes ${old.node} acknowledged while it was cut off`, {
-      nodes: [old.node],
+      about: { nodes: [old.node] },
     });
     const [long, short] = await Promise.all([cluster.log(old.node), cluster.log(next.node)]);
     if (long.length < short.length) {
@@ -51,6 +51,7 @@ export const check: Check = {
       expected: `${survivor} is elected: its log is shorter (${short.length} entries), but ends in term ${short.at(-1)?.term} and has the acknowledged write of ${key}`,
       seen: `${won.node} leads in term ${won.term}: its log is longer (${long.length} entries), ends in term ${long.at(-1)?.term}, and lacks that write`,
       impact: `${won.node} is elected without the acknowledged write of ${key}`,
+      shownBy: [context.lastRequest(next.node, `PUT ${pathOf(key)}`), cluster.takeoverOf(won)],
       about: { nodes: [survivor, won.node], fields: { type: 'RequestVote', term: won.term } },
     });
     const log = await cluster.logsAgree(among);

@@ -34,7 +34,7 @@ export const check: Check = {
       const began = performance.now();
       const { version } = await store.write(leader, key, n);
       slowest = Math.max(slowest, performance.now() - began);
-      written.push({ key, value: n, index: version });
+      written.push({ key, value: n, index: version, step: store.lastWrite });
       // What a node shows in /_log is on its disk.
       for (const node of [leader, near]) {
         const log = await cluster.log(node, version);

@@ -51,7 +51,7 @@ export const check: Check = {
       log[version - 1]?.value,
       'from the majority',
       `entry ${version} of all logs, acknowledged by the majority`,
-      { nodes: [old.node], fields: { index: version } },
+      { about: { nodes: [old.node], fields: { index: version } } },
     );
     // A write that got a 504 may have survived. In that case, it comes after the other write, on every node.
     const values = await Promise.all(NODES.map(async (node) => (await store.read(node, key)).value));

@@ -40,7 +40,7 @@ async function writeToLeader(context: CheckContext, cluster: StoreCluster): Prom
   const write = async (value: number) => {
     const key = context.unique('kept');
     const { response } = await context.node(node).try('PUT', pathOf(key), { value });
-    if (response?.status === 200) written.push({ key, value, index: response.body.version });
+    if (response?.status === 200) written.push({ key, value, index: response.body.version, step: response });
   };
   return {
     run: () => Promise.all([write(1), write(2)]),
@@ -57,7 +57,7 @@ async function writeAndRead(context: CheckContext, cluster: StoreCluster): Promi
   let isOver = false;
   const ask = async (method: 'PUT' | 'GET', body?: object) => {
     const { response } = await context.node(node).try(method, pathOf(key), body);
-    if (response?.status === 200) seen.push({ key, value: 1, index: response.body.version });
+    if (response?.status === 200) seen.push({ key, value: 1, index: response.body.version, step: response });
   };
   const poll = async () => {
     while (!isOver && seen.length === 0) {

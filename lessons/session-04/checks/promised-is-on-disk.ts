@@ -28,7 +28,7 @@ export const check: Check = {
     for (let n = 0; n < WRITES; n++) {
       const key = context.unique('kept');
       const { version } = await store.write(leader, key, n);
-      written.push({ key, value: n, index: version });
+      written.push({ key, value: n, index: version, step: store.lastWrite });
     }
     await killAll(context, NODES);
     await cluster.leader({ after: term });

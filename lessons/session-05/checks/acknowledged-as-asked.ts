@@ -30,7 +30,12 @@ export const check: Check = {
       const { version: index } = await client.write(NODES[n % 3]!, key, n, { ack: 'all' });
       for (const node of NODES) {
         const where = `the log of ${node} when the write with ack=all was acknowledged`;
-        expectInLog(context, [{ key, value: n, index }], await cluster.log(node, index), where);
+        expectInLog(
+          context,
+          [{ key, value: n, index, step: client.lastWrite }],
+          await cluster.log(node, index),
+          where,
+        );
       }
     }
     const { node: leader, term } = await cluster.leader();
@@ -58,15 +63,11 @@ export const check: Check = {
       ],
     });
     const two = await client.put(leader, context.unique('two'), 'for two', {});
-    context.expectStatus(two, [503, 504], `PUT without ack, which means ack=majority, ${alone},`);
-    context.expectStatus(
-      await all,
-      504,
-      `PUT with ack=all at ${leader}, while ${away} is isolated,`,
-      (await all).status === 200
-        ? `a write with ack=all is acknowledged, though ${away} doesn't have it`
-        : undefined,
-    );
+    context.expectStatus(two, [503, 504], `PUT without ack, which means ack=majority, ${alone}`);
+    context.expectStatus(await all, 504, `PUT with ack=all at ${leader}, while ${away} is isolated,`, {
+      status: 200,
+      impact: `a write with ack=all is acknowledged, although ${away} doesn't have it`,
+    });
     await context.faults.heal();
     const log = await cluster.logsAgree();
     const fate = log.some(({ value }) => value === 'for one') ? 'survived' : 'was lost';

@@ -36,7 +36,8 @@ export const check: Check = {
     let reads = 0;
     const work = async (who: (typeof clients)[number], own: string) => {
       for (let round = 0; round < ROUNDS; round++) {
-        who.guarantees.wrote(own, (await who.client.write(leader, own, round)).version);
+        const { version } = await who.client.write(leader, own, round);
+        who.guarantees.wrote(own, version, who.client.lastWrite);
         for (const [n, node] of hops.entries()) {
           // The client takes turns reading its own key and the other client's, because one token covers both.
           const key = n % 2 === 0 ? own : keys.find((each) => each !== own)!;
@@ -44,7 +45,12 @@ export const check: Check = {
           const response = await decided(context, what, [200, 404], () =>
             who.client.get(node, key, { level: 'session' }),
           );
-          who.guarantees.read(key, response.body?.version, `at ${node}, with the token ${who.client.token}`);
+          who.guarantees.read(
+            key,
+            response.body?.version,
+            `at ${node}, with the token ${who.client.token}`,
+            response,
+          );
           reads += 1;
         }
       }

@@ -30,7 +30,7 @@ export const check: Check = {
     const ms = Math.round(performance.now() - began);
     expectOnline(context, await presenceOf(context, 'chat1', room), ['alice'], `GET /rooms/${room}/presence`);
     const back = await ChatClient.enter(context, 'chat1', 'bob', room, {
-      name: 'bob again',
+      name: 'bob/2',
       mayBeMissed: true,
     });
     await alice.sees('bob', room, 'online', 'he has opened his laptop again');

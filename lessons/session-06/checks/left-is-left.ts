@@ -36,6 +36,10 @@ export const check: Check = {
       expected: `bob, who left ${room}, gets none of its messages`,
       seen: `he got ${brief(bob.view(room).messages.at(-1))}`,
       impact: `bob has left ${room}, and still gets its messages`,
+      shownBy: [
+        bob.socket.frames.find(({ body }) => body?.type === 'left'),
+        bob.frameWith(bob.view(room).messages.at(-1)),
+      ],
       about: { nodes: ['bob'], values: [room] },
     });
     const stillThere = alice.view(hall).statusesOf('bob').at(-1);
@@ -56,7 +60,7 @@ export const check: Check = {
       expected: `the presence in ${room} doesn't show bob, who left, as online`,
       seen: brief(presence),
     });
-    const back = await ChatClient.enter(context, 'chat1', 'bob', room, { name: 'bob again' });
+    const back = await ChatClient.enter(context, 'chat1', 'bob', room, { name: 'bob/2' });
     await alice.sees('bob', room, 'online', 'he came back');
     await bob.expectError('not_joined', `a leave of ${room} by bob's first connection`, leaveAgain);
     await alice.say(room, 'welcome');

@@ -41,7 +41,7 @@ export const check: Check = {
     expectOnline(context, presence, ['alice'], `the presence that bob gets when he joins ${room}`, ['bob']);
     await alice.sees('bob', room, 'online', 'he joined');
     const second = await ChatClient.enter(context, 'chat1', 'bob', room, {
-      name: "bob's tab 2",
+      name: 'bob/2',
       silent: true,
     });
     await second.say(room, 'two of me');
@@ -70,7 +70,7 @@ export const check: Check = {
       });
       before = lastSeen;
     }
-    first.socket.close();
+    const closes = first.socket.close();
     await context.eventually(
       "the connection that bob's first window closed is gone",
       () => first.socket.ended,
@@ -84,6 +84,12 @@ export const check: Check = {
       expected: 'bob closes one of his two connections and is still online',
       seen: 'alice was told that he is offline',
       impact: 'bob closes one of his two windows, and alice sees him go offline',
+      shownBy: [
+        closes,
+        alice.frameWith(
+          alice.view(room).presence.find((each) => each?.userId === 'bob' && each.status === 'offline'),
+        ),
+      ],
       about: { nodes: ['alice'], fields: { userId: 'bob' } },
     });
     expectOnline(context, await presenceOf(context, 'chat1', room), ['alice', 'bob'], path);
@@ -93,7 +99,7 @@ export const check: Check = {
     );
     expectRecent(context, lastSeen);
     expectOnline(context, await presenceOf(context, 'chat1', room), ['alice'], path);
-    await ChatClient.enter(context, 'chat1', 'bob', room, { name: 'bob again' });
+    await ChatClient.enter(context, 'chat1', 'bob', room, { name: 'bob/3' });
     await withHints(COMES_BACK, () => alice.sees('bob', room, 'online', 'he is back'));
     context.fact('bob was online with two connections, with one, then offline, and online again');
   },

@@ -30,20 +30,26 @@ export const check: Check = {
     await idleStays(context, room);
     const alice = await ChatClient.enter(context, 'chat1', 'alice', room, { mayBeMissed: true });
     const bob = await ChatClient.enter(context, 'chat1', 'bob', room, { silent: true });
-    const loner = await ChatClient.connect(context, 'chat1', 'loner', { silent: true });
+    const loner = await ChatClient.connect(context, 'chat1', 'lou', { silent: true });
     const pingedAt = Date.now();
-    const { at: respondedAt } = await bob.ping();
-    const { lastSeen } = await alice.sees('bob', room, 'offline', `he was silent for ${TIMEOUT_MS} ms`);
+    const pong = await bob.ping();
+    const offline = await alice.sees('bob', room, 'offline', `he was silent for ${TIMEOUT_MS} ms`);
+    const { lastSeen } = offline;
+    const shownBy = [pong, alice.frameWith(offline)] as const;
     const silentMs = Date.now() - pingedAt;
     context.expect(silentMs >= TIMEOUT_MS - GRAIN_MS, {
       expected: `bob stays online until he has been silent for ${TIMEOUT_MS} ms`,
       seen: `alice was told that he is offline ${silentMs} ms after his last ping`,
       impact: `bob is shown as offline only ${silentMs} ms after his last ping`,
+      shownBy,
       about: { nodes: ['alice'], fields: { userId: 'bob' } },
     });
-    context.expect(lastSeen >= pingedAt - GRAIN_MS && lastSeen <= respondedAt + GRAIN_MS, {
-      expected: `lastSeen is the time of bob's last ping, between ${pingedAt} and ${respondedAt}`,
-      seen: `${lastSeen}, ${Math.round(lastSeen - respondedAt)} ms after its pong`,
+    context.expect(lastSeen >= pingedAt - GRAIN_MS && lastSeen <= pong.at + GRAIN_MS, {
+      expected: "lastSeen is the time of bob's last ping",
+      seen: Number.isFinite(lastSeen)
+        ? `it's ${Math.round(Math.abs(lastSeen - pingedAt))} ms ${lastSeen < pingedAt ? 'before' : 'after'} that`
+        : `it's ${lastSeen}`,
+      shownBy,
       hints: [
         'The server noticed the silence late. When was bob really there for the last time?',
         "Look at where lastSeen is set when a user goes offline. It's the time of the last ping, not the current time.",
@@ -82,7 +88,7 @@ async function idleStays(context: CheckContext, room: string): Promise<void> {
   for (let n = 1; ; n++) {
     const carol = await ChatClient.enter(context, 'chat1', 'carol', room);
     await context.elapse(1.5 * TIMEOUT_MS);
-    if (!carol.socket.ended) return carol.socket.close();
+    if (!carol.socket.ended) return void carol.socket.close();
     if (n === TRIES)
       carol.expectOpen(`carol, who pings every ${BEAT_MS} ms, stays connected for longer than the timeout`);
   }

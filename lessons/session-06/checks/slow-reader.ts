@@ -1,4 +1,10 @@
-import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
+import {
+  type Check,
+  type CheckContext,
+  type Hints,
+  lookAt,
+  withHints,
+} from '../../../src/verify/authoring.ts';
 import { ChatClient } from '../../chat/client.ts';
 import { longTimeouts } from '../settings.ts';
 
@@ -8,6 +14,8 @@ const MESSAGE_BYTES = 40_000;
 const LIMIT_BYTES = 1024 * 1024;
 /** More than the limit plus everything that can be on its way between two programs on one machine. */
 const MAX_BYTES = 24_000_000;
+/** A simulated connection holds only 256 KiB. */
+const MAX_VIRTUAL_BYTES = 3_000_000;
 
 const OTHERS_GO_ON: Hints = [
   "The others have to get this message, too. Does the server wait for the slow reader, or drop it while it's going through the room?",
@@ -30,21 +38,23 @@ export const check: Check = {
     const room = context.unique('den');
     const alice = await ChatClient.connect(context, 'chat1', 'alice');
     // The server has to notice without a ping. In real time, the client needs its pings to outlast the check.
-    const slow = await ChatClient.connect(context, 'chat1', 'slow', {
+    const slow = await ChatClient.connect(context, 'chat1', 'sam', {
       silent: context.virtual !== undefined,
     });
     const listeners = await Promise.all(LISTENERS.map((name) => ChatClient.connect(context, 'chat1', name)));
     for (const client of [alice, slow, ...listeners]) await client.join(room);
-    slow.socket.pauseReading();
+    const stopsReading = slow.socket.pauseReading();
+    const maxBytes = context.virtual ? MAX_VIRTUAL_BYTES : MAX_BYTES;
     const content = 'z'.repeat(MESSAGE_BYTES);
     let sent = 0;
     let slowest = 0;
-    while (!alice.view(room).statusesOf('slow').includes('offline')) {
-      context.expect(sent * MESSAGE_BYTES < MAX_BYTES, {
+    while (!alice.view(room).statusesOf('sam').includes('offline')) {
+      context.expect(sent * MESSAGE_BYTES < maxBytes, () => ({
         expected: `the server gives up on a client that doesn't read when more than MAX_BUFFER_BYTES (${LIMIT_BYTES}) are waiting for it`,
-        seen: `${Math.round((sent * MESSAGE_BYTES) / 1e6)} MB were sent to the room, and the client is still in it, so the server keeps them in memory`,
-        impact: "one client stops reading, and the server's memory fills up with its messages",
-      });
+        seen: `${maxBytes / 1e6} MB were sent to the room, and sam is still in it`,
+        impact: `sam stops reading, and ${maxBytes / 1e6} MB later, the server still hasn't dropped him`,
+        shownBy: [stopsReading, lookAt('alice', `still sees sam online, ${maxBytes / 1e6} MB later`)],
+      }));
       const began = performance.now();
       await withHints(OTHERS_GO_ON, () => alice.say(room, content));
       sent += 1;
@@ -66,7 +76,7 @@ export const check: Check = {
       expected: "a slow reader's connection is closed with 4002, or cut off if it doesn't read even that",
       seen: `it was closed with ${code}`,
     });
-    const back = await ChatClient.enter(context, 'chat1', 'slow', room, { name: 'slow again' });
+    const back = await ChatClient.enter(context, 'chat1', 'sam', room, { name: 'sam/2' });
     const { sequenceNumber } = await alice.say(room, 'better now?');
     await back.upTo(room, sequenceNumber);
     const megabytes = ((sent * MESSAGE_BYTES) / 1e6).toFixed(1);

@@ -20,7 +20,7 @@ export const check: Check = {
   async run(context: CheckContext) {
     const room = context.unique('den');
     const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
-    const asleep = await ChatClient.enter(context, 'chat1', 'asleep', room);
+    const asleep = await ChatClient.enter(context, 'chat1', 'sam', room);
     asleep.socket.pauseReading();
     await alice.say(room, 'good night');
     await expectGoodbye(context, 'chat1', [alice]);

@@ -35,9 +35,11 @@ export const check: Check = {
     const sides: Side[] = [];
     for (const sequencer of SERVERS) {
       const { room, last } = await roomOf(context, sequencer);
-      const near = await ChatClient.enter(context, sequencer, 'near', room, { name: `near ${sequencer}` });
-      const far = await ChatClient.enter(context, otherThan(sequencer), 'far', room, {
-        name: `far ${sequencer}`,
+      const near = await ChatClient.enter(context, sequencer, 'nina', room, {
+        name: `nina/${sides.length + 1}`,
+      });
+      const far = await ChatClient.enter(context, otherThan(sequencer), 'fred', room, {
+        name: `fred/${sides.length + 1}`,
       });
       sides.push({ sequencer, room, last, near, far });
     }

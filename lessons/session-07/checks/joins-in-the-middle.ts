@@ -75,7 +75,7 @@ async function whileItIsSent(context: CheckContext): Promise<void> {
   for (let n = 1; n < LONG.messages; n++) bob.post(room, content);
   await bob.say(room, content);
   for (const server of SERVERS) {
-    const late = await ChatClient.connect(context, server, `late-${server}`);
+    const late = await ChatClient.connect(context, server, `lara-${server}`);
     late.socket.pauseReading();
     const joining = late.join(room, 0);
     joining.catch(() => {});
@@ -102,7 +102,7 @@ async function noticed(context: CheckContext, bob: ChatClient, user: string, roo
 async function atAnyMoment(context: CheckContext): Promise<number> {
   const room = context.unique('den');
   const speakers = await Promise.all(
-    SERVERS.map((server) => ChatClient.connect(context, server, `speaker-${server}`)),
+    SERVERS.map((server) => ChatClient.connect(context, server, `sue-${server}`)),
   );
   for (const speaker of speakers) await speaker.join(room);
   await speakers[0]!.say(room, 'before');
@@ -133,7 +133,7 @@ async function speakUntil(
 
 /** Joins, reads for a while, and leaves. Returns the length of the history. */
 async function joinOnce(context: CheckContext, room: string, n: number): Promise<number> {
-  const client = await ChatClient.connect(context, SERVERS[n % 2]!, `late${n}`);
+  const client = await ChatClient.connect(context, SERVERS[n % 2]!, `lara-${n}`);
   await context.elapse(context.random() * 20);
   // Half of the clients already have part of the history.
   const { sequenceNumber, messages } = await client.join(room, n % 4 < 2 ? 0 : 1);

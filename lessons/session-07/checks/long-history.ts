@@ -35,7 +35,7 @@ export const check: Check = {
       await Promise.all(Array.from({ length: AT_ONCE }, () => alice.say(room, content)));
     }
     for (const server of SERVERS) {
-      const late = await ChatClient.connect(context, server, `late-${server}`);
+      const late = await ChatClient.connect(context, server, `lara-${server}`);
       const joining = late.join(room, 0);
       alice.post(room, 'sent in the meantime');
       await joining;

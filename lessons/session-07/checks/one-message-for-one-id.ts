@@ -49,8 +49,8 @@ export const check: Check = {
   async run(context: CheckContext) {
     for (const sequencer of SERVERS) {
       const { room, last } = await roomOf(context, sequencer);
-      const here = await ChatClient.connect(context, 'chat1', 'alice', { name: 'alice at 1' });
-      const there = await ChatClient.connect(context, 'chat2', 'alice', { name: 'alice at 2' });
+      const here = await ChatClient.connect(context, 'chat1', 'alice', { name: 'alice/1' });
+      const there = await ChatClient.connect(context, 'chat2', 'alice', { name: 'alice/2' });
       const bob = await ChatClient.connect(context, 'chat2', 'bob');
       for (const client of [here, there, bob]) await client.join(room);
       const id = context.unique('once');
@@ -60,21 +60,20 @@ export const check: Check = {
       const responses = await Promise.all(requests);
       const later = await there.say(room, 'once', id);
       for (const response of responses)
-        context.expectEqual(
-          response,
-          later,
-          `the message with the id ${id}`,
-          { values: [id] },
-          'a message is sent again, and gets two different acknowledgments',
-        );
+        context.expectEqual(response, later, `the message with the id ${id}`, {
+          about: { values: [id] },
+          impact: 'a message is sent again, and gets two different acknowledgments',
+          shownBy: [here.frameWith(response) ?? there.frameWith(response), there.frameWith(later)],
+        });
       context.expectEqual(later.sequenceNumber, last + 1, `its number in ${room}`);
       const other = await bob.say(room, 'from another user', id);
       context.expectEqual(other.sequenceNumber, last + 2, `the number of bob's message with the same id`);
       await context.faults.restart(sequencer);
-      const back = await ChatClient.enter(context, sequencer, 'alice', room, { name: 'alice again' });
+      const back = await ChatClient.enter(context, sequencer, 'alice', room, { name: 'alice/3' });
       const again = await back.say(room, 'once', id);
       context.expectEqual(again, later, `the message with the id ${id}, after ${sequencer} was killed,`, {
-        values: [id],
+        about: { values: [id] },
+        shownBy: [there.frameWith(later), back.frameWith(again)],
       });
       const next = await back.say(room, 'something new');
       context.expectEqual(next.sequenceNumber, last + 3, `the number of the next message in ${room}`);
@@ -88,7 +87,8 @@ export const check: Check = {
       context.expectEqual(numbers.size, SINCE, `how many numbers ${SINCE} messages with the same text have`);
       const muchLater = await back.say(room, 'once', id);
       context.expectEqual(muchLater, later, `the message with the id ${id}, after ${SINCE} others,`, {
-        values: [id],
+        about: { values: [id] },
+        shownBy: [there.frameWith(later), back.frameWith(muchLater)],
       });
       await bob.upTo(room, last + 3 + PAIRS.length + SINCE);
     }
@@ -139,6 +139,6 @@ async function expectNoOther(
       response.message,
       known,
       `the message with the id ${id}, sent with different content,`,
-      { values: [id] },
+      { about: { values: [id] } },
     );
 }

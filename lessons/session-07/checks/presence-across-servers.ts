@@ -66,9 +66,9 @@ async function everyChangeIsShared(context: CheckContext): Promise<void> {
     "bob was at both servers for a while, so nothing changed for the clients. But each server's own list did. Was it sent?",
     'Send the list whenever one of your own clients joins or leaves a room.',
   ] as const;
-  const first = await ChatClient.enter(context, 'chat2', 'bob', room, { name: 'bob at chat2' });
+  const first = await ChatClient.enter(context, 'chat2', 'bob', room, { name: 'bob/1' });
   await expectBothShow(context, room, ['bob']);
-  const second = await ChatClient.enter(context, 'chat1', 'bob', room, { name: 'bob at chat1' });
+  const second = await ChatClient.enter(context, 'chat1', 'bob', room, { name: 'bob/2' });
   await context.elapse(SHARED_MS);
   await first.leave(room);
   await context.elapse(SHARED_MS);
@@ -83,7 +83,7 @@ async function oneUserAtTwoServers(context: CheckContext, room: string, alice: C
   await bob.sees('alice', room, 'online', 'she is in the room at chat1');
   await expectBothShow(context, room, ['alice', 'bob']);
   const here = await ChatClient.enter(context, 'chat1', 'bob', room, {
-    name: 'bob at chat1',
+    name: 'bob/3',
     mayBeMissed: true,
   });
   bob.socket.close();
@@ -98,10 +98,10 @@ async function oneUserAtTwoServers(context: CheckContext, room: string, alice: C
 }
 
 async function aClientFallsSilent(context: CheckContext, room: string, alice: ChatClient): Promise<void> {
-  const silent = await ChatClient.enter(context, 'chat2', 'silent', room, { silent: true });
+  const silent = await ChatClient.enter(context, 'chat2', 'sid', room, { silent: true });
   silent.socket.pauseReading();
-  await alice.sees('silent', room, 'online', 'it joined at chat2');
-  await alice.sees('silent', room, 'offline', `the server has heard nothing from it for ${TIMEOUT_MS} ms`);
+  await alice.sees('sid', room, 'online', 'he joined at chat2');
+  await alice.sees('sid', room, 'offline', `the server has heard nothing from him for ${TIMEOUT_MS} ms`);
 }
 
 /** One server takes its time with chat3's lists. The other one must keep getting them. */
@@ -149,7 +149,7 @@ async function aServerDies(context: CheckContext, room: string, alice: ChatClien
 async function carolComesBack(context: CheckContext, room: string, alice: ChatClient): Promise<void> {
   const toldBefore = await updatesAbout(context, 'carol');
   await ChatClient.enter(context, 'chat2', 'carol', room, {
-    name: 'carol again',
+    name: 'carol/2',
     mayBeMissed: true,
   });
   const isBack = () => alice.view(room).statusesOf('carol').at(-1) === 'online';

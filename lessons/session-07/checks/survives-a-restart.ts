@@ -15,7 +15,7 @@ export const check = stageCheck({
     const alice = await ChatClient.enter(context, 'chat1', 'alice', room);
     const said = [await alice.say(room, 'Hello!', 'first'), await alice.say(room, 'Anybody?')];
     await context.faults.restart('chat1');
-    const back = await ChatClient.connect(context, 'chat1', 'alice', { name: 'alice again' });
+    const back = await ChatClient.connect(context, 'chat1', 'alice', { name: 'alice/2' });
     expectMessages(context, (await back.join(room, 0)).messages, said, 'a join after the restart');
     context.expectEqual(
       await back.say(room, 'Hello!', 'first'),

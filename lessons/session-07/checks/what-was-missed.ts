@@ -1,4 +1,11 @@
-import { type Check, type CheckContext, type Hints, runs, withHints } from '../../../src/verify/authoring.ts';
+import {
+  type Check,
+  type CheckContext,
+  type Hints,
+  runs,
+  type Step,
+  withHints,
+} from '../../../src/verify/authoring.ts';
 import { ChatClient, type Joined } from '../../chat/client.ts';
 import { expectHistory, readPage } from '../../chat/history.ts';
 import { roomOf } from '../../chat/sequencer.ts';
@@ -67,20 +74,27 @@ async function expectFrom(
   after: number | undefined,
   first: number,
 ): Promise<void> {
-  const late = await ChatClient.connect(context, server, 'late');
+  const late = await ChatClient.connect(context, server, 'lara');
   const joined = await late.join(room, after);
   const request =
     after === undefined ? 'a client that joins without "after"' : `a client that joins with after ${after}`;
-  expectSpan(context, joined, first, `the history of ${room} that ${request} gets at ${server}`);
+  expectSpan(
+    context,
+    joined,
+    late.frameWith(joined),
+    first,
+    `the history of ${room} that ${request} gets at ${server}`,
+  );
   late.socket.close();
 }
 
-function expectSpan(context: CheckContext, joined: Joined, first: number, what: string): void {
+function expectSpan(context: CheckContext, joined: Joined, frame: Step, first: number, what: string): void {
   const numbers = joined.messages.map(({ sequenceNumber }) => sequenceNumber);
   const wanted = Array.from({ length: ALL - first + 1 }, (_, n) => first + n);
   context.expect(numbers.join() === wanted.join(), {
     expected: `${what} is ${runs(wanted)}`,
     seen: runs(numbers),
+    shownBy: [frame],
   });
   context.expectEqual(joined.sequenceNumber, ALL, `the sequenceNumber with ${what}`);
 }
@@ -122,7 +136,7 @@ async function expectNoOldFetch(
 
 /** A client that claims to have messages that don't exist yet gets nothing, and does no harm. */
 async function expectFutureIsEmpty(context: CheckContext, server: string, room: string): Promise<void> {
-  const early = await ChatClient.connect(context, server, 'early');
+  const early = await ChatClient.connect(context, server, 'earl');
   const { messages } = await early.join(room, 999);
   context.expectEqual(
     messages,

@@ -38,7 +38,7 @@ export const check: Check = {
       { from, lastLogIndex: data?.lastLogIndex, lastLogTerm: data?.lastLogTerm },
       { from: NODE_UNDER_TEST, lastLogIndex: before.lastLogIndex, lastLogTerm: before.lastLogTerm },
       `what ${NODE_UNDER_TEST} says about itself and its log in its RequestVote`,
-      { nodes: [NODE_UNDER_TEST], fields: { type: 'RequestVote' } },
+      { about: { nodes: [NODE_UNDER_TEST], fields: { type: 'RequestVote' } } },
     );
     const { state, currentTerm, votedFor } = await voters.status();
     context.expect(state === 'candidate' && currentTerm >= term && votedFor === NODE_UNDER_TEST, {
@@ -62,6 +62,7 @@ export const check: Check = {
     context.expect(!second.granted && second.term >= candidateTerm, {
       expected: `${NODE_UNDER_TEST}, which asked for votes in term ${candidateTerm} and was then killed, votes for no other node in that term`,
       seen: `voteGranted ${second.granted}, in term ${second.term}`,
+      shownBy: [second.step],
       about: { nodes: [NODE_UNDER_TEST], fields: { type: 'RequestVote', term: candidateTerm } },
       hints: [
         'The node voted for itself and was killed. How does it know that after the restart?',

@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, lookAt } from '../../../src/verify/authoring.ts';
 import { TRIES_AGAIN } from '../../consensus/hints.ts';
 import { divided } from '../../consensus/nodes.ts';
 import { CAMPAIGNING_MAX_MS, campaigning } from '../../consensus/settings.ts';
@@ -26,16 +26,22 @@ export const check: Check = {
       const { state, currentTerm } = await voters.status();
       const led = voters.appends.filter(({ message }) => message.term > before);
       const term = led[0]?.message.term ?? currentTerm;
-      context.expect(state !== 'leader' && led.length === 0, {
+      context.expect(state !== 'leader' && led.length === 0, () => ({
         expected: `${NODE_UNDER_TEST} doesn't lead: ${why}`,
         seen: `it became the leader in term ${term}, and has sent ${led.length} AppendEntries`,
         impact: `${NODE_UNDER_TEST} leads in term ${term} with no vote but its own`,
         about: {
           nodes: [NODE_UNDER_TEST],
           fields: { type: 'RequestVote', term },
-          state: { role: 'leader', term },
         },
-      });
+        shownBy: [
+          {
+            node: NODE_UNDER_TEST,
+            state: { role: 'leader', term },
+            otherwise: lookAt(NODE_UNDER_TEST, `has led in term ${term}`),
+          },
+        ],
+      }));
     };
 
     voters.fallSilent();

@@ -33,7 +33,7 @@ export const check: Check = {
       { state, currentTerm, leader },
       { state: 'follower', currentTerm: later, leader: 'node2' },
       `node1's status after a heartbeat from node2 in term ${later}`,
-      { nodes: ['node1'], fields: { term: later } },
+      { about: { nodes: ['node1'], fields: { term: later } } },
     );
     context.expect(votedFor === null || votedFor === 'node2', {
       expected: `node1 still has its vote in term ${later}, because no candidate has asked for it`,

@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, lookAt } from '../../../src/verify/authoring.ts';
 import { RaftCluster } from '../../consensus/cluster.ts';
 import { NODES, without } from '../../consensus/nodes.ts';
 import { ELECTION_MAX_MS, withElections } from '../../consensus/settings.ts';
@@ -28,7 +28,12 @@ export const check: Check = {
         seen = health ? `${health.role} in term ${health.term}` : 'silent';
         return health !== undefined && (health.role !== 'leader' || health.term > old.term);
       },
-      { withinMs: 8 * ELECTION_MAX_MS, seen: () => `it is ${seen}`, about: { nodes: [old.node] } },
+      {
+        withinMs: 8 * ELECTION_MAX_MS,
+        seen: () => `it is ${seen}`,
+        about: { nodes: [old.node] },
+        shownBy: () => [lookAt(old.node, `is still ${seen}`)],
+      },
     );
     const ms = Math.round(performance.now() - began);
     await context.faults.heal();

@@ -46,7 +46,7 @@ export const check: Check = {
       votedFor,
       'node3',
       `"votedFor" in /status at node1, after it was killed in term ${second},`,
-      { nodes: ['node1'], fields: { term: second } },
+      { about: { nodes: ['node1'], fields: { term: second } } },
     );
     await peer.expectVote(true, third, 'node2', 'the first to ask in a new term', equal);
     context.virtual?.skip(MUCH_LATER_MS);

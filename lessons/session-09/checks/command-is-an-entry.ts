@@ -39,13 +39,13 @@ export const check: Check = {
       log[first.index - 1]?.command?.value,
       1,
       `the value in entry ${first.index} of all logs`,
-      { fields: { index: first.index } },
+      { about: { fields: { index: first.index } } },
     );
     context.expectEqual(
       log[second.index - 1]?.command?.value,
       { two: [2, null] },
       `the value in entry ${second.index} of all logs`,
-      { fields: { index: second.index } },
+      { about: { fields: { index: second.index } } },
     );
     expectInLog(context, [first], log, 'all logs');
     for (const node of without(leader))

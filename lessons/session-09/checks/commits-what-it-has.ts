@@ -35,7 +35,9 @@ export const check: Check = {
     const ahead = { term: next, leaderCommit: four.index };
     const beat = await peer.expectAccepted(follows, position(one), [], ahead);
     const field = `"matchIndex" in node1's response to ${follows}, which says nothing about later entries,`;
-    await withHints(MATCH_INDEX, () => context.expectEqual(beat.matchIndex, one.index, field));
+    await withHints(MATCH_INDEX, () =>
+      context.expectEqual(beat.matchIndex, one.index, field, { shownBy: [peer.lastSent] }),
+    );
     const differ = `because node1's entries after ${one.index} may differ`;
     await expectCommit(one.index, `after ${follows} with leaderCommit ${four.index}, ${differ}`);
 

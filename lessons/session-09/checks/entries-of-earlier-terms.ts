@@ -1,4 +1,10 @@
-import { type Check, type CheckContext, type Hints, NO_HINTS } from '../../../src/verify/authoring.ts';
+import {
+  type Check,
+  type CheckContext,
+  type Hints,
+  lookAt,
+  NO_HINTS,
+} from '../../../src/verify/authoring.ts';
 import { MAJORITY } from '../../consensus/nodes.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning } from '../../consensus/settings.ts';
@@ -74,7 +80,10 @@ export const check: Check = {
         return {
           expected: `${NODE_UNDER_TEST}, which leads in term ${currentTerm} or later, doesn't commit entry ${old.index} from term ${old.term}, even though it's also on ${[...holders].join(' and ')}: no other node has an entry from the leader's own term`,
           seen: `its commitIndex is ${commitIndex}, and it has sent leaderCommit ${highestCommit}`,
-          impact: `${NODE_UNDER_TEST} commits an entry from an earlier term too soon, so another leader could still replace it`,
+          impact: `${NODE_UNDER_TEST} commits entry ${old.index} from term ${old.term} before a majority has an entry from its own term, so another leader could still replace it`,
+          shownBy: [
+            lookAt(NODE_UNDER_TEST, `has committed up to entry ${Math.max(commitIndex, highestCommit)}`),
+          ],
           about: { nodes: [NODE_UNDER_TEST], fields: { index: old.index } },
           ...(Math.max(commitIndex, highestCommit) > old.index && { hints: NOT_CONFIRMED }),
         };

@@ -36,7 +36,7 @@ async function commandTheLeader(context: CheckContext, cluster: RaftCluster): Pr
   const send = async (value: number) => {
     const key = context.unique('kept');
     const response = await tryCommand(context, node, key, value);
-    if (response?.status === 200) written.push({ key, value, ...response.body });
+    if (response?.status === 200) written.push({ key, value, ...response.body, step: response });
   };
   return {
     leader: node,

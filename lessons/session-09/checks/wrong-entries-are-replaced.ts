@@ -40,7 +40,8 @@ export const check: Check = {
       context.expect(response?.status !== 200, {
         expected: `the isolated ${old.node} acknowledges no command, because the others don't have it`,
         seen: `200 ${JSON.stringify(response?.body)}`,
-        about: { nodes: [old.node], message: response },
+        about: { nodes: [old.node] },
+        shownBy: [response],
       });
     }
     const statuses = responses.map((response) => response?.status ?? 'nothing').join(', ');

@@ -1,4 +1,11 @@
-import { type Check, type CheckContext, type Hints, withHints } from '../../../src/verify/authoring.ts';
+import {
+  type Check,
+  type CheckContext,
+  type Hints,
+  type MessageStep,
+  responseOf,
+  withHints,
+} from '../../../src/verify/authoring.ts';
 import { KeyValues, pathOf } from '../../consensus/key-values.ts';
 import { NODES } from '../../consensus/nodes.ts';
 import { withElections } from '../../consensus/settings.ts';
@@ -43,7 +50,8 @@ export const check: Check = {
     await clients.more(APPENDS);
     await clients.stop();
     const list = await store.readWords('node2', key);
-    expectOnceEach(context, list, acknowledged, maybe);
+    const read = context.lastRequest('node2', `GET ${pathOf(key)}`);
+    expectOnceEach(context, list, read, acknowledged, maybe);
     for (let client = 1; client <= CLIENTS; client++) expectInOrder(context, list, acknowledged, client);
     await store.write('node1', key, 7);
     const what = `an append to ${key}, which holds a number,`;
@@ -60,14 +68,17 @@ export const check: Check = {
 function expectOnceEach(
   context: CheckContext,
   list: readonly string[],
+  read: MessageStep | undefined,
   acknowledged: ReadonlyMap<string, number>,
   maybe: ReadonlySet<string>,
 ): void {
-  context.expect(new Set(list).size === list.length, {
+  const repeated = list.filter((token, n) => list.indexOf(token) !== n);
+  context.expect(repeated.length === 0, {
     expected: 'no append takes effect twice',
-    seen: list.filter((token, n) => list.indexOf(token) !== n).join(' '),
-    impact: 'a client appends once, and it takes effect twice',
-    about: { values: list.filter((token, n) => list.indexOf(token) !== n) },
+    seen: repeated.join(' '),
+    impact: 'a client appends once, and it takes effect more than once',
+    shownBy: [responseOf(read, `has ${repeated[0]} more than once`)],
+    about: { values: repeated },
     hints: [
       'The client sent this append only once. What could have carried it out again?',
       'Each committed entry is applied once. If a command may have been lost, the client gets a 504, and no node repeats it.',
@@ -77,6 +88,7 @@ function expectOnceEach(
     context.expect(list.includes(token), {
       expected: `${token}, which was acknowledged, is in the list`,
       seen: list.join(' '),
+      shownBy: [responseOf(read, `without ${token}`)],
       about: { values: [token] },
     });
   }
@@ -84,6 +96,7 @@ function expectOnceEach(
     context.expect(acknowledged.has(token) || maybe.has(token), {
       expected: 'the list contains nothing that was never appended, or that was refused with a 503',
       seen: token,
+      shownBy: [responseOf(read, `with ${token}`)],
       about: { values: [token] },
     });
   }

@@ -64,19 +64,19 @@ async function oneAfterTheOther(context: CheckContext, store: KeyValues): Promis
       if (one.status === 504) context.inconclusive(`${what} got no response in time.`, 'Run it again.');
       return one.status !== 503 && one;
     });
-    context.expectStatus(
-      response,
-      holds ? 200 : 409,
-      what,
-      `a compare-and-set of ${key} ${holds ? 'fails' : "isn't refused"} ${why}`,
-    );
+    context.expectStatus(response, holds ? 200 : 409, what, {
+      status: holds ? 409 : 200,
+      impact: `a compare-and-set that expects ${key} to be ${JSON.stringify(expected)} ${holds ? 'is refused' : 'succeeds'} ${why}`,
+    });
     if (holds) {
       holding = value;
       continue;
     }
-    context.expectEqual(response.body?.error, 'mismatch', `the error of ${what}`);
+    context.expectEqual(response.body?.error, 'mismatch', `the error of ${what}`, { shownBy: [response] });
     const current = `the current value in the response to ${what}`;
-    context.expectEqual(response.body?.value ?? undefined, holding ?? undefined, current);
+    context.expectEqual(response.body?.value ?? undefined, holding ?? undefined, current, {
+      shownBy: [response],
+    });
   }
 }
 
@@ -108,6 +108,7 @@ async function race(context: CheckContext, store: KeyValues, round: number): Pro
     expected: `of ${CLIENTS} clients that expect ${key} not to exist, at most one is told that it was first`,
     seen: `clients ${winners.join(', ')} were told so`,
     impact: `${winners.length} clients are each told that they were the first to set ${key}`,
+    shownBy: [responses[winners[0]!], responses[winners[1]!]],
     about: { values: [key] },
   });
   if (winners.length === 0 || responses.some(({ status }) => status === 504)) return;

@@ -36,11 +36,13 @@ export const check: Check = {
     const never: string[] = [];
     const maybe: string[] = [];
     for (const { what, value, response } of requests) {
-      const { status } = await response;
+      const refusal = await response;
+      const { status } = refusal;
       refusals.push(`${what} ${status}`);
       context.expect(status === 503 || status === 504, {
         expected: `the isolated ${old.node} returns 503 or 504 for ${what}, because it can't know what the majority does`,
         seen: `${status}`,
+        shownBy: [refusal],
         about: { nodes: [old.node] },
       });
       if (value !== undefined) (status === 503 ? never : maybe).push(value);

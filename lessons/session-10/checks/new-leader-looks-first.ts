@@ -53,7 +53,8 @@ export const check: Check = {
       context.expect(!isStale, {
         expected: `${NODE_UNDER_TEST}, which leads ${when}, returns "acknowledged" for a read, or no value`,
         seen: `${status} ${JSON.stringify(body)}`,
-        impact: `a write was acknowledged, but the new leader doesn't return it`,
+        impact: `the previous leader has committed ${key} = "acknowledged", but the new leader doesn't return that`,
+        shownBy: [response],
       });
       return status;
     };

@@ -32,11 +32,11 @@ export const check: Check = {
       const health = await cluster.health(one);
       if (health?.term !== term) tooBusy(context, `The leader changed during the request to ${one}.`);
       context.expectStatus(response, 503, what);
-      context.expectEqual(response.body?.error, 'no_leader', `the error of ${what}`, { message: response });
+      context.expectEqual(response.body?.error, 'no_leader', `the error of ${what}`, { shownBy: [response] });
       context.expect(response.headers['retry-after'] !== undefined, {
         expected: 'a 503 says in Retry-After when to try again',
         seen: `its headers are ${brief(Object.keys(response.headers))}`,
-        about: { message: response },
+        shownBy: [response],
       });
     }
     await expectMaybeWhenLost(context, one, leader, pathOf(context.unique('lost')));

@@ -14,6 +14,8 @@ import { tooBusy } from '../../shared/too-busy.ts';
 
 const COPIES = 10;
 
+const DIFFERENT_RESPONSE = 'a client sends the same request again, and gets a different response';
+
 const KEEPS_RESULT: Hints = [
   'Another client has changed the key since. What did that do to the result that the node remembers?',
   'The remembered outcome must not share an object that a later command changes.',
@@ -90,8 +92,7 @@ async function appendRepeatedly(
       { value: again.body?.value, version: again.body?.version },
       { value: first.body?.value, version: first.body?.version },
       `the value and version in the response to request 1, sent again to ${node},`,
-      undefined,
-      'a client sends the same request again, and gets a different response',
+      { impact: DIFFERENT_RESPONSE, shownBy: [first, again] },
     );
   }
   await store.expectValue('node2', key, 'a', 'request 1 appended it, and was sent to all nodes');
@@ -127,8 +128,10 @@ async function lockRepeatedly(
   await client.send(4, 409, `which expects that ${lock} holds "nobody"`, take('node3', 'nobody'));
   await store.write('node1', lock, 'nobody');
   const late = 'which got a 409, would succeed by now, and is sent again';
-  const { body } = await client.send(4, 409, late, take('node1', 'nobody'));
-  context.expectEqual(body?.error, 'mismatch', `the error of request 4, ${late},`);
+  const refusal = await client.send(4, 409, late, take('node1', 'nobody'));
+  context.expectEqual(refusal.body?.error, 'mismatch', `the error of request 4, ${late},`, {
+    shownBy: [refusal],
+  });
 
   const old = await client.send(2, 409, 'which is older than the last one', (options) =>
     store.append('node3', key, 'b', options),
@@ -137,6 +140,7 @@ async function lockRepeatedly(
     old.body?.error,
     'stale_request',
     'the error of a request that is older than the last one',
+    { shownBy: [old] },
   );
   await store.expectValue('node1', key, 'ab', 'an older request was refused');
   const after = 'sent again after an older one was refused';
@@ -144,7 +148,8 @@ async function lockRepeatedly(
   context.expect(again.body?.error === 'mismatch', {
     expected: `request 4, ${after}, gets the same "mismatch" as before`,
     seen: `its error is ${JSON.stringify(again.body?.error)}`,
-    impact: 'a client sends the same request again, and gets a different response',
+    impact: DIFFERENT_RESPONSE,
+    shownBy: [refusal, again],
     hints: [
       'An older request of this client was refused in between. What did that do to the result that the node remembers?',
       "A stale request changes nothing, not even the client's latest number and result.",
@@ -208,7 +213,6 @@ async function repeatLate(context: CheckContext, store: KeyValues, client: Repea
     { value: late.body?.value, version: late.body?.version },
     { value: first.body?.value, version: first.body?.version },
     'the value and version in the response to request 7, sent again after another client appended to the key,',
-    { values: [list] },
-    'a client sends the same request again, and gets a different response',
+    { about: { values: [list] }, impact: DIFFERENT_RESPONSE, shownBy: [first, late] },
   );
 }

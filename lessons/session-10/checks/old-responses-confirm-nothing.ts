@@ -71,7 +71,7 @@ export const check: Check = {
     context.expect(response?.status !== 200, {
       expected: `${NODE_UNDER_TEST}, which believes it leads in term ${now}, returns no value for a read, because the responses it gets belong to requests from term ${before}`,
       seen: `200 ${JSON.stringify(response?.body)}`,
-      about: { message: response },
+      shownBy: [response],
     });
     context.fact(
       `responses to requests from term ${before} confirmed no read in term ${now}, which got ${response?.status ?? 'no response'}`,

@@ -115,7 +115,7 @@ async function expectUnconfirmed(
   context.expect(response?.status !== 200 && response?.status !== 404, {
     expected: `${NODE_UNDER_TEST}, which leads in term ${currentTerm} as far as it knows, doesn't serve ${what}, because no majority of the ${voters.names.length + 1} nodes has responded to a message that it has sent since then, and another node may have been elected`,
     seen: `${response?.status} ${JSON.stringify(response?.body)}`,
-    about: { message: response },
+    shownBy: [response],
   });
   context.expect(response !== undefined, {
     expected: "a read that can't be confirmed gets a 503 or 504 before long",

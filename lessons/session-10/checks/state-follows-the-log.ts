@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import { type Check, type CheckContext, lookAt } from '../../../src/verify/authoring.ts';
 import { commitOneByOne, expectHeld, type Steps } from '../../consensus/applied.ts';
 import { KeyValues } from '../../consensus/key-values.ts';
 import type { LogEntry } from '../../consensus/messages.ts';
@@ -133,7 +133,11 @@ async function expectOldestClientKept(
   context.expect(value === 'ab', {
     expected: `${key} holds "ab", because the append of "a" takes effect once, even if it's repeated ${CLIENTS} clients later`,
     seen: `it holds ${JSON.stringify(value)}`,
-    impact: 'a client repeats its request after a long silence, and it takes effect twice',
+    impact:
+      value === 'aab'
+        ? `a client repeats its append ${CLIENTS} clients later, and it takes effect twice`
+        : undefined,
+    shownBy: [lookAt(NODE_UNDER_TEST, `holds ${key} = ${JSON.stringify(value)}`)],
     about: { values: [key] },
     hints: [
       'The node recognized repeated commands while it knew only a few clients. What has happened to the oldest one?',

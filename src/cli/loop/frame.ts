@@ -17,9 +17,6 @@ import { successLine, verdictLines } from './pages.ts';
 import type { Judged, LoopState, View } from './state.ts';
 import type { Frame } from './terminal.ts';
 
-/** With fewer empty rows than this, the learner has to scroll to a bug's events anyway, so they aren't shortened. */
-const LEAST_FOR_EVENTS = 3;
-
 const WAITING = 'dsc checks your code whenever you save it.';
 const WAITING_BESIDE_SOLUTION = 'The nodes run our solution, but dsc checks your code whenever you save it.';
 
@@ -66,7 +63,9 @@ function bodyOf(state: LoopState, room: number, context: Context): string[] {
   const best = impact && bestRunOf(impact);
   if (!best) return lines;
   const empty = room - heightOf([...lines, ''], width);
-  return stacked(lines, impactEvents(best, empty < LEAST_FOR_EVENTS ? Infinity : empty, context));
+  const fitting = impactEvents(best, empty, context);
+  // If the harm doesn't fit, the learner has to scroll to it anyway, so the diagram isn't shortened.
+  return stacked(lines, fitting.length > 0 ? fitting : impactEvents(best, Infinity, context));
 }
 
 /** It's shown with one step only. Its first line stays in view. */

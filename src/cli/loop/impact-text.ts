@@ -1,22 +1,17 @@
 /** Lays out a bug's impact: the property that a cluster breaks when it runs the learner's faulty function. */
 
-import {
-  MAYBE_ANOTHER_BUG,
-  NO_IMPACT_FOUND,
-  NO_IMPACT_SEARCH,
-  searchWords,
-} from '../../verify/report/wording.ts';
+import { NO_IMPACT_FOUND, NO_IMPACT_SEARCH, searchWords } from '../../verify/report/wording.ts';
 import type { Context } from '../context.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
 import { brokenProperty } from '../verify/broken-property.ts';
-import { type BrokenRun, impactCaveat, impactSentence } from '../verify/impact-summary.ts';
+import { type BrokenRun, impactSentence } from '../verify/impact-summary.ts';
 import { plainPage } from '../verify/verdict-text.ts';
 import type { ImpactSearch } from './state.ts';
 
 /** A sentence with the impact, or one that says that the search is running. */
 export function impactNotice(search: ImpactSearch, context: Context): string | undefined {
   const best = bestRunOf(search);
-  if (best) return `${impactSentence(best, context)} ${MAYBE_ANOTHER_BUG} ${unbroken('Press s to watch.')}`;
+  if (best) return `${impactSentence(best, context)} ${unbroken('Press s to watch.')}`;
   const isRunning = search.state === 'trying-recorded' || search.state === 'searching';
   return isRunning && context.isTTY ? context.paint.dim(`${searchWords(false)} ...`) : undefined;
 }
@@ -31,7 +26,7 @@ export function impactPage(search: ImpactSearch, room: number, context: Context)
   if (best?.check.outcome.kind !== 'broken') return status;
   const help = [
     paragraph('', impactSentence(best, context), context.width),
-    impactCaveat(context),
+
     ...status,
   ];
   // If output is only appended, what changes has to come last.

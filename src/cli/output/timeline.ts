@@ -27,10 +27,8 @@ const KEPT_FAULTS = 3;
 /** Marks a row that doesn't directly follow the one above it. */
 const GAP = '⋮';
 
-const ENDING_EVENTS = { least: 2, most: 8 };
-
-/** In fewer lines, an ending has no note about its gaps and the nodes that dsc plays. */
-const ROOM_FOR_NOTE = 6;
+/** How many rows an ending has at most, unless its proof has more. */
+const ENDING_ROWS = 8;
 
 /**
  * Draws a space-time diagram as text: a column for each participant, time running down, and an arrow for each
@@ -87,13 +85,14 @@ export function renderRows(
 }
 
 /** Whether the failure can't be understood without this row. */
-export function isCrucial({ decisive, isProof }: TimelineRow): boolean {
-  return Boolean(decisive || isProof);
+export function isCrucial({ isProof, isKept }: TimelineRow): boolean {
+  return Boolean(isProof || isKept);
 }
 
 /**
- * Draws the last few events up to the one at which the rule broke.
- * @param room how many lines it should take. It takes more if that's too little for two events
+ * Draws the steps that prove the failure, and as much of what led to them as fits.
+ * @param room the most lines that it may take
+ * @returns nothing if the check has named no steps, or if they don't all fit
  */
 export function renderEnding(
   timeline: Timeline,
@@ -101,22 +100,30 @@ export function renderEnding(
   columns: number,
   room: number,
 ): string[] {
-  const { began, played } = timeline;
-  const past = timeline.rows.slice(0, decisiveStep(timeline.rows) + 1).filter(({ kind }) => kind !== 'print');
-  for (let count = ENDING_EVENTS.most; ; count--) {
+  const end = timeline.rows.findLastIndex(({ isProof }) => isProof);
+  const past = timeline.rows.slice(0, end + 1).filter(({ kind }) => kind !== 'print');
+  const least = past.filter(({ isProof }) => isProof).length;
+  if (least === 0) return [];
+  const draw = (count: number, head: typeof renderHead, isWhole: (row: TimelineRow) => boolean) => {
     const { rows } = withGaps(byImportance(past).slice(-count), past);
     const participants = timeline.participants.filter((name) =>
       rows.some(({ from, to }) => [from, to].includes(name)),
     );
-    const ending = { began, participants, rows, earlier: 0, ...(played && { played }) };
-    const head = (room >= ROOM_FOR_NOTE ? renderHead : laneNames)(ending, paint, columns);
-    const drawings = [isCrucial, () => false].map((isWhole) => [
-      ...head,
-      ...renderRows(ending, paint, columns, isWhole).flat(),
-    ]);
-    const fitting = drawings.find(({ length }) => length <= room);
-    if (fitting || count === ENDING_EVENTS.least) return fitting ?? drawings[1]!;
+    const ending = { ...timeline, participants, rows, earlier: 0 };
+    return [...head(ending, paint, columns), ...renderRows(ending, paint, columns, isWhole).flat()];
+  };
+  const isProof = (row: TimelineRow) => row.isProof === true;
+  // The last fault usually explains the rest, so it's worth more than the note below the names, or the ends of labels.
+  const withFault = least + Number(past.some(({ kind }) => kind === 'fault'));
+  for (let count = Math.max(withFault, ENDING_ROWS); count >= withFault; count--) {
+    const lines = draw(count, renderHead, isProof);
+    if (lines.length <= room) return lines;
   }
+  const smaller = [withFault, least].flatMap((count) => [
+    draw(count, laneNames, isProof),
+    draw(count, laneNames, () => false),
+  ]);
+  return smaller.find(({ length }) => length <= room) ?? [];
 }
 
 /** The first lines of `renderTimeline`, which name the participants. */
@@ -143,14 +150,15 @@ function mostImportant(rows: readonly TimelineRow[], most: number): TimelineRow[
 }
 
 /**
- * Sorts rows into groups, the least important first: fillers, other rows, the client's writes, the last
- * faults, and the proof.
+ * Sorts rows into groups, the least important first: fillers, other rows, the client's writes, its last
+ * requests, the last faults, and the proof.
  */
 function byImportance(rows: readonly TimelineRow[]): TimelineRow[] {
   const faults = lastFaults(rows);
   const rank = (row: TimelineRow) => {
-    if (isCrucial(row)) return 4;
-    if (faults.includes(row)) return 3;
+    if (row.isProof) return 5;
+    if (faults.includes(row)) return 4;
+    if (row.isKept) return 3;
     if (row.isFiller) return 0;
     return isWrite(row.event) ? 2 : 1;
   };
@@ -160,7 +168,7 @@ function byImportance(rows: readonly TimelineRow[]): TimelineRow[] {
 /** The last faults before the property broke, and if those are few, the first ones after it. */
 function lastFaults(rows: readonly TimelineRow[]): TimelineRow[] {
   const isFault = ({ kind }: TimelineRow) => kind === 'fault';
-  const before = rows.slice(0, decisiveStep(rows) + 1).filter(isFault).length;
+  const before = rows.slice(0, decisiveStep(rows)).filter(isFault).length;
   return rows.filter(isFault).slice(0, Math.max(before, KEPT_FAULTS)).slice(-KEPT_FAULTS);
 }
 

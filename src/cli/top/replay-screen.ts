@@ -28,8 +28,8 @@ export class ReplayScreen {
   readonly #events: readonly ClusterEvent[];
   readonly #context: Context;
   readonly #steps: TimelineRow[];
-  /** The step at which the property broke. */
-  readonly #decisive: number;
+  /** The step at which the property broke, if the check has named one. */
+  readonly #decisive: number | undefined;
   #step: number;
   /**
    * Whether the current step's whole message is shown, and how many of its lines have been scrolled off the
@@ -45,7 +45,12 @@ export class ReplayScreen {
     this.#context = context;
     this.#steps = stepsOf(check);
     this.#decisive = decisiveStep(this.#steps);
-    this.#step = this.#decisive;
+    this.#step = this.#verdictStep;
+  }
+
+  /** The step from which the failure is known. */
+  get #verdictStep(): number {
+    return this.#decisive ?? this.#steps.length - 1;
   }
 
   /** Ends when the learner presses a key to quit, or Ctrl-C. */
@@ -63,7 +68,7 @@ export class ReplayScreen {
     else if (['left', 'up'].includes(key)) this.#go(this.#step - 1);
     else if (key === 'home') this.#go(0);
     else if (key === 'end') this.#go(this.#steps.length - 1);
-    else if (key === 'x') this.#go(this.#decisive);
+    else if (key === 'x') this.#go(this.#decisive ?? this.#step);
     return false;
   }
 
@@ -103,9 +108,10 @@ export class ReplayScreen {
       ),
       ...(tableAge ? [paint.dim(cut(tableAge, width))] : []),
     ];
+    const toDecisive = this.#decisive === undefined ? '' : '  x where it broke';
     const foot = [
       ...this.#caption(width, isLow),
-      paint.dim(cut('→ next  ← previous  q quit  Enter whole message  x where it broke  Home first', width)),
+      paint.dim(cut(`→ next  ← previous  q quit  Enter whole message${toDecisive}  Home first`, width)),
     ];
     const head = isLow ? [] : nodes.slice(0, height - foot.length - LEAST_TIMELINE);
     const room = height - head.length - foot.length;
@@ -128,7 +134,7 @@ export class ReplayScreen {
       const [first = '', ...rest] = wrapped(text, width);
       return [first, cut(rest.join(' '), width)];
     };
-    const isBroken = this.#step >= this.#decisive;
+    const isBroken = this.#step >= this.#verdictStep;
     const texts = isBroken ? [`Expected: ${spaced(expected)}`, `Seen: ${spaced(seen)}`] : ['', ''];
     return texts.flatMap((text) => (isLow ? cut(text, width) : twoLines(text)));
   }

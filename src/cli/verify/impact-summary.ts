@@ -2,12 +2,13 @@
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import { impactCulpritOf } from '../../verify/outcome.ts';
-import { MAYBE_ANOTHER_BUG, searchWords, TITLES } from '../../verify/report/wording.ts';
+import { searchWords, TITLES } from '../../verify/report/wording.ts';
 import { firstToExplain, type VerifyResult } from '../../verify/result.ts';
 import type { Impact } from '../../verify/virtual/impact.ts';
 import type { Context } from '../context.ts';
-import { inline } from '../output/inline.ts';
-import { type Page, paragraph } from '../output/paragraph.ts';
+
+import { cut } from '../output/cut.ts';
+import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { heightOf } from '../output/rows.ts';
 import { renderEnding } from '../output/timeline.ts';
@@ -20,19 +21,14 @@ export type BrokenRun = Pick<Impact, 'sentence' | 'check'>;
 /** The lines that a function's failure usually needs from its title on, with the shell's prompt. */
 const FAILURE_LINES = 15;
 
-/** With less room than a diagram needs, there are only the sentences. */
+/** With less room than a diagram needs, there's only the sentence. */
 const IMPACT_LINES = { least: 3, withDiagram: 7, most: 14 };
 
 export function impactSentence({ sentence }: BrokenRun, { paint }: Page): string {
-  return `${paint.bold(TITLES.impact)} ${inline(sentence, paint)}.`;
+  return `${paint.bold(TITLES.impact)} ${sentence}.`;
 }
 
-/** Goes with the sentence, wherever it follows a function's failure. */
-export function impactCaveat({ paint, width }: Page): string {
-  return paint.dim(paragraph('', MAYBE_ANOTHER_BUG, width));
-}
-
-/** The events that led to the harm, in about `room` lines. */
+/** The steps that show the harm, in at most `room` lines. Empty if the check names none, or if they don't fit. */
 export function impactEvents(
   { check: { outcome } }: BrokenRun,
   room: number,
@@ -93,10 +89,19 @@ export async function printImpact(
       paragraph('', `To search longer for a cluster that your function breaks: ${simulate}`, width),
     );
   }
-  const sentence = paragraph('', impactSentence(impact, context), width);
   const room = impactHeight(result, context);
-  if (room === IMPACT_LINES.least) return context.print(sentence, impactCaveat(context));
-  const replay = impact.run ? ' To watch: dsc replay' : '';
-  const ending = [sentence, paragraph('', MAYBE_ANOTHER_BUG + replay, width)];
-  context.print('', ...impactEvents(impact, room - heightOf(['', ...ending], width), context), ...ending);
+  context.print(...impactLines(impact, impact.run !== undefined, room, context));
+}
+
+/**
+ * The diagram, if there's room for it, and the sentence. A sentence that's longer than `room` lines is cut off.
+ * @param hasReplay whether the run was recorded
+ */
+export function impactLines(impact: BrokenRun, hasReplay: boolean, room: number, page: Page): string[] {
+  const sentence = impactSentence(impact, page) + (hasReplay ? ` ${unbroken('To watch: dsc replay')}` : '');
+  const words = paragraph('', sentence, page.width).split('\n');
+  if (words.length > room)
+    return words.slice(0, room).with(-1, cut(words.slice(room - 1).join(' '), page.width));
+  const diagram = impactEvents(impact, room - 1 - words.length, page);
+  return diagram.length > 0 ? ['', ...diagram, ...words] : words;
 }

@@ -20,10 +20,10 @@ export function placeOfRun(events: readonly ClusterEvent[]): string {
   return `session ${session}, ${runtime === 'simulated' ? 'virtual time' : `real time (${runtime})`}, seed ${seed}`;
 }
 
-/** The index of the step at which the property broke, or of the last one if that isn't known. */
-export function decisiveStep(steps: readonly TimelineRow[]): number {
+/** The index of the step at which the property broke. Undefined if the check has named none. */
+export function decisiveStep(steps: readonly TimelineRow[]): number | undefined {
   const index = steps.findIndex(({ decisive }) => decisive);
-  return index < 0 ? steps.length - 1 : index;
+  return index < 0 ? undefined : index;
 }
 
 /** Everything that a message and its response say, one after the other, each with a title. */

@@ -21,8 +21,7 @@ export class CheckRecord {
   readonly stopped = new Set<string>();
   /** The nodes whose disks have failed, and that are therefore right to exit. */
   readonly failedDisks = new Set<string>();
-  /** Whether the check is made of random steps. */
-  isRandom = false;
+
   /** Whether the check has injected a fault. Asking a node to shut down isn't one. */
   hasFaults = false;
   /** How much virtual time was skipped, ms. */
@@ -62,8 +61,10 @@ export class CheckRecord {
   }
 
   /** Adds a client's action to the timeline. Unlike `note`, it adds no evidence and doesn't call `onEvent`. */
-  clientDoes(client: string, text: string): void {
-    this.events.push({ type: 'note', at: now(), kind: 'note', node: client, text });
+  clientDoes(client: string, text: string): NoteEvent {
+    const event: NoteEvent = { type: 'note', at: now(), kind: 'note', node: client, text };
+    this.events.push(event);
+    return event;
   }
 
   /**

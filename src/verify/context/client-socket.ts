@@ -2,10 +2,11 @@ import { randomBytes } from 'node:crypto';
 import { connect, type NetConnectOpts, type Socket } from 'node:net';
 import WebSocket from 'ws';
 import { parseBody } from '../../machine/parse-body.ts';
-import { now } from '../../stack/proxy/clock.ts';
+
 import { FRAME } from '../../systems/events.ts';
 import type { ClientSocket, Ending, Frame } from '../check.ts';
-import type { CheckRecord } from './check-record.ts';
+import type { MessageStep, Step } from '../report/steps.ts';
+import type { CheckRecord, ClientMessage } from './check-record.ts';
 import { PropertyBroken } from './endings.ts';
 
 const TEXT = 0x1;
@@ -57,7 +58,7 @@ class RecordingSocket implements ClientSocket {
     this.#webSocket.on('close', (code, reason) => this.#hasEnded(code, reason.toString('utf8')));
     // Every error is followed by `close`.
     this.#webSocket.on('error', () => {});
-    options.signal.addEventListener('abort', () => this.cut(), { once: true });
+    options.signal.addEventListener('abort', () => this.#reset(), { once: true });
   }
 
   opened(): Promise<void> {
@@ -80,10 +81,11 @@ class RecordingSocket implements ClientSocket {
     return this.#webSocket.readyState === WebSocket.OPEN;
   }
 
-  send(frame: unknown): void {
+  send(frame: unknown): MessageStep {
     const text = JSON.stringify(frame);
-    this.#record(this.name, this.node, text);
+    const sent = this.#record(this.name, this.node, text);
     if (this.isOpen) this.#webSocket.send(text);
+    return sent;
   }
 
   sendRaw(data: string | Buffer, what: string): void {
@@ -91,15 +93,16 @@ class RecordingSocket implements ClientSocket {
     if (this.isOpen) this.#webSocket.send(data);
   }
 
-  cutInMidFrame(frame: unknown): void {
+  cutInMidFrame(frame: unknown): Step {
     const bytes = clientFrame(Buffer.from(JSON.stringify(frame)));
-    this.#record(this.name, this.node, JSON.stringify(frame), 'half of a frame, then cut');
+    const sent = this.#record(this.name, this.node, JSON.stringify(frame), 'half of a frame, then cut');
     this.#socket?.write(bytes.subarray(0, bytes.length >> 1), () => this.#socket?.resetAndDestroy());
+    return sent;
   }
 
-  pauseReading(): void {
-    this.#options.record.clientDoes(this.name, 'stops reading');
+  pauseReading(): Step {
     this.#webSocket.pause();
+    return this.#options.record.clientDoes(this.name, 'stops reading');
   }
 
   resumeReading(): void {
@@ -107,15 +110,21 @@ class RecordingSocket implements ClientSocket {
     this.#webSocket.resume();
   }
 
-  cut(): void {
+  cut(): Step {
+    this.#reset();
+    return this.#options.record.clientDoes(this.name, 'breaks its connection');
+  }
+
+  close(): Step {
+    this.#webSocket.close(1000);
+    return this.#options.record.clientDoes(this.name, 'closes its connection');
+  }
+
+  #reset(): void {
     if (this.ended) return;
     // A client that isn't reading wouldn't notice that the connection is gone.
     this.#webSocket.resume();
     this.#socket?.resetAndDestroy();
-  }
-
-  close(): void {
-    this.#webSocket.close(1000);
   }
 
   #connect(to: NetConnectOpts): Socket {
@@ -125,21 +134,20 @@ class RecordingSocket implements ClientSocket {
   }
 
   #received(text: string): void {
-    const body = parseBody(text);
-    this.frames.push({ at: now(), body });
-    this.#record(this.node, this.name, text);
+    const { seq, from, sentAt } = this.#record(this.node, this.name, text);
+    this.frames.push({ seq, from, at: sentAt, body: parseBody(text) });
   }
 
   #hasEnded(code: number, reason: string): void {
-    this.ended = { at: now(), code, reason };
     const how = code === 1006 ? 'the connection is gone' : `closes: ${code} ${reason}`.trimEnd();
-    this.#record(this.node, this.name, '', how);
+    const { seq, from, sentAt } = this.#record(this.node, this.name, '', how);
+    this.ended = { seq, from, at: sentAt, code, reason };
   }
 
   /** @param label names what isn't a whole frame */
-  #record(from: string, to: string, body: string, label?: string): void {
+  #record(from: string, to: string, body: string, label?: string): ClientMessage {
     const frame = { from, to, method: FRAME, path: '/ws', body, outcome: 'delivered' } as const;
-    this.#options.record.send({ ...frame, ...(label !== undefined && { label }) });
+    return this.#options.record.send({ ...frame, ...(label !== undefined && { label }) });
   }
 }
 

@@ -8,15 +8,17 @@ import type {
   CheckContext,
   ClientSocket,
   EventuallyOptions,
+  Explanation,
   FailureDetails,
   Faults,
   NodeClient,
   NodeResponse,
   Simulation,
-  Subject,
+  StatusHarm,
   VirtualFaults,
 } from '../check.ts';
 import { NOT_IMPLEMENTED } from '../report/not-implemented.ts';
+import type { MessageStep } from '../report/steps.ts';
 import type { Run } from '../run.ts';
 import { FIRST_DEEP_SEED } from '../seeds.ts';
 import { CheckProxy } from './check-proxy.ts';
@@ -142,22 +144,33 @@ export class StackContext implements CheckContext {
     if (!condition) this.broken(typeof how === 'function' ? how() : how);
   }
 
-  expectStatus(response: NodeResponse, statuses: number | number[], what: string, impact?: string): void {
+  expectStatus(response: NodeResponse, statuses: number | number[], what: string, harm?: StatusHarm): void {
+    const { status, body } = response;
     const wanted = [statuses].flat();
-    this.expect(wanted.includes(response.status), () => ({
+    if (wanted.includes(status)) return;
+    const mismatch = {
       expected: `${what} gets a ${wanted.join(' or ')}`,
-      seen: `${response.status} ${JSON.stringify(response.body)}`,
-      impact: impact ?? (response.status >= 500 ? `${what} fails with a ${response.status}` : undefined),
-      about: { message: response },
+      seen: `${status} ${JSON.stringify(body)}`,
+      inWords: `${what} gets a ${status} instead of a ${wanted.join(' or ')}`,
+    };
+    if (harm?.status === status)
+      this.broken({ ...mismatch, impact: harm.impact, shownBy: [...(harm.after ?? []), response] });
+    const impact = status >= 500 ? `${what} fails with a ${status}` : undefined;
+    this.broken({ ...mismatch, impact, shownBy: [response] });
+  }
+
+  expectEqual(actual: unknown, expected: unknown, what: string, explanation?: Explanation): void {
+    this.expect(isDeepStrictEqual(actual, expected), () => ({
+      ...describeDifference(actual, expected, what),
+      ...explanation,
     }));
   }
 
-  expectEqual(actual: unknown, expected: unknown, what: string, about?: Subject, impact?: string): void {
-    this.expect(isDeepStrictEqual(actual, expected), () => ({
-      ...describeDifference(actual, expected, what),
-      about,
-      impact,
-    }));
+  lastRequest(node: string, route: string, containing = ''): MessageStep | undefined {
+    return this.record.messages.findLast(({ to, method, path, body, returnedAt }) => {
+      const isOnRoute = to === node && `${method} ${path.split('?')[0]}` === route;
+      return isOnRoute && returnedAt !== null && body.includes(containing);
+    });
   }
 
   async eventually<T>(
@@ -190,12 +203,7 @@ export class StackContext implements CheckContext {
         extensions -= 1;
         deadline += withinMs;
       } else if (late) {
-        const seen =
-          options.seen?.() ??
-          `it still hadn't happened after ${((this.#awakeMs() - began) / 1000).toFixed(1)} s`;
-        const about = typeof options.about === 'function' ? options.about() : options.about;
-        const { impact, hints } = options;
-        const how = this.#withEvidence({ expected: what, seen, about, impact, ...(hints && { hints }) });
+        const how = this.#withEvidence(describeWait(what, this.#awakeMs() - began, options));
         throw isSettled ? new PropertyBroken({ ...how, conclusive: true }) : new TooLate(how);
       }
       await this.#wait(pauseMs);
@@ -258,7 +266,6 @@ export class StackContext implements CheckContext {
   }
 
   leavesOut(step: string): boolean {
-    this.record.isRandom = true;
     return this.#simulation?.leavesOut(step) ?? false;
   }
 
@@ -321,4 +328,16 @@ export class StackContext implements CheckContext {
   async #wait(ms: number): Promise<void> {
     await sleep(ms, undefined, { signal: this.#signal }).catch(() => this.#signal.throwIfAborted());
   }
+}
+
+/** The failure of `eventually`. A wait that ends proves no "never", so the impact says how long it lasted. */
+function describeWait(expected: string, waitedMs: number, options: EventuallyOptions): FailureDetails {
+  const { hints } = options;
+  const waited = `${(waitedMs / 1000).toFixed(1)} s`;
+  const seen = options.seen?.() ?? `it still hadn't happened after ${waited}`;
+  const about = typeof options.about === 'function' ? options.about() : options.about;
+  const how = { expected, seen, about, ...(hints && { hints }) };
+  const impact = typeof options.impact === 'function' ? options.impact() : options.impact;
+  const shownBy = options.shownBy?.();
+  return shownBy ? { ...how, shownBy, impact: impact && `after ${waited}, ${impact}` } : how;
 }

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { UncheckedJson } from '../../machine/json.ts';
-import type { FailureDetails } from '../check.ts';
+import type { Mismatch } from '../outcome.ts';
 
 /** Values are shown whole if their text has fewer characters than this. */
 const SHORT = 120;
@@ -9,11 +9,7 @@ const SHORT = 120;
  * Says how two JSON values differ. For long lists and objects, it shows only the part that differs.
  * @param name what the value is
  */
-export function describeDifference(
-  actual: UncheckedJson,
-  expected: UncheckedJson,
-  name: string,
-): FailureDetails {
+export function describeDifference(actual: UncheckedJson, expected: UncheckedJson, name: string): Mismatch {
   // A name can end with a clause between commas.
   const what = name.replace(/,$/, '');
   const wanted = JSON.stringify(expected);

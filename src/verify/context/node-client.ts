@@ -3,7 +3,7 @@ import { httpRequest, NoResponse } from '../../stack/http.ts';
 import { now } from '../../stack/proxy/clock.ts';
 import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import { CLIENT, responseWords } from '../../systems/events.ts';
-import type { CallOptions, NodeClient, NodeResponse } from '../check.ts';
+import type { CallOptions, NodeClient, NodeResponse, Silence } from '../check.ts';
 import type { CheckRecord } from './check-record.ts';
 import { PropertyBroken, TooLate } from './endings.ts';
 
@@ -55,8 +55,8 @@ export class RecordingClient implements NodeClient {
     throw new Broken({
       expected: `${this.name} responds to ${method} ${path}`,
       seen: responseWords(message),
-      impact: `${this.name} never responds to a client's ${method} ${path}`,
-      about: { message },
+      impact: `a client's ${method} ${path} to ${this.name} ${describeSilence(silence)}`,
+      shownBy: [message],
       evidence: body === undefined ? [] : [`request: ${JSON.stringify(body)}`],
     });
   }
@@ -118,4 +118,9 @@ export class RecordingClient implements NodeClient {
       return { silence: { seq: message.seq, kind, ms: performance.now() - began } };
     }
   }
+}
+
+function describeSilence({ kind, ms }: Silence): string {
+  if (kind === 'timeout') return `gets no response within ${(ms / 1000).toFixed(1)} s`;
+  return kind === 'refused' ? 'finds nothing listening there' : 'ends with a broken connection';
 }

@@ -25,10 +25,11 @@ export async function judgeCheck(
   makeNode: MakeNode,
   counter: Int32Array<ArrayBuffer>,
 ): Promise<JobResult> {
-  const { seed, record, endless = [], only, size, isLongRun, polls = [] } = job;
+  const { seed, record, endless = [], only, size, isLongRun, polls = [], maxWork = Infinity } = job;
   const { check, model, smallerSizes } = sized(given, seed, size, setup.model);
   const began = realNow();
   const world = new World(seed, counter, check.world === 'rough');
+  world.maxWork = maxWork;
   for (const { event } of endless) world.endless.set(event, undefined);
   const cluster = new SimulatedCluster(world, model, makeNode);
   const events: VerifyEvent[] = [];
@@ -42,6 +43,7 @@ export async function judgeCheck(
   const simulation: Simulation = {
     leavesOut,
     afterMessages,
+    stuckNode: () => [...world.endless.values()].find(Boolean),
     skip(ms) {
       skippedMs += ms;
       world.scheduler.skip(ms);
@@ -72,9 +74,7 @@ export async function judgeCheck(
   const { outcome } = attempted;
   // An endless loop explains more than the rest of the evidence, so it comes first.
   if ('evidence' in outcome) outcome.evidence.unshift(...describeEndless(world, endless));
-  const stuck = [...world.endless.values()].find(Boolean);
-  if (outcome.kind === 'broken' && stuck)
-    outcome.impact = `${stuck} hangs in an endless loop, and serves no one`;
+
   const recording = (record || isFailure(outcome)) && { recording: cluster.recording() };
   // A hang is known by its event's number, which polls would change.
   const rows = outcome.kind === 'broken' && endless.length === 0 ? outcome.timeline.rows : [];
@@ -86,6 +86,7 @@ export async function judgeCheck(
     ...attempted,
     ms,
     virtualMs: world.scheduler.now - skippedMs,
+    work: world.work,
     events,
     steps,
     smallerSizes,

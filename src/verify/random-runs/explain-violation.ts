@@ -71,9 +71,9 @@ export function cutNotes(notes: readonly RunNote[]): NoteEvent[] {
   });
 }
 
-/** The last events that concern the node that broke the rule. The very last ones prove the failure. */
+/** The last events that concern the node that broke the rule. The rules are checked after every step, so the moment is known. */
 function timelineOf(
-  { size, events, node, cause = 0 }: RuleViolation,
+  { size, events, node, at, cause = 0 }: RuleViolation,
   isAbout: ProtocolRule['isAbout'],
   eventOf: (event: RunEvent, seq: number) => NodeEvent,
 ): Timeline {
@@ -90,18 +90,20 @@ function timelineOf(
     (event) => event.type !== 'message' || event.from === node || kindOf(event) !== 'lost',
   );
   const lastOf = (type: RunEvent['type']) => known.findLast((event) => event.type === type);
-  const proof = [events[cause - 1], lastOf('state'), lastOf('message')];
+  const kept = [lastOf('state'), lastOf('message')];
+  const proof = events[cause - 1];
   const rowsByEvent = new Map(events.map((event, seq) => [event, rowsOf(eventOf(event, seq))]));
-  for (const row of proof.flatMap((event) => (event ? rowsByEvent.get(event)! : []))) row.isProof = true;
-  const shown = events.filter((event) => latest.includes(event) || proof.includes(event));
+  for (const row of kept.flatMap((event) => (event ? rowsByEvent.get(event)! : []))) row.isKept = true;
+  for (const row of proof ? rowsByEvent.get(proof)! : []) row.isProof = true;
+  const shown = events.filter((event) => [...latest, ...kept, proof].includes(event));
   const all = [...rowsByEvent.values()].flat().sort((one, other) => one.at - other.at);
   const { rows, earlier } = withGaps(
     shown.flatMap((event) => rowsByEvent.get(event)!),
     all,
   );
   addShortLabels(rows);
-  const last = rows.findLast(({ kind }) => kind !== 'print' && kind !== 'fault');
-  if (last) last.decisive = true;
+  const [broke] = rowsOf({ type: 'note', at: EPOCH + at, kind: 'note', node, text: 'breaks the rule' });
+  rows.push({ ...broke!, isProof: true, decisive: true });
   const participants = Array.from({ length: size }, (_, n) => `node${n + 1}`);
   return { began: EPOCH, participants, rows, earlier };
 }

@@ -5,7 +5,7 @@ import { describeCodeError } from '../../stack/startup/start-failure.ts';
 import { FRAME, type LogEvent, messageEvent, type NodeEvent, traceEvent } from '../../systems/events.ts';
 import { MessageReader } from '../../systems/message-reader.ts';
 import { parseTrace } from '../../systems/trace-line.ts';
-import type { FailureDetails } from '../check.ts';
+import type { Explanation, FailureDetails, Simulation } from '../check.ts';
 import type { CheckRecord, ClientMessage } from '../context/check-record.ts';
 import type { StackContext } from '../context/context.ts';
 import type { PropertyBroken } from '../context/endings.ts';
@@ -14,6 +14,7 @@ import type { BrokenProperty, NotStarted } from '../outcome.ts';
 import type { Attempt, Run } from '../run.ts';
 import { findCrash } from './crash.ts';
 import { stubsIn } from './not-implemented.ts';
+import { lookAt } from './steps.ts';
 import { buildTimeline } from './timeline.ts';
 
 const MAX_OUTPUT_LINES = 12;
@@ -49,16 +50,14 @@ export async function explain(
   const lines = [...outputs].flatMap(([node, texts]) => texts.map((text) => ({ node, text })));
   const printed = lines.map(({ text }) => text);
   const unwritten = stubsIn([how.seen]) ?? stubsIn(printed);
-  let { impact } = how;
-  for (const node of context.services) {
-    if (!record.stopped.has(node) && (await stack.state(node)).status === 'exited')
-      impact = `${node} crashes`;
-  }
+  const { impact, shownBy } = (await findDeadNode(context, simulation)) ?? how;
+  const messageReader = new MessageReader(lesson.system, lesson.number);
   const outcome: BrokenProperty = {
     kind: 'broken',
     expected: how.expected,
     seen: how.seen,
     ...(impact && { impact }),
+    ...(how.inWords && { inWords: how.inWords }),
     ...(how.hints && { hints: how.hints }),
     evidence: [...trouble, ...(how.evidence ?? [])],
     history: how.history ?? [],
@@ -67,14 +66,14 @@ export async function explain(
       began: record.began,
       nodes: stack.services,
       events: [
-        ...(await eventsOf(context, lines, new MessageReader(lesson.system, lesson.number))),
+        ...(await eventsOf(context, lines, messageReader)),
         ...(simulation ? await printsOf(context) : []),
       ],
+      hiddenTopics: messageReader.routineTopics,
       stopped: stack.services.filter((node) => !context.services.includes(node)),
       history: how.history,
       about: how.about,
-      until: how.at,
-      isRandom: record.isRandom,
+      shownBy,
     }),
     output: newestOf(
       lines.filter(({ text }) => !parseTrace(text)).map(({ node, text }) => `${node} | ${text}`),
@@ -85,6 +84,26 @@ export async function explain(
   const asStage = { invariant: how.invariant, ...crash };
   const isBug = trouble.length > 0 || asStage.invariant || asStage.error;
   return { outcome, asStage, stub, unwritten, looksMissing: !isBug && !stub && looksMissing(record) };
+}
+
+/** A node that hangs or has crashed. That's the harm then, whatever the check was waiting for. */
+async function findDeadNode(
+  { services, record, stack }: StackContext,
+  simulation: Simulation | undefined,
+): Promise<Explanation | undefined> {
+  const stuck = simulation?.stuckNode();
+  if (stuck) {
+    return { impact: `${stuck} hangs in an endless loop`, shownBy: [lookAt(stuck, 'is stuck in a loop')] };
+  }
+  for (const node of services.filter((each) => !record.stopped.has(each))) {
+    const state = await stack.state(node);
+    if (state.status !== 'exited') continue;
+    return {
+      impact: `${node} crashes`,
+      shownBy: [lookAt(node, `has exited on its own${describeExit(state)}`)],
+    };
+  }
+  return undefined;
 }
 
 /**
@@ -181,7 +200,7 @@ async function outputsOf(context: StackContext): Promise<Outputs> {
   return new Map(await Promise.all(outputs));
 }
 
-/** What happened during a check, except for the topics that timelines leave out. */
+/** What happened during a check, except for the traces that timelines leave out. */
 async function eventsOf(
   { record, proxy, begunAt = 0 }: StackContext,
   lines: readonly { node: string; text: string }[],
@@ -200,7 +219,7 @@ async function eventsOf(
       ...(label && { label }),
     })),
     ...(await proxy.messages()).map((message) => messageEvent(message, messageReader)),
-  ].filter(({ topic }) => !messageReader.routineTopics.includes(topic));
+  ];
   const frames = messages.filter(({ method }) => method === FRAME);
   const requests = messages.filter(({ method }) => method !== FRAME);
   return [...record.events, ...frames, ...traces, ...requests];

@@ -8,12 +8,13 @@ import type { Subject } from '../check.ts';
 const ID = /^(?!\d+$)(?=\S*\d)\S+$/;
 
 /**
- * Fills in what a check doesn't have to say. By default, a failure is about the last message that a client got.
- * A failure about a message is also about the node that responded, and about the ids in the request.
+ * Fills in what a check doesn't have to say. A failure is about the node that responded in its last step, and about the
+ * ids in that request. Without steps or a subject, the last message that a client got takes that place.
  * @param events in order
  */
 export function completeSubject(
   about: Subject | undefined,
+  named: readonly NodeEvent[],
   events: readonly NodeEvent[],
   nodes: readonly string[],
 ): Subject {
@@ -22,16 +23,12 @@ export function completeSubject(
     .filter(({ from, to, returnedAt }) => (from === CLIENT ? returnedAt !== null : !nodes.includes(to)))
     .sort((one, other) => (one.returnedAt ?? one.at) - (other.returnedAt ?? other.at))
     .at(-1);
-  const message = about ? messages.find((event) => isSameMessage(event, about.message)) : last;
+  const step = named.findLast((event) => event.type === 'message');
+  const message = step ?? (about ? undefined : last);
   const end = message ?? last;
   const accused = end ? [end.from, end.to].filter((name) => nodes.includes(name)) : [];
   const ids = message ? contentsOf(message, 'request').texts.filter((text) => ID.test(text)) : [];
-  return { nodes: accused, values: ids.filter((id) => !nodes.includes(id)), message, ...about };
-}
-
-/** Compares the sender as well as `seq`, because the check and the proxy number their messages separately. */
-export function isSameMessage(event: NodeEvent, message: Subject['message']): boolean {
-  return event.type === 'message' && event.seq === message?.seq && event.from === (message.from ?? CLIENT);
+  return { nodes: accused, values: ids.filter((id) => !nodes.includes(id)), ...about };
 }
 
 /**
@@ -51,20 +48,6 @@ export function relevanceTo({ nodes = [], values = [], fields }: Subject): (even
     const ends = event.type === 'message' ? [event.from, event.to] : [event.node];
     return matches && matches + Number(ends.some((name) => nodes.includes(name)));
   };
-}
-
-/**
- * The traces in which the subject's nodes first entered its `state`. None, unless all of them have printed one.
- * @param events in order
- */
-export function stateChanges({ nodes = [], state }: Subject, events: readonly NodeEvent[]): NodeEvent[] {
-  if (!state) return [];
-  const matching = events
-    .filter((event) => event.type === 'log')
-    .filter(({ trace }) => trace === 'state')
-    .filter(({ fields }) => Object.entries(state).every(([name, value]) => fields?.[name] === value));
-  const changes = nodes.flatMap((node) => matching.find((event) => event.node === node) ?? []);
-  return changes.length === nodes.length ? changes : [];
 }
 
 type Pair = [name: string, value: unknown];

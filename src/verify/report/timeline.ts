@@ -14,7 +14,8 @@ import { Streaks, withCount } from '../../systems/streaks.ts';
 import type { Subject } from '../check.ts';
 import type { Bar } from '../linearizability/explain.ts';
 import { clientName } from '../linearizability/history.ts';
-import { completeSubject, isSameMessage, relevanceTo, stateChanges } from './subject.ts';
+import { type FoundStep, findSteps, type Step } from './steps.ts';
+import { completeSubject, relevanceTo } from './subject.ts';
 
 /** A point or an arrow on the space-time diagram of a check. A message with a response has two rows. */
 export interface TimelineRow {
@@ -30,10 +31,12 @@ export interface TimelineRow {
   event: NodeEvent;
   /** If the failure repeated on its link: how often. The row is the last one, and its labels have the count. */
   count?: number;
-  /** Set on the row at which the property broke, as far as dsc can tell. */
+  /** Set on the row at which the property broke, if the check has named one. */
   decisive?: true;
-  /** Set on rows that prove the failure. They're never left out or cut off. */
+  /** Set on the rows of the steps that the check has named. They're never left out. */
   isProof?: true;
+  /** Set on the check's last requests, which stay on a small screen, but aren't marked. */
+  isKept?: true;
   /** Set on rows that are there only because there was room. They're the first to go on a small screen. */
   isFiller?: true;
   /** How many rows were left out between the previous one and this one. */
@@ -61,18 +64,18 @@ export interface TimelineSources {
   events: readonly NodeEvent[];
   /** The nodes that the check didn't start. If one of them sends or responds, dsc played it. */
   stopped?: readonly string[];
+  /** The topics of messages that appear only if they're among the steps. */
+  hiddenTopics?: readonly string[];
   about?: Subject | undefined;
+  /** The steps that prove the failure. The timeline ends with them. */
+  shownBy?: readonly Step[] | undefined;
   /** Operations that contradict each other. If there are any, they take the place of `about`. */
   history?: readonly Bar[] | undefined;
-  /** Epoch ms at which the timeline ends. Default: now. */
-  until?: number | undefined;
-  /** Whether it's a run with random faults. Such a run continues for a while after the property is broken. */
-  isRandom?: boolean;
 }
 
 /** Faults don't count, because all of them are shown. */
 const MAX_ROWS = 24;
-/** How many of the last requests that dsc sent as a peer count as proof. */
+/** How many of the last requests that dsc sent as a peer stay on a small screen. */
 const MAX_PEER_REQUESTS = 2;
 /** Each named client needs a lane, which takes room from the labels. */
 const MAX_CLIENTS = 3;
@@ -91,12 +94,20 @@ const MAX_POLLS = 2;
 
 /** Builds the timeline that led to a failure: the faults, the events about its subject, and the last of the others. */
 export function buildTimeline(sources: TimelineSources): Timeline {
-  const { began, nodes, until = Infinity, history = [], stopped = [] } = sources;
-  const all = sources.events.filter(({ at }) => at <= until).sort((one, other) => one.at - other.at);
+  const { began, nodes, history = [], stopped = [], hiddenTopics = [], shownBy = [] } = sources;
+  const steps = findSteps(shownBy, sources.events.toSorted(byTime));
+  const named = steps.map(({ event }) => event);
+  const proof = proofRows(steps);
+  const until = proof.length > 0 ? Math.max(...proof.map(({ at }) => at)) : Infinity;
+  const isHidden = (event: NodeEvent) => event.type === 'message' && hiddenTopics.includes(event.topic);
+  const all = [...new Set([...sources.events, ...named])]
+    .filter((event) => named.includes(event) || (event.at <= until && !isHidden(event)))
+    .sort(byTime);
   const happened = all.filter((event) => !isPrint(event));
-  const subject = completeSubject(sources.about, happened, nodes);
-  const chosen =
-    history.length > 0 ? rowsOfHistory(happened, history) : rowsAbout(happened, subject, sources);
+  const subject = completeSubject(sources.about, named, happened, nodes);
+  const others =
+    history.length > 0 ? rowsOfHistory(happened, history) : rowsAbout(happened, named, subject, sources);
+  const chosen = [...proof, ...others.filter(({ at }) => at <= until)].map((row) => withClient(row, history));
   const gapped = withGaps(chosen, happened.flatMap(rowsOf).sort(inOrder));
   const rows = [
     ...gapped.rows.map((row) => asPlayed(row, stopped)),
@@ -107,8 +118,8 @@ export function buildTimeline(sources: TimelineSources): Timeline {
   putDecidingFieldsFirst(rows);
   const seen = new Set(rows.flatMap((row) => [row.from ?? [], row.to ?? []].flat()));
   // Named clients, as in a chat, go side by side before the nodes.
-  const named = [...seen].filter((name) => name !== CLIENT && !nodes.includes(name)).sort();
-  const participants = [CLIENT, ...named, ...nodes].filter((name) => seen.has(name));
+  const clients = [...seen].filter((name) => name !== CLIENT && !nodes.includes(name)).sort();
+  const participants = [CLIENT, ...clients, ...nodes].filter((name) => seen.has(name));
   const played = stopped.filter((node) =>
     rows.some(({ from, kind }) => from === node && (kind === 'message' || kind === 'response')),
   );
@@ -117,7 +128,7 @@ export function buildTimeline(sources: TimelineSources): Timeline {
 
 /**
  * Counts what's missing before each of the shown rows, including the gaps that `all` already has.
- * @returns the shown rows in the order of `all`
+ * @returns the shown rows in the order of `all`. Of two that stand for the same row, the first counts
  */
 export function withGaps(
   shown: readonly TimelineRow[],
@@ -142,45 +153,43 @@ export function withGaps(
   return { rows, earlier };
 }
 
+/** The rows of the steps that a check has named. The last one is where the property broke. */
+function proofRows(steps: readonly FoundStep[]): TimelineRow[] {
+  const rows = steps.flatMap(({ event, half, shows }) => {
+    const own = rowsOf(event).slice(0, half === 'request' ? 1 : 2);
+    const last = own.at(-1)!;
+    if (shows && event.type === 'message') {
+      const isResponse = own.length === 2;
+      last.label = `${isResponse ? event.status : event.topic} (${shows})`;
+    }
+    return own.map((row): TimelineRow => ({ ...row, isProof: true }));
+  });
+  // A step can be named twice, and then its last mention counts.
+  return rows
+    .map((row, n): TimelineRow => (n === rows.length - 1 ? { ...row, decisive: true } : row))
+    .reverse();
+}
+
+/** The faults, the events about the subject, and the last of the others. */
 function rowsAbout(
   happened: readonly NodeEvent[],
+  named: readonly NodeEvent[],
   subject: Subject,
-  { nodes, isRandom = false, stopped = [] }: TimelineSources,
-) {
-  const changes = stateChanges(subject, happened);
-  const brokeAt = changes.length > 0 ? Math.max(...changes.map(({ at }) => at)) : Infinity;
-  const events = withoutBystanders(withoutOldPolls(happened, subject), subject, nodes).filter(
-    ({ at }) => at <= brokeAt,
-  );
+  { nodes, stopped = [] }: TimelineSources,
+): TimelineRow[] {
+  const events = withoutBystanders(withoutOldPolls(happened, subject), named, subject, nodes);
   const { essential, fillers, counts } = chooseEvents(
     events.filter((event) => !isFault(event)),
+    named,
     subject,
-    isRandom,
   );
-  const origin = firstSighting(events, subject, nodes);
-  if (origin) {
-    essential.add(origin);
-    // Other people's chatter would push the two sightings apart.
-    if (countRows([...essential]) >= MAX_RELEVANT_ROWS) fillers.clear();
-  }
   const rows = events
-    .filter(
-      (event) => isFault(event) || essential.has(event) || fillers.has(event) || changes.includes(event),
-    )
-    .flatMap(rowsOf)
-    .sort(inOrder);
-  const change = rows.findLast(({ event }) => changes.includes(event));
-  const mention = change ?? findDecisive(rows, subject);
-  // No event mentions a value that a crash has lost, so that timeline goes on to the check's last look.
-  const killedAt =
-    rows.findLast(({ event }) => event.type === 'note' && event.fault?.kind === 'kill')?.at ?? 0;
-  const isLoss = mention && mention.at <= killedAt && subject.values?.length && !subject.message && !isRandom;
-  const decisive = (isLoss && rows.findLast(({ to }) => to === CLIENT)) || mention;
-  if (decisive) decisive.decisive = true;
+    .filter((event) => isFault(event) || essential.has(event) || fillers.has(event))
+    .flatMap(rowsOf);
   const fromPeers = events.filter((event) => peerBehind(event, stopped)).slice(-MAX_PEER_REQUESTS);
-  const proof = [origin, mention?.event, decisive?.event, ...fromPeers, ...changes];
+  const lastCall = named.length > 0 ? [] : events.filter(isCall).slice(-1);
   for (const row of rows) {
-    if (proof.includes(row.event)) row.isProof = true;
+    if ([...fromPeers, ...lastCall].includes(row.event)) row.isKept = true;
     else if (fillers.has(row.event)) row.isFiller = true;
     const count = counts.get(row.event) ?? 1;
     if (count > 1) Object.assign(row, { count, label: withCount(row.label, count) });
@@ -188,20 +197,20 @@ function rowsAbout(
   return rows;
 }
 
-/** The operations that contradict each other, each under its client's name, and the faults before the contradiction. */
-function rowsOfHistory(happened: readonly NodeEvent[], history: readonly Bar[]) {
-  const rows: TimelineRow[] = [];
-  for (const { client, request, role } of history) {
-    const sent = happened.filter((event) => isSameMessage(event, { seq: request?.seq ?? -1 }));
-    for (const row of sent.flatMap(rowsOf)) {
-      if (row.from === CLIENT) row.label = `${clientName(client)}: ${row.label}`;
-      else if (role === 'last') row.decisive = true;
-      rows.push(role === 'context' ? row : { ...row, isProof: true });
-    }
-  }
-  const endsAt = Math.max(...rows.map(({ at }) => at));
-  const faults = happened.filter(isFault).filter(({ at }) => at <= endsAt);
-  return [...rows, ...faults.flatMap(rowsOf)];
+/** The operations that contradict each other, and the faults. */
+function rowsOfHistory(happened: readonly NodeEvent[], history: readonly Bar[]): TimelineRow[] {
+  return happened.filter((event) => isFault(event) || barOf(event, history)).flatMap(rowsOf);
+}
+
+/** Puts its client's name before a request from the history. */
+function withClient(row: TimelineRow, history: readonly Bar[]): TimelineRow {
+  const bar = row.from === CLIENT && barOf(row.event, history);
+  return bar ? { ...row, label: `${clientName(bar.client)}: ${row.label}` } : row;
+}
+
+function barOf(event: NodeEvent, history: readonly Bar[]): Bar | undefined {
+  if (event.type !== 'message' || !isCall(event)) return undefined;
+  return history.find(({ request }) => request?.seq === event.seq);
 }
 
 /** @returns the stopped node in whose name the check sent this request, if it did */
@@ -257,26 +266,10 @@ function putDecidingFieldsFirst(rows: readonly TimelineRow[]): void {
   }
 }
 
-/** The first frame in which a client saw the subject's fields. What it saw later can contradict that. */
-function firstSighting(
-  events: readonly NodeEvent[],
-  { fields }: Subject,
-  nodes: readonly string[],
-): NodeEvent | undefined {
-  if (!fields) return undefined;
-  const relevance = relevanceTo({ fields });
-  return events.find(
-    (event) =>
-      event.type === 'message' &&
-      event.method === FRAME &&
-      nodes.includes(event.from) &&
-      relevance(event) > 0,
-  );
-}
-
-/** Of many named clients, keeps those that the subject names, and then those that had the most to do with it. */
+/** Of many named clients, keeps those in the steps, those that the subject names, and then those that had the most to do with it. */
 function withoutBystanders(
   events: readonly NodeEvent[],
+  named: readonly NodeEvent[],
   subject: Subject,
   nodes: readonly string[],
 ): NodeEvent[] {
@@ -285,17 +278,14 @@ function withoutBystanders(
   const clientsOf = (event: NodeEvent) =>
     (event.type === 'message' ? [event.from, event.to] : [event.node]).filter(isNamedClient);
   const ofClients = events.filter((event) => clientsOf(event).length > 0);
-  const byImportance = [
-    ...ofClients.filter((event) => isSameMessage(event, subject.message)),
-    firstSighting(ofClients, subject, nodes) ?? [],
-    ...chooseRelevant(ofClients, subject).toReversed(),
-    ...ofClients.toReversed(),
-  ].flat();
+  const byImportance = [...chooseRelevant(ofClients, subject).toReversed(), ...ofClients.toReversed()];
+  const inSteps = new Set(named.flatMap(clientsOf));
   const ranked = new Set([
+    ...inSteps,
     ...(subject.nodes ?? []).filter(isNamedClient),
     ...byImportance.flatMap(clientsOf),
   ]);
-  const kept = [...ranked].slice(0, MAX_CLIENTS);
+  const kept = [...ranked].slice(0, Math.max(MAX_CLIENTS, inSteps.size));
   return events.filter((event) => isFault(event) || clientsOf(event).every((name) => kept.includes(name)));
 }
 
@@ -317,17 +307,16 @@ function withoutOldPolls(events: readonly NodeEvent[], subject: Subject): NodeEv
   const shown = new Set([
     ...polls.slice(-MAX_POLLS),
     ...[...lastOfEach.values()].filter((poll) => relevance(poll) > 0),
-    ...polls.filter((poll) => isSameMessage(poll, subject.message)),
   ]);
   return events.filter((event) => !isGet(event) || !isCall(event) || shown.has(event));
 }
 
 /**
- * The essential events are those about the subject, the check's last call, and the last
+ * The essential events are the named ones, those about the subject, the check's last call, and the last
  * change of state at one of the subject's nodes. The newest of the others fill the remaining room: first
  * those with the same key, task, or room, and routine messages last.
  */
-function chooseEvents(events: readonly NodeEvent[], subject: Subject, isRandom: boolean) {
+function chooseEvents(events: readonly NodeEvent[], named: readonly NodeEvent[], subject: Subject) {
   // A later poll of another node mustn't hide what one of the subject's nodes said.
   const keyOf = ({ to, path }: MessageEvent) => (subject.nodes?.includes(to) ? `${to} ${path}` : path);
   const lastGets = new Map(events.filter(isGet).map((poll) => [keyOf(poll), poll]));
@@ -335,18 +324,13 @@ function chooseEvents(events: readonly NodeEvent[], subject: Subject, isRandom: 
     (event) =>
       event.type !== 'message' || (!event.routine && (!isGet(event) || lastGets.get(keyOf(event)) === event)),
   );
-  const relevant = [
-    ...chooseRelevant(eventful, subject),
-    ...events.filter((event) => isSameMessage(event, subject.message)),
-  ];
+  const relevant = [...chooseRelevant(eventful, subject), ...named];
   const lastCall = events.filter(isCall).slice(-1);
   const lastState = events
     .filter((event) => event.type === 'log' && event.trace === 'state' && subject.nodes?.includes(event.node))
     .slice(-1);
   const essential = new Set([...relevant, ...lastCall, ...lastState]);
-  const relevantAt = relevant.flatMap(rowsOf).map(({ at }) => at);
-  const endsAt = isRandom && relevant.length > 0 ? Math.max(...relevantAt) : Infinity;
-  const counts = foldRepeats(events.filter((event) => !essential.has(event) && event.at <= endsAt));
+  const counts = foldRepeats(events.filter((event) => !essential.has(event)));
   const fillers = new Set<NodeEvent>();
   const { type: _, ...fields } = subject.fields ?? {};
   const closeness = relevanceTo({ values: [...(subject.values ?? []), ...Object.values(fields)] });
@@ -380,25 +364,6 @@ function chooseRelevant(events: readonly NodeEvent[], subject: Subject): NodeEve
   const writes = lastOf(relevant.filter(isWrite), MAX_WRITE_ROWS);
   const others = relevant.filter((event) => !writes.includes(event));
   return [...writes, ...lastOf(others, MAX_RELEVANT_ROWS)];
-}
-
-/**
- * The last row of the subject's message, or else of the most relevant events, or else of what one of its nodes did.
- * If the subject has fields, such as an entry's index, the check's reads of them only show what went wrong earlier.
- */
-function findDecisive(rows: readonly TimelineRow[], subject: Subject): TimelineRow | undefined {
-  const relevance = relevanceTo(subject);
-  const relevant = rows.filter(({ event }) => relevance(event) > 0);
-  const causes = subject.fields ? relevant.filter(({ event }) => !(isCall(event) && isGet(event))) : [];
-  const candidates = causes.length > 0 ? causes : relevant;
-  const highest = Math.max(...candidates.map(({ event }) => relevance(event)));
-  const signs = [
-    ({ event }: TimelineRow) => isSameMessage(event, subject.message),
-    (row: TimelineRow) => candidates.includes(row) && relevance(row.event) === highest,
-    ({ event }: TimelineRow) => event.type !== 'message' && subject.nodes?.includes(event.node),
-    ({ from }: TimelineRow) => subject.nodes?.includes(from),
-  ];
-  return signs.map((sign) => rows.findLast(sign)).find((row) => row !== undefined) ?? rows.at(-1);
 }
 
 /** The last events that fit in this many rows. */
@@ -437,6 +402,10 @@ export function rowsOf(event: NodeEvent): TimelineRow[] {
   if (endedAt === null) return [request];
   const kind = event.returnedAt === null || event.status === null ? 'lost' : 'response';
   return [request, { at: endedAt, kind, from: to, to: from, label: responseWords(event), event }];
+}
+
+function byTime(one: NodeEvent, other: NodeEvent): number {
+  return one.at - other.at;
 }
 
 /** Sorts by time. Within the same millisecond, kills and restarts come after everything else. */

@@ -2,7 +2,14 @@
 
 import type { Stage } from '../check.ts';
 import { drawHistory } from '../linearizability/draw.ts';
-import type { CheckStatus, Inconclusive, NodeError, Outcome, StoryEvent } from '../outcome.ts';
+import type {
+  BrokenProperty,
+  CheckStatus,
+  Inconclusive,
+  NodeError,
+  Outcome,
+  StoryEvent,
+} from '../outcome.ts';
 import { causeOf, statusOf } from '../outcome.ts';
 import { type CheckResult, factsOf, notJudgedIn, type TypeErrors, type VerifyResult } from '../result.ts';
 import type { Timeline } from './timeline.ts';
@@ -15,7 +22,7 @@ export const TITLES = {
   story: 'What happened',
   settings: 'The check started the nodes with',
   output: 'The nodes printed',
-  impact: 'In a cluster,',
+  impact: 'In a cluster with your function,',
 };
 
 /** How every list shows a check. Counts come in this order. */
@@ -35,8 +42,25 @@ export function searchWords(hasFailed: boolean, progress?: { run: number; of: nu
   return `Looking for ${goal}${progress ? `: run ${progress.run} of at most ${progress.of}` : ''}`;
 }
 
-/** A run shows what the whole function does, so dsc can't tell whether the report above it is about the same bug. */
-export const MAYBE_ANOTHER_BUG = 'If there are several bugs, this may be another one.';
+/** Matches a field's name, a whole string, or else the punctuation between values. Nothing in a string is changed. */
+const JSON_PART = /(?<=[{,])"(\w+)":|"(?:[^"\\]|\\.)*"|\{\}|[{}]|,(?=["{[]|null|true|false)/g;
+
+/** Rewrites the JSON in a text for reading: `200 {"key":"a","version":3}` becomes `200 (key "a", version 3)`. */
+function withoutJson(text: string): string {
+  const replacements: Record<string, string> = { '{': '(', '}': ')', ',': ', ' };
+  return text.replace(JSON_PART, (part, field?: string) =>
+    field ? `${field} ` : (replacements[part] ?? part),
+  );
+}
+
+/**
+ * What a bug does to a cluster, without a capital or a final period. A check also fails for things that its title
+ * doesn't mention, so only the words of the failed expectation are sure to be true.
+ */
+export function impactWords({ impact, inWords, expected, seen }: BrokenProperty): string {
+  const words = impact ?? inWords ?? withoutJson(`a check fails. Expected: ${expected}. Seen: ${seen}`);
+  return words.replace(/(?<!\.)\.$/, '');
+}
 
 /** Code can work despite a type error, and dsc doesn't know whether one caused the failure. */
 export function typeErrorsTitle({ first, count }: TypeErrors): string {

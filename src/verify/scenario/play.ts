@@ -4,7 +4,9 @@ import { UserError } from '../../machine/user-error.ts';
 import { Runner } from '../../scenario/runner.ts';
 import { type Line, withNames } from '../../scenario/scenario.ts';
 import { badStep, CLIENT, parseStep, type Step, type Wait } from '../../scenario/step.ts';
+import type { NoteEvent } from '../../systems/events.ts';
 import type { CheckContext } from '../check.ts';
+import { lookAt } from '../report/steps.ts';
 import type { ContextDriver } from './context-driver.ts';
 import type { PlayedStep } from './scenario-plan.ts';
 
@@ -21,6 +23,8 @@ const MESSAGES_AT_EACH_END = 4;
 export class Play {
   /** The first impact that a client has seen. */
   impact: string | undefined;
+  /** The moment when the impact was first seen. */
+  lookAtImpact: NoteEvent | undefined;
   readonly #context: CheckContext;
   readonly #driver: ContextDriver;
   readonly #runner: Runner;
@@ -101,7 +105,9 @@ export class Play {
     const seen = await this.#runner.seen();
     if (this.impact) return seen;
     this.impact = this.#findImpact(seen);
-    if (this.impact) this.#played.at(-1)!.showsImpact = true;
+    if (!this.impact) return seen;
+    this.#played.at(-1)!.showsImpact = true;
+    this.lookAtImpact = lookAt(CLIENT, this.impact);
     return seen;
   }
 

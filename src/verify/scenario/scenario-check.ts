@@ -9,7 +9,9 @@ import { packagePath } from '../../machine/package-root.ts';
 import { peopleOf, preparePeople } from '../../scenario/chat-person.ts';
 import { parseScenario, type ScenarioTarget } from '../../scenario/scenario.ts';
 import { readCompose } from '../../stack/compose/read-compose.ts';
+import { CLIENT } from '../../systems/events.ts';
 import type { Check } from '../check.ts';
+import { lookAt } from '../report/steps.ts';
 import { ContextDriver } from './context-driver.ts';
 import { Play } from './play.ts';
 import type { PlayedStep, ScenarioPlan } from './scenario-plan.ts';
@@ -64,8 +66,11 @@ export async function scenarioCheck(plan: ScenarioPlan, played: PlayedStep[] = [
       } finally {
         for (const person of people.values()) person.close();
       }
-      if (play.impact)
-        context.broken({ expected: property, seen: play.impact, impact: play.impact, conclusive });
+      const { impact: seen } = play;
+      if (!seen) return;
+      // An impact is found in all that clients have seen, rather than in a single response.
+      const shownBy = [play.lookAtImpact ?? lookAt(CLIENT, seen)] as const;
+      context.broken({ expected: property, seen, impact: seen, shownBy, conclusive });
     },
   };
 }

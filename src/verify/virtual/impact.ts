@@ -15,6 +15,7 @@ import { Copies } from '../pool/copies.ts';
 import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
 import { prepare, prepareCode } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
+import { impactWords } from '../report/wording.ts';
 import type { CheckResult, VerifyResult } from '../result.ts';
 import { judgeInOrder } from '../run.ts';
 import { FIRST_DEEP_SEED } from '../seeds.ts';
@@ -30,6 +31,12 @@ const DEEP_DAYS = 24;
 
 /** The virtual time to spend on shrinking the failing run, in ms. It's short, because the learner is waiting. */
 const SHRINK_MS = 40_000;
+
+/**
+ * The short search's budget, in `World.work`: the most for one run, and the sum after which no other run begins. It
+ * isn't a time, so that a seed gives the same result on every machine.
+ */
+export const SHORT_SEARCH = { maxWork: 30_000, totalWork: 20_000 };
 
 /** How many inputs the other functions get. If a rare bug in one of them breaks a run, the control run shows that. */
 const OTHERS_INPUTS = 25;
@@ -63,7 +70,7 @@ export interface Impact {
   result: VerifyResult;
   /** The job, with its recording. */
   failed: JobResult;
-  /** Without a capital or a period: `node1 and node3 both lead in term 4`. */
+  /** Plain text, without a capital or a final period: `node1 and node3 both lead in term 4`. */
   sentence: string;
 }
 
@@ -154,7 +161,10 @@ async function impactOf(
   const recorded = known.filter((job) => checks.some(({ id }) => id === job.id));
   const badDay = checks.at(-1)!;
   const smallDay = { id: badDay.id, seed, ...(badDay.sizes && { size: Math.min(...badDay.sizes) }) };
-  const all = [...recorded, ...(search.runs === 'recorded' ? [smallDay] : jobsFor(own, checks, seed))];
+  const isShort = search.runs === 'recorded';
+  const all: Job[] = isShort
+    ? [...recorded, smallDay].map((job) => ({ ...job, maxWork: SHORT_SEARCH.maxWork }))
+    : [...recorded, ...jobsFor(own, checks, seed)];
   const days = all.filter(({ id }) => id === badDay.id);
   const scripted = all.filter(({ id }) => id !== badDay.id);
   const blame = {
@@ -172,14 +182,13 @@ async function impactOf(
       { runtime: 'simulated', judge: async () => ({ outcome, ms: failed.ms }) },
       { ...search, track: GUIDED, checks: [check], all: false, onEvent() {} },
     );
-    const property = check.property.replace(/^.(?![A-Z])/, (first) => first.toLowerCase());
-    const sentence = outcome.impact ?? `it breaks the rule that ${property}`;
-    return { sentence, culprit: own.id, check: result.results[0]!, result, failed };
+    return { sentence: impactWords(outcome), culprit: own.id, check: result.results[0]!, result, failed };
   };
   const onFirst = async (first: FinishedJob) => search.onBroken?.(await describe(first));
   let tried = 0;
   const onRun = () => search.onProgress?.(++tried, all.length);
-  const bestOf = (jobs: Job[]) => unlessAborted(bestRun(jobs, search, onRun, onFirst), signal);
+  const budget = { work: isShort ? SHORT_SEARCH.totalWork : Infinity };
+  const bestOf = (jobs: Job[]) => unlessAborted(bestRun(jobs, search, budget, onRun, onFirst), signal);
   // A scripted check has a shorter timeline than a bad day.
   const inScripted = await bestOf(scripted);
   const found = typeof inScripted === 'string' ? await bestOf(days) : inScripted;
@@ -208,12 +217,14 @@ export function jobsFor({ chapter }: FunctionCheck, checks: readonly Check[], se
 /**
  * Finds and shrinks the first confirmed failure that has an impact, or else the first confirmed one. A failure is
  * confirmed if the same job passes with our version of the function.
+ * @param budget how much work is left. Runs are charged in the order of `jobs`, whichever of them ends first
  * @param onRun called before each run
  * @param onFirst called with the first confirmed one
  */
 async function bestRun(
   jobs: readonly Job[],
   { workers, control, runs }: Search,
+  budget: { work: number },
   onRun: () => void,
   onFirst: (run: FinishedJob) => Promise<void>,
 ): Promise<FinishedJob | NoImpact> {
@@ -221,6 +232,7 @@ async function bestRun(
   const running: Promise<JobResult>[] = [];
   let best: FinishedJob | undefined;
   for (const [index, job] of jobs.entries()) {
+    if (budget.work <= 0) break;
     for (const next of jobs.slice(running.length, index + THREADS)) {
       const run = workers.judge(next);
       // A run that's no longer needed doesn't matter, even if it's an error.
@@ -230,7 +242,8 @@ async function bestRun(
     if (best && job.seed >= FIRST_DEEP_SEED && best.job.seed < FIRST_DEEP_SEED) break;
     onRun();
     const result = await running[index]!;
-    if (result.unsimulated && index === 0) return 'unclear';
+    budget.work -= result.work ?? 0;
+    if (result.unsimulated && !result.unsimulated.isLoop && index === 0) return 'unclear';
     // A bug can flood one run with messages and still show in another. Such runs are slow, so settle for what we have.
     if (result.unsimulated && best) break;
     const isBetter = best ? showsImpact(result) : isBroken(result);

@@ -46,7 +46,7 @@ export class Replay {
       button('First', () => this.#go(0)),
       button('Back', () => this.#go(this.#step - 1)),
       button('Forward', () => this.#go(this.#step + 1)),
-      button('Where it broke', () => this.start()),
+      ...(decisiveStep(this.#steps) === undefined ? [] : [button('Where it broke', () => this.start())]),
       this.#play,
     );
     const signs = legend(systemNamed(system).roles(session));
@@ -62,9 +62,9 @@ export class Replay {
     );
   }
 
-  /** Shows the step at which the property broke. */
+  /** Shows the step at which the property broke, or else the last one. */
   start(): void {
-    this.#go(decisiveStep(this.#steps));
+    this.#go(decisiveStep(this.#steps) ?? this.#steps.length - 1);
   }
 
   #go(to: number): void {

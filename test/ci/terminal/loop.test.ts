@@ -88,7 +88,9 @@ test('in 13 lines, a failure stays in view while its details scroll, and the clu
   await shown('Press s to watch.');
   type('\x1b[B');
   await shown('lines 2 to');
-  expect(await shown('q quit')).toMatch(/✖ receive.*Expected.*Yours.*Look at.*Hint.*In a cluster, /s);
+  expect(await shown('q quit')).toMatch(
+    /✖ receive.*Expected.*Yours.*Look at.*Hint.*In a cluster with your function, /s,
+  );
   type('s');
   expect(await shown('x where it broke')).toMatch(/▸.*Expected.*Seen.*q quit/s);
 });

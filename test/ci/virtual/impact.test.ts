@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { deriveTree } from '../../../src/course/derive/derive-tree.ts';
 import { findFunction } from '../../../src/course/derive/our-versions.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
@@ -11,7 +11,7 @@ import { recordImpact } from '../../../src/session/record-impact.ts';
 import { findTarget } from '../../../src/session/session-target.ts';
 import type { BrokenProperty } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
-import type { Impact } from '../../../src/verify/virtual/impact.ts';
+import { type Impact, SHORT_SEARCH } from '../../../src/verify/virtual/impact.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import type { ReplayOutput, RunsOutput, SimulateOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -37,7 +37,7 @@ test('a wrong function breaks a cluster before the others are written, and dsc s
   const { workspace } = await learner('const isFree = true;');
   const verified = await dsc(['verify', '8', 'onRequestVote'], workspace);
   expect(verified.stdout).toMatch(
-    /Yours.*voteGranted=true\nIn a cluster, node1 votes for both.*may be another one/s,
+    /Yours.*voteGranted=true\nIn a cluster with your function, node1 votes for both/s,
   );
   expect(json<RunsOutput>(await dsc(['replay', '--list', '--json'], workspace)).runs[0]!.failed).toEqual([
     VOTE.id,
@@ -97,7 +97,20 @@ test('a crash has no damage to offer', async () => {
   const { workspace } = await learner('const isFree = node.nothing.here;');
   const { stdout } = await dsc(['verify', '8', 'onRequestVote'], workspace);
   expect(stdout).toMatch(/TypeError.*Debug/s);
-  expect(stdout).not.toContain('cluster,');
+  expect(stdout).not.toContain('In a cluster');
+});
+
+test('the short search gives up on a run that takes too much work, with any speed of the machine', async () => {
+  const { workspace } = await learner('const isFree = true;');
+  const judge = vi.spyOn(Workers.prototype, 'judge');
+  const budget = { ...SHORT_SEARCH };
+  onTestFinished(() => void Object.assign(SHORT_SEARCH, budget));
+  Object.assign(SHORT_SEARCH, { maxWork: 10, totalWork: 10 });
+  const options = { name: VOTE.id, seed: 1, runs: 'recorded', signal: new AbortController().signal } as const;
+  expect(await recordImpact(await findTarget(workspace, '8'), options)).toBe('not-found');
+  // One run uses up the budget, while the other thread has begun the next.
+  expect(judge.mock.calls.filter(([job]) => !job.isFunction)).toHaveLength(2);
+  judge.mockRestore();
 });
 
 test('a correct function and an unwritten one have no damage', async () => {

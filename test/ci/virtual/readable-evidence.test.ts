@@ -57,7 +57,7 @@ test('a write that the minority accepts is where it broke, after a partition tha
     seed: 1,
   });
   const steps = stepsOf(results[0]!);
-  expect(steps[decisiveStep(steps)]!.event).toMatchObject({ method: 'PUT', to: 'node1' });
+  expect(steps[decisiveStep(steps)!]!.event).toMatchObject({ method: 'PUT', to: 'node1' });
   const cuts = expect.arrayContaining([['node1', 'node3']]);
   expect(steps.find(({ kind }) => kind === 'fault')!.event).toMatchObject({ fault: { cuts } });
 });

@@ -24,9 +24,13 @@ test('if one log stays different, it broke at that node, and each step shows the
 
   const { events } = (await newestFailed(workspace))!;
   const steps = stepsOf(chosenCheck(events)!);
-  const broke = decisiveStep(steps);
-  expect(steps[broke]!.from).toBe('node1');
-  expect(steps[broke]!.event).not.toMatchObject({ method: 'GET' });
+  const broke = decisiveStep(steps)!;
+  expect(steps.slice(broke - 3).map(({ from, label }) => `${from} ${label}`)).toEqual([
+    expect.stringMatching(/^node1 has entry 2: .*term 1$/),
+    expect.stringMatching(/^node2 has entry 2: .*term 2$/),
+    expect.stringMatching(/^node3 has entry 2: .*term 2$/),
+    'client stops waiting: entry 2 still differs',
+  ]);
   const termsOfEntry2 = (step: number) => {
     const { nodes } = clusterAtStep(events, steps, step).model.view as RaftView;
     return nodes.map(({ entries }) => entries?.[1]?.term);

@@ -13,6 +13,8 @@ import {
 import { MessageReader } from '../../../../../src/systems/message-reader.ts';
 import type { Subject } from '../../../../../src/verify/check.ts';
 import { describeDifference } from '../../../../../src/verify/context/difference.ts';
+import { lookAt, requestOf, responseOf } from '../../../../../src/verify/report/steps.ts';
+import { relevanceTo } from '../../../../../src/verify/report/subject.ts';
 import {
   buildTimeline,
   type Timeline,
@@ -69,8 +71,9 @@ test('the timeline of two leaders ends when the second one takes over, and shows
   const state = { role: 'leader', term: 2 };
   const leads = (ts: number, node: string) => traceEvent(node, { ts, event: 'state', more: state });
   const votes = times(80, (n) => between(10 + 2 * n, 'node3', 'node2', { type: 'RequestVote', term: 2 }));
-  const about = { nodes: ['node1', 'node3'], fields: { term: 2 }, state };
-  const timeline = timelineOf([leads(5, 'node1'), leads(100, 'node3'), ...votes], about);
+  const about = { nodes: ['node1', 'node3'], fields: { term: 2 } };
+  const shownBy = about.nodes.map((node) => ({ node, state, otherwise: undefined }));
+  const timeline = timelineOf([leads(5, 'node1'), leads(100, 'node3'), ...votes], about, { shownBy });
   expect(decisive(timeline)).toMatchObject({ at: 100, from: 'node3', kind: 'note' });
   for (const room of [3, 6, 20]) {
     const lines = renderEnding(timeline, new Chalk({ level: 0 }), 80, room);
@@ -82,7 +85,11 @@ test('the timeline of two leaders ends when the second one takes over, and shows
 
 test('faults are shown whichever nodes they hit, and gaps are marked, in any room', () => {
   const others = times(60, (n) => call(10 + 2 * n, 'PUT', '/other'));
-  const timeline = timelineOf([fault(1, 'partition', {}), fault(2, 'killed', { node: 'node3' }), ...others]);
+  const timeline = timelineOf(
+    [fault(1, 'partition', {}), fault(2, 'killed', { node: 'node3' }), ...others],
+    undefined,
+    { shownBy: [others.at(-1)] },
+  );
   const paint = new Chalk({ level: 0 });
   for (const lines of [renderTimeline(timeline, paint, 80, 6), renderEnding(timeline, paint, 80, 6)]) {
     expect(lines.join('\n')).toMatch(/⋮ after a gap\n.*partition\n.*killed\n +\d+ ⋮/);
@@ -95,10 +102,14 @@ test('the key that a failure is about gets the room before newer events do', () 
   expect(labels(timelineOf([...own, ...others], { values: ['x-1'] })).join()).not.toContain('x-2');
 });
 
-test('of many clients, the first and the last to see the message in question get a lane', () => {
+test('of many clients, those in the steps get a lane, and the last to see the message in question', () => {
   const frame = { from: 'node1', body: '{"sequenceNumber":3}', respondedAt: null, returnedAt: null };
   const frames = times(40, (n) => call(n, 'frame', '', { ...frame, to: `user${n}` }));
-  const { participants } = timelineOf(frames, { fields: { sequenceNumber: 3 } });
+  const { participants } = timelineOf(
+    frames,
+    { fields: { sequenceNumber: 3 } },
+    { shownBy: [frames[0], frames[39]] },
+  );
   expect(participants).toEqual(['user0', 'user38', 'user39', 'node1']);
 });
 
@@ -108,7 +119,9 @@ test("a response that doesn't fit keeps the fields of the decisive request", () 
     leaseId: 'task-1:1',
   });
   const complete = call(5, 'POST', '/task/task-1/complete', { body: '{"leaseId":"task-2:1"}' });
-  const timeline = timelineOf([call(1, 'POST', '/lease', { response }), complete]);
+  const timeline = timelineOf([call(1, 'POST', '/lease', { response }), complete], undefined, {
+    shownBy: [complete],
+  });
   expect(renderTimeline(timeline, new Chalk({ level: 0 }), 76, 6).join()).toMatch(
     /leaseId=task-1:1.*leaseId=task-2:1/,
   );
@@ -122,10 +135,43 @@ test('the lanes stay straight if hours have passed', () => {
   expect(requests[1]!.indexOf('PUT')).toBe(requests[0]!.indexOf('PUT'));
 });
 
-test('the timeline of a lost task goes on past the crash', () => {
-  const kill = fault(5, 'node1 killed', { node: 'node1', fault: { id: '1', kind: 'kill' } });
-  const events = [call(1, 'POST', '/task/task-7f31'), kill, call(9, 'GET', '/tasks')];
-  expect(decisive(timelineOf(events, { values: ['task-7f31'] }))).toMatchObject({ at: 10, kind: 'response' });
+test('a diagram has all of the steps that the check names, or there is none', () => {
+  const accepted = call(1, 'POST', '/task/task-7f31');
+  const others = times(40, (n) => call(10 + 2 * n, 'POST', '/task/other'));
+  const read = call(200, 'GET', '/tasks');
+  const events = [accepted, fault(5, 'node1 killed'), ...others, read, call(300, 'GET', '/later')];
+  const timeline = timelineOf(events, undefined, {
+    shownBy: [accepted, responseOf(read, 'without task-7f31')],
+  });
+  const drawn = (room: number) => renderEnding(timeline, new Chalk({ level: 0 }), 80, room).join('\n');
+  for (const room of [5, 6, 9, Infinity])
+    expect(drawn(room)).toMatch(/POST \/task\/task-7f31.*GET \/tasks\n.*200 \(without task-7f31\)$/s);
+  expect(drawn(6)).toContain('node1 killed');
+  expect(drawn(4)).toBe('');
+});
+
+test.each([
+  ['no step', []],
+  ["a step that isn't there", [{ seq: 1 }, { seq: 77 }]],
+])('if a check names %s, nothing is singled out', (_, shownBy) => {
+  const events = [call(1, 'POST', '/task/task-7f31'), trace(3, 'state', { role: 'leader' })];
+  const timeline = timelineOf(events, { nodes: ['node1'], values: ['task-7f31'] }, { shownBy });
+  expect(timeline.rows.filter((row) => row.decisive || row.isProof)).toEqual([]);
+  expect(renderEnding(timeline, new Chalk({ level: 0 }), 80, 20)).toEqual([]);
+});
+
+test("a step is shown even if its topic is hidden, and a look gets its client's lane", () => {
+  const [first, second] = [call(1, 'GET', '/health'), call(5, 'GET', '/health')];
+  const shownBy = [second, lookAt('sam', 'is still waiting')];
+  const timeline = timelineOf([first, second], undefined, { hiddenTopics: ['GET /health'], shownBy });
+  expect(labels(timeline)).toEqual(['GET /health', '200', 'is still waiting']);
+  expect(timeline.participants).toContain('sam');
+});
+
+test('a message stands in for a state that a node has not traced', () => {
+  const heartbeat = between(1, 'node2', 'node1', { type: 'AppendEntries', term: 2 });
+  const shownBy = [{ node: 'node2', state: { role: 'leader' }, otherwise: requestOf(heartbeat) }];
+  expect(decisive(timelineOf([heartbeat], undefined, { shownBy }))).toMatchObject({ at: 1, kind: 'message' });
 });
 
 test('a second vote is where the property broke, even if sixty messages of that term follow', () => {
@@ -139,15 +185,17 @@ test('a second vote is where the property broke, even if sixty messages of that 
     );
   const later = times(60, (n) => between(10 + n, 'node1', 'node2', { type: 'AppendEntries', term: 3 }));
   const about = { nodes: ['node2'], fields: { type: 'RequestVote', term: 3 } };
-  const timeline = timelineOf([vote(1, 'node1'), vote(5, 'node3'), ...later], about);
+  const shownBy = [vote(1, 'node1'), vote(5, 'node3')];
+  const timeline = timelineOf([...shownBy, ...later], about, { shownBy });
   expect(timeline.rows.slice(0, 4).map(({ at }) => at)).toEqual([1, 2, 5, 6]);
   expect(decisive(timeline)).toMatchObject({ from: 'node2', to: 'node3', label: 'Vote voteGranted=true' });
 });
 
 test("a value isn't mistaken for a longer one, and is found in an encoded path", () => {
   const calls = ['/2.1', '/x2.1', '/a%20b', '/2.17'].map((path, n) => call(10 * n, 'PUT', path));
-  expect(decisive(timelineOf(calls, { values: ['2.1'] })).event).toBe(calls[0]);
-  expect(decisive(timelineOf(calls, { values: ['a b'] })).event).toBe(calls[2]);
+  const about = (value: string) => calls.filter((each) => relevanceTo({ values: [value] })(each) > 0);
+  expect(about('2.1')).toEqual([calls[0]]);
+  expect(about('a b')).toEqual([calls[2]]);
 });
 
 test('by default, a failure is about the last response, its node, and the ids in its request', () => {
@@ -159,7 +207,7 @@ test('by default, a failure is about the last response, its node, and the ids in
     call(200, 'GET', '/x-1'),
   ]);
   expect(labels(timeline).slice(0, 3)).toEqual(['PUT /x-1', '200', 'node1 killed']);
-  expect(decisive(timeline)).toMatchObject({ at: 201, kind: 'response' });
+  expect(timeline.rows.at(-1)).toMatchObject({ at: 201, isKept: true });
 });
 
 test('if a check looked at a node many times, only the last looks are shown', () => {
@@ -168,25 +216,17 @@ test('if a check looked at a node many times, only the last looks are shown', ()
   expect(requests(timeline)).toEqual(['GET /log?from=7', 'GET /log?from=8', 'POST /command']);
 });
 
-test('the property broke at the last relevant row, or else at what the accused node did last', () => {
-  const events = [
-    call(1, 'POST', '/task/task-7f31'),
-    trace(3, 'state', { role: 'leader' }),
-    call(5, 'POST', '/task/other'),
-  ];
-  const brokeAt = (about: Subject) => decisive(timelineOf(events, about)).at;
-  expect(brokeAt({ values: ['task-7f31'] })).toBe(2);
-  expect(brokeAt({ nodes: ['node1'] })).toBe(3);
-  expect(brokeAt({ nodes: ['node2'] })).toBe(6);
+test("the check's message is where the property broke, although the proxy has one with the same number", () => {
+  const wrong = call(2, 'PUT', '/x-1');
+  const timeline = timelineOf([between(2, 'node1', 'node2', {}), wrong], undefined, {
+    shownBy: [{ seq: 2 }],
+  });
+  expect(decisive(timeline)).toMatchObject({ at: 3, kind: 'response', to: 'client' });
 });
 
-test("the subject's own message is where the property broke, and a relevant look is shown", () => {
-  const wrong = call(2, 'PUT', '/x-1');
-  const sameNumber = between(2, 'node1', 'node2', {});
+test('an earlier look is shown if it asked for something that the failure is about', () => {
   const looks = [3, 4, 5, 6].map((at) => call(at, 'GET', `/x-${at}`));
-  const timeline = timelineOf([wrong, sameNumber, ...looks], { message: { seq: 2 }, values: ['x-3'] });
-  expect(decisive(timeline)).toMatchObject({ at: 3, kind: 'response', to: 'client' });
-  expect(requests(timeline)).toEqual(['PUT /x-1', 'POST /raft', 'GET /x-3', 'GET /x-5', 'GET /x-6']);
+  expect(requests(timelineOf(looks, { values: ['x-3'] }))).toEqual(['GET /x-3', 'GET /x-5', 'GET /x-6']);
 });
 
 test('a request that gets no response ends in a row that says why', () => {
@@ -236,7 +276,7 @@ test('the timeline ends when the property broke, and has the faults of the accus
     fault(10, 'killed at 10'),
     fault(90, 'killed at 90'),
   ];
-  const shown = labels(timelineOf(events, { nodes: ['node1'] }, { until: 80 }));
+  const shown = labels(timelineOf(events, { nodes: ['node1'] }, { shownBy: [beats.at(-1)] }));
   expect(shown).toEqual(expect.arrayContaining(['POST /command', 'killed at 10']));
   expect(shown).not.toContain('killed at 90');
 });
@@ -259,11 +299,11 @@ const lostEarly = timelineOf(
     call(20, 'PUT', '/w-1a'),
     trace(30, 'apply', { index: 9 }),
     fault(40, 'all links healed', {}),
+    call(41, 'GET', '/log'),
     ...times(40, (n) => call(100 + n, 'PUT', '/other')),
-    call(200, 'GET', '/log'),
   ],
   { values: ['w-1a'], fields: { index: 9 } },
-  { isRandom: true },
+  { shownBy: [{ seq: 20 }, { seq: 41 }] },
 );
 
 test("a random run's timeline has its faults and the entry in question, but not what happened afterward", () => {
@@ -296,7 +336,8 @@ test('on a small screen, the rows that only filled the room go first, and the fa
   const shown = (most: number) => renderTimeline(lostEarly, new Chalk({ level: 0 }), 80, most).join('\n');
   expect(shown(lostEarly.rows.length - 1)).toMatch(/isolated.*PUT/s);
   expect(shown(lostEarly.rows.length - 1)).not.toContain('timeout');
-  expect(shown(3)).toMatch(/isolated.*apply.*healed/s);
+  expect(shown(3)).toMatch(/isolated.*PUT.*healed.*GET/s);
+  expect(shown(3)).not.toContain('apply');
 });
 
 test('for long lists, only the difference is described', () => {
