@@ -105,6 +105,21 @@ import type { Message } from './messages.ts';
       ],
     ],
   },
+  {
+    id: 'own-error-classes',
+    style: 'throws its own subclasses of DeadlinePassed and HttpError',
+    file: 'messaging/retry.ts',
+    replace: [
+      ['import { NoAnswer }', "import { HttpError } from '../shared/http-error.ts';\nimport { NoAnswer }"],
+      ['export type Attempt', 'class Refused extends HttpError {}\n\nexport type Attempt'],
+      ['  const deadline =', '  class GaveUp extends DeadlinePassed {}\n  const deadline ='],
+      ['throw new DeadlinePassed(', 'throw new GaveUp('],
+      [
+        '      if (!(error instanceof NoAnswer))',
+        '      if (error instanceof HttpError) throw new Refused(error.status, error.code, error.message);\n      if (!(error instanceof NoAnswer))',
+      ],
+    ],
+  },
 ];
 
 export const python: Variant[] = [
@@ -168,6 +183,15 @@ export const python: Variant[] = [
 Sent = namedtuple("Sent", "value tries")
 async def send_with_retry(`,
       ],
+    ],
+  },
+  {
+    id: 'own-error-classes',
+    style: 'raises its own subclass of DeadlinePassed',
+    file: 'messaging/retry.py',
+    replace: [
+      ['raise DeadlinePassed(', 'raise GaveUp('],
+      ['def backoff_ms(', 'class GaveUp(DeadlinePassed):\n    pass\n\n\ndef backoff_ms('],
     ],
   },
 ];

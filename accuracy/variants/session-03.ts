@@ -122,6 +122,32 @@ export const typescript: Variant[] = [
       ],
     ],
   },
+  {
+    id: 'points-with-getters',
+    style: 'makes its points with a class that has a getter for the hash',
+    file: 'store/partitioned/ring.ts',
+    replace: [
+      [
+        'export interface RingState',
+        `class VirtualNode {
+  readonly node: string;
+  readonly #hash: number;
+
+  constructor(node: string, number: number) {
+    this.node = node;
+    this.#hash = hash32(node + '#' + number);
+  }
+
+  get hash(): number {
+    return this.#hash;
+  }
+}
+
+export interface RingState`,
+      ],
+      [`{ hash: hash32(\`\${node}#\${i}\`), node }`, 'new VirtualNode(node, i)'],
+    ],
+  },
 ];
 
 export const python: Variant[] = [
@@ -184,6 +210,28 @@ export const python: Variant[] = [
         return best
 `,
       ],
+    ],
+  },
+  {
+    id: 'points-with-getters',
+    style: 'makes its points with a class that has a property for the hash',
+    file: 'store/partitioned/ring.py',
+    replace: [
+      [
+        'def build_ring(',
+        `class VirtualNode:
+    def __init__(self, node: str, number: int) -> None:
+        self.node = node
+        self._hash = hash32(f"{node}#{number}")
+
+    @property
+    def hash(self) -> int:
+        return self._hash
+
+
+def build_ring(`,
+      ],
+      ['Point(hash32(f"{node}#{i}"), node)', 'VirtualNode(node, i)'],
     ],
   },
 ];

@@ -221,6 +221,19 @@ function sendSoon(leadership: LeadersLog): void {
       ],
     ],
   },
+  {
+    id: 'says-whether-it-stepped-down',
+    style: 'returns whether the term was later, although nothing reads that',
+    file: 'store/replicated/election.ts',
+    replace: [
+      ['observeTerm(term: number): void', 'observeTerm(term: number): boolean'],
+      ['if (term <= this.#state.term) return;', 'if (term <= this.#state.term) return false;'],
+      [
+        'enterTerm(term, null);\n    this.becomeFollower(null);',
+        'enterTerm(term, null);\n    this.becomeFollower(null);\n    return true;',
+      ],
+    ],
+  },
 ];
 
 export const python: Variant[] = [
@@ -280,5 +293,20 @@ export const python: Variant[] = [
     style: 'names the arguments of append, and passes them in another order',
     file: 'store/replicated/write.py',
     replace: [['leadership.append(key, change)', 'leadership.append(change=change, key=key)']],
+  },
+  {
+    id: 'says-whether-it-stepped-down',
+    style: 'returns whether the term was later, although nothing reads that',
+    file: 'store/replicated/election.py',
+    replace: [
+      [
+        'if term <= self._state.term:\n            return\n',
+        'if term <= self._state.term:\n            return False\n',
+      ],
+      [
+        'enter_term(term, None)\n        self.become_follower(None)',
+        'enter_term(term, None)\n        self.become_follower(None)\n        return True',
+      ],
+    ],
   },
 ];

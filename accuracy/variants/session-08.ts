@@ -230,6 +230,16 @@ interface Candidate extends RaftNode {
       'consensus/effects.ts': [['  persist = false;', '  persist = false;\n  notes: string[] = [];']],
     },
   },
+  {
+    id: 'unused-results',
+    style: 'returns values that nothing reads',
+    file: ELECTION,
+    replace: [
+      ['effects: Effects,\n): void {', 'effects: Effects,\n): unknown {'],
+      ['if (!data.voteGranted) return;', 'if (!data.voteGranted) return false;'],
+      ['becomeLeader(node, effects);', 'becomeLeader(node, effects);\n  return node.votes;'],
+    ],
+  },
 ];
 
 export const python: Variant[] = [
@@ -276,5 +286,14 @@ export const python: Variant[] = [
         ['        id=id,', '        id=id,\n        refusals=set(),'],
       ],
     },
+  },
+  {
+    id: 'unused-results',
+    style: 'returns values that nothing reads',
+    file: 'consensus/election.py',
+    replace: [
+      ['vote_granted:\n        return\n', 'vote_granted:\n        return False\n'],
+      ['become_leader(node, effects)', 'become_leader(node, effects)\n    return node.state'],
+    ],
   },
 ];

@@ -168,7 +168,9 @@ class Performance:
             self._output.truncate()
 
     def note_values(self) -> None:
-        """Adds what the values have lacked and, if the test case is watched, their types."""
+        """Adds whether the values had properties, what they have lacked, and, if the test case is watched, their types."""
+        if self._values.has_getters:
+            self.outcome["hasGetters"] = True
         if self._values.lacking:
             self.outcome["lacking"] = self._values.lacking[0]
         if self._watched:
@@ -196,10 +198,11 @@ class Performance:
     def _describe_error(self, error: BaseException) -> dict[str, Any]:
         fields = self._values.plain(vars(error))
         threw = {**fields, "error": type(error).__name__, "message": str(error)}
+        thrown = {"threw": threw, "errorClasses": [each.__name__ for each in type(error).__mro__]}
         if any(error is each for each in self._thrown_by_fakes):
-            return {"threw": threw, "crashed": False}
+            return {**thrown, "crashed": False}
         is_built_in = type(error).__module__ == "builtins"
-        return {"threw": threw, "crashed": is_built_in, "frames": self._frames_of(error)}
+        return {**thrown, "crashed": is_built_in, "frames": self._frames_of(error)}
 
     def _note(self, kind: str, what: object) -> None:
         self.note_prints()

@@ -35,6 +35,8 @@ else:
     _AS_TEXT: dict[str, Any] = {}
 
 _PLAIN = {types.NoneType, bool, int, str}
+# See `GETTER_DEPTH` in src/verify/functions/calling/inputs.ts.
+_GETTER_DEPTH = 3
 _VARIADIC = inspect.Parameter.VAR_POSITIONAL, inspect.Parameter.VAR_KEYWORD
 
 
@@ -66,7 +68,7 @@ def find(owner: Any, name: str) -> Any:
 
 def forget_types() -> None:
     """Lets go of the learner's functions and classes, so that their modules can be freed."""
-    for cached in (_parameters, _declared_fields, _is_learners, _typed_dicts):
+    for cached in (_parameters, _declared_fields, _getters, _is_learners, _typed_dicts):
         cached.cache_clear()
 
 
@@ -100,6 +102,8 @@ class Values:
         self._names: dict[int, str] = {}
         self.lacking: list[str] = []
         """What the code has needed that the test case doesn't have."""
+        self.has_getters = False
+        """Whether `plain` has listed a record's properties in `$getters`."""
 
     def give(self, name: str, value: Any) -> None:
         """Names an object of the test case, so that calls can refer to it."""
@@ -135,7 +139,10 @@ class Values:
             return "a circular reference"
         path = (*around, address)
         if (fields := _fields_of(value)) is not None:
-            return {in_test_case(name): self.plain(item, path) for name, item in fields}
+            record = {in_test_case(name): self.plain(item, path) for name, item in fields}
+            if _getters(kind) and len(around) < _GETTER_DEPTH:
+                self._add_properties(record, value, path)
+            return record
         if isinstance(value, (list, tuple, deque)):
             return [self.plain(item, path) for item in value]
         if isinstance(value, Mapping):
@@ -145,6 +152,29 @@ class Values:
         if inspect.isawaitable(value):
             return "a coroutine that was never awaited"
         return value.value if isinstance(value, enum.Enum) else None
+
+    def _add_properties(self, record: dict[str, Any], value: Any, path: tuple[int, ...]) -> None:
+        """Adds the fields that a value's class computes to its JSON."""
+        kind: Any = type(value)
+        record["$getters"] = []
+        for name, get in _getters(kind).items():
+            if name in record:
+                continue
+            # A property doesn't have to work in every state.
+            with self._unwatched(), contextlib.suppress(Exception):
+                record[name] = self.plain(get(value), path)
+                record["$getters"].append(name)
+        self.has_getters = True
+
+    @contextlib.contextmanager
+    def _unwatched(self) -> Iterator[None]:
+        """The fields that are read in this block don't count as read by the learner's code."""
+        read_before = len(self._read or ())
+        try:
+            yield
+        finally:
+            if self._read:
+                del self._read[read_before:]
 
     def _make_record(self, value: dict[str, Any]) -> Any:
         fields = {in_python(key): self.make(item) for key, item in value.items() if key[0] != "$"}
@@ -161,16 +191,13 @@ class Values:
         return made
 
     def _make_sample(self, value: dict[str, Any]) -> Any:
-        read_before = len(self._read or ())
-        args = self.make(value["args"])
-        try:
-            return {"returned": _creator(value["name"])(*args), "args": args}
-        except Exception:
-            # That function's own check reports this.
-            return {}
-        finally:
-            if self._read:
-                del self._read[read_before:]
+        with self._unwatched():
+            args = self.make(value["args"])
+            try:
+                return {"returned": _creator(value["name"])(*args), "args": args}
+            except Exception:
+                # That function's own check reports this.
+                return {}
 
     def _sample_at(self, path: list[Any]) -> dict[str, Any]:
         found: Any = self.given
@@ -401,6 +428,17 @@ def _declared_fields(kind: Any) -> Sequence[str] | None:
     if dataclasses.is_dataclass(kind):
         return [field.name for field in dataclasses.fields(kind)]
     return getattr(kind, "_fields", None) if issubclass(kind, tuple) else None
+
+
+@functools.cache
+def _getters(kind: Any) -> dict[str, Any]:
+    """The functions behind a class's public properties. Calling one doesn't fill a cached property's cache."""
+    members = inspect.getmembers(kind, lambda each: isinstance(each, (property, functools.cached_property)))
+    return {
+        in_test_case(name): member.fget if isinstance(member, property) else member.func
+        for name, member in members
+        if name[0] != "_"
+    }
 
 
 @functools.cache

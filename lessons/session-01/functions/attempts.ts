@@ -9,6 +9,7 @@ import {
   type Ended,
   type FakeCall,
   firstViolation,
+  hasThrown,
   plain,
   type Rule,
   type Rules,
@@ -167,7 +168,7 @@ const WHEN_AN_ATTEMPT_BEGINS: Rules<[Attempt, Sending]> = {
 const WHEN_AN_ATTEMPT_ENDS: Rules<[Attempt, Sending]> = {
   'passes on a refusal': ({ number, isLast, answer, call }, { ended }) => {
     const status = refusedWith(answer);
-    const isPassedOn = isLast && ended.threw?.error === 'HttpError' && ended.threw.status === status;
+    const isPassedOn = isLast && hasThrown(ended, 'HttpError') && ended.threw?.status === status;
     if (status === undefined || isPassedOn) return undefined;
     return {
       expected: `attempt ${number} was refused with a ${status}, so sendWithRetry should throw that error`,
@@ -201,10 +202,14 @@ const WHEN_AN_ATTEMPT_ENDS: Rules<[Attempt, Sending]> = {
 const WITHOUT_A_REPLY: Rules<[Attempt, Sending]> = {
   'throws DeadlinePassed': ({ number }, { ended }) => {
     const { threw, at } = ended;
-    if (threw?.error === 'DeadlinePassed') return wrongCount(number, threw.attempts);
+    if (hasThrown(ended, 'DeadlinePassed')) return wrongCount(number, threw?.attempts);
     const expected = 'without a reply, sendWithRetry should keep trying, and finally throw DeadlinePassed';
     if (threw)
-      return { expected, seen: thrownBy(ended)!, hint: threw.error === 'NoAnswer' ? '#uncaught' : undefined };
+      return {
+        expected,
+        seen: thrownBy(ended)!,
+        hint: hasThrown(ended, 'NoAnswer') ? '#uncaught' : undefined,
+      };
     if (at === undefined) return { expected, seen: 'waits forever' };
     return { expected, seen: 'returns', hint: '#made-up-reply' };
   },
@@ -247,6 +252,6 @@ export const followsTheRules: Rule<[CaseResults, SendCase]> = (yours, testCase) 
     violation ??= firstViolation(WHEN_AN_ATTEMPT_ENDS, attempt, sending);
   }
   const last = sending.attempts.at(-1);
-  if (violation || !last?.answer.throws || sending.ended.threw?.error === 'HttpError') return violation;
+  if (violation || !last?.answer.throws || hasThrown(sending.ended, 'HttpError')) return violation;
   return firstViolation(WITHOUT_A_REPLY, last, sending);
 };

@@ -149,7 +149,8 @@ export const observeTerm: FunctionDescription<Observing> = {
   view: (results, { observe }) => {
     const [saved] = results.callsOf('append').at(-1)?.args ?? [];
     return {
-      calls: [resultOf(results.of(observe))],
+      // Nothing reads what it returns.
+      calls: [resultOf({ ...results.of(observe), returned: undefined })],
       term: results.of(AFTERWARD.term).returned,
       votedFor: results.of(AFTERWARD.votedFor).returned,
       role: results.of(AFTERWARD.role).returned,

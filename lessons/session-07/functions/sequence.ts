@@ -11,6 +11,7 @@ import {
   data,
   type FunctionDescription,
   given,
+  hasThrown,
   type Rule,
   type Rules,
   resultsOf,
@@ -196,7 +197,7 @@ function timesOnDisk({ fakes }: CaseResults, syncMs: number): Map<string, number
 const rules: Rules<[CaseResults, Sequencing]> = {
   "doesn't blame the client for a full disk": ({ calls }, { write }) => {
     const refusal = calls.find(
-      ({ threw }) => threw?.error === 'FrameError' && threw.code !== 'internal',
+      (ended) => hasThrown(ended, 'FrameError') && ended.threw?.code !== 'internal',
     )?.threw;
     if (!write.throws || !refusal) return undefined;
     return {

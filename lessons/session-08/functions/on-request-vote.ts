@@ -74,15 +74,14 @@ export const onRequestVote: FunctionDescription<Request> = {
   largest: lateRival(),
   view: (results, testCase) => {
     const view = raftView(results, testCase);
-    const { node, inputs } = testCase;
+    const { call, node, inputs } = testCase;
     const { from, term } = inputs.message;
     // A node can reset its timer when a candidate asks again, but it doesn't have to.
     if (node.votedFor === from) delete view.effects.resetElectionTimer;
-    view.returned = { voteGranted: view.returned?.voteGranted };
     // By now, that candidate leads, and has written to this log. Its old request can get either response.
     const isLate = term === node.currentTerm && node.log.at(-1)?.term === term;
-    if (node.votedFor === from && isLate) delete view.returned;
-    return view;
+    if (node.votedFor === from && isLate) return view;
+    return { returned: { voteGranted: results.of(call).returned?.voteGranted }, ...view };
   },
   hintFor: (yours, _ours, testCase, { field }) => {
     const { call, node, inputs } = testCase;

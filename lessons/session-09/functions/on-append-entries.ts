@@ -22,6 +22,7 @@ import {
   raftMessage,
   raftNode,
   raftView,
+  type Step,
   stepOf,
   termOfMessage,
 } from '../../consensus/raft-nodes.ts';
@@ -164,7 +165,7 @@ const keepsWhatMatches: Rule<[CaseResults, Receiving]> = (yours, { call, given }
  * was committed, and the last one that this leader wrote. It can report either.
  */
 function agreedOn(
-  view: RaftView,
+  view: RaftView & Pick<Step, 'returned'>,
   { currentTerm, commitIndex }: RaftNode,
   { prevLogIndex, entries, leaderCommit }: AppendEntries,
 ): unknown {
@@ -183,7 +184,7 @@ function agreedOn(
 }
 
 function viewOfAppend(results: CaseResults, testCase: Receiving): unknown {
-  const view = raftView(results, testCase);
+  const view = { returned: results.of(testCase.call).returned, ...raftView(results, testCase) };
   const { node: before, inputs, effects } = testCase;
   const { term, data } = inputs.message;
   const { success, matchIndex, conflictIndex } = view.returned ?? {};

@@ -9,6 +9,9 @@ import {
   type TestCase,
 } from '../test-case.ts';
 
+/** A getter can make a new object each time, which has getters again. So those deeper in a value are left out. */
+const GETTER_DEPTH = 3;
+
 /** A module or an object in the learner's program. */
 type Members = Record<string, unknown>;
 
@@ -83,10 +86,17 @@ export class Inputs {
     if (Array.isArray(value)) return value.map((item) => this.plain(item, path));
     if (value instanceof Set) return [...value].map((item) => this.plain(item, path)).sort();
     const fields: Record<string, unknown> = {};
-    for (const [key, item] of value instanceof Map ? value : this.#unwatchedEntries(value)) {
+    for (const [key, item] of value instanceof Map ? value : this.#unwatched(() => Object.entries(value))) {
       const shown = this.plain(item, path);
       if (shown !== undefined) fields[key] = shown;
     }
+    if (value instanceof Map || around.length >= GETTER_DEPTH) return fields;
+    for (const [key, item] of this.#unwatched(() => computedFieldsOf(value)))
+      Object.defineProperty(fields, key, {
+        value: this.plain(item, path),
+        writable: true,
+        configurable: true,
+      });
     return fields;
   }
 
@@ -131,23 +141,19 @@ export class Inputs {
 
   #takeSample(sample: SpecialOf<'sample'>): object {
     const [file, name] = sample.name.split('#') as [string, string];
-    const { read } = this.#notes;
-    const readBefore = read.length;
     const args = this.make(sample.args) as unknown[];
     try {
-      return { returned: (this.#load(file)[name] as Method)(...args), args };
+      return { returned: this.#unwatched(() => (this.#load(file)[name] as Method)(...args)), args };
     } catch {
       // That function's own check reports this.
       return {};
-    } finally {
-      read.length = readBefore;
     }
   }
 
   #sampleAt([name, ...keys]: NonNullable<Recipe['$like']>): object {
     let found = this.#given.get(name);
     for (const key of keys) found = found instanceof Map ? found.get(key) : (found?.[key] as Members);
-    return Object.fromEntries(this.#unwatchedEntries(found ?? {}));
+    return Object.fromEntries(this.#unwatched(() => Object.entries(found ?? {})));
   }
 
   /** A function that notes if it's called, or if any of its fields is read. */
@@ -187,14 +193,37 @@ export class Inputs {
     }
   }
 
-  /** Like `Object.entries`, but the fields don't count as read by the learner's code. */
-  #unwatchedEntries(object: object): [string, unknown][] {
+  /** The fields that `action` reads don't count as read by the learner's code. */
+  #unwatched<T>(action: () => T): T {
     const { read } = this.#notes;
     const readBefore = read.length;
-    const entries = Object.entries(object);
-    read.length = readBefore;
-    return entries;
+    try {
+      return action();
+    } finally {
+      read.length = readBefore;
+    }
   }
+}
+
+/** The prototypes of an object's class, and of all that it inherits from, except for `Object`. */
+export function prototypesOf(object: object): object[] {
+  const prototype = Object.getPrototypeOf(object);
+  return prototype && Object.getPrototypeOf(prototype) ? [prototype, ...prototypesOf(prototype)] : [];
+}
+
+/** The names and values of the getters that an object has from its class. */
+function computedFieldsOf(object: object): [string, unknown][] {
+  const members = prototypesOf(object).flatMap((each) =>
+    Object.entries(Object.getOwnPropertyDescriptors(each)),
+  );
+  return members.flatMap(([key, { get }]): [string, unknown][] => {
+    try {
+      return get ? [[key, Reflect.get(object, key)]] : [];
+    } catch {
+      // A getter doesn't have to work in every state.
+      return [];
+    }
+  });
 }
 
 /** Sets fields on an object, or on a copy if it's frozen. A field that the object computes itself stays as it is. */

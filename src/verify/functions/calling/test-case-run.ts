@@ -14,7 +14,7 @@ import {
   type Thrown,
 } from '../test-case.ts';
 import { answersOf } from './answers.ts';
-import { Inputs, type Load, type Method } from './inputs.ts';
+import { Inputs, type Load, type Method, prototypesOf } from './inputs.ts';
 
 /** A call that hasn't ended after this much virtual time never will, ms. */
 export const FOREVER_MS = 30_000;
@@ -209,6 +209,7 @@ export class TestCaseRun {
 
   #noteError(error: unknown, ended: Thrown): void {
     ended.threw = this.#describe(error);
+    if (error instanceof Error) ended.errorClasses = prototypesOf(error).map((each) => each.constructor.name);
     const isFromFake = this.#thrownByFakes.has(error);
     const isBuiltIn = (error as Error)?.constructor === Reflect.get(globalThis, ended.threw.error);
     ended.crashed = isBuiltIn && !isFromFake;
