@@ -705,6 +705,12 @@ export const typescript: Mutant[] = [
     file: 'messaging/retry.ts',
     replace: [['Math.min(timing.attemptTimeoutMs, timeLeft)', 'timeLeft']],
   },
+  {
+    id: 'array-for-an-object',
+    mistake: 'returns the reply and the number of attempts in an array instead of an object',
+    file: 'messaging/retry.ts',
+    replace: [['return { reply, attempts };', 'return [reply, attempts];']],
+  },
 ];
 
 export const python: Mutant[] = [

@@ -1835,4 +1835,10 @@ export const python: Mutant[] = [
     file: 'workqueue/work_loop.py',
     replace: [['if worker.stopping:', 'if worker.stopping or path.endswith("/fail"):']],
   },
+  {
+    id: 'dict-for-a-tuple',
+    mistake: 'returns the task and whether it was added in a dict instead of a tuple',
+    file: BROKER_PY,
+    replace: [['return entry.task, known is None', 'return {"task": entry.task, "added": known is None}']],
+  },
 ];

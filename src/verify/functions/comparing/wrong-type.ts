@@ -1,4 +1,4 @@
-/** Finds a result, or a part of one, that has another type than ours. It only explains a failure, and never causes one. */
+/** Finds a result, or a part of one, that has another type than ours. */
 import type { Language } from '../../../course/lessons/languages.ts';
 import type { UncheckedJson } from '../../../machine/json.ts';
 import type { FunctionDescription } from '../function-check.ts';
@@ -29,7 +29,31 @@ interface Compared {
   language: Language;
 }
 
-/** Looks at the calls of the function that's judged. A result that's missing has no type. */
+/**
+ * Python's callers unpack a tuple where TypeScript's read an object's fields. Rules accept both, so this finds a result
+ * that has the other language's shape.
+ */
+export function findWrongShape({
+  check,
+  testCase,
+  expected,
+  seen,
+  language,
+}: Compared): WrongType | undefined {
+  for (const [about, { name, returnsTuple }] of testCase.calls.entries()) {
+    const ours = expected.calls[about]!.returned;
+    const theirs = seen.calls[about]!.returned;
+    if (!returnsTuple || !sameName(name, check.id) || ours == null || theirs == null) continue;
+    if (Array.isArray(theirs) !== (language === 'python'))
+      return { kind: 'type', about, path: [], ours, theirs };
+  }
+  return undefined;
+}
+
+/**
+ * Looks at the calls of the function that's judged. A result that's missing has no type. This only explains a failure,
+ * and never causes one.
+ */
 export function findWrongType({
   check,
   testCase,
