@@ -118,10 +118,13 @@ export function named(returned: UncheckedJson, ...names: string[]): UncheckedJso
   return Object.fromEntries(names.map((name, index) => [name, returned[index]]));
 }
 
-/** A record without the fields that a learner has added to it. Any other value stays as it is. */
+/**
+ * A record without the fields that a learner has added to it. Any other value stays as it is.
+ * @param fields in the order in which they're compared, so put a cause before its effects
+ */
 export function withOnly(record: UncheckedJson, fields: readonly string[]): UncheckedJson {
   if (typeof record !== 'object' || record === null) return record;
-  return Object.fromEntries(Object.entries(record).filter(([field]) => fields.includes(field)));
+  return Object.fromEntries(fields.filter((field) => field in record).map((field) => [field, record[field]]));
 }
 
 /** Mostly the usual inputs, but each special one comes up several times in a run. */
