@@ -778,6 +778,19 @@ export const typescript: Mutant[] = [
     file: 'consensus/reads.ts',
     replace: [[' && node.lastApplied >= read.readIndex', '']],
   },
+  {
+    id: 'removes-reads-by-position',
+    mistake:
+      'removes each read that it responds to from the list that it goes through, and so skips the next one',
+    file: 'consensus/reads.ts',
+    replace: [
+      [
+        '  const waiting = node.reads;\n  node.reads = [];\n  for (const read of waiting) {',
+        '  for (let i = 0; i < node.reads.length; i += 1) {\n    const read = node.reads[i]!;',
+      ],
+      ['    else node.reads.push(read);', '    else continue;\n    node.reads.splice(i, 1);'],
+    ],
+  },
 ];
 
 const PY_MACHINE = 'consensus/state_machine.py';

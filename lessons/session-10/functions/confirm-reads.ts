@@ -29,6 +29,16 @@ function verdictOn(node: RaftNode, { round, readIndex }: RaftNode['reads'][numbe
   return ['confirm', heard, '#read-is-certain'];
 }
 
+/**
+ * For a read that's lost, doubled, or passed over, rather than judged wrongly.
+ * @param previous what happened to the read before it
+ */
+function hintForHandling(did: readonly string[], should: Fate, previous: Fate | undefined): Hint | undefined {
+  if (did.length > 1) return '#read-stays';
+  if (should === 'keep') return did.includes('confirm') ? undefined : '#read-forgotten';
+  return previous === should && did.every((fate) => fate === 'keep') ? '#read-skipped' : undefined;
+}
+
 const rules: Rules<[CaseResults, RaftCase]> = {
   'keeps the answers from earlier in the step': (yours, { call, effects: before }) => {
     const [earlier] = before.reads;
@@ -49,15 +59,15 @@ const rules: Rules<[CaseResults, RaftCase]> = {
     }));
     const kept = node.reads.map(({ id }) => ({ id, fate: 'keep' }));
     const fates = Map.groupBy([...answered, ...kept], ({ id }) => id);
-    for (const read of before.reads) {
+    for (const [position, read] of before.reads.entries()) {
       const [should, why, hint] = verdictOn(before, read);
       const did = fates.get(read.id)?.map(({ fate }) => fate) ?? [];
       if (did.join() === should) continue;
-      const isLost = should === 'keep' && !did.includes('confirm');
+      const previous = before.reads[position - 1];
       return {
         expected: `confirmReads should ${should} read ${read.id}, because ${why}`,
         seen: `${did.map((fate) => `${fate}s it`).join(' and ') || 'drops it'}`,
-        hint: did.length > 1 ? '#read-stays' : isLost ? '#read-forgotten' : hint,
+        hint: hintForHandling(did, should, previous && verdictOn(before, previous)[0]) ?? hint,
       };
     }
     return undefined;
