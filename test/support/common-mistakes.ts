@@ -63,6 +63,14 @@ export const COMMON_MISTAKES: Record<Language, CommonMistake[]> = {
       'data.prev_log_index - 9) != data',
       'provided-code',
     ],
+    [7, 'catch_up', 'await read_history()', 'read_history()', 'missing-await'],
+    [
+      10,
+      'confirm_reads',
+      'for read in waiting:',
+      'reads = waiting\n    for read in reads:\n        waiting.remove(read)',
+      'changed-in-loop',
+    ],
     // These lines look like common mistakes, but the mistake is another one.
     [
       1,
@@ -104,6 +112,22 @@ export const COMMON_MISTAKES: Record<Language, CommonMistake[]> = {
     [8, 'onRequestVoteResponse', 'node.votes.add', 'node.votes.push', 'not-a-function'],
     [5, 'strong', 'leadership.confirm()', 'this.#leadership.confirm()', 'not-called'],
     [4, 'majorityIndex', '((a, b) => b - a)', '().reverse()', 'sorted-as-text'],
+    [7, 'catchUp', 'await readHistory()', 'readHistory()', 'missing-await'],
+    // Provided code in this file awaits another `count`.
+    [
+      3,
+      'write',
+      'const confirmed = await this.#tellOwners(entry, replies);',
+      'const count = this.#tellOwners(entry, replies);\n    const confirmed = count;',
+      'missing-await',
+    ],
+    [
+      10,
+      'confirmReads',
+      'for (const read of waiting) {',
+      'const reads = waiting;\n  for (const read of reads) {\n    reads.shift();',
+      'changed-in-loop',
+    ],
     // These lines look like common mistakes, but the mistake is another one.
     [3, 'read', 'this.#best(replies.entries);', 'replies.entries[0];', undefined],
     [

@@ -39,12 +39,13 @@ interface Evidence {
 
 /**
  * A hint, and the pattern that triggers it. The pattern's named groups have to pass `test`, and fill the hint's
- * placeholders. The result of `test` fills the placeholder `found`.
+ * placeholders. The result of `test` fills the placeholder `found`. In the source, `scope` is the code in which the
+ * statement's variables are visible.
  */
 type MistakePattern = [
   key: `#${string}`,
   pattern: RegExp,
-  test?: (groups: Record<string, string>) => unknown,
+  test?: (groups: Record<string, string>, scope: string) => unknown,
 ];
 
 const RECURSION: MistakePattern = ['#recursion', /^(RecursionError|RangeError: Maximum call stack)/];
@@ -97,6 +98,7 @@ const REPAIRS: Record<string, (text: string, values: Recognized['values']) => st
       .replaceAll('time.time()', 'time.monotonic()')
       .replaceAll(/([\w.]*datetime)\.now\(/g, '$1.fromtimestamp(__import__("time").monotonic(), '),
   '#set-of-letters': (text) => text.replace(/([sS]et)\(([\w.]*\.id)\)/, '$1([$2])'),
+  '#changed-in-loop': (text) => text.replace(LOOP_OVER_A_NAME, /\bof\b/.test(text) ? '[...$&]' : '[*$&]'),
   '#assignment': (text) => text.replace(/(?<![=!<>])=(?!=)/, '==='),
   '#map-brackets': (text, { name }) =>
     text
@@ -129,10 +131,10 @@ export async function findCommonMistake(
   return hint && { hint };
 }
 
-function recognize(patterns: readonly MistakePattern[], text: string): Recognized | undefined {
+function recognize(patterns: readonly MistakePattern[], text: string, scope = ''): Recognized | undefined {
   for (const [key, pattern, test = () => true] of patterns) {
     for (const { groups } of text.matchAll(new RegExp(pattern, 'g'))) {
-      const result = test({ ...groups });
+      const result = test({ ...groups }, scope);
       if (result) return { key, values: { ...groups, found: String(result) } };
     }
   }
@@ -146,7 +148,7 @@ function recognize(patterns: readonly MistakePattern[], text: string): Recognize
 async function inSource(
   named: Named,
   versions: TwoVersions,
-  { testCase }: Evidence,
+  evidence: Evidence,
   resolves: Resolves,
 ): Promise<CommonMistake | undefined> {
   const { theirs, functions, language } = versions;
@@ -158,14 +160,15 @@ async function inSource(
         statement.kind !== 'print' && !others.some((each) => isPartOf(statement, each, language)),
     );
   const given = new Set(versions.fileOf(named, 'ours').map(({ key }) => key));
-  const patterns = patternsInSource(codeOf(statements), named, versions, testCase);
+  const patterns = patternsInSource(codeOf(statements), named, versions, evidence);
   const suspects = statements
     .filter(({ key }) => !given.has(key))
-    .flatMap((statement) =>
-      patterns
-        .flatMap((pattern) => recognize([pattern], statement.code) ?? [])
-        .map((hint) => ({ ...statement, hint })),
-    );
+    .flatMap((statement) => {
+      const scope = scopeOf(statement, statements);
+      return patterns
+        .flatMap((pattern) => recognize([pattern], statement.code, scope) ?? [])
+        .map((hint) => ({ ...statement, hint }));
+    });
 
   const source = theirs.get(exerciseFile(named.file, language)) ?? '';
   for (const alike of Map.groupBy(suspects, ({ hint }) => hint.key).values()) {
@@ -195,6 +198,11 @@ function codeOf(statements: readonly Statement[]): string {
   return statements.map(({ code }) => code).join('\n');
 }
 
+/** The code of the function that a statement is in, and of what's outside all functions. */
+function scopeOf({ within: [outermost] }: Statement, file: readonly Statement[]): string {
+  return codeOf(file.filter(({ within }) => within.length === 0 || within[0] === outermost));
+}
+
 /** A call without `await` that's a whole statement, is part of a condition, or whose result is `kept` in a variable. */
 const BARE_CALL =
   /(?<=^((const |let )?((?<kept>\w+)|\{.*\}) = |(if|elif|while) (?!.*await).*|void )?(?!time\.|\.)[\w.#]*)\b(?<name>\w+)\((?!.*\.(then|catch)\()/;
@@ -203,12 +211,20 @@ const BARE_CALL =
 const BARE_NAME =
   /((?<=(await |not |!|if \(?|raise |throw )([\w.#]*\.)?)|(?=#?\w+\.(?!bind|call|apply)))(?<![\w#])(?<name>#?\w+)(?![\w(])/;
 
+/** The functions that wait for a promise or a coroutine, or keep it for later. */
+const TAKES_PROMISES = 'Promise\\.\\w+|asyncio\\.(?!sleep)\\w+|create_task|ensure_future|gather|\\.set';
+
+/** The head of a loop that goes through a variable or a field, rather than through a copy. */
+const LOOP_OVER_A_NAME = /(?<=^for .* (of|in) )[\w.#]+(?=\)|:)/;
+
+const REMOVAL = /\.(remove|pop|splice|shift)\(|^del /m;
+
 /** Patterns for mistakes that show in a single statement. Some depend on the rest of the learner's code, or on ours. */
 function patternsInSource(
   their: string,
   named: Named,
   versions: TwoVersions,
-  testCase: TestCase,
+  { testCase, found }: Evidence,
 ): MistakePattern[] {
   const { ours, language } = versions;
   const our = codeOf(versions.statementsOf(named, 'ours'));
@@ -229,17 +245,24 @@ function patternsInSource(
   const isCollection = (name = '') =>
     has(all(), `\\b${name}(: (Readonly)?| = new )(Map|Set)<`) &&
     !has(all() + their, `\\b${name}(: [^:\\n]*\\[\\]|: Record| = [{[])`);
-  const isInMs = (name: string) =>
-    name.endsWith('_ms') || (has(their, `\\b${name} = .*_ms\\b`) && !has(their, `\\b${name} (/=|= .*[/*])`));
+  const isInMs = (name: string, scope: string) =>
+    name.endsWith('_ms') || (has(scope, `\\b${name} = .*_ms\\b`) && !has(scope, `\\b${name} (/=|= .*[/*])`));
   const needsAwait = (name = '') => name === 'sleep' || has(our, `await [\\w.#]*\\b${name}\\(`);
-  const isAwaitedLater = (name: string) =>
-    has(their, `(await|return|create_task|ensure_future|set\\().*\\b${name}\\b(?![,.])|\\b${name}\\.then`);
-  const isOnlyCalled = (name = '') =>
-    has(our, `(?<![\\w#])${name}\\(`) && !has(our + their, `(?<![\\w#.])${name} = `);
+  const isAwaitedLater = (name: string, scope: string) =>
+    has(scope, `await ${name}\\b(?!\\.)|return ${name}$|\\b${name}\\.then`) ||
+    has(scope, `(${TAKES_PROMISES})\\(.*\\b${name}\\b(?!\\.)`);
+  const isOnlyCalled = (name: string, scope: string) =>
+    has(our, `(?<![\\w#])${name}\\(`) && !has(our + scope, `(?<![\\w#.])${name} = `);
+  // Removing items never makes a loop endless, and an endless loop can't be run again to confirm the guess.
+  const removesItems = (_: object, scope: string) => found.complaint && REMOVAL.test(scope);
   const mixesClockWith = (code = '') =>
     /^[^/*]*monotonic\(\)[^/*]*$/.test(code) && /\w+_ms\b(?!\()/.exec(code)?.[0];
   const inBothLanguages: MistakePattern[] = [
-    ['#not-called', BARE_NAME, ({ name }) => isOnlyCalled(name) && (needsAwait(name) ? 'async' : 'plain')],
+    [
+      '#not-called',
+      BARE_NAME,
+      ({ name }, scope) => isOnlyCalled(name!, scope) && (needsAwait(name) ? 'async' : 'plain'),
+    ],
     [
       '#wall-clock',
       /Date\.now\(|new Date\(\)|\btime\.time\(|datetime\.now\(/,
@@ -247,14 +270,23 @@ function patternsInSource(
     ],
     ['#power', /\b2 ?\^/],
     ['#set-of-letters', /(?<![.\w])[sS]et\([\w.]*\.id\)/],
-    ['#missing-await', BARE_CALL, ({ kept, name }) => needsAwait(name) && !(kept && isAwaitedLater(kept))],
+    [
+      '#missing-await',
+      BARE_CALL,
+      ({ kept, name }, scope) => needsAwait(name) && !(kept && isAwaitedLater(kept, scope)),
+    ],
+    ['#changed-in-loop', LOOP_OVER_A_NAME, removesItems],
   ];
   if (language === 'python')
     return [
       ['#spelling', /\b(?<name>_?[a-z]+[A-Z]\w*)/, respelled],
       ['#blocking-sleep', /\btime\.sleep\(/, () => has(our, 'await')],
       ['#seconds', /sleep\(.*\* ?1_?000\)/],
-      ['#seconds', /^(?!.*[/*]).*sleep\((?<rest>.*)/, ({ rest }) => rest!.match(/\w+/g)?.some(isInMs)],
+      [
+        '#seconds',
+        /^(?!.*[/*]).*sleep\((?<rest>.*)/,
+        ({ rest }, scope) => rest!.match(/\w+/g)?.some((name) => isInMs(name, scope)),
+      ],
       // Mixing seconds and ms can be fixed by converting either one, so try both.
       ['#ms-and-clock', /(?<code>.+)/, ({ code }) => mixesClockWith(code)],
       ['#clock-in-seconds', /monotonic\(\)(?! \*)/, () => their.split('\n').some(mixesClockWith)],
