@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
 import type { TestCase, UncheckedJson } from '../../src/verify/authoring.ts';
+import { simplestOf } from './simplest-of.ts';
 
 /** Whole numbers, both limits included. */
 export const int = (min: number, max: number) => fc.integer({ min, max: Math.max(min, max) });
@@ -8,8 +9,7 @@ export const int = (min: number, max: number) => fc.integer({ min, max: Math.max
  * Counters, such as indexes and terms. 9 and 10 are in a different order if they're sorted as strings, Python has one
  * object per number only up to 256, and some types have room for only 16 or 32 bits.
  */
-export const counter = fc.oneof(
-  { withCrossShrink: true },
+export const counter = simplestOf(
   int(0, 4),
   int(8, 11),
   int(98, 101),
@@ -75,10 +75,10 @@ export const marked = ['', ...':;,.-_/|#@+=~ \t\n\0'].flatMap((mark): [string, s
 
 /**
  * Usual values, and now and then one that's far from usual. The example that learners see has a usual one, if
- * that shows the mistake, too.
+ * that shows the mistake, too. See `simplestOf` for numbers.
  */
 export const mostly = <T>(usual: fc.Arbitrary<T>, unusual: fc.Arbitrary<T>) =>
-  fc.oneof({ withCrossShrink: true }, { arbitrary: usual, weight: 3 }, { arbitrary: unusual, weight: 1 });
+  simplestOf({ arbitrary: usual, weight: 3 }, { arbitrary: unusual, weight: 1 });
 
 /** Ids that clients choose. They can be anything. */
 export const ids = fc.oneof(

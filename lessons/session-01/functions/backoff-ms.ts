@@ -10,6 +10,7 @@ import {
   type Violation,
 } from '../../../src/verify/authoring.ts';
 import { int } from '../../shared/inputs.ts';
+import { simplestOf } from '../../shared/simplest-of.ts';
 import type { Timed } from './timing.ts';
 import { ceilingOf, leavesTimingAlone, RETRY, type Timing, timing } from './timing.ts';
 
@@ -24,7 +25,7 @@ const MAX_ALIKE = 6;
 const ROUNDING_MS = 1;
 
 /** Some solutions overflow 32 bits, and some can't go past 2 ** 1023. */
-const failures = fc.oneof({ withCrossShrink: true }, int(0, 12), fc.constantFrom(30, 1_100));
+const failures = simplestOf(int(0, 12), fc.constantFrom(30, 1_100));
 
 interface Pauses extends Timed {
   failures: number;

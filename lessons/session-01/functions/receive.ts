@@ -16,6 +16,7 @@ import {
   type TestCase,
 } from '../../../src/verify/authoring.ts';
 import { ids, int, LONGEST_WAIT_MS, MONTH_MS, orRarely } from '../../shared/inputs.ts';
+import { withRoundNumbers } from '../../shared/simplest-of.ts';
 import { GRAIN_MS, message, refusal, reply, unknownType } from './messages.ts';
 
 /** Almost as long as a message can be, in characters. */
@@ -106,7 +107,7 @@ const withCopies = fc
       fc.oneof(
         { withCrossShrink: true },
         fc
-          .tuple(reply, fc.constantFrom(12, 900, LONGEST_WAIT_MS))
+          .tuple(reply, withRoundNumbers(fc.constantFrom(12, 900, LONGEST_WAIT_MS)))
           .map(([returns, after]): Answer => ({ returns, after })),
         refusal,
       ),

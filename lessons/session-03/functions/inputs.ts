@@ -4,6 +4,7 @@ import { createHash } from 'node:crypto';
 import * as fc from 'fast-check';
 import { data } from '../../../src/verify/authoring.ts';
 import { counter, int, json, mostly } from '../../shared/inputs.ts';
+import { simplestOf } from '../../shared/simplest-of.ts';
 
 export const RING = 'store/partitioned/ring';
 export const MERGE = 'store/partitioned/merge';
@@ -23,8 +24,7 @@ const entry = fc.record({
   value: json,
   deleted: fc.boolean(),
   version: counter,
-  timestamp: fc.oneof(
-    { withCrossShrink: true },
+  timestamp: simplestOf(
     fc.constantFrom(9, 10, 11),
     // Epoch ms: a moment, a second, or a day later.
     fc.constantFrom(0, 1, 40, 900, 86_400_000).map((later) => 1_700_000_000_000 + later),

@@ -4,14 +4,14 @@ import type { Outcome } from '../../../solutions/consensus/state-machine.ts';
 import type { FunctionDescription, TestCase } from '../../../src/verify/authoring.ts';
 import { logEntry } from '../../consensus/raft-nodes.ts';
 import { callsBefore, int, MONTH_MS, mostly } from '../../shared/inputs.ts';
+import { simplestOf } from '../../shared/simplest-of.ts';
 import type { Operation } from './state-machine.ts';
 import { command, crowd, isOperation, lookUpAll, MACHINE, machine, viewOfMachine } from './state-machine.ts';
 
 /** A client's request numbers go up, with gaps and repeats. A client that uses the time as its number skips many. */
 const request = fc.record({
   clientId: mostly(fc.constantFrom('c1', 'c1', 'c2'), fc.constantFrom('c1', 'C1', 'constructor')),
-  requestId: fc.oneof(
-    { withCrossShrink: true },
+  requestId: simplestOf(
     { weight: 9, arbitrary: int(0, 4) },
     { weight: 1, arbitrary: fc.constant(3_000_000_000) },
   ),
