@@ -118,22 +118,44 @@ function sequencing(
   };
 }
 
-/** Alice sends many messages. Then come users and ids that look the same once they're joined by a mark. */
-const manyMessages = (() => {
-  const names = [...new Set(marked.flat())];
-  const own = Array.from({ length: 1_100 }, (_, n) => `m${n}`);
-  const drafts = [
-    ...own.map((_, id) => [0, id]),
-    ...marked.map(([user, id]) => [1 + names.indexOf(user), own.length + names.indexOf(id)]),
-    // In the end, Alice repeats her first one.
-    [0, 0],
-  ] as [user: number, id: number][];
+type Sent = readonly [user: string, id: string];
+
+/** Drafts that arrive in one room at the same moment. */
+function allAtOnce(drafts: readonly Sent[]): Sequencing {
+  const users = [...new Set(drafts.map(([user]) => user))];
+  const ids = [...new Set(drafts.map(([, id]) => id))];
   return sequencing(
-    participantsOf(['alice', ...names], ['r1'], [...own, ...names]),
+    participantsOf(users, ['r1'], ids),
     { after: 1.3 },
-    drafts.map(([user, id]) => ({ user, id, room: 0, gap: 0, setBack: 0 })),
+    drafts.map(([user, id]) => ({
+      user: users.indexOf(user),
+      id: ids.indexOf(id),
+      room: 0,
+      gap: 0,
+      setBack: 0,
+    })),
   );
-})();
+}
+
+const fromAlice = (count: number) => Array.from({ length: count }, (_, n): Sent => ['alice', `m${n}`]);
+
+const MANY = 1_100;
+
+/**
+ * Alice sends many messages. Then come users and ids that look the same once they're joined by a mark. In the end,
+ * Alice repeats her first message.
+ */
+const manyMessages = allAtOnce([...fromAlice(MANY), ...marked, ...fromAlice(1)]);
+
+const partsOfManyMessages = () => [
+  ...marked.map(([user, id]) =>
+    allAtOnce([
+      [user, id],
+      [id, user],
+    ]),
+  ),
+  allAtOnce([...fromAlice(MANY), ...fromAlice(1)]),
+];
 
 /** Ids are random, so the rules judge them. */
 const COMPARED = ['roomId', 'userId', 'content', 'timestamp', 'sequenceNumber'];
@@ -257,6 +279,7 @@ export const sequence: FunctionDescription<Sequencing> = {
       return sequencing(participants, answer, drafts, known);
     }),
   largest: manyMessages,
+  partsOfLargest: partsOfManyMessages,
   rules,
   view: viewOfSequence,
   hintFor: (_yours, _ours, _testCase, { field }) => {

@@ -166,7 +166,7 @@ async function firstSmaller(
   judging: Judging,
   budget: Budget,
 ): Promise<FailingInput | undefined> {
-  const smaller = check.testCases.shrink(input.value_, input.context)[Symbol.iterator]();
+  const smaller = smallerThan(input, check)[Symbol.iterator]();
   for (let count = FIRST_SMALLER; budget.events < SHRINK_EVENTS; count = Math.min(AT_ONCE, 2 * count)) {
     const inputs = take(count, smaller);
     if (inputs.length === 0) break;
@@ -174,6 +174,14 @@ async function firstSmaller(
     if (failing) return failing;
   }
   return undefined;
+}
+
+function smallerThan(
+  input: Input,
+  { testCases, largest, partsOfLargest }: FunctionDescription,
+): Iterable<Input> {
+  if (input.value_ !== largest) return testCases.shrink(input.value_, input.context);
+  return (partsOfLargest?.() ?? []).map((part) => new fc.Value(part, undefined));
 }
 
 /** Unlike an iterator's own `take`, this leaves it open. */

@@ -11,6 +11,9 @@ import { answersIn, answerTo, formatLine, type Line, type StoryContext } from '.
 /** The most events in a story, even if the output's height isn't limited. */
 const MAX_EVENTS = 40;
 
+/** If there are more than that, most of them are alike, so fewer are shown. */
+const MAX_IN_AN_EXCERPT = 12;
+
 /** A loop's events are all alike, so this many are enough. */
 const MAX_IN_A_LOOP = 5;
 
@@ -62,9 +65,17 @@ export function storyOf(
   const context = { ...callContext, about: focus.about, argumentRows, answers: answersIn(testCase) };
   const lines = rankEvents(eventsToTell(focus, context), focus, context);
   const ranks = lines.map(({ rank }) => rank).sort((one, other) => one - other);
-  const most = context.seen.calls.some(({ spins }) => spins) ? MAX_IN_A_LOOP : MAX_EVENTS;
-  const events = formatBelow(ranks[most] ?? Infinity, joinCallsWithEnds(lines), context);
+  const events = formatBelow(
+    ranks[mostEventsAmong(lines, context)] ?? Infinity,
+    joinCallsWithEnds(lines),
+    context,
+  );
   return withClockChange(events, testCase);
+}
+
+function mostEventsAmong(lines: readonly Line[], { seen }: CallContext): number {
+  if (seen.calls.some(({ spins }) => spins)) return MAX_IN_A_LOOP;
+  return lines.length > MAX_EVENTS ? MAX_IN_AN_EXCERPT : MAX_EVENTS;
 }
 
 /** Leaves out probes, and the ends of calls that return nothing and take no time. */
