@@ -71,6 +71,7 @@ export const replay: FunctionDescription<OneCall<Replay>> = {
     oneCall({ of: 'workqueue/journal', name: 'replay', args: [possible(all), RESTARTED_AT] }),
   ),
   hasOpenResultType: true,
+  defaults: { createdAt: NOW },
   hintFor: (_yours, _ours, _testCase, { path }) => {
     const field = path.at(-1);
     if (field === 'leases') return '#every-lease-counts';

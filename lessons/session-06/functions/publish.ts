@@ -36,10 +36,11 @@ const round = fc.record({
 
 type Round = typeof round extends fc.Arbitrary<infer T> ? T : never;
 
+const timestamp = 1_700_000_000_000;
+
 /** News from a room: somebody has said something, or has come. */
 function newsOf(isMessage: boolean, userId: string, sequenceNumber: number) {
   const roomId = 'r1';
-  const timestamp = 1_700_000_000_000;
   const message = { id: `id${sequenceNumber}`, roomId, userId, content: 'hi', timestamp, sequenceNumber };
   const presence = { userId, roomId, status: 'online', lastSeen: timestamp + sequenceNumber };
   const frame = isMessage ? { type: 'message', message } : { type: 'presence', ...presence };
@@ -169,5 +170,6 @@ export const publish: FunctionDescription<Publishing> = {
     'is no sign of life': staysSilent,
   },
   facts: () => ({}),
+  defaults: { timestamp },
   untold: ['bufferedBytes', ...Object.keys(CROWD.windows).map(sendOf)],
 };

@@ -1,6 +1,6 @@
 import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import type { RaftCase } from '../../consensus/raft-nodes.ts';
-import { raftCall, raftNode, raftView } from '../../consensus/raft-nodes.ts';
+import { RAFT_DEFAULTS, raftCall, raftNode, raftView } from '../../consensus/raft-nodes.ts';
 import { RAFT_RECORDS } from '../../shared/records.ts';
 
 export const becomeLeader: FunctionDescription<RaftCase> = {
@@ -9,6 +9,7 @@ export const becomeLeader: FunctionDescription<RaftCase> = {
   property: '`becomeLeader` assumes nothing about the logs of its peers',
   chapter: 'consensus/14-log-replication.md#one-log',
   records: RAFT_RECORDS,
+  defaults: RAFT_DEFAULTS,
   testCases: raftNode('candidate').map((node) => raftCall('leader', 'becomeLeader', node, {})),
   view: (results, testCase) => {
     const { node, effects } = raftView(results, testCase);

@@ -4,6 +4,7 @@ import type { CaseResults, FunctionDescription, HintFor, Rule } from '../../../s
 import type { RaftCase } from '../../consensus/raft-nodes.ts';
 import {
   afterCommitting,
+  RAFT_DEFAULTS,
   type RaftNode,
   type RaftView,
   type Role,
@@ -185,6 +186,7 @@ export const onAppendEntriesResponse: FunctionDescription<Exchange> = {
   chapter: 'consensus/14-log-replication.md#old-responses',
   parameters: ['node', 'sent', 'message'],
   records: RAFT_RECORDS,
+  defaults: RAFT_DEFAULTS,
   testCases: responses,
   rules: { 'sends nothing to a peer that has everything': sendsNoEcho },
   view: viewOfResponse,

@@ -6,7 +6,7 @@ import {
   type Rules,
 } from '../../../src/verify/authoring.ts';
 import type { RaftCase, Step } from '../../consensus/raft-nodes.ts';
-import { type RaftNode, raftCall, stepOf } from '../../consensus/raft-nodes.ts';
+import { RAFT_DEFAULTS, type RaftNode, raftCall, stepOf } from '../../consensus/raft-nodes.ts';
 import { int } from '../../shared/inputs.ts';
 import { busyReader, READS, reading, withOwnReads } from './readers.ts';
 
@@ -105,6 +105,7 @@ export const linearizableRead: FunctionDescription<Reading> = {
   file: READS,
   property: '`linearizableRead` makes each read wait for everything that was acknowledged before it',
   chapter: 'consensus/15-consensus-system.md#is-this-the-newest',
+  defaults: RAFT_DEFAULTS,
   testCases: fc
     .tuple(reading, int(7, 9))
     .map(([node, id]) => withOwnReads(raftCall('reads', 'linearizableRead', node, { id }))),

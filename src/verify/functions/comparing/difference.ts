@@ -4,7 +4,7 @@ import type { UncheckedJson } from '../../../machine/json.ts';
 const TOLERANCE = 0.01;
 
 /** Larger numbers are times, in epoch ms. Two programs never read the clock at exactly the same time. */
-const EARLIEST_DATE = 1e12;
+export const EARLIEST_DATE = 1e12;
 const DATE_TOLERANCE_MS = 3;
 
 /**

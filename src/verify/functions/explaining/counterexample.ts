@@ -120,7 +120,17 @@ function contextOf(
   const parameters = comparison.testCase.calls.map(
     (_, index) => theirs.calls[index]?.parameters ?? ours.calls[index]?.parameters,
   );
-  return { ...comparison, fields, parameters, path, types: theirs.types };
+  const defaults = Object.entries(comparison.check.defaults ?? {}).filter(
+    ([field]) => !path?.includes(field),
+  );
+  return {
+    ...comparison,
+    fields,
+    defaults: Object.fromEntries(defaults),
+    parameters,
+    path,
+    types: theirs.types,
+  };
 }
 
 /**

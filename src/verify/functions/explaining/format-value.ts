@@ -3,6 +3,7 @@ import type { UncheckedJson } from '../../../machine/json.ts';
 import { parseBody } from '../../../machine/parse-body.ts';
 import { EPOCH } from '../../../simulator/index.ts';
 import { formatMs } from '../../report/wording.ts';
+import { EARLIEST_DATE } from '../comparing/difference.ts';
 import { formatName } from '../names.ts';
 import { isSpecial, mapFields, type PythonTypes, type Recipe, type Special } from '../test-case.ts';
 
@@ -17,6 +18,8 @@ export interface FormatOptions {
   language: Language;
   /** The fields to show. A record that has none of them is shown whole. By default, all fields are shown. */
   fields?: ReadonlySet<string> | undefined;
+  /** These fields are left out wherever they have these values. */
+  defaults?: Readonly<Record<string, unknown>> | undefined;
   types?: PythonTypes | undefined;
   /** The name of the field that holds the value, or of the function that returned it. For an item of a list, `[]` follows. */
   holder?: string | undefined;
@@ -43,6 +46,9 @@ const BRIEF = 56;
 
 /** A number that's this close to the start of virtual time was read from the clock, ms. */
 const NEAR_START_MS = 1e10;
+
+/** The year 2286, in epoch ms. A larger number isn't a date. */
+const LATEST_DATE = 1e13;
 
 /**
  * Formats a value in the learner's language.
@@ -78,8 +84,9 @@ function formatRecord(value: object, options: FormatOptions, other: UncheckedJso
   const dataclass = isDict ? undefined : dataclassOf(value, options);
   // TypeScript's records can have fields that Python's don't, such as a message's type.
   const all = entries.filter(([key]) => dataclass?.fields.includes(key) ?? true);
-  const matter = all.filter(([key]) => options.fields?.has(key));
-  const shown = matter.length > 0 && !isMap ? matter : all;
+  const telling = all.filter(([key, item]) => !isDefault(key, item, options));
+  const matter = telling.filter(([key]) => options.fields?.has(key));
+  const shown = matter.length > 0 && !isMap ? matter : telling;
   const differs = shown.findIndex(([key, item]) => other && !isSame(item, other[key]));
   const fields = around(shown, differs, ([key, item]) => {
     const text = formatValue(item, { ...options, holder: key }, other?.[key]);
@@ -89,6 +96,10 @@ function formatRecord(value: object, options: FormatOptions, other: UncheckedJso
   });
   const inside = [...fields, ...(shown.length < all.length ? ['...'] : [])].join(', ');
   return dataclass ? `${dataclass.name}(${inside})` : `{${inside}}`;
+}
+
+function isDefault(key: string, value: unknown, { defaults = {} }: FormatOptions): boolean {
+  return Object.hasOwn(defaults, key) && defaults[key] === value;
 }
 
 /**
@@ -226,6 +237,7 @@ function escaped(accent: string): string {
 function formatNumber(value: number): string {
   const since = value - EPOCH;
   if (Math.abs(since) < NEAR_START_MS) return `start${since < 0 ? '' : '+'}${formatMs(since)}`;
+  if (value > EARLIEST_DATE && value < LATEST_DATE) return new Date(value).toISOString().replace('.000', '');
   if (Object.is(value, -0)) return '-0';
   // Two decimals are enough, except that a time in seconds can be tiny, and must not look like 0.
   return String(Math.abs(value) < 1 ? Number(value.toPrecision(3)) : Math.round(value * 100) / 100);

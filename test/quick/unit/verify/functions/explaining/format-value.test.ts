@@ -67,3 +67,16 @@ test('a log is a row of terms, unless more of its entries matters', () => {
 test('times are counted from the start', () => {
   expect(formatValue([EPOCH + 110, EPOCH - 5], typescript)).toBe('[start+110ms, start-5ms]');
 });
+
+test('any other time is a date', () => {
+  expect(formatValue([1_700_000_000_000, 1_700_000_000_040, 2 ** 32], typescript)).toBe(
+    '[2023-11-14T22:13:20Z, 2023-11-14T22:13:20.040Z, 4294967296]',
+  );
+});
+
+test('a field is left out while it has its default value', () => {
+  const tasks = [1, 2].map((createdAt) => ({ id: 'a', createdAt }));
+  expect(formatValue(tasks, { ...typescript, defaults: { createdAt: 1 } })).toBe(
+    '[{id: "a", ...}, {id: "a", createdAt: 2}]',
+  );
+});
