@@ -67,6 +67,28 @@ test.each([
   expect(place).toMatch(new RegExp(`${change.file}:\\d+$`));
 });
 
+/** The report on one of our TypeScript functions, with a change. */
+async function failureOf(session: number, id: string, change: Change) {
+  const code = await writtenSolution(session, { change });
+  const functions = (await loadFunctions(session, 'typescript')).filter((each) => each.id === id);
+  const { results } = await judgeFunctions(code, functions, workers);
+  return outcomeAs('wrong-function', results[0]);
+}
+
+test('if only the largest input fails, the report shows the part of it that does', async () => {
+  const key = 'JSON.stringify([userId, clientMessageId])';
+  const change = replace('chat/numbered-room.ts', key, "userId + '|' + clientMessageId");
+  const { story } = (await failureOf(7, 'sequence', change)).account;
+  expect(story.filter(({ text }) => text.startsWith('sequence('))).toHaveLength(2);
+  expect(story.filter(({ skipped }) => skipped)).toEqual([]);
+});
+
+test("a failure that isn't counted gets the hint about counting, and no date", async () => {
+  const failure = await failureOf(2, 'fail', replace('workqueue/broker.ts', 'entry.task.retries += 1;', ''));
+  expect(failure.hintKey).toBe('#wrong-count');
+  expect(JSON.stringify(failure.account)).not.toContain('createdAt');
+});
+
 test.each([
   ['an early input', replace('messaging/inbox.ts', 'this.#replies.delete(message.id);', '')],
   ['only the last input', replace('messaging/inbox.ts', '= 10_000', '= 9_000')],

@@ -11,8 +11,7 @@ test.each([
   { mistake: 'from 32 bits on', fails: (n: number) => n >= 2 ** 32, shown: 2 ** 32 },
 ])('a mistake $mistake is shown with $shown', async ({ fails, shown }) => {
   const property = fc.asyncProperty(simplestOf(...kinds), async (n) => !fails(n));
-  const { counterexample } = await fc.check(property, { seed: 1 });
-  expect(counterexample).toEqual([shown]);
+  await expect(fc.assert(property, { seed: 1 })).rejects.toThrow(`Counterexample: [${shown}]`);
 });
 
 test('it draws the same values as oneof', async () => {

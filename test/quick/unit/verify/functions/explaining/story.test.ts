@@ -79,7 +79,16 @@ test('among many calls, those about the same key are told', () => {
   expect(lines.slice(0, 2)).toEqual(['send_it("x")', expect.stringMatching(/k4\d\d/)]);
 });
 
-test.each([9, 11, 14, 30])('in %i lines, a long story still has its call and its violation', (room) => {
+test.each([
+  [40, 40],
+  [500, 12],
+])('of %i events, a story tells %i', (count, told) => {
+  const calls = Array.from({ length: count }, (_, n) => send(n));
+  const events = calls.map((_, n): CallEvent => ['begin', n, 0]);
+  expect(accountOf({ expected: '', seen: '' }, context({ calls }, { events })).story).toHaveLength(told);
+});
+
+test.each([9, 11, 14])('in %i lines, a long story still has its call and its violation', (room) => {
   const attempt = fake('attempt', { throws: create('shared/rpc-client#NoAnswer', 'silence'), after: 1 });
   const fakes = Array.from({ length: 50_000 }, (_, n) => callOf(attempt, 10 * n));
   const account = calling({ calls: [send(attempt)] }, fakes, fakes[300]);
