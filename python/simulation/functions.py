@@ -168,7 +168,7 @@ class Performance:
             self._output.truncate()
 
     def note_values(self) -> None:
-        """Adds whether the values had properties, what they have lacked, and, if the test case is watched, their types."""
+        """Adds what's known about the values. Their types are added only if the test case is watched."""
         if self._values.has_getters:
             self.outcome["hasGetters"] = True
         if self._values.lacking:
