@@ -416,12 +416,14 @@ export class Stack extends BareStack {
   }
 
   protected override async beforeStart(service: Service): Promise<string | undefined> {
+    const isChecked = this.disk === 'scratch';
     // A process reads its files when it starts, but a container gets those of the last build.
-    const versions = this.runtimeName === 'process' ? await versionsOf([service]) : this.#state.built;
+    // The checks begin with a build, and their restarts shouldn't have to wait for a hash of every file.
+    const isAsBuilt = isChecked || this.runtimeName !== 'process';
+    const versions = isAsBuilt ? this.#state.built : await versionsOf([service]);
     const { name } = service;
     const { code, ranOnData, onScratch } = this.#state;
     const version = versions[name];
-    const isChecked = this.disk === 'scratch';
     const news: string[] = [];
     if (isChecked && !onScratch[name]) news.push(HEADINGS.checksBegin);
     if (!isChecked && onScratch[name]) news.push(HEADINGS.checksEnd);

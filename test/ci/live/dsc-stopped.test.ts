@@ -1,6 +1,9 @@
 import { execFile } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
+import { rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { beforeAll, expect, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import type { Stack } from '../../../src/stack/stack.ts';
 import type { Check, CheckContext } from '../../../src/verify/check.ts';
 import { statusOf } from '../../../src/verify/outcome.ts';
@@ -48,6 +51,14 @@ test('a failure that no delay can explain stays a failure', async () => {
     context.broken({ expected: 'one leader in term 3', seen: 'two', conclusive: true });
   });
   expect(result).toMatchObject({ attempts: 1, outcome: { kind: 'broken', seen: 'two' } });
+});
+
+test("a large file in the code's folder doesn't make a failure inconclusive", async () => {
+  const program = join(stack.model.services[0]!.build!.context, 'server');
+  await writeFile(program, randomBytes(100 * 2 ** 20));
+  onTestFinished(() => rm(program));
+  const result = await verdictOf(async (context) => context.broken({ expected: 'a vote', seen: 'none' }));
+  expect(result).toMatchObject({ outcome: { kind: 'broken', seen: 'none' } });
 });
 
 test("a response that arrives while dsc is suspended doesn't time out", async () => {

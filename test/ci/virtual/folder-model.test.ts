@@ -26,7 +26,7 @@ import { packagePath } from '../../../src/machine/package-root.ts';
 import { createEnvironment, inEnvironment, pythonEnvironment } from '../../../src/machine/python.ts';
 import { codeFolders, findTarget } from '../../../src/session/session-target.ts';
 import { requireUsableCode } from '../../../src/session/usable-code.ts';
-import { codeVersion, readSourceFiles } from '../../../src/stack/code-version.ts';
+import { codeVersion, listSourceFiles } from '../../../src/stack/code-version.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { commit, git, solve } from '../../support/learner.ts';
@@ -172,9 +172,9 @@ async function moveTo({ folder, lesson, language }: Place): Promise<void> {
   const work = await learnersWork(folder);
   await scaffold(folder, lesson, [language]);
   expect(await learnersWork(folder)).toEqual(work);
-  const files = await readSourceFiles(folder, 'utf8');
+  const files = await readSourceFiles(folder);
   await scaffold(folder, lesson, [language]);
-  expect(await readSourceFiles(folder, 'utf8'), 'a second start changes nothing').toEqual(files);
+  expect(await readSourceFiles(folder), 'a second start changes nothing').toEqual(files);
 }
 
 async function cloneOf(laptop: Laptop): Promise<Laptop> {
@@ -201,14 +201,20 @@ async function addLine(model: Model, path: string, kind: 'comment' | 'code'): Pr
 
 const isCode = (path: string) => /\.(ts|py)$/.test(path);
 
+/** The relative path and the text of each source file. */
+async function readSourceFiles(folder: string): Promise<[string, string][]> {
+  const paths = await listSourceFiles(folder);
+  return Promise.all(paths.map(async (path) => [path, await readFile(join(folder, path), 'utf8')]));
+}
+
 async function learnersWords(folder: string): Promise<Set<string>> {
-  const files = await readSourceFiles(folder, 'utf8');
+  const files = await readSourceFiles(folder);
   return new Set(files.flatMap(([, text]) => text.match(/mine_\d+/g) ?? []));
 }
 
 /** The exercise files with code by the learner. A backup isn't enough for these: they have to stay where they are. */
 async function learnersWork(folder: string): Promise<[string, string][]> {
-  const files = await readSourceFiles(folder, 'utf8');
+  const files = await readSourceFiles(folder);
   return files.filter(([path, text]) => EXERCISES.includes(path) && /mine_\d+ =/.test(text));
 }
 
