@@ -6,6 +6,9 @@ import { open } from 'node:fs/promises';
  */
 export const MAX_BYTES = 2 ** 20;
 
+/** The same limit in lines. With short ones, `MAX_BYTES` alone would allow enough to block the event loop. */
+export const MAX_LINES = 50_000;
+
 /**
  * The lines of a text file, starting at a position. Returns only the newest if there are too many, and none
  * if the file doesn't exist.
@@ -23,10 +26,11 @@ export async function newestLines(path: string, from = 0, most = MAX_BYTES): Pro
     const start = Math.max(first, size - most);
     const block = Buffer.alloc(size - start);
     const { bytesRead } = await file.read(block, 0, block.length, start);
-    const lines = block.toString('utf8', 0, bytesRead).split(/\r?\n/);
+    const lines = block.toString('utf8', 0, bytesRead).split('\n');
     if (lines.at(-1) === '') lines.pop();
     // The first line is incomplete.
-    return start > first ? lines.slice(1) : lines;
+    if (start > first) lines.shift();
+    return lines.slice(-MAX_LINES).map((line) => line.replace(/\r$/, ''));
   } finally {
     await file.close();
   }

@@ -1,5 +1,6 @@
+import { setImmediate as eventLoopTurn } from 'node:timers/promises';
 import type Dockerode from 'dockerode';
-import { MAX_BYTES } from '../../machine/files/newest-lines.ts';
+import { MAX_BYTES, MAX_LINES } from '../../machine/files/newest-lines.ts';
 import { sleep } from '../../machine/wait.ts';
 import { unless } from './errors.ts';
 
@@ -26,6 +27,9 @@ const AFTER_GAP = 100;
 /** How many lines to read to estimate their average length. */
 const SAMPLE = 200;
 
+/** How many frames to parse in one turn of the event loop. A live check takes a blocked event loop for a pause. */
+const FRAMES_PER_TURN = 1_000;
+
 export interface ReadOptions {
   /** The stamp of the last line that was read. Only later lines are returned. */
   since?: string;
@@ -50,7 +54,8 @@ export async function readNewest(container: Dockerode.Container, since: string):
   const last = await readLog(container, { since, tail: SAMPLE });
   if (last.length < SAMPLE) return last;
   const bytes = last.reduce((sum, { text }) => sum + text.length + 1, 0);
-  return readLog(container, { since, tail: Math.max(SAMPLE, Math.floor((SAMPLE * MAX_BYTES) / bytes)) });
+  const fitting = Math.min(MAX_LINES, Math.floor((SAMPLE * MAX_BYTES) / bytes));
+  return readLog(container, { since, tail: Math.max(SAMPLE, fitting) });
 }
 
 /** The output after a stamp, and everything that follows until the container exits or the signal aborts. */
@@ -75,7 +80,7 @@ export async function* followLog(
       afterGap = false;
       // Older lines don't count toward the rate.
       if (line.stamp < began) continue;
-      bytes += line.text.length;
+      bytes += line.stamp.length + line.text.length;
       isBehind = bytes > MAX_BYTES_PER_SECOND * Math.max(1, (Date.now() - Date.parse(began)) / 1000);
       if (isBehind) break;
     }
@@ -141,6 +146,7 @@ export async function* stampedLines(
 
 async function* frames(chunks: Iterable<unknown> | AsyncIterable<unknown>) {
   let buffer: Buffer = Buffer.alloc(0);
+  let count = 0;
   for await (const chunk of chunks) {
     buffer = buffer.length === 0 ? (chunk as Buffer) : Buffer.concat([buffer, chunk as Buffer]);
     while (buffer.length >= HEADER_BYTES) {
@@ -148,6 +154,7 @@ async function* frames(chunks: Iterable<unknown> | AsyncIterable<unknown>) {
       if (buffer.length < end) break;
       yield { channel: buffer[0]!, piece: buffer.toString('utf8', HEADER_BYTES, end) };
       buffer = buffer.subarray(end);
+      if (++count % FRAMES_PER_TURN === 0) await eventLoopTurn();
     }
   }
 }

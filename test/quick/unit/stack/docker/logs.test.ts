@@ -1,6 +1,6 @@
 import { PassThrough } from 'node:stream';
 import type Dockerode from 'dockerode';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { followLog, type StampedLine, stampedLines } from '../../../../../src/stack/docker/logs.ts';
 
 function frame(channel: number, text: string): Buffer {
@@ -42,6 +42,14 @@ describe('the output of a container', () => {
       { stamp: 'T2', text: 'other' },
       { stamp: 'T1', text: 'a long line' },
     ]);
+  });
+
+  test("doesn't block the event loop if a lot of it arrives at once", async () => {
+    const flood = Buffer.concat(Array(10_000).fill(frame(1, 'T1 x\n')));
+    const turn = vi.fn();
+    setImmediate(turn);
+    expect(await read([flood])).toHaveLength(10_000);
+    expect(turn).toHaveBeenCalled();
   });
 
   test('includes an unfinished last line', async () => {

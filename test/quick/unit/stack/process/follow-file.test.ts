@@ -1,7 +1,7 @@
 import { appendFile, rm, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { newestLines } from '../../../../../src/machine/files/newest-lines.ts';
+import { MAX_LINES, newestLines } from '../../../../../src/machine/files/newest-lines.ts';
 import { type FollowedLine, followFile } from '../../../../../src/stack/process/follow-file.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
@@ -78,6 +78,8 @@ test('if there was a lot of output since a mark, only the newest lines are retur
   expect(await newestLines(file, 4, 8)).toEqual(['newer']);
   // The file has been emptied since the mark was taken.
   expect(await newestLines(file, 1_000)).toEqual(['old', 'new', 'newer']);
+  await appendFile(file, '\n'.repeat(2 * MAX_LINES));
+  expect((await newestLines(file)).length).toBe(MAX_LINES);
   await rm(file);
   expect(await newestLines(file)).toEqual([]);
 });
