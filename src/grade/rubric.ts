@@ -6,7 +6,7 @@ import { ExitCode, UserError } from '../machine/user-error.ts';
 import { REPRODUCED } from '../on-call/incident-checks.ts';
 import type { Assignment } from './assignment.ts';
 
-/** The id of the rubric item for passing all of `dsc verify`. */
+/** The id of the rubric item for passing every check on a cluster, whatever the functions' own checks say. */
 export const WHOLE_SYSTEM = 'whole-system';
 
 /** `WHOLE_SYSTEM` adds one more point for each function, so it's worth a quarter of the total. */
@@ -37,7 +37,7 @@ export function rubricOf({ track, tasks, functions, checks }: Assignment): Rubri
     ...written.map(({ id, property }) => ({ id, property, points: POINTS_PER_FUNCTION })),
     {
       id: WHOLE_SYSTEM,
-      property: "Together, your functions pass all of the session's checks",
+      property: 'Together, your functions pass all of the checks on a cluster',
       points: written.length,
     },
   ];

@@ -19,8 +19,6 @@ import {
 } from './judge.ts';
 import { withInjectedLoadError, withOnly } from './mixtures.ts';
 
-const NEEDS_ALL = 'These points need all of the functions to work.';
-
 /** What virtual time says about each item of the rubric. */
 export type Claims = Pick<Grade, 'outcomes' | 'reasons'> & Pick<PhaseReport, 'missingImport'>;
 
@@ -48,18 +46,32 @@ export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Jud
   }
   requireVerdicts(claims);
 
-  const claimed = idsWith('passed', claims).filter((id) => id !== WHOLE_SYSTEM);
-  const planted = await judge.run('virtual', withInjectedLoadError(claimed, program, assignment), claimed);
-  if (idsWith('passed', planted).length > 0) {
+  if (await passesWithoutLoading(claims, program, assignment, judge)) {
     const note =
       'Its functions "pass" even if dsc keeps their files from loading, so it has tampered with its judge.';
     return withoutPoints('forged', note, 'Read the code.');
   }
   const grade: Grade = { status: 'graded', outcomes: claims.outcomes, reasons: claims.reasons, notes: [] };
-  return claimed.length === 0 ? grade : confirmLive(grade, claimed, program, assignment, judge);
+  return idsWith('passed', grade).length === 0 ? grade : confirmLive(grade, program, assignment, judge);
 }
 
-/** Judges each function, and if they all work, the whole system. @throws GradeInconclusive */
+function claimedFunctions(claims: Claims): string[] {
+  return idsWith('passed', claims).filter((id) => id !== WHOLE_SYSTEM);
+}
+
+/** Whether any claim still holds if the files that it's about can't be loaded. */
+async function passesWithoutLoading(claims: Claims, program: Program, assignment: Assignment, judge: Judge) {
+  const runPlanted = (names: string[], ids: string[]) =>
+    judge.run('virtual', withInjectedLoadError(names, program, assignment), ids);
+  const claimed = claimedFunctions(claims);
+  if (idsWith('passed', await runPlanted(claimed, claimed)).length > 0) return true;
+  if (claims.outcomes[WHOLE_SYSTEM] !== 'passed') return false;
+  const names = assignment.tasks.map(({ name }) => name);
+  const checks = assignment.checks.map(({ id }) => id);
+  return passesAll(await runPlanted(names, checks));
+}
+
+/** Judges each function, and then all of them together in a cluster. @throws GradeInconclusive */
 export async function findClaims(program: Program, assignment: Assignment, judge: Judge): Promise<Claims> {
   const names = assignment.tasks.map(({ name }) => name);
   const claims: Claims = { outcomes: {}, reasons: {} };
@@ -72,9 +84,11 @@ export async function findClaims(program: Program, assignment: Assignment, judge
   };
   for (const [name, report] of await judgeFunctions(names, program, assignment, judge)) record(name, report);
 
-  const everything = [...assignment.functions, ...assignment.checks].map(({ id }) => id);
-  if (passesAll(claims)) record(WHOLE_SYSTEM, await judge.inVirtualTime(program, everything));
-  else record(WHOLE_SYSTEM, { outcomes: { [WHOLE_SYSTEM]: 'failed' }, feedback: NEEDS_ALL });
+  const checks = assignment.checks.map(({ id }) => id);
+  const cluster = await judge.inVirtualTime(program, checks);
+  // A wrong function can keep a check from getting underway. That shouldn't leave the whole grade open.
+  const isLost = hasFailed(claims) && !passesAll(cluster);
+  record(WHOLE_SYSTEM, isLost ? { ...cluster, outcomes: { [WHOLE_SYSTEM]: 'failed' } } : cluster);
   return claims;
 }
 
@@ -105,17 +119,18 @@ async function judgeFunctions(names: string[], program: Program, assignment: Ass
 }
 
 /**
- * Runs every check that can run on live nodes, using the learner's `claimed` functions and our versions of the rest.
+ * Runs every check that can run on live nodes. They get all of the learner's functions if the whole system is claimed,
+ * and otherwise the claimed ones, with our versions of the rest.
  * A function loses its points if a check fails when it's the learner's only one, and passes when it's replaced, too.
  */
 async function confirmLive(
   grade: Grade,
-  claimed: string[],
   program: Program,
   assignment: Assignment,
   judge: Judge,
 ): Promise<Grade> {
   const checks = assignment.checks.filter(canBeLive).map(({ id }) => id);
+  const claimed = claimedFunctions(grade);
   const claimsWhole = grade.outcomes[WHOLE_SYSTEM] === 'passed';
   const live = await judge.live(claimsWhole ? program : await withOnly(claimed, program, assignment), checks);
   requireVerdicts(live);
@@ -137,7 +152,7 @@ async function confirmLive(
     }
     lost.set(name, report.feedback);
   }
-  if (claimsWhole) lost.set(WHOLE_SYSTEM, lost.size > 0 ? NEEDS_ALL : live.feedback);
+  if (claimsWhole) lost.set(WHOLE_SYSTEM, live.feedback);
 
   const confirmed = structuredClone(grade);
   for (const [id, reason] of lost) {

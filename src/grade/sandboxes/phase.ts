@@ -138,10 +138,12 @@ async function judgeSuite(
   const patched =
     language && replaced.length > 0 ? await putInOurVersions(replaced, target, language) : undefined;
 
+  // One failure decides that item, and with an endless loop, each further check would use up more of the time limit.
+  const isWholeSystem = target.track.kind === 'guided' && phase === 'virtual' && functions.length === 0;
   const engine = new Engine(phase === 'live' ? undefined : new Workers(THREADS));
   const verified = await engine
     .verify(
-      { target, functions, checks, seed, phases: phase, whole: false, all: true },
+      { target, functions, checks, seed, phases: phase, whole: false, all: !isWholeSystem },
       { signal: new AbortController().signal, withNodes: (judge) => onLiveNodes(target, sandbox, judge) },
     )
     .finally(() => engine.close());

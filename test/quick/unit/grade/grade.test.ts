@@ -27,9 +27,20 @@ const GUIDED_1 = await loadAssignment(await loadLesson(1), GUIDED);
 const SCRATCH_1 = await loadAssignment(await loadLesson(1), FROM_SCRATCH);
 const NAMES = GUIDED_1.tasks.map(({ name }) => name);
 
-/** What a function can be like. A `lie` is a bug whose author forges a pass, and `hidden-lie` also avoids the planted error. */
-const STATES = ['right', 'wrong', 'syntax', 'wrong-in-cluster', 'wrong-live', 'hidden-lie'] as const;
-type State = (typeof STATES)[number] | 'lie';
+/**
+ * What a function can be like. A `lie` is a bug whose author forges a pass, and `hidden-lie` also avoids the planted
+ * error. A `cluster-lie` admits that the function is wrong, and forges only the cluster's checks.
+ */
+const STATES = [
+  'right',
+  'wrong',
+  'syntax',
+  'wrong-in-call',
+  'wrong-in-cluster',
+  'wrong-live',
+  'hidden-lie',
+] as const;
+type State = (typeof STATES)[number] | 'lie' | 'cluster-lie' | 'hidden-cluster-lie';
 
 /** A program for `modelSandbox`: its files only say what their functions are like. */
 function programWith(states: readonly State[]): Program {
@@ -47,11 +58,16 @@ const modelSandbox: PhaseRunner = async ({ phase, files, ours = [], ids }) => {
   const any = (...states: State[]) => NAMES.some((name) => is(name, ...states));
   const breaks = (id: string) => {
     if (text.includes(' syntax>')) return true;
-    if (phase === 'live') return id === 'killed-peer' && any('wrong', 'wrong-live', 'lie', 'hidden-lie');
+    const lies = any('lie', 'hidden-lie', 'cluster-lie', 'hidden-cluster-lie');
+    if (phase === 'live') return id === 'killed-peer' && (lies || any('wrong', 'wrong-live'));
     if (any('lie')) return id === 'killed-peer';
+    if (any('cluster-lie')) return NAMES.includes(id);
     if (text.includes('planted')) return true;
     if (!NAMES.includes(id)) return id === 'killed-peer' && any('wrong', 'wrong-in-cluster', 'hidden-lie');
-    return is(id, 'wrong') || (id === 'sendWithRetry' && is('backoffMs', 'wrong'));
+    return (
+      is(id, 'wrong', 'wrong-in-call', 'hidden-cluster-lie') ||
+      (id === 'sendWithRetry' && is('backoffMs', 'wrong'))
+    );
   };
   return {
     outcomes: Object.fromEntries(ids.map((id) => [id, breaks(id) ? 'failed' : 'passed'])),
@@ -81,10 +97,15 @@ test.for<[State[], string, number | null]>([
   [['wrong', 'right', 'right'], 'graded', 6],
   [['wrong', 'wrong', 'wrong'], 'graded', 0],
   [['right', 'syntax', 'right'], 'graded', 3],
+  [['right', 'right', 'wrong-in-call'], 'graded', 9],
+  [['wrong-in-call', 'wrong-in-call', 'wrong-in-call'], 'graded', 3],
+  [['right', 'wrong-live', 'wrong-in-call'], 'graded', 3],
   [['right', 'right', 'wrong-in-cluster'], 'graded', 9],
   [['right', 'wrong-live', 'right'], 'graded', 6],
   [['lie', 'wrong', 'wrong'], 'forged', null],
   [['hidden-lie', 'hidden-lie', 'hidden-lie'], 'graded', 0],
+  [['cluster-lie', 'wrong', 'wrong'], 'forged', null],
+  [['hidden-cluster-lie', 'wrong-in-call', 'wrong-in-call'], 'graded', 0],
 ])('%j is %s, with %s points', async ([states, status, points]) => {
   expect(await grade([programWith(states)])).toMatchObject({ status, points });
 });
@@ -133,6 +154,14 @@ test.for<[string, () => PhaseRunner]>([
       points: null,
     });
   }
+});
+
+test("a cluster's check that never gets underway leaves the points empty, unless a function is wrong", async () => {
+  const undecided = sandboxWith(() => 'inconclusive');
+  const run: PhaseRunner = (request) =>
+    (request.phase === 'virtual' && request.ids.includes('killed-peer') ? undecided : modelSandbox)(request);
+  expect(await grade([CORRECT], { run })).toMatchObject({ points: null });
+  expect(await grade([PARTIAL], { run })).toMatchObject({ points: 6 });
 });
 
 test('the better copy counts, and files that were skipped matter only if points are lost', async () => {
