@@ -90,6 +90,31 @@ export const typescript: Variant[] = [
     ],
   },
   {
+    id: 'read-writes-the-newest-entry-back',
+    style:
+      'in cp, writes the newest entry back to a majority, and copies it while the ring is changing (exercise 5.6 of the book)',
+    file: 'store/partitioned/coordinator.ts',
+    replace: [
+      [
+        `    return this.#best(replies.entries);
+`,
+        `    const best = this.#best(replies.entries);
+    if (best === undefined || this.#settings.mode === 'ap') return best;
+    const holders = replies.entries.filter((entry) => entry.version === best.version && entry.writer === best.writer);
+    if (canServe(holders.length, owners.length, 'cp')) return best;
+    const message = { type: 'copy', data: { entries: [best] } };
+    const copy = (owner: string) => this.#network.send(owner, message, this.#settings.replicaTimeoutMs);
+    const confirmed =
+      this.#membership.pending === null
+        ? await this.#tellOwners(best, replies)
+        : (await gather(owners, copy, this.#enough(owners.length, owners.length))).size;
+    if (!canServe(confirmed, owners.length, 'cp')) throw noQuorum(key, replies);
+    return best;
+`,
+      ],
+    ],
+  },
+  {
     id: 'ap-always-serves',
     style: 'returns true in mode ap without looking at the number, because the node itself always responds',
     file: 'store/partitioned/coordinator.ts',

@@ -84,76 +84,77 @@ export interface Coordinating extends TestCase {
 /**
  * A coordinator on node1. The other owners might not respond to a read, or to a write. Once they've been asked
  * for what they hold, they might all fall silent. REPLICAS can be higher than the number of nodes.
+ * @param request for a `read`, they confirm every write and copy, so that read repair doesn't change its result
  */
-export const coordinator = fc
-  .record({
-    spare: fc.constantFrom(0, 0, 2),
-    paceMs: fc.constantFrom(1, 1, 180),
-    fallSilent: fc.boolean(),
-    mode: fc.constantFrom('cp', 'cp', 'ap'),
-    held,
-    reads: othersRespond,
-    writes: othersRespond,
-  })
-  .map(({ held, mode, reads, writes, paceMs, fallSilent, spare }): Omit<Coordinating, 'calls'> => {
-    const nodes = NODES.slice(0, held.length);
-    // The write itself begins after that, because it goes to this node's own disk first.
-    const until = Math.max(SILENCE_MS, paceMs * nodes.length) + DISK_MS - 1;
-    const owners = nodes.map((node, index) => {
-      const answer = (type: string, responds: boolean | undefined, returns: unknown): Answer => ({
-        when: [node, { type }],
-        // In cp, the first majority to respond decides, so it has to be the same for every solution.
-        ...(index === 0 || responds ? { returns, after: paceMs * (1 + index) } : silence),
+export const coordinator = (request: 'read' | 'write') =>
+  fc
+    .record({
+      spare: fc.constantFrom(0, 0, 2),
+      paceMs: fc.constantFrom(1, 1, 180),
+      fallSilent: fc.boolean(),
+      mode: fc.constantFrom('cp', 'cp', 'ap'),
+      held,
+      reads: othersRespond,
+      writes: othersRespond,
+    })
+    .map(({ held, mode, reads, writes, paceMs, fallSilent, spare }): Omit<Coordinating, 'calls'> => {
+      const nodes = NODES.slice(0, held.length);
+      // The write itself begins after that, because it goes to this node's own disk first.
+      const until = Math.max(SILENCE_MS, paceMs * nodes.length) + DISK_MS - 1;
+      const owners = nodes.map((node, index) => {
+        const answer = (type: string, responds: boolean | undefined, returns: unknown): Answer => ({
+          when: [node, { type }],
+          // In cp, the first majority to respond decides, so it has to be the same for every solution.
+          ...(index === 0 || responds ? { returns, after: paceMs * (1 + index) } : silence),
+        });
+        const read = answer('read', reads[index - 1], { entry: held[index] });
+        const write = answer('write', request === 'read' || writes[index - 1], {});
+        const isBrief = index > 0 && fallSilent;
+        const first = isBrief ? { ...read, until } : read;
+        const later = isBrief ? [{ ...read, ...silence }] : [];
+        const answers = [first, ...later, write, answer('copy', true, {})];
+        const entry = read.throws ? undefined : (held[index] as Entry | null);
+        return { node, entry, read: first, write, answers };
       });
-      const read = answer('read', reads[index - 1], { entry: held[index] });
-      const write = answer('write', writes[index - 1], {});
-      const isBrief = index > 0 && fallSilent;
-      const first = isBrief ? { ...read, until } : read;
-      const later = isBrief ? [{ ...read, ...silence }] : [];
-      // Before a read returns an entry, it can copy it to other owners.
-      const answers = [first, ...later, write, answer('copy', true, {})];
-      const entry = read.throws ? undefined : (held[index] as Entry | null);
-      return { node, entry, read: first, write, answers };
+      const settings = overlay(create('store/partitioned/settings#readSettings', {}), {
+        mode,
+        vnodes: 2,
+        replicas: nodes.length + spare,
+        replicaTimeoutMs: 1_000,
+        reconcileMs: 1_000,
+        ringTimeoutMs: 1_000,
+      });
+      const entries = new Map(held[0] ? [['x', data(ENTRY, held[0])]] : []);
+      const remembered = data('store/partitioned/journal#Remembered', {
+        entries,
+        conflicts: [],
+        ring: null,
+        pending: null,
+      });
+      const objects = {
+        membership: create(
+          'store/partitioned/membership#Membership',
+          journal,
+          data(`${RING}#RingState`, { epoch: 1, nodes }),
+          2,
+          settings.replicas,
+        ),
+        replica: create('store/partitioned/replica#Replica', journal, remembered, mode, trace),
+        coordinator: create(
+          `${COORDINATOR}#Coordinator`,
+          data('store/partitioned/messages#Network', {
+            nodeId: 'node1',
+            peers: [...nodes.slice(1), NEWCOMER],
+            send: fake('send', ...owners.flatMap(({ answers }) => answers), welcome),
+          }),
+          settings,
+          given('membership'),
+          given('replica'),
+          fake('timestamp', ...[5_000, 5_001, 5_002, 5_003].map((returns) => ({ returns }))),
+        ),
+      };
+      return { given: objects, mode, replicas: settings.replicas, owners };
     });
-    const settings = overlay(create('store/partitioned/settings#readSettings', {}), {
-      mode,
-      vnodes: 2,
-      replicas: nodes.length + spare,
-      replicaTimeoutMs: 1_000,
-      reconcileMs: 1_000,
-      ringTimeoutMs: 1_000,
-    });
-    const entries = new Map(held[0] ? [['x', data(ENTRY, held[0])]] : []);
-    const remembered = data('store/partitioned/journal#Remembered', {
-      entries,
-      conflicts: [],
-      ring: null,
-      pending: null,
-    });
-    const objects = {
-      membership: create(
-        'store/partitioned/membership#Membership',
-        journal,
-        data(`${RING}#RingState`, { epoch: 1, nodes }),
-        2,
-        settings.replicas,
-      ),
-      replica: create('store/partitioned/replica#Replica', journal, remembered, mode, trace),
-      coordinator: create(
-        `${COORDINATOR}#Coordinator`,
-        data('store/partitioned/messages#Network', {
-          nodeId: 'node1',
-          peers: [...nodes.slice(1), NEWCOMER],
-          send: fake('send', ...owners.flatMap(({ answers }) => answers), welcome),
-        }),
-        settings,
-        given('membership'),
-        given('replica'),
-        fake('timestamp', ...[5_000, 5_001, 5_002, 5_003].map((returns) => ({ returns }))),
-      ),
-    };
-    return { given: objects, mode, replicas: settings.replicas, owners };
-  });
 
 /** While the ring is changing, a key that keeps its owners can be read, but not written. No client waits for the end. */
 export function changeRing(owners: readonly Owner[]): Call {

@@ -51,7 +51,7 @@ export const read: FunctionDescription<Reading> = {
   property: '`read` returns the best entry it gets, once enough owners have responded',
   records: RING_RECORDS,
   testCases: fc
-    .tuple(coordinator, fc.constantFrom('stable', 'stable', 'changing', 'changing', 'unsynced'))
+    .tuple(coordinator('read'), fc.constantFrom('stable', 'stable', 'changing', 'changing', 'unsynced'))
     .map(([node, state]): Reading => {
       if (state === 'stable') return { ...node, ring: 'stable', calls: [usualRead] };
       if (state === 'changing')

@@ -161,7 +161,7 @@ export const write: FunctionDescription<Writing> = {
   property: '`write` refuses before anything happens, or admits that it does not know',
   records: RING_RECORDS,
   testCases: fc
-    .tuple(coordinator, change, fc.option(int(0, 3), { freq: 2 }), int(0, 4))
+    .tuple(coordinator('write'), change, fc.option(int(0, 3), { freq: 2 }), int(0, 4))
     .map(([node, change, rivalAt, chance]) => {
       if (rivalAt !== null) return withRival(node, change, rivalAt);
       return alone(node, change, chance === 4 ? 'changing' : 'stable');
