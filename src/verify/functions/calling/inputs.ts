@@ -90,7 +90,7 @@ export class Inputs {
       const shown = this.plain(item, path);
       if (shown !== undefined) fields[key] = shown;
     }
-    if (value instanceof Map || around.length >= GETTER_DEPTH) return fields;
+    if (value instanceof Map || around.length >= GETTER_DEPTH || !hasClass(value)) return fields;
     for (const [key, item] of this.#unwatched(() => computedFieldsOf(value)))
       Object.defineProperty(fields, key, {
         value: this.plain(item, path),
@@ -205,10 +205,17 @@ export class Inputs {
   }
 }
 
+/** Whether it's an instance of a class, rather than a plain object. */
+function hasClass(object: object): boolean {
+  const prototype = Object.getPrototypeOf(object);
+  return prototype !== null && Object.getPrototypeOf(prototype) !== null;
+}
+
 /** The prototypes of an object's class, and of all that it inherits from, except for `Object`. */
 export function prototypesOf(object: object): object[] {
+  if (!hasClass(object)) return [];
   const prototype = Object.getPrototypeOf(object);
-  return prototype && Object.getPrototypeOf(prototype) ? [prototype, ...prototypesOf(prototype)] : [];
+  return [prototype, ...prototypesOf(prototype)];
 }
 
 /** The names and values of the getters that an object has from its class. */
