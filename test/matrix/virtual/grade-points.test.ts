@@ -18,7 +18,7 @@ test.for([
   [1, 'python'],
   [8, 'typescript'],
 ] as const)(
-  'in session %i in %s, fixing a real mistake only ever adds points',
+  'in session %i in %s, fixing a real mistake never costs another function its points',
   async ([session, language]) => {
     const assignment = await loadAssignment(await loadLesson(session), GUIDED);
     const { tasks } = assignment;
@@ -60,7 +60,9 @@ test.for([
       for (const fixed of order) {
         texts[fixed] = ours[fixed]!;
         const after = await earnedBy(texts);
-        expect(after).toEqual(expect.arrayContaining([...before, tasks[fixed]!.name]));
+        // In a cluster, one mistake can hide another.
+        const functions = before.filter((id) => id !== 'whole-system');
+        expect(after).toEqual(expect.arrayContaining([...functions, tasks[fixed]!.name]));
         before = after;
       }
       expect(before).toContain('whole-system');
