@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type CheckContext, type Hints, withHints } from '../../src/verify/authoring.ts';
+import { type CheckContext, type Hints, lookAt, withHints } from '../../src/verify/authoring.ts';
 import { NODE_UNDER_TEST } from '../shared/peer.ts';
 import { EMPTY_LOG } from '../shared/position.ts';
 import { KeyValues, pathOf } from './key-values.ts';
@@ -92,6 +92,7 @@ export async function expectHeld(
       seen: () =>
         `${words(seen)}${command === undefined ? '' : `; the last command was ${JSON.stringify(command)}`}`,
       about: { values: keys },
+      shownBy: () => [lookAt(NODE_UNDER_TEST, `holds ${words(seen)}`)],
       isSettled: async () => (await peer.status()).lastApplied >= applied.length,
     },
   );

@@ -1,4 +1,4 @@
-import { type CheckContext, type Hints, withHints } from '../../src/verify/authoring.ts';
+import { type CheckContext, type Hints, responseOf, withHints } from '../../src/verify/authoring.ts';
 import type { RaftPeer } from './peer.ts';
 
 const TOO_HIGH: Hints = [
@@ -30,6 +30,8 @@ export async function expectCommitIndex(
   const { commitIndex } = await peer.status();
   const ifLower = commitIndex < before ? WENT_DOWN : TOO_LOW;
   await withHints(commitIndex > expected ? TOO_HIGH : ifLower, () =>
-    context.expectEqual(commitIndex, expected, `the commitIndex of node1 ${when}`),
+    context.expectEqual(commitIndex, expected, `the commitIndex of node1 ${when}`, {
+      shownBy: [responseOf(context.lastRequest('node1', 'GET /status'), `commitIndex=${commitIndex}`)],
+    }),
   );
 }
