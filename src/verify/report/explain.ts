@@ -21,7 +21,7 @@ const MAX_OUTPUT_LINES = 12;
 /** Longer lines are cut off after this many characters. */
 const LONGEST_LINE = 400;
 /** Only a node that has printed more characters than this is checked for endless output. */
-const MUCH_OUTPUT = 100_000;
+const MUCH_OUTPUT = 40_000;
 /** A node counts as hung if GET /health takes longer than this, ms. */
 const HANGS_AFTER_MS = 2_000;
 /** Stack frames inside Node.js or Python, in the errors that they print. */
@@ -182,7 +182,7 @@ export async function findTrouble(context: StackContext): Promise<string[]> {
       const how = error ? `: ${describeCodeError(error)}` : ` on its own${describeExit(state)}`;
       return [`${node} exited${how}`];
     }
-    const printed = lines.reduce((sum, line) => sum + line.length, 0);
+    const printed = lines.reduce((sum, line) => sum + line.length + 1, 0);
     const flood = printed > MUCH_OUTPUT && (await stack.flood(node));
     if (flood) return [`${node} is printing nonstop (${flood})`];
     if (state.status !== 'running') return [];
