@@ -63,7 +63,7 @@ export const check: Check = {
       ],
     });
     const two = await client.put(leader, context.unique('two'), 'for two', {});
-    context.expectStatus(two, [503, 504], `PUT without ack, which means ack=majority, ${alone}`);
+    context.expectStatus(two, [503, 504], `PUT without ack (which means ack=majority) ${alone}`);
     context.expectStatus(await all, 504, `PUT with ack=all at ${leader}, while ${away} is isolated,`, {
       status: 200,
       impact: `a write with ack=all is acknowledged, although ${away} doesn't have it`,

@@ -237,7 +237,9 @@ test('only s goes beyond the recorded runs, and it shows the first failed check 
   expect(loop.screen()).toContain('it breaks a rule');
 
   const event = { type: 'note', at: 0, kind: 'fault', text: 'node1 paused' } as const;
-  const rows: TimelineRow[] = [{ at: 0, kind: 'fault', from: 'node1', label: event.text, event }];
+  const rows: TimelineRow[] = [
+    { at: 0, kind: 'fault', from: 'node1', label: event.text, event, isProof: true },
+  ];
   const timeline = { ...BROKEN.timeline, participants: ['node1'], rows };
   const check = resultOf(loop.suite.checks[0]!, { ...BROKEN, timeline }, []);
   loop.send({ type: 'impact', search: { state: 'found', sentence: 'Ann pays twice', check, run: 'b-run' } });

@@ -22,6 +22,7 @@ function contextOfStandingNode(elections: readonly number[]) {
     return step(node, { type: 'request', message }).reply;
   };
   const context = {
+    lastRequest: () => undefined,
     node: () => ({
       call: async (_method: string, path: string, body: unknown) =>
         response(path === '/status' ? status() : receive(body as RaftMessage)),
