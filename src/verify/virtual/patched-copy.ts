@@ -10,8 +10,11 @@ import type { Code } from '../pool/code.ts';
 import type { Copies } from '../pool/copies.ts';
 import type { Setup } from '../pool/jobs.ts';
 
-/** A file and a line, as Node and Python print them: `ring.ts:12`, `ring.py", line 12`. */
-const PLACE = /(\w+[\\/][\w-]+\.(?:ts|py))(:|", line )(\d+)/g;
+/**
+ * A file and a line, as Node and Python print them: `ring.ts:12`, `ring.py", line 12`. It starts only where a word
+ * does. Otherwise, a long word in a message would be searched again from each of its letters.
+ */
+const PLACE = /\b(\w+[\\/][\w-]+\.(?:ts|py))(:|", line )(\d+)/g;
 
 export interface PatchedCopy extends Code {
   /** Where the learner has a function that's replaced here: an absolute path and a line. */
