@@ -339,8 +339,8 @@ export class ChatClient {
       {
         withinMs: WITHIN_MS,
         seen: () => `it was told: ${this.view(roomId).statusesOf(userId).join(', ') || 'nothing'}`,
-        impact: `${this.socket.name} still hasn't been told that ${userId} is ${status}, although ${why}`,
-        shownBy: () => [this.#looks(`hasn't been told that ${userId} is ${status}`)],
+        impact: `${this.socket.name} still doesn't see ${userId} as ${status}, although ${why}`,
+        shownBy: () => [this.#looks(`doesn't see ${userId} as ${status}`)],
         about: { nodes: [this.socket.name, userId], values: [roomId] },
       },
     );

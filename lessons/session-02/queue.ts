@@ -139,7 +139,7 @@ export class Queue {
         seen: () =>
           open.map(({ id, status, retries }) => `${id} is ${status} (retries ${retries})`).join(', ') ||
           'some are not in GET /tasks, or are there twice',
-        impact: () => `${open[0]?.id ?? 'a task'} still isn't listed as completed`,
+        impact: () => open[0] && `${open[0].id} still isn't completed`,
         shownBy: () => [open[0] && this.lastList(`${open[0].id} is ${open[0].status}`)],
       },
     );

@@ -9,6 +9,7 @@ import {
 import type { RaftCluster } from '../consensus/cluster.ts';
 import { ELECTION_MAX_MS, electionMaxOf } from '../consensus/settings.ts';
 import type { Health } from '../shared/cluster.ts';
+import { count } from '../shared/count.ts';
 import { parseJson } from '../shared/parse-json.ts';
 import type { Position } from '../shared/position.ts';
 import { oneOf, streamOf } from '../shared/rng.ts';
@@ -133,7 +134,7 @@ export class Elections {
         withinMs: LASTING_WITHIN_MS,
         seen: () => `the leaders of terms ${ended.join(', ')} were all gone sooner`,
         impact: `${names} still have no leader that lasts for ${lastsMs} ms`,
-        shownBy: () => [lookAt(CLIENT, `has seen ${ended.length} leaders come and go`)],
+        shownBy: () => [lookAt(CLIENT, `has seen ${count(ended.length, 'leader')} come and go`)],
         about: { nodes: among },
       },
     );

@@ -106,22 +106,32 @@ export class Cluster {
     hints = NO_COMMON_LEADER,
   } = {}): Promise<Leader> {
     let seen: (Health | undefined)[] = [];
+    const commonLeader = (): Leader | undefined => {
+      const first = seen.find((health) => health?.role === 'leader');
+      if (first === undefined) return undefined;
+      const { id: node, term } = first;
+      return seen.every((health) => health?.term === term && health.leader === node)
+        ? { node, term }
+        : undefined;
+    };
+    const names = new Intl.ListFormat('en').format(among);
     return this.context.eventually(
       `${among.join(', ')} agree on one leader${after > 0 ? ` after term ${after}` : ''}`,
       async () => {
         seen = await Promise.all(among.map((node) => this.health(node)));
-        const first = seen.find((health) => health?.role === 'leader');
-        if (first === undefined || first.term <= after) return undefined;
-        const { id: node, term } = first;
-        return seen.every((health) => health?.term === term && health.leader === node) && { node, term };
+        const leader = commonLeader();
+        return leader !== undefined && leader.term > after && leader;
       },
       {
         withinMs,
         seen: () => among.map((node, index) => `${node}: ${describe(seen[index])}`).join('; '),
-        impact: `${new Intl.ListFormat('en').format(among)} still don't agree on a ${after > 0 ? 'new ' : ''}leader`,
+        impact: () =>
+          commonLeader()
+            ? `${names} still have no leader in a term after ${after}`
+            : `${names} still don't agree on a leader`,
         shownBy: () => [
           ...among.map((node, index) => lookAt(node, describe(seen[index]))),
-          lookAt(CLIENT, 'stops waiting for them to agree'),
+          lookAt(CLIENT, 'stops waiting for a leader'),
         ],
         // If candidates ask a silent peer first, and the others only after that, nine elections in ten end in a split
         // vote. That's slow, but correct.

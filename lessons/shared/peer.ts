@@ -176,7 +176,7 @@ export abstract class Peer<Entry extends Position, Response extends Appended = A
     this.context.expectEqual(log, entries, what, {
       impact:
         log.length < entries.length
-          ? `${NODE_UNDER_TEST}'s log lacks an entry that it has confirmed`
+          ? `${NODE_UNDER_TEST}'s log lacks an entry that a leader has sent it`
           : undefined,
       shownBy: [
         this.cluster.lastRead(

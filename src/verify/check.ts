@@ -240,7 +240,7 @@ export type Hints =
  * How `eventually` waits. For `impact` and `shownBy`, see `Explanation`. Functions are called when the time is up, and
  * the impact is told after the time that has passed: "after 5 s, bob still has no ack".
  */
-export type EventuallyOptions = Shown<string | (() => string), () => Steps> & {
+export type EventuallyOptions = Shown<string | (() => string | undefined), () => Steps> & {
   /** The time limit on an idle machine, ms. */
   withinMs?: number;
   /** Describes what was seen instead. */

@@ -85,8 +85,8 @@ async function expectOutOfStep(context: CheckContext, messages: Messages, deadli
   const areEqual = one.slice(0, count).every((pause, index) => Math.abs(pause - other[index]!) < GRAIN_MS);
   context.expect(count < ENOUGH_PAUSES || !areEqual, () => ({
     expected: 'two nodes that send to the same peer pause for different times, so that they get out of step',
-    seen: `node1 and node3 both paused for ${list(one.slice(0, count))} ms`,
-    impact: `node1 and node3 retry in lockstep: their first ${count} pauses are the same`,
+    seen: `node1 paused for ${list(one.slice(0, count))} ms, and node3 for ${list(other.slice(0, count))} ms`,
+    impact: `node1 and node3 retry at the same pace: each of their first ${count} pauses differs by less than ${GRAIN_MS} ms`,
     shownBy: [...pauseIn(sends[0]!, count - 1), ...pauseIn(sends[1]!, count - 1)],
     hints: [
       'Both nodes run the same code. What could make their pauses different?',
@@ -126,7 +126,7 @@ function judgeGrowth(context: CheckContext, sends: Attempt[][], level: number): 
     expected: `after ${level + 1} failed attempts, the pause is at least ${least} ms`,
     seen: `the longest of ${gaps.length} pauses was ${Math.round(Math.max(...gaps))} ms`,
     impact: `after ${level + 1} failures in a row, senders pause for at most ${Math.round(Math.max(...gaps))} ms, instead of at least ${least}`,
-    shownBy: pauseIn(sends.find(({ length }) => length > level + 1)!, level),
+    shownBy: pauseIn(sends[pauses.findIndex((each) => each[level] === Math.max(...gaps))]!, level),
     evidence: pauses.map(row),
   }));
 }
