@@ -39,7 +39,8 @@ export async function command(
 ): Promise<Acknowledgement> {
   let node = believed;
   let seen = 'nothing';
-  let last: Step;
+  /** The last attempt, unless it was only sent on to the leader after an earlier one had failed. */
+  let failed: Step;
   return context.eventually(
     `POST /command is acknowledged by ${among.join(' or ')}`,
     async () => {
@@ -48,7 +49,8 @@ export async function command(
         const what = `POST /command at ${node}, which leads,`;
         return { ...readAcknowledged(context, response, key, value, what), node, ms: response.ms };
       }
-      last = response ?? context.lastRequest(node, 'POST /command', JSON.stringify(key));
+      if (!failed || response?.status !== 421)
+        failed = context.lastRequest(node, 'POST /command', JSON.stringify(key));
       seen = `${node} responded with ${response ? `${response.status} ${brief(response.body)}` : 'nothing'}`;
       const leaderHint = response?.status === 421 ? response.body?.leader : undefined;
       node = among.includes(leaderHint) ? leaderHint : among[(among.indexOf(node) + 1) % among.length]!;
@@ -57,7 +59,7 @@ export async function command(
     {
       seen: () => seen,
       impact: `a client's write of ${key} still isn't acknowledged, although it keeps trying`,
-      shownBy: () => [last],
+      shownBy: () => [failed, lookAt(CLIENT, `gives up on ${key}`)],
     },
   );
 }
