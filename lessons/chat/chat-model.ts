@@ -327,6 +327,7 @@ export class ChatModel {
   }
 }
 
-function usersInWords(users: readonly string[]): string {
-  return new Intl.ListFormat('en').format(users.toSorted()) || 'no one';
+/** A wrong server can send any value as a user's id. */
+function usersInWords(users: readonly unknown[]): string {
+  return new Intl.ListFormat('en').format(users.map(String).sort()) || 'no one';
 }

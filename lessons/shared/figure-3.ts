@@ -92,7 +92,6 @@ export async function expectFigure3(
     // A pre-vote binds no node, and it can name a term that no node has entered.
     if (isPreVote(message)) continue;
     const { type, term: number, from, to, data } = message;
-
     const term = termOf(number);
     const isGranted = (response?.data?.voteGranted ?? response?.data?.granted) === true;
     const vote = isGranted && response.term === number ? from : undefined;
@@ -181,7 +180,6 @@ function expectRemembered(
 function expectLeadersComplete(context: CheckContext, terms: readonly [number, Term][]): void {
   const committed = new Map<number, SentEntry & { by: number; commit: Step }>();
   for (const [number, { entries, commits }] of terms) {
-    const commitIndex = Math.max(0, ...commits.keys());
     for (const [index, { entry, step }] of entries) {
       const known = committed.get(index);
       context.expect(known === undefined || known.entry.term === entry.term, () => ({
@@ -193,9 +191,9 @@ function expectLeadersComplete(context: CheckContext, terms: readonly [number, T
         invariant: COMMITTED_IS_FINAL,
         conclusive: true,
       }));
-      if (index > commitIndex || known) continue;
-      const [, commit] = [...commits].find(([upTo]) => upTo >= index)!;
-      committed.set(index, { entry, step, by: number, commit });
+      if (known) continue;
+      const [, commit] = [...commits].find(([upTo]) => index <= upTo) ?? [];
+      if (commit) committed.set(index, { entry, step, by: number, commit });
     }
   }
 }

@@ -30,7 +30,6 @@ export async function expectOwnRound(
   const [, second, missing] = await reads;
   const where = `at ${from}, whose messages have reached no other node since the read arrived,`;
   const stale = `${from} is cut off, but serves a ${level} read, which could be stale`;
-
   if (second.response)
     context.expectStatus(second.response, UNAVAILABLE, `a ${level} read ${where}`, {
       status: 200,

@@ -198,7 +198,6 @@ export type FailureDetails = Explanation & {
   evidence?: string[];
   /** Operations that contradict each other. They're drawn as bars, and the timeline shows only them and the faults. */
   history?: readonly Bar[];
-
   /**
    * Set if this is wrong regardless of timing, such as two leaders in one term, or a lost acknowledged write.
    * Other failures don't count if dsc itself was suspended during the check.
@@ -245,10 +244,8 @@ export type EventuallyOptions = Shown<string | (() => string | undefined), () =>
   withinMs?: number;
   /** Describes what was seen instead. */
   seen?: () => string;
-
   /** See `FailureDetails`. */
   hints?: Hints;
-
   about?: Subject | (() => Subject);
   /** Whether the nodes might only have had bad luck so far. If so, the time limit starts over, a few times. */
   isTrying?: () => boolean;
@@ -282,7 +279,6 @@ export interface CheckContext {
   /**
    * The response's status must be one of these. The response is the step that shows the failure.
    * @param what names the request in a learner's words. A verb follows, so a clause needs its closing comma.
-   
    */
   expectStatus(response: NodeResponse, statuses: number | number[], what: string, harm?: StatusHarm): void;
   /** Deep equality of JSON values. */

@@ -24,11 +24,7 @@ export function impactPage(search: ImpactSearch, room: number, context: Context)
   const status = statusLines(search, context);
   const best = bestRunOf(search);
   if (best?.check.outcome.kind !== 'broken') return status;
-  const help = [
-    paragraph('', impactSentence(best, context), context.width),
-
-    ...status,
-  ];
+  const help = [paragraph('', impactSentence(best, context), context.width), ...status];
   // If output is only appended, what changes has to come last.
   return brokenProperty(best.check.property, best.check.outcome, help, room, {
     ...plainPage(context),

@@ -6,7 +6,6 @@ import { searchWords, TITLES } from '../../verify/report/wording.ts';
 import { firstToExplain, type VerifyResult } from '../../verify/result.ts';
 import type { Impact } from '../../verify/virtual/impact.ts';
 import type { Context } from '../context.ts';
-
 import { cut } from '../output/cut.ts';
 import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';

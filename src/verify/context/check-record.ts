@@ -21,7 +21,6 @@ export class CheckRecord {
   readonly stopped = new Set<string>();
   /** The nodes whose disks have failed, and that are therefore right to exit. */
   readonly failedDisks = new Set<string>();
-
   /** Whether the check has injected a fault. Asking a node to shut down isn't one. */
   hasFaults = false;
   /** How much virtual time was skipped, ms. */

@@ -2,7 +2,6 @@ import { randomBytes } from 'node:crypto';
 import { connect, type NetConnectOpts, type Socket } from 'node:net';
 import WebSocket from 'ws';
 import { parseBody } from '../../machine/parse-body.ts';
-
 import { FRAME } from '../../systems/events.ts';
 import type { ClientSocket, Ending, Frame } from '../check.ts';
 import type { MessageStep, Step } from '../report/steps.ts';

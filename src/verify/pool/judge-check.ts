@@ -74,7 +74,6 @@ export async function judgeCheck(
   const { outcome } = attempted;
   // An endless loop explains more than the rest of the evidence, so it comes first.
   if ('evidence' in outcome) outcome.evidence.unshift(...describeEndless(world, endless));
-
   const recording = (record || isFailure(outcome)) && { recording: cluster.recording() };
   // A hang is known by its event's number, which polls would change.
   const rows = outcome.kind === 'broken' && endless.length === 0 ? outcome.timeline.rows : [];
