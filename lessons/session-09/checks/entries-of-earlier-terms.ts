@@ -2,13 +2,15 @@ import {
   type Check,
   type CheckContext,
   type Hints,
-  lookAt,
   NO_HINTS,
+  requestOf,
+  responseOf,
 } from '../../../src/verify/authoring.ts';
 import { MAJORITY } from '../../consensus/nodes.ts';
 import { RaftPeer } from '../../consensus/peer.ts';
 import { campaigning } from '../../consensus/settings.ts';
 import { Voters } from '../../consensus/voters.ts';
+import { parseJson } from '../../shared/parse-json.ts';
 import { NODE_UNDER_TEST } from '../../shared/peer.ts';
 import { EMPTY_LOG } from '../../shared/position.ts';
 
@@ -77,13 +79,17 @@ export const check: Check = {
         const { commitIndex } = await voters.status();
         const highestCommit = Math.max(0, ...voters.appends.map(({ message }) => message.data.leaderCommit));
         if (commitIndex === 0 && highestCommit === 0) return undefined;
+        const sent = await context.proxy.messages({ from: NODE_UNDER_TEST });
+        const announcement = sent.find(({ body }) => parseJson(body)?.data?.leaderCommit > 0);
+        const status = responseOf(
+          context.lastRequest(NODE_UNDER_TEST, 'GET /status'),
+          `commitIndex=${commitIndex}`,
+        );
         return {
           expected: `${NODE_UNDER_TEST}, which leads in term ${currentTerm} or later, doesn't commit entry ${old.index} from term ${old.term}, even though it's also on ${[...holders].join(' and ')}: no other node has an entry from the leader's own term`,
           seen: `its commitIndex is ${commitIndex}, and it has sent leaderCommit ${highestCommit}`,
           impact: `${NODE_UNDER_TEST} commits entry ${old.index} from term ${old.term} before a majority has an entry from its own term, so another leader could still replace it`,
-          shownBy: [
-            lookAt(NODE_UNDER_TEST, `has committed up to entry ${Math.max(commitIndex, highestCommit)}`),
-          ],
+          shownBy: [announcement ? requestOf(announcement) : status],
           about: { nodes: [NODE_UNDER_TEST], fields: { index: old.index } },
           ...(Math.max(commitIndex, highestCommit) > old.index && { hints: NOT_CONFIRMED }),
         };

@@ -50,7 +50,7 @@ test('only a run from scratch searches deeply, shows its progress, and finds a n
   expect(progress).toHaveLength(1);
   const { results } = await verifySimulated({ ...run, track: FROM_SCRATCH });
   expect(outcomeAs('broken', results[0]).impact).toMatch(
-    /can reach each other, but node\d doesn't serve its clients/,
+    /^after 15.0 s, node\d still doesn't serve its clients, although .* can reach each other$/,
   );
   expect(progress).toContain(`Bad day 1 of ${checks[0]!.deepSeeds}`);
 });
