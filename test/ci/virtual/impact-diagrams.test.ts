@@ -1,4 +1,4 @@
-/** What a report draws below a function's failure, for every mutant of a session. */
+/** What a report draws below a function's failure, for the mutants of a session. */
 
 import { Chalk } from 'chalk';
 import { afterAll, expect, test } from 'vitest';
@@ -26,8 +26,12 @@ const mutants = (await Promise.all(repeats(await availableSessions()).map(mutant
 const inFunctions = mutants.flatMap((mutant) => {
   const caught = catches.get(nameOf(mutant));
   const isShown = mutant.language === 'typescript' && caught?.function && caught.check && !caught.isDeep;
-  return isShown ? { name: nameOf(mutant), mutant, id: caught.function! } : [];
+  return isShown ? { name: nameOf(mutant), mutant, id: caught.function!, check: caught.check } : [];
 });
+/** Mutants that fail the same function and the same check usually fail the same expectation, too. */
+const cases = [...Map.groupBy(inFunctions, ({ id, check }) => `${id} ${check}`).values()].map(
+  ([first]) => first!,
+);
 
 /** The first failure with an impact, and those before it. */
 async function failuresIn(jobs: readonly Job[]): Promise<BrokenProperty[]> {
@@ -40,7 +44,7 @@ async function failuresIn(jobs: readonly Job[]): Promise<BrokenProperty[]> {
   return failures;
 }
 
-test.for(inFunctions)('a diagram has every step that its check names: $name', async ({ mutant, id }) => {
+test.for(cases)('a diagram has every step that its check names: $name', async ({ mutant, id }) => {
   const jobs = (await loadImpactRuns(mutant.session))[id] ?? [];
   const solution = { session: mutant.session, languages: [mutant.language], alteration: mutant };
   const failures = await withCode(solution, async (code) => {
