@@ -39,7 +39,7 @@ export async function command(
 ): Promise<Acknowledgement> {
   let node = believed;
   let seen = 'nothing';
-  /** The last attempt, unless it was only sent on to the leader after an earlier one had failed. */
+  /** The attempt to show. A 421 only names the leader, so it never replaces an earlier attempt. */
   let failed: Step;
   return context.eventually(
     `POST /command is acknowledged by ${among.join(' or ')}`,

@@ -71,7 +71,10 @@ export function cutNotes(notes: readonly RunNote[]): NoteEvent[] {
   });
 }
 
-/** The last events that concern the node that broke the rule. The rules are checked after every step, so the moment is known. */
+/**
+ * The last events that concern the node that broke the rule. The rules are checked after every step, so the timeline
+ * can end at the very moment when it did.
+ */
 function timelineOf(
   { size, events, node, at, cause = 0 }: RuleViolation,
   isAbout: ProtocolRule['isAbout'],
@@ -95,7 +98,8 @@ function timelineOf(
   const rowsByEvent = new Map(events.map((event, seq) => [event, rowsOf(eventOf(event, seq))]));
   for (const row of kept.flatMap((event) => (event ? rowsByEvent.get(event)! : []))) row.isKept = true;
   for (const row of proof ? rowsByEvent.get(proof)! : []) row.isProof = true;
-  const shown = events.filter((event) => [...latest, ...kept, proof].includes(event));
+  const chosen = new Set([...latest, ...kept, proof]);
+  const shown = events.filter((event) => chosen.has(event));
   const all = [...rowsByEvent.values()].flat().sort((one, other) => one.at - other.at);
   const { rows, earlier } = withGaps(
     shown.flatMap((event) => rowsByEvent.get(event)!),

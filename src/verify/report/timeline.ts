@@ -164,7 +164,7 @@ function proofRows(steps: readonly FoundStep[]): TimelineRow[] {
     }
     return own.map((row): TimelineRow => ({ ...row, isProof: true }));
   });
-  // A step can be named twice, and then its last mention counts.
+  // If a step is named twice, its last mention has to count, and `withGaps` takes the first of two equal rows.
   return rows
     .map((row, n): TimelineRow => (n === rows.length - 1 ? { ...row, decisive: true } : row))
     .reverse();
