@@ -131,7 +131,7 @@ function check(): string[] {
       if (text) judge(file, { text, line: index + 1, hasNote: false });
     }
   }
-  for (const file of filesLike('src/**/*.ts', 'lessons/**/*.ts')) {
+  for (const file of filesLike('src/**/*.{ts,tsx}', 'lessons/**/*.ts')) {
     problems.push(...findInCode(read(file)).map(({ line, message }) => `${file}:${line}: ${message}`));
   }
   // The Compose files' READMEs don't count, because they're about doing without dsc.

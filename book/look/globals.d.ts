@@ -13,8 +13,8 @@ interface Window {
   };
 }
 
-/** Loaded by clusters.js: see src/web/player/main.ts. */
-declare const dscClusters: typeof import('../../src/web/player/main.ts');
+/** Loaded by clusters.js: see src/web/player/main.tsx. */
+declare const dscClusters: typeof import('../../src/web/player/main.tsx');
 
 /** Loaded by clusters.js: the nodes' program of each session. */
 declare const dscPrograms: Record<

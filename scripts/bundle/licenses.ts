@@ -3,7 +3,7 @@ import type { Metafile } from 'esbuild';
 import { packagePath } from '../../src/machine/package-root.ts';
 
 /** The code for pages is built separately, so its packages aren't among the inputs. */
-const IN_PAGES = ['node_modules/@noble/hashes', 'node_modules/events'];
+const IN_PAGES = ['node_modules/@noble/hashes', 'node_modules/events', 'node_modules/preact'];
 
 /** The notices of the packages in a bundle. @param metafile of a build whose working folder is dsc's package */
 export function licensesOf({ inputs }: Pick<Metafile, 'inputs'>): string {

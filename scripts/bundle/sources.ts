@@ -7,7 +7,7 @@ export const SOURCES_FILE = packagePath('dist/bundle-sources.json');
 
 /** Nothing imports a new session or check, so only its folder shows that it was added. */
 const SOURCES = [
-  '{src,lessons,scripts/bundle}/**/*.{ts,css}',
+  '{src,lessons,scripts/bundle}/**/*.{ts,tsx,css}',
   'lessons',
   'lessons/*/',
   'lessons/*/checks',

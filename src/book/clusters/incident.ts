@@ -72,15 +72,14 @@ export async function incidentScripts(ids: readonly string[]): Promise<[file: st
     const broken = await brokenDeployment(loaded, 'typescript');
     const contents = `
       import { incident } from ${JSON.stringify(incidentModule(loaded))};
-      import { incidentForm } from './incident-form.ts';
       const fixed = {
         program: ${await programForPages(fixed.code, system)},
         plan: ${JSON.stringify((await setupWith(fixed, loaded)).plan)},
       };
       const program = ${await programForPages(broken.code, system)};
-      program.addition = incidentForm({ id: '${id}', impact: incident.impact, fixed });
+      program.incident = { id: '${id}', impact: incident.impact, fixed };
       (globalThis.dscPrograms ??= {})['${id}'] = program;`;
-    const own = await bundle({ stdin: { contents, resolveDir: packagePath('src/web/player') } });
+    const own = await bundle({ stdin: { contents, resolveDir: packagePath() } });
     scripts.push([`incident-${id}.js`, (await systemScript(system)) + own]);
   }
   return scripts;

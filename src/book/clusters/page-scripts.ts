@@ -76,7 +76,7 @@ export async function clusterScripts(sessions: readonly number[]): Promise<Map<s
   const player = (file: string) => ({ entryPoints: [packagePath('src/web/player', file)] });
   const plugins = [...FOR_PAGES.plugins, withoutSystems];
   const files = new Map([
-    ['figure.js', await bundle({ ...player('main.ts'), globalName: 'dscClusters', plugins })],
+    ['figure.js', await bundle({ ...player('main.tsx'), globalName: 'dscClusters', plugins })],
     ['figure.css', await bundle(player('figure.css'))],
   ]);
   for (const session of sessions) {

@@ -19,7 +19,7 @@ const MAKERS = [
   'src/course',
   'src/machine',
   'src/verify/linearizability',
-  ...['@mermaid-js/tiny', '@noble/hashes', 'events', 'marked', 'yaml'].map(
+  ...['@mermaid-js/tiny', '@noble/hashes', 'events', 'marked', 'preact', 'yaml'].map(
     (name) => `node_modules/${name}/package.json`,
   ),
 ];

@@ -4,7 +4,7 @@ import { isBundled, packagePath } from '../../machine/package-root.ts';
 
 /** What a page loads for the panel: each file's source, and its media type. */
 export const PANEL_FILES = {
-  'panel.js': { source: 'src/web/panel/panel.ts', type: 'text/javascript' },
+  'panel.js': { source: 'src/web/panel/main.tsx', type: 'text/javascript' },
   'panel.css': { source: 'src/web/panel/panel.css', type: 'text/css' },
 };
 

@@ -43,7 +43,7 @@ interface Listener {
 export class Player {
   speed: Speed = 'auto';
   isPlaying = false;
-  readonly #playback: ClusterRun;
+  readonly run: ClusterRun;
   readonly #listener: Listener;
   readonly #tasks = new Queue();
   #isVisible = true;
@@ -53,8 +53,8 @@ export class Player {
   #lastFrame = 0;
   #polledAt = 0;
 
-  constructor(playback: ClusterRun, listener: Listener) {
-    this.#playback = playback;
+  constructor(run: ClusterRun, listener: Listener) {
+    this.run = run;
     this.#listener = listener;
   }
 
@@ -73,28 +73,28 @@ export class Player {
   async pause(): Promise<void> {
     if (!this.isPlaying) return;
     this.isPlaying = false;
-    await this.#do(() => this.#playback.poll());
+    await this.#do(() => this.run.poll());
   }
 
   /** Plays until something happens. */
   step(): void {
-    this.#stepFrom = this.#playback.now;
+    this.#stepFrom = this.run.now;
     this.#begin();
   }
 
   stepBack(): Promise<void> {
-    return this.#jump(() => this.#playback.stepBack());
+    return this.#jump(() => this.run.stepBack());
   }
 
   /** @param moment virtual ms */
   goTo(moment: number): Promise<void> {
-    return this.#jump(() => this.#playback.goTo(moment));
+    return this.#jump(() => this.run.goTo(moment));
   }
 
   /** Does something now, without stopping the run. */
   async act(command: Command): Promise<void> {
     try {
-      await this.#do(() => this.#playback.act(command));
+      await this.#do(() => this.run.act(command));
       this.#listener.refused('');
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
@@ -148,38 +148,38 @@ export class Player {
     await this.#tasks.run(() => this.#advance());
     if (this.isPlaying && performance.now() - this.#polledAt < POLL_EVERY_MS) return;
     this.#polledAt = performance.now();
-    await this.#do(() => this.#playback.poll());
+    await this.#do(() => this.run.poll());
   }
 
   async #advance(): Promise<void> {
     // The reader might have stopped the run since this frame began.
     if (!this.isPlaying) return;
-    const playback = this.#playback;
+    const { run } = this;
     const began = performance.now();
     const passed = Math.min(LONGEST_FRAME_MS, began - this.#lastFrame);
     this.#lastFrame = began;
-    const isQuick = this.speed === 'auto' && !playback.isBusy;
+    const isQuick = this.speed === 'auto' && !run.isBusy;
     const automatic = isQuick ? QUICK : SLOW;
     const rate = this.speed === 'auto' ? automatic : this.speed;
-    const to = Math.min(this.#stepEnd, playback.now + passed * rate);
-    await playback.advance(to, { isBusy: isQuick, withinMs: passed * MAX_TIME_SHARE });
-    if (playback.now >= this.#stepEnd) this.isPlaying = false;
+    const to = Math.min(this.#stepEnd, run.now + passed * rate);
+    await run.advance(to, { isBusy: isQuick, withinMs: passed * MAX_TIME_SHARE });
+    if (run.now >= this.#stepEnd) this.isPlaying = false;
   }
 
   /** A whole step at once. */
   async #leap(): Promise<void> {
-    const playback = this.#playback;
-    const { now } = playback;
-    await playback.advance(now + LONGEST_STEP_MS, { stopAfter: now });
-    await playback.advance(playback.lastStop);
-    await playback.poll();
+    const { run } = this;
+    const { now } = run;
+    await run.advance(now + LONGEST_STEP_MS, { stopAfter: now });
+    await run.advance(run.lastStop);
+    await run.poll();
     if (this.#stepFrom !== undefined) this.isPlaying = false;
   }
 
   /** When the current step ends, as far as is known, virtual ms. */
   get #stepEnd(): number {
     if (this.#stepFrom === undefined) return Number.POSITIVE_INFINITY;
-    const { lastStop } = this.#playback;
+    const { lastStop } = this.run;
     return lastStop > this.#stepFrom ? lastStop : this.#stepFrom + LONGEST_STEP_MS;
   }
 }

@@ -1,18 +1,16 @@
+import { createRef } from 'preact';
+
 /** The minimum time between announcements, so that screen readers can keep up, ms. */
 const PAUSE_MS = 1_500;
 const MAX_AT_ONCE = 2;
 
 /** Announces important events to screen readers, without interrupting them. */
 export class Announcer {
-  readonly #region: Element;
+  /** For an empty element with role="status". */
+  readonly region = createRef<HTMLParagraphElement>();
   /** The latest sentence about each subject, oldest first. */
   readonly #waiting = new Map<string, string>();
   #timer: ReturnType<typeof setTimeout> | undefined;
-
-  /** @param region an element with role="status" */
-  constructor(region: Element) {
-    this.#region = region;
-  }
 
   /**
    * @param text a sentence, with or without its period
@@ -21,12 +19,12 @@ export class Announcer {
   say(text: string, subject = text): void {
     this.#waiting.delete(subject);
     this.#waiting.set(subject, text.endsWith('.') ? text : `${text}.`);
-    this.#timer ??= setTimeout(() => this.#speak(), this.#region.textContent === '' ? 50 : PAUSE_MS);
+    this.#timer ??= setTimeout(() => this.#speak(), this.region.current?.textContent ? PAUSE_MS : 50);
   }
 
   #speak(): void {
     this.#timer = undefined;
-    this.#region.textContent = [...this.#waiting.values()].slice(-MAX_AT_ONCE).join(' ');
+    this.region.current!.textContent = [...this.#waiting.values()].slice(-MAX_AT_ONCE).join(' ');
     this.#waiting.clear();
   }
 }

@@ -5,9 +5,6 @@ import { isLost, isPending, type MessageEvent } from '../../systems/events.ts';
 import { Streaks } from '../../systems/streaks.ts';
 import { drawCross, drawSign, SIGN_RADIUS, type SignColors } from './sign-drawing.ts';
 
-/** How much of the past the diagram shows by default, ms. */
-export const WINDOW_MS = 6_000;
-
 const LANE_PX = 40;
 const TOP_PX = 18;
 const BOTTOM_PX = 18;
@@ -54,14 +51,11 @@ export class SpaceTime {
    * @param windowMs how much of the past it shows, ms
    * @param clients those that have a line even while they say nothing
    */
-  constructor(canvas: HTMLCanvasElement, windowMs = WINDOW_MS, clients: readonly string[] = []) {
+  constructor(canvas: HTMLCanvasElement, windowMs: number, clients: readonly string[]) {
     this.#windowMs = windowMs;
     this.#clients = clients;
     this.#canvas = canvas;
     this.#context = canvas.getContext('2d')!;
-    this.#readStyle();
-    const theme = new MutationObserver(() => this.#readStyle());
-    theme.observe(document.documentElement, { attributeFilter: ['class'] });
   }
 
   #readStyle(): void {
@@ -84,13 +78,13 @@ export class SpaceTime {
   /**
    * @param model the nodes, messages, and marks to draw
    * @param now the time at the right edge, epoch ms
-   * @param moment the time to mark in a replay, epoch ms
    */
-  draw(model: ClusterModel, now: number, moment?: number): void {
+  draw(model: ClusterModel, now: number): void {
     const lanes = this.#lanes(model, now);
     const width = this.#canvas.clientWidth;
     const height = TOP_PX + lanes.length * LANE_PX + BOTTOM_PX;
     if (width === 0) return;
+    this.#readStyle();
     this.#fit(width, height);
     const context = this.#context;
     context.clearRect(0, 0, width, height);
@@ -98,7 +92,7 @@ export class SpaceTime {
     const scale = (width - NAMES_PX - 12) / this.#windowMs;
     const x = (at: number) => NAMES_PX + (at - (now - this.#windowMs)) * scale;
     const y = (name: string) => TOP_PX + (lanes.indexOf(name) + 0.5) * LANE_PX;
-    this.#axis(moment ?? now, x, height);
+    this.#axis(now, x, height);
     for (const name of lanes) this.#lane(model, name, y(name), x, now);
     context.save();
     context.beginPath();
@@ -139,7 +133,6 @@ export class SpaceTime {
         );
       }
     }
-    if (moment !== undefined) this.#moment(x(moment), height);
   }
 
   #lanes(model: ClusterModel, now: number): string[] {
@@ -360,13 +353,6 @@ export class SpaceTime {
       context.fill();
       if (kind === 'running') context.fillText('▲', x, y - 8);
     }
-  }
-
-  #moment(x: number, height: number): void {
-    const context = this.#context;
-    context.strokeStyle = this.#colors.text;
-    context.lineWidth = 2;
-    stroke(context, [x, 4], [x, height - BOTTOM_PX]);
   }
 }
 

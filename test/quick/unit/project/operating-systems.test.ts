@@ -8,7 +8,7 @@ const NOT_PORTABLE =
 
 test('only src/machine knows how operating systems differ', async () => {
   const places: string[] = [];
-  for await (const file of glob('{src,lessons}/**/*.ts', {
+  for await (const file of glob('{src,lessons}/**/*.{ts,tsx}', {
     cwd: packagePath(),
     exclude: ['src/machine/**'],
   })) {

@@ -25,24 +25,24 @@ const KNOWLEDGE = [
 ].join('|');
 
 /** What a module knows about a particular system. Comments can give examples, so they don't count. */
-function knowledgeIn(source: string): string[] {
+function knowledgeIn(source: string, file = ''): string[] {
   const tsconfigRaw = { compilerOptions: { verbatimModuleSyntax: true } };
   const withTypeImports = source.replaceAll(/^import type /gm, 'import ');
-  const { code } = transformSync(withTypeImports, { loader: 'ts', tsconfigRaw });
+  const { code } = transformSync(withTypeImports, { loader: file.endsWith('x') ? 'tsx' : 'ts', tsconfigRaw });
   return code.replaceAll(/\/\*.*?\*\/|^\s*\/\/.*?$/gms, '').match(new RegExp(KNOWLEDGE, 'g')) ?? [];
 }
 
 test("only a system's own folder names it or knows its protocol", () => {
   const files = GENERAL.flatMap((folder) =>
     readdirSync(packagePath('src', folder), { recursive: true, encoding: 'utf8' })
-      .filter((file) => file.endsWith('.ts'))
+      .filter((file) => /\.tsx?$/.test(file))
       // It only passes things on to the lessons, which are about particular systems.
       .filter((file) => file !== 'authoring.ts')
       .map((file) => `src/${folder}/${file.replaceAll(sep, '/')}`),
   );
   expect(files).toContain('src/observe/playback/observer.ts');
   const found = files.flatMap((file) =>
-    knowledgeIn(readFileSync(packagePath(file), 'utf8')).map((words) => `${file}: ${words}`),
+    knowledgeIn(readFileSync(packagePath(file), 'utf8'), file).map((words) => `${file}: ${words}`),
   );
   expect(found).toEqual([]);
 });

@@ -1,0 +1,54 @@
+import type { ComponentChild } from 'preact';
+import type { RunningCode } from '../../observe/model/events.ts';
+import { stepsOf } from '../../observe/model/replay.ts';
+import { withNpx } from '../../observe/model/with-npx.ts';
+import type { RunState } from '../../observe/model/workspace-model.ts';
+import { statusOf } from '../../verify/outcome.ts';
+import { outcomeWords, STATUSES } from '../../verify/report/wording.ts';
+import { firstToExplain } from '../../verify/result.ts';
+import { pageOf, replayOf, shortPlace, TypeErrorsView, WithCode } from './outcome-parts.tsx';
+
+/** How the last `dsc verify` ended, in one line at the top of the panel. It opens for the rest. */
+export function LastVerdict({ run, code }: { run: RunState | undefined; code: RunningCode }) {
+  const [first, ...more] = run ? linesOf(run) : [];
+  if (run?.typeErrors) more.push(['Compiler: ', <TypeErrorsView errors={run.typeErrors} />]);
+  if (run?.verdict === 'pass' && code.kind === 'suspect-data')
+    more.push(withNpx(`${code.what} ${code.next}`));
+  return (
+    <div class="ui-verdict" data-verdict={run?.verdict}>
+      {more.length === 0 ? (
+        <p>{first}</p>
+      ) : (
+        <details key={run?.id}>
+          <summary>{first}</summary>
+          {more.map((line) => (
+            <p>{line}</p>
+          ))}
+        </details>
+      )}
+    </div>
+  );
+}
+
+function linesOf(run: RunState): ComponentChild[] {
+  const { id, verdict, checks } = run;
+  if (verdict === 'running') return ['dsc is checking your code ...'];
+  if (verdict === 'pass') return [`✔ Last dsc verify: ${run.passed}`];
+  const first = firstToExplain(checks.flatMap(({ result }) => result ?? []));
+  if (!first && verdict === 'interrupted') return ['The last dsc verify was interrupted.'];
+  if (!first) {
+    const open = checks.find((check) => check.verdict === 'not-judged')?.result;
+    return [`? Last dsc verify: ${run.passed}`, open && outcomeWords(open.outcome).join(' ')];
+  }
+  const { outcome, property, chapter } = first;
+  const words = outcomeWords(outcome).map((text) => withNpx(text));
+  if (outcome.kind === 'to-write')
+    return [...words, shortPlace(outcome.place), <a href={pageOf(chapter)}>Read about it</a>];
+  const title = (
+    <b>
+      {STATUSES[statusOf(outcome)].mark} <WithCode text={property} />
+    </b>
+  );
+  if (stepsOf(first).length === 0) return [title, ...words];
+  return [title, ...words, <a href={replayOf(id, first.id)}>See what happened, step by step</a>];
+}

@@ -1,0 +1,127 @@
+import { createPortal } from 'preact';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { withNpx } from '../../observe/model/with-npx.ts';
+import { Button } from '../widgets/button.tsx';
+import { useChanges } from '../widgets/hooks.ts';
+import { ClusterView } from './cluster-view.tsx';
+import { LastVerdict } from './last-verdict.tsx';
+import type { LiveCluster } from './live-cluster.ts';
+import { makeRoom, opensByItself, remember, wide } from './panel-layout.ts';
+
+const TITLE = 'Your nodes, live';
+/** How often the panel is redrawn, ms. That's smooth enough, and leaves CPU time for the cluster. */
+const FRAME_MS = 200;
+
+/** The panel next to the text, and the button in the book's `menu` that opens and closes it. */
+export function Panel({ live, menu }: { live: LiveCluster; menu: HTMLElement }) {
+  const { model, announcer, problem } = live;
+  const { cluster, code, track } = model;
+  /** What the reader has done on this page. */
+  const [choice, setChoice] = useState<'opened' | 'closed'>();
+  const [isWantedAtFirst] = useState(opensByItself);
+  const isWanted = choice ? choice === 'opened' : isWantedAtFirst;
+  useConnection(live, isWanted);
+  // By itself, it opens once there's a cluster, and then it stays open.
+  const hasSeenCluster = useRef(false);
+  hasSeenCluster.current ||= Boolean(cluster);
+  const isOpen = isWanted && (choice === 'opened' || hasSeenCluster.current);
+
+  const title = useRef<HTMLHeadingElement>(null);
+  const toggle = useRef<HTMLButtonElement>(null);
+  useLayoutEffect(() => {
+    if (isOpen || choice) makeRoom(isOpen);
+    if (choice) (isOpen ? title : toggle).current!.focus();
+  }, [isOpen, choice]);
+  const choose = (open: boolean) => {
+    remember(open);
+    setChoice(open ? 'opened' : 'closed');
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    // mdBook uses single keys to turn pages and to search.
+    event.stopPropagation();
+    if (event.key === 'Escape' && !wide.matches) choose(false);
+  };
+
+  const toggleButton = (
+    <Button
+      ref={toggle}
+      id="ui-toggle"
+      class="icon-button"
+      title="Live cluster"
+      aria-expanded={isOpen}
+      aria-controls="live-panel"
+      onClick={() => choose(!isOpen)}
+    >
+      <svg viewBox="0 0 18 18" aria-hidden="true">
+        <path d="M9 4 3.5 14M9 4l5.5 10M4 14h10" fill="none" stroke-width="1.5" />
+        <circle cx="9" cy="4" r="2.6" />
+        <circle cx="3.6" cy="14" r="2.6" />
+        <circle cx="14.4" cy="14" r="2.6" />
+      </svg>
+      <span class="ui-hidden">Live cluster</span>
+    </Button>
+  );
+  const name = code.kind === 'yours' ? TITLE : code.title;
+  const aboutCode = code.kind === 'yours' ? undefined : withNpx(`${code.what} ${code.next}`);
+  // The last run could be about another session.
+  const run = cluster && model.run?.session !== cluster.session ? undefined : model.run;
+  return (
+    <aside
+      id="live-panel"
+      class="live-panel ui-parts"
+      aria-labelledby="ui-title"
+      hidden={!isOpen}
+      onKeyDown={onKeyDown}
+    >
+      {createPortal(toggleButton, menu)}
+      <header>
+        <div class="ui-title">
+          <h2 ref={title} id="ui-title" tabIndex={-1} title={aboutCode}>
+            {track ? `${name} (${track})` : name}
+          </h2>
+          <Button class="ui-close" aria-label="Close the live panel" onClick={() => choose(false)}>
+            ×
+          </Button>
+        </div>
+        <p class="ui-about">{summaryOf(live)}</p>
+        <LastVerdict run={run} code={code} />
+        <p class="ui-news" role="status" ref={announcer.region} />
+      </header>
+      <ClusterView live={live} run={run} />
+      <footer>
+        <p class="ui-problem" role="alert">
+          {problem?.message}
+        </p>
+        <pre class="ui-problem ui-scroll" tabIndex={0}>
+          {problem?.code}
+        </pre>
+      </footer>
+    </aside>
+  );
+}
+
+/** Connects and redraws only while the panel can be seen, so that it doesn't slow down the cluster for nothing. */
+function useConnection(live: LiveCluster, isWanted: boolean): void {
+  const [, redraw] = useChanges();
+  useEffect(() => document.addEventListener('visibilitychange', () => redraw()), [redraw]);
+  const isVisible = isWanted && !document.hidden;
+  useLayoutEffect(() => {
+    if (!isVisible) return;
+    const disconnect = live.connect();
+    const frames = setInterval(redraw, FRAME_MS);
+    return () => {
+      clearInterval(frames);
+      disconnect();
+    };
+  }, [live, isVisible, redraw]);
+}
+
+function summaryOf({ model: { cluster, nodes, stopped }, isCutOff, lagMs }: LiveCluster): string {
+  if (isCutOff) return "This page can't see your nodes right now.";
+  if (cluster === undefined) return 'Looking for your nodes ...';
+  if (cluster === null) return withNpx(stopped ?? 'No nodes are running. In a terminal: dsc start');
+  const running = nodes.filter(({ status }) => status === 'running').length;
+  const counted = nodes.length > 0 ? `${running} of ${nodes.length} nodes running · ` : '';
+  const behind = lagMs > 1_000 ? ` · ${(lagMs / 1_000).toFixed(1)} s behind` : '';
+  return `Session ${cluster.session} · ${counted}${cluster.runtime}${behind}`;
+}

@@ -1,0 +1,14 @@
+import { useLayoutEffect, useReducer, useRef, useState } from 'preact/hooks';
+
+/** Models change in place, so a view has to be told. @returns how often it was told, and the function that tells it */
+export function useChanges() {
+  return useReducer<number, void>((count) => count + 1, 0);
+}
+
+/** @returns a ref for an element, and that element's width at the last redraw, px; 0 at first */
+export function useWidth() {
+  const ref = useRef<HTMLDivElement>(null);
+  const [width, setWidth] = useState(0);
+  useLayoutEffect(() => setWidth(ref.current!.clientWidth));
+  return [ref, width] as const;
+}
