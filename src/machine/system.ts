@@ -1,6 +1,7 @@
 import { copyFileSync, existsSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, delimiter, extname, resolve } from 'node:path';
+import { orUndefined } from './or-undefined.ts';
 
 /* Which operating system this is. Other folders ask what it can do instead. */
 export const isWindows = process.platform === 'win32';
@@ -22,11 +23,7 @@ export function isExecutable(mode: number): boolean {
 
 /** The system's id for the calling thread. Known only on Linux. */
 export function threadId(): number | undefined {
-  try {
-    return Number(basename(realpathSync('/proc/thread-self')));
-  } catch {
-    return undefined;
-  }
+  return orUndefined(() => Number(basename(realpathSync('/proc/thread-self'))));
 }
 
 /** Where programs find their libraries, toolchains, and caches. The rest could change what a node does, or be secret. */

@@ -13,6 +13,7 @@ import { loadLessons } from '../course/lessons/sessions.ts';
 import { refuseConflictMarkers } from '../course/workspace/conflict-markers.ts';
 import { readProgress } from '../course/workspace/progress.ts';
 import { exercisePaths } from '../course/workspace/track.ts';
+import { orUndefined } from '../machine/or-undefined.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import { isSource } from '../stack/code-version.ts';
 import type { SessionTarget } from './session-target.ts';
@@ -46,7 +47,8 @@ export async function requireNoConflicts(target: SessionTarget): Promise<void> {
   const others = systems.filter((system) => system !== lesson.system);
   const files = foldersOfNodes(target).flatMap((folder) => sourceFiles(folder, others));
   for (const file of [...files, composeFile]) {
-    const text = unlessUnreadable(() => readFileSync(file, 'latin1')) ?? '';
+    // If an unreadable file is needed, the code that needs it says that it's missing.
+    const text = orUndefined(() => readFileSync(file, 'latin1')) ?? '';
     const path = relative(workspace, file).replaceAll(sep, '/');
     // Resolving a provided file by hand can mix the code of two sessions.
     const isProvided = path in shipped && !exercises.includes(path);
@@ -59,7 +61,7 @@ export async function requireNoConflicts(target: SessionTarget): Promise<void> {
 
 /** Synchronous, which is several times faster for small files. Every save waits for this. */
 function sourceFiles(root: string, skipped: readonly string[], folder = ''): string[] {
-  const entries = unlessUnreadable(() => readdirSync(join(root, folder), { withFileTypes: true })) ?? [];
+  const entries = orUndefined(() => readdirSync(join(root, folder), { withFileTypes: true })) ?? [];
   return entries.flatMap((entry) => {
     const path = join(folder, entry.name);
     // Git's merge tools leave the conflicted version behind, as `.orig`.
@@ -67,13 +69,4 @@ function sourceFiles(root: string, skipped: readonly string[], folder = ''): str
     if (entry.isDirectory()) return sourceFiles(root, skipped, path);
     return entry.isFile() ? [join(root, path)] : [];
   });
-}
-
-/** If a file is needed, the code that needs it says that it's missing. */
-function unlessUnreadable<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch {
-    return undefined;
-  }
 }

@@ -5,6 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import * as v from 'valibot';
 import { parseJson } from '../json.ts';
+import { orUndefined } from '../or-undefined.ts';
 import { identify, processState } from '../processes/processes.ts';
 import { shellWord } from '../shell-word.ts';
 import { isWindows } from '../system.ts';
@@ -227,11 +228,7 @@ function isSuspended({ pid }: Pick<Holder, 'pid'>): boolean {
 
 /** When a process started. If that's unknown, the lock relies on the pid alone. */
 function startOf(pid: number): string | undefined {
-  try {
-    return identify(pid)?.startedAt;
-  } catch {
-    return undefined;
-  }
+  return orUndefined(() => identify(pid)?.startedAt);
 }
 
 function busy(file: string, holder: Holder): UserError {

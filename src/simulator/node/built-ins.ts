@@ -2,6 +2,7 @@ import crypto from 'node:crypto';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import http from 'node:http';
 import { resolve } from 'node:path';
+import { orUndefined } from '../../machine/or-undefined.ts';
 import { type BuiltIns, builtInsOf } from '../world/built-ins.ts';
 import { housekeepingOf } from '../world/files.ts';
 import type { BytesHttp } from '../world/http.ts';
@@ -82,19 +83,11 @@ function bytesHttpOf(network: Network, process: SimulatedProcess): BytesHttp {
 function outsideOf(folder: string) {
   // Reading a terminal or a pipe would block.
   const read = (path: string) => (statSync(path).isFile() ? readFileSync(path) : undefined);
+  // To a simulated node, a file that dsc can't read doesn't exist.
   return {
     read: (path: string) => orUndefined(() => read(resolve(folder, path))),
     list: (path: string) => orUndefined(() => readdirSync(resolve(folder, path))),
   };
-}
-
-/** To a simulated node, a file that dsc can't read doesn't exist. */
-function orUndefined<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch {
-    return undefined;
-  }
 }
 
 /** A process's `net.Socket`. For `instanceof`, sockets that were created elsewhere count, too. */
