@@ -1,3 +1,4 @@
+import { parseBody } from '../machine/parse-body.ts';
 import { FROM_DSC, httpRequest, NoResponse } from './http.ts';
 
 /** The result of a health check. */
@@ -37,12 +38,7 @@ export async function askHealth(url: string, timeoutMs: number, clusterId?: stri
 }
 
 function parseObject(text: string): Record<string, unknown> | undefined {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? (value as Record<string, unknown>)
-      : undefined;
-  } catch {
-    return undefined;
-  }
+  const value = parseBody(text);
+  const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);
+  return isObject ? (value as Record<string, unknown>) : undefined;
 }
