@@ -4,6 +4,7 @@
  */
 import type { FaultReference } from '../stack/faults/faults.ts';
 import type { ProxyMessage } from '../stack/proxy/protocol.ts';
+import { noResponseYet } from '../stack/proxy/record.ts';
 import { briefFields, isObject, readBody } from './bodies.ts';
 import type { Summary } from './message.ts';
 import type { MessageReader } from './message-reader.ts';
@@ -107,13 +108,8 @@ export function clientEvent(node: string, { ts, msg = {} }: TraceLine, seq: numb
     body,
     sentAt: ts,
     deliveredAt: ts,
-    respondedAt: null,
-    returnedAt: null,
-    status: null,
-    response: null,
+    ...noResponseYet(),
     outcome: 'delivered',
-    delayMs: 0,
-    faults: [],
     label: `${topic} ${isObject(fields) ? briefFields(fields) : body}`.replace(/\s+/g, ' ').trimEnd(),
     summary: { request: topic, response: '' },
     topic,

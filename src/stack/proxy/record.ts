@@ -17,6 +17,18 @@ export interface Preview {
   also: number[];
 }
 
+/** The fields of a message that has no response yet, and that no fault has affected. */
+export const noResponseYet = () =>
+  ({
+    respondedAt: null,
+    returnedAt: null,
+    status: null,
+    response: null,
+    outcome: 'waiting',
+    delayMs: 0,
+    faults: [],
+  }) satisfies Partial<ProxyMessage>;
+
 /** The most recent messages between the nodes, in a ring buffer that limits memory use. */
 export class MessageRecord {
   readonly #ring: ProxyMessage[] = [];
@@ -39,13 +51,7 @@ export class MessageRecord {
       sentAt,
       body: excerpt(body),
       deliveredAt: null,
-      respondedAt: null,
-      returnedAt: null,
-      status: null,
-      response: null,
-      outcome: 'waiting',
-      delayMs: 0,
-      faults: [],
+      ...noResponseYet(),
     };
     if (message.seq - this.#oldest === MAX_MESSAGES) this.#forgetOldest();
     this.#ring[message.seq % MAX_MESSAGES] = message;

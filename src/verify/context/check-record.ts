@@ -1,6 +1,7 @@
 import type { FaultReference } from '../../stack/faults/faults.ts';
 import { now } from '../../stack/proxy/clock.ts';
 import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
+import { noResponseYet } from '../../stack/proxy/record.ts';
 import type { NoteEvent } from '../../systems/events.ts';
 
 /** A message to or from one of the check's own clients. `label` names what isn't a whole frame. */
@@ -41,13 +42,7 @@ export class CheckRecord {
       seq: this.messages.length + 1,
       sentAt,
       deliveredAt: sentAt,
-      respondedAt: null,
-      returnedAt: null,
-      status: null,
-      response: null,
-      outcome: 'waiting',
-      delayMs: 0,
-      faults: [],
+      ...noResponseYet(),
       ...message,
     };
     this.messages.push(sent);
