@@ -16,6 +16,7 @@ import { findStack, requireStack, type SessionTarget } from '../../session/sessi
 import { unlessDockerFails } from '../../stack/docker/errors.ts';
 import { removeRemains } from '../../stack/remove-stacks.ts';
 import type { Stack } from '../../stack/stack.ts';
+import { listWords } from '../../systems/display.ts';
 import { type Context, changed } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { type Page, wrapProse } from '../output/paragraph.ts';
@@ -183,7 +184,7 @@ async function stopNodes(workspaces: readonly string[], context: Context): Promi
 
 function quiz({ lesson }: SessionTarget, done: Done): Content {
   const numbers = chapterNumbers(lesson).map(String);
-  const chapters = `chapter${numbers.length > 1 ? 's' : ''} ${new Intl.ListFormat('en').format(numbers)}`;
+  const chapters = `chapter${numbers.length > 1 ? 's' : ''} ${listWords(numbers)}`;
   const lines = linesOf(`Test yourself on ${chapters}. Every answer comes with an explanation.`);
   return { title: 'The quiz', lines, enter: running('take the quiz', [commandLine('quiz')], done) };
 }

@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { PlumbingFiles } from '../../course/workspace/plumbing.ts';
 import type { Scaffolded } from '../../course/workspace/scaffold.ts';
+import { listWords } from '../../systems/display.ts';
 import { unbroken } from '../output/paragraph.ts';
 
 /** The most files that a sentence lists by name before it says "and 3 more". */
@@ -47,5 +48,5 @@ export function withEdits(written: Scaffolded, outcome: 'merged' | 'replaced'): 
 /** `a, b, c, d, and 3 more` */
 export function someOf(paths: readonly string[]): string {
   const more = paths.length > MOST_NAMED ? [`${paths.length - MOST_NAMED} more`] : [];
-  return new Intl.ListFormat('en').format([...paths.slice(0, MOST_NAMED), ...more]);
+  return listWords([...paths.slice(0, MOST_NAMED), ...more]);
 }

@@ -3,6 +3,7 @@ import { relative } from 'node:path';
 import { courseFolderOf } from '../../course/workspace/workspace.ts';
 import type { Deployment } from '../../session/deployment.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
+import { listWords } from '../../systems/display.ts';
 import { unbroken } from '../output/paragraph.ts';
 
 /** Its path in the course folder, so that a project's file isn't mistaken for the guided course's. */
@@ -17,7 +18,7 @@ export function obstacleTexts(found: Deployment, target: SessionTarget): string[
       const places = found.folders.map((folder) =>
         folder === target.workspace ? 'this folder' : unbroken(folder),
       );
-      return [`The nodes of ${new Intl.ListFormat('en').format(places)} have the ports that Compose needs.`];
+      return [`The nodes of ${listWords(places)} have the ports that Compose needs.`];
     }
     case 'incomplete':
       return [`dsc found your stack, and is waiting for ${found.missing.join(', ')}.`];

@@ -16,6 +16,7 @@ import { shellWord } from '../../machine/shell-word.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
 import { runningLanguages } from '../../stack/session-stack.ts';
 import type { Stack } from '../../stack/stack.ts';
+import { listWords } from '../../systems/display.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { bookCommand } from '../output/book-command.ts';
 import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
@@ -124,7 +125,7 @@ async function programLines(started: Started, { width }: Page): Promise<string[]
 }
 
 function carriedThrough(sessions: readonly number[]): string[] {
-  const numbers = new Intl.ListFormat('en').format(sessions.map(String));
+  const numbers = listWords(sessions.map(String));
   return sessions.length > 1 ? [`The program goes with you through sessions ${numbers}.`] : [];
 }
 
@@ -140,7 +141,7 @@ async function languageNotes({ lesson, languages, before, here, written }: Start
     if (isKept) return `${LANGUAGE_NAMES[language]}: your files in ${folder} are as you left them.`;
     const isNew = `You haven't written this system in ${LANGUAGE_NAMES[language]} yet, so ${folder} has`;
     if (parts.length === 0) return `${isNew} the starter code for this session.`;
-    const earlier = new Intl.ListFormat('en').format(parts.map(({ number }) => `session ${number}`));
+    const earlier = listWords(parts.map(({ number }) => `session ${number}`));
     return `${isNew} our code for ${earlier}, and gaps to fill in for this session.`;
   });
 }

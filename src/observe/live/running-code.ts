@@ -2,6 +2,7 @@ import { dirname } from 'node:path';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { CHECKS_USE_NODES, type Stack } from '../../stack/stack.ts';
+import { listWords } from '../../systems/display.ts';
 import type { RunningCode } from '../model/events.ts';
 
 /** Where `dsc start --solution` puts our code, away from the learner's. */
@@ -49,7 +50,7 @@ export async function runningCode(
     return { kind: 'suspect-data', nodes: stack.services, title, ...SUSPECT_DATA };
   }
   const isAll = nodes.length === stack.services.length;
-  const who = isAll ? 'The nodes' : new Intl.ListFormat('en').format(nodes);
+  const who = isAll ? 'The nodes' : listWords(nodes);
   const effect = lesson.inMemory ? `but a node forgets ${lesson.inMemory.what}` : 'and keeps the data';
   return {
     kind: 'old',

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { BareStack } from '../../stack/bare-stack.ts';
 import { seededRandom } from '../../stack/proxy/random.ts';
 import type { Output } from '../../stack/runtime.ts';
+import { listWords } from '../../systems/display.ts';
 import type {
   Check,
   CheckContext,
@@ -280,7 +281,7 @@ export class StackContext implements CheckContext {
   /** A line that names the features that are turned on, if there are any. */
   describeFeatures(): string[] {
     const on = [...this.#features].flatMap(([feature, isOn]) => (isOn ? feature : []));
-    return on.length > 0 ? [`this bad day had ${new Intl.ListFormat('en').format(on)}`] : [];
+    return on.length > 0 ? [`this bad day had ${listWords(on)}`] : [];
   }
 
   afterMessages(count: number): Promise<void> {

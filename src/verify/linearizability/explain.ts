@@ -1,3 +1,4 @@
+import { listWords } from '../../systems/display.ts';
 import { type CheckHistoryOptions, checkHistory } from './check.ts';
 import {
   type Contradiction,
@@ -148,6 +149,6 @@ function listResponses({ operations, last }: Contradiction): string {
     `${clientName(client)}'s "${describe(input, response?.output)}"`;
   const earlier = operations.filter((operation) => operation !== last).sort((a, b) => a.called - b.called);
   const where = last.request ? ` at ${last.request.node}` : '';
-  const given = earlier.length > 0 ? `, given ${new Intl.ListFormat('en').format(earlier.map(inWords))}` : '';
+  const given = earlier.length > 0 ? `, given ${listWords(earlier.map(inWords))}` : '';
   return `${inWords(last)}${where} is impossible with one copy${given}.`;
 }

@@ -1,5 +1,6 @@
 /** The sentences of a verdict, which the terminal and the panel each lay out in their own way. */
 
+import { listWords } from '../../systems/display.ts';
 import type { Stage } from '../check.ts';
 import { drawHistory } from '../linearizability/draw.ts';
 import type {
@@ -81,11 +82,9 @@ const MAX_NAMED = 12;
 
 const DAY_MS = 86_400_000;
 
-const listed = (names: readonly string[]) => new Intl.ListFormat('en').format(names);
-
 /** Says that these functions are right. */
 export function worksWords(functions: readonly { id: string }[]): string {
-  return `${listed(functions.map(({ id }) => id))} ${functions.length === 1 ? 'works' : 'work'}.`;
+  return `${listWords(functions.map(({ id }) => id))} ${functions.length === 1 ? 'works' : 'work'}.`;
 }
 
 /** The time of each event. They're all empty if the story takes no time. */
@@ -103,7 +102,7 @@ export function formatMs(ms: number, space = ''): string {
 
 /** Says that these other nodes failed to start for the same reason. */
 export function sameProblemWords(nodes: readonly string[]): string {
-  return `${listed(nodes)} ${nodes.length > 1 ? 'have' : 'has'} the same problem.`;
+  return `${listWords(nodes)} ${nodes.length > 1 ? 'have' : 'has'} the same problem.`;
 }
 
 /** For a check that neither passed nor failed. */
@@ -224,7 +223,7 @@ export function evidenceOf(outcome: Outcome): string[] {
 export function timelineNote({ earlier, played }: Pick<Timeline, 'earlier' | 'played'>): string {
   const notes: string[] = [];
   if (earlier > 0) notes.push(`... ${earlier} earlier ${earlier === 1 ? 'event' : 'events'}`);
-  if (played) notes.push(`dsc plays ${listed(played)}`);
+  if (played) notes.push(`dsc plays ${listWords(played)}`);
   return notes.join(' · ');
 }
 
@@ -239,6 +238,7 @@ export function unseenWords({ results }: VerifyResult): string[] {
     outcome.kind === 'passed' && outcome.unseen ? { id, unseen: outcome.unseen } : [],
   );
   return [...Map.groupBy(partly, ({ unseen }) => unseen)].map(
-    ([unseen, checks]) => `In ${listed(checks.map(({ id }) => id))}, dsc judged everything except ${unseen}.`,
+    ([unseen, checks]) =>
+      `In ${listWords(checks.map(({ id }) => id))}, dsc judged everything except ${unseen}.`,
   );
 }
