@@ -4,7 +4,7 @@ import { Faults, proxyMissing } from './faults/faults.ts';
 import { type Ledger, PassingLedger } from './faults/ledger.ts';
 import { askHealth } from './health.ts';
 import { instrumented } from './links.ts';
-import { ProxyClient } from './proxy/client.ts';
+import { type ProxyClient, ProxyOutdated, proxyClient } from './proxy/client.ts';
 import type { Disk, LogLine, LogOptions, NodeState, Placement, Runtime, RuntimeName } from './runtime.ts';
 import { NO_PORT, type Output, outputFromNow } from './runtime.ts';
 import { type CodeError, findCodeError } from './startup/code-error.ts';
@@ -55,7 +55,7 @@ export class BareStack {
     this.placement = placement;
     this.runtime = runtime;
     const { control } = placement;
-    this.#proxy = control && new ProxyClient(control.url, control.token);
+    this.#proxy = control && proxyClient(control);
     this.faults = new Faults(runtime, this.#proxy, this.services, ledger, (node) => this.start(node));
   }
 
@@ -75,6 +75,12 @@ export class BareStack {
    */
   async proxyResponds(): Promise<boolean> {
     return this.#proxy !== undefined && (await this.#proxy.isThere());
+  }
+
+  /** The error to show if another version of dsc has started the proxy. Never throws. */
+  async outdatedProxy(): Promise<ProxyOutdated | undefined> {
+    const answer = await this.#proxy?.rules().catch((error: unknown) => error);
+    return answer instanceof ProxyOutdated ? answer : undefined;
   }
 
   get services(): string[] {

@@ -5,7 +5,7 @@ import { type AddressInfo, createServer as createTcpServer } from 'node:net';
 import { fileURLToPath } from 'node:url';
 import { onTestFinished } from 'vitest';
 import { until } from '../../src/machine/wait.ts';
-import { ProxyClient } from '../../src/stack/proxy/client.ts';
+import { type ProxyClient, proxyClient } from '../../src/stack/proxy/client.ts';
 import type { ProxyConfig, ProxyMessage } from '../../src/stack/proxy/protocol.ts';
 
 const PROGRAM = fileURLToPath(new URL('../../src/stack/proxy/main.ts', import.meta.url));
@@ -102,7 +102,7 @@ export async function startProxy(links: Record<string, string>): Promise<Running
   const control = { listenHost: '127.0.0.1', listenPort: controlPort, token: TOKEN };
   const { child, exit, output } = spawnProxy({ control, links: configured });
   const controlUrl = `http://127.0.0.1:${controlPort}`;
-  const client = new ProxyClient(controlUrl, TOKEN);
+  const client = proxyClient({ url: controlUrl, token: TOKEN });
   await until(() => client.alive(), { withinMs: 20_000, what: `the proxy to respond: ${output()}` });
   const port = (from: string, to: string) =>
     configured.find((link) => link.from === from && link.to === to)!.listenPort;

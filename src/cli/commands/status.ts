@@ -1,5 +1,5 @@
 import { titleOf } from '../../course/workspace/track.ts';
-import { ExitCode } from '../../machine/user-error.ts';
+import { ExitCode, inOneLine } from '../../machine/user-error.ts';
 import { codeNotes, runningCode } from '../../observe/live/running-code.ts';
 import { roleIn } from '../../observe/model/known-nodes.ts';
 import { leaderWords, moreIn } from '../../observe/model/node-view.ts';
@@ -25,11 +25,12 @@ const LAST_LINES = 50;
 /** `dsc status`: shows the state of each node, and the faults in force. */
 export async function run(options: OptionsOf<'status'>, context: Context): Promise<ExitCode> {
   const { target, stack } = await requireStack(context.cwd);
-  const [nodes, faults, proxied, code, settings] = await Promise.all([
+  const [nodes, faults, proxied, outdated, code, settings] = await Promise.all([
     stack.status(),
     stack.faults.inForce(),
     // Whatever is wrong with the proxy, this command has to show the nodes.
     stack.proxyResponds().catch(() => false),
+    stack.outdatedProxy(),
     runningCode(stack, target),
     changedSettings(stack, target.lesson),
   ]);
@@ -56,7 +57,7 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
   }
   const { paint } = context;
   const unproxied = stack.isByHand ? 'started by hand' : "but the proxy isn't responding";
-  const by = proxied ? '' : `, ${unproxied}, so dsc can't break links`;
+  const by = proxied || outdated ? '' : `, ${unproxied}, so dsc can't break links`;
   context.print(
     paint.bold(`Session ${target.lesson.number}: ${titleOf(target)}`),
     paint.dim(`runtime ${stack.runtimeName}${by}`),
@@ -73,7 +74,8 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
   if (!isChecked) context.say(...settingsTexts(settings, nodes.length));
   const remedies = isChecked ? [] : remediesFor(nodes, faults);
   if (remedies.length > 0) context.say('', ...remedies);
-  for (const note of codeNotes(code)) context.print('', paint.yellow(paragraph('', note, context.width)));
+  const notes = [...(outdated ? [inOneLine(outdated)] : []), ...codeNotes(code)];
+  for (const note of notes) context.print('', paint.yellow(paragraph('', note, context.width)));
   if (deployment) context.print(...wrapProse(deploymentTexts(deployment, target), context.width));
   return ExitCode.ok;
 }

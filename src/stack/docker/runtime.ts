@@ -5,7 +5,7 @@ import { UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
 import type { ComposeModel, Service } from '../compose/model.ts';
 import type { NamedLink } from '../links.ts';
-import { ProxyClient } from '../proxy/client.ts';
+import { proxyClient } from '../proxy/client.ts';
 import type {
   Disk,
   ListenAddress,
@@ -107,7 +107,7 @@ export class DockerRuntime implements Runtime {
         });
       }
       const [proxy] = await find();
-      await waitForProxy(this.#containers.get(proxy!.Id), new ProxyClient(control.url, control.token));
+      await waitForProxy(this.#containers.get(proxy!.Id), proxyClient(control));
     });
   }
 

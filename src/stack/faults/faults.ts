@@ -74,7 +74,9 @@ export class Faults {
           await proxy?.setRule({ ...rule, fault: id });
       return injected;
     } catch (error) {
-      await this.undo(injected).catch(rethrowIfBug);
+      const hadNoEffect = error instanceof UserError && error.code === 'proxy-outdated';
+      if (hadNoEffect) await this.#strike((other) => other.id === id);
+      else await this.undo(injected).catch(rethrowIfBug);
       throw error;
     }
   }

@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { ComposeModel } from '../compose/model.ts';
 import type { NamedLink } from '../links.ts';
 import { choosePorts, freePorts } from '../ports.ts';
-import { ProxyClient } from '../proxy/client.ts';
+import { proxyClient } from '../proxy/client.ts';
 import type { Link, Placement } from '../runtime.ts';
 
 export const LOOPBACK = '127.0.0.1';
@@ -39,5 +39,5 @@ export async function moveProcess(service: string, placement: Placement): Promis
   placement.nodes[service] = url;
   for (const link of placement.links) if (link.to === service) link.target = url;
   const { control } = placement;
-  if (control) await new ProxyClient(control.url, control.token).retarget(service, url);
+  if (control) await proxyClient(control).retarget(service, url);
 }

@@ -1,27 +1,4 @@
-/**
- * The proxy's control API, which dsc uses. JSON over HTTP, with `Authorization: Bearer <token>`.
- *
- *   GET  /rules                          { rules: DirectedRule[] }
- *   PUT  /rules                          sets a DirectedRule; replaces the same fault's rule for that direction
- *   DELETE /rules                        removes all rules and interceptors; sends held and delayed messages; closes connections whose
- *                                        messages were lost, and those of pending fake peer calls
- *   DELETE /rules?fault=<id>             removes only that fault's rules; unless another fault still delays or cuts the link,
- *                                        sends delayed messages and closes connections whose messages were lost
- *   POST /interceptors                   sets an Interceptor; returns { id }
- *   GET  /interceptors                   { armed: ArmedInterceptor[] }
- *   GET  /interceptors/:id               { interceptor, caught: number[] } (seq of each caught message), even after DELETE /rules
- *   DELETE /interceptors/:id             removes the interceptor and releases its messages
- *   POST /interceptors/:id/release       releases its messages
- *   GET  /fake-peer?to=node2&waitMs=     long poll: the next message that dsc should respond to, or 204
- *   POST /fake-peer/:seq                 { status, body? }: responds as if `to` had; 404 if the call is over
- *   GET  /messages?after=<seq>           { messages: ProxyMessage[] }, oldest first, up to 5,000 (fewer if their bodies exceed
- *                                        8 MiB in total). To poll cheaply: &most=<n> returns only the newest n, &text=<n>
- *                                        truncates bodies to n characters, &also=<seq,seq> adds earlier messages
- *   PUT  /targets                        { to, target }: changes a node's address, such as http://127.0.0.1:8082
- *   PUT  /seed                           { seed: number }: resets the proxy's random numbers
- *
- * Calls without a result return 204. Errors: 401, 404, 405, 500 `{ error, message }`.
- */
+/** The data that dsc and the proxy exchange. The calls are in procedures.ts. */
 
 /** What happens to messages in one direction: requests from `from` to `to`, and responses to requests from `to`. */
 export interface DirectedRule {
@@ -64,7 +41,7 @@ export interface Interceptor {
     | 'hold-response'
     /** Resets the connection before the request reaches the callee. */
     | 'reset'
-    /** Doesn't forward the request. Instead, dsc responds in the callee's place, through /fake-peer. */
+    /** Doesn't forward the request. Instead, dsc responds in the callee's place, with `respondAsFakePeer`. */
     | 'fake-peer';
   /** How many messages to catch; 0 for no limit. */
   times: number;

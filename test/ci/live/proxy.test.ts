@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import { connect } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { until } from '../../../src/machine/wait.ts';
-import { ProxyClient } from '../../../src/stack/proxy/client.ts';
+import { proxyClient } from '../../../src/stack/proxy/client.ts';
 import type { Interceptor, ProxyMessage } from '../../../src/stack/proxy/protocol.ts';
 import {
   call,
@@ -603,16 +603,21 @@ test('the proxy survives malformed requests, huge headers, incomplete requests, 
 
 test('without the right token, the control API does nothing', async () => {
   const { proxy } = await pair();
-  const ask = (path: string, authorization?: string, method = 'GET') =>
-    fetch(proxy.controlUrl + path, { method, headers: authorization ? { authorization } : {} });
+  const stranger = proxyClient({ url: proxy.controlUrl, token: 'wrong' });
+  const ask = (path: string, authorization?: string) =>
+    fetch(proxy.controlUrl + path, {
+      method: 'POST',
+      body: '[]',
+      headers: authorization ? { authorization } : {},
+    });
   for (const authorization of [undefined, 'Bearer wrong', proxy.token, `Bearer ${proxy.token}x`]) {
-    expect((await ask('/messages?after=0', authorization)).status).toBe(401);
-    expect((await ask('/rules', authorization, 'DELETE')).status).toBe(401);
+    expect((await ask('/call/messages', authorization)).status).toBe(401);
+    expect((await ask('/call/heal', authorization)).status).toBe(401);
   }
   expect(await proxy.client.alive()).toBe(true);
-  expect(await new ProxyClient(proxy.controlUrl, 'wrong').alive()).toBe(false);
-  expect((await ask('/rules', `Bearer ${proxy.token}`)).status).toBe(200);
-  await expect(new ProxyClient(proxy.controlUrl, 'wrong').rules()).rejects.toMatchObject({
+  expect(await stranger.alive()).toBe(false);
+  expect((await ask('/call/rules', `Bearer ${proxy.token}`)).status).toBe(200);
+  await expect(stranger.rules()).rejects.toMatchObject({
     code: 'proxy-foreign',
   });
 });
@@ -635,15 +640,10 @@ test('a node that has moved gets all messages at its new address, even those alr
 
 test("calls that the control API doesn't know are refused", async () => {
   const { proxy } = await pair();
-  const ask = async (method: string, path: string, body?: string) => {
-    const headers = { authorization: `Bearer ${proxy.token}` };
-    return (await fetch(proxy.controlUrl + path, { method, headers, ...(body !== undefined && { body }) }))
-      .status;
-  };
-  expect(await ask('POST', '/fake-peer/1', '{"status":200}')).toBe(404);
-  expect(await ask('GET', '/interceptors/9')).toBe(404);
-  expect(await ask('GET', '/nothing')).toBe(404);
-  expect(await ask('PATCH', '/rules')).toBe(405);
+  const request = { method: 'POST', headers: { authorization: `Bearer ${proxy.token}` }, body: '[]' };
+  for (const path of ['/call/nothing', '/call/constructor', '/rules'])
+    expect((await fetch(proxy.controlUrl + path, request)).status, path).toBe(404);
+  await expect(proxy.client.releaseInterceptor(9)).rejects.toMatchObject({ code: 'proxy-refused' });
 });
 
 test("SIGTERM ends the proxy immediately with code 0, and then the client says that it isn't responding", async () => {

@@ -33,8 +33,10 @@ test("a slow proxy is still there, and a silent one doesn't cost the learner the
   const record = JSON.parse(await readFile(file, 'utf8'));
   const { url } = record.placement.control;
   let isSilent = false;
-  record.placement.control.url = await serve(({ url: path, headers }, outgoing) => {
-    const forward = () => request(url + path, { headers }, (response) => response.pipe(outgoing)).end();
+  record.placement.control.url = await serve((incoming, outgoing) => {
+    const { url: path, method, headers } = incoming;
+    const forward = () =>
+      incoming.pipe(request(url + path, { method, headers }, (response) => response.pipe(outgoing)));
     if (!isSilent) setTimeout(forward, 1_500);
   });
   await writeFile(file, JSON.stringify(record));
