@@ -1,16 +1,21 @@
 import * as fc from 'fast-check';
-import { type Answer, create, dummy, fake, overlay, type TestCase } from '../../src/verify/authoring.ts';
+import type { Socket } from '../../solutions/chat/web-socket.ts';
+import { type Answer, create, dummy, fake, overlay, type TestCase } from '../shared/functions.ts';
 import { similarNames } from '../shared/inputs.ts';
+import type { Objects, Window } from '../shared/solution.ts';
 
 /** The people in a test case, and the rooms. */
 export interface Participants {
   /** Each window's user. */
-  windows: Readonly<Record<string, string>>;
+  windows: Readonly<Record<Window, string>>;
   rooms: readonly string[];
 }
 
+/** The names of their windows, in order. */
+export const windowsOf = ({ windows }: Participants) => Object.keys(windows) as Window[];
+
 /** The names of the usual windows. */
-export const NAMES = ['alice1', 'alice2', 'bob1', 'bob2', 'carol1'];
+export const NAMES: Window[] = ['alice1', 'alice2', 'bob1', 'bob2', 'carol1'];
 
 /** Two users have two windows each, and the third has one. */
 function participantsOf(users: readonly string[], rooms: Participants['rooms'], names = NAMES): Participants {
@@ -22,7 +27,7 @@ const USERS = ['alice', 'bob', 'carol'];
 /** The usual cast. */
 export const PARTICIPANTS = participantsOf(USERS, ['r1', 'r2', 'r3']);
 
-const WINDOWS = NAMES.map((_, n) => `window${n + 1}`);
+const WINDOWS = NAMES.map((_, n): Window => `window${n + 1}`);
 
 /** Users can have any name, and so can rooms. */
 export const groups = fc.oneof(
@@ -44,23 +49,23 @@ export function crowdOf(size: number): Participants {
  * @param waiting for each window, what its socket says
  */
 export function connections(
-  { windows }: Participants = PARTICIPANTS,
-  waiting: readonly (readonly Answer[])[] = [],
-): Record<string, unknown> {
-  const all = Object.entries(windows).map(([name, user], index) => {
-    const socket = overlay(dummy('the socket'), {
+  participants: Participants = PARTICIPANTS,
+  waiting: readonly (readonly Answer<'bufferedBytes'>[])[] = [],
+): Pick<Objects, Window> {
+  const all = windowsOf(participants).map((name, index) => {
+    const socket = overlay(dummy<Socket>('the socket'), {
       bufferedBytes: fake('bufferedBytes', ...(waiting[index] ?? [{ returns: 0 }])),
       send: fake(sendOf(name)),
       sendAndWait: fake(sendOf(name), { after: 1 }),
       close: fake(`${name}.close`),
     });
-    return [name, create('chat/connection#Connection', user, socket)];
+    return [name, create('chat/connection#Connection', participants.windows[name]!, socket)];
   });
   return Object.fromEntries(all);
 }
 
 /** The name of the fake that gets what's sent to a window. */
-export const sendOf = (window: string): string => `${window}.send`;
+export const sendOf = (window: Window) => `${window}.send` as const;
 
 /**
  * Lets the clients be silent for a while before the first call. Until the server gives up on them, that

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
-import type { TestCase, UncheckedJson } from '../../src/verify/authoring.ts';
+import type { TestCase } from './functions.ts';
 import { simplestOf } from './simplest-of.ts';
+import type { KeyOf } from './solution.ts';
 
 /** Whole numbers, both limits included. */
 export const int = (min: number, max: number) => fc.integer({ min, max: Math.max(min, max) });
@@ -106,6 +107,10 @@ export function withLongPause<Case extends TestCase>(testCases: fc.Arbitrary<Cas
   });
 }
 
+/** `Object.fromEntries`, but it keeps the type of the keys. */
+export const recordOf = <Key extends string, Value>(entries: readonly (readonly [Key, Value])[]) =>
+  Object.fromEntries(entries) as Record<Key, Value>;
+
 /** The calls that a test case makes before this one. */
 export const callsBefore = <C>(call: C, calls: readonly C[]): C[] => calls.slice(0, calls.indexOf(call));
 
@@ -113,18 +118,19 @@ export const callsBefore = <C>(call: C, calls: readonly C[]): C[] => calls.slice
 export const refusalStatus = fc.oneof(fc.constantFrom(400, 408, 409, 425, 429), int(400, 499));
 
 /** Names a function's results, which are an object in TypeScript, but a tuple in Python. */
-export function named(returned: UncheckedJson, ...names: string[]): UncheckedJson {
+export function named<T>(returned: T, ...names: KeyOf<T>[]): T {
   if (!Array.isArray(returned)) return returned;
-  return Object.fromEntries(names.map((name, index) => [name, returned[index]]));
+  return Object.fromEntries(names.map((name, index) => [name, returned[index]])) as T;
 }
 
 /**
  * A record without the fields that a learner has added to it. Any other value stays as it is.
  * @param fields in the order in which they're compared, so put a cause before its effects
  */
-export function withOnly(record: UncheckedJson, fields: readonly string[]): UncheckedJson {
+export function withOnly<T>(record: T, fields: readonly KeyOf<T>[]): T {
   if (typeof record !== 'object' || record === null) return record;
-  return Object.fromEntries(fields.filter((field) => field in record).map((field) => [field, record[field]]));
+  const present = fields.filter((field) => field in record);
+  return Object.fromEntries(present.map((field) => [field, Reflect.get(record, field)])) as T;
 }
 
 /** Mostly the usual inputs, but each special one comes up several times in a run. */

@@ -1,7 +1,5 @@
 /** Objects of the code that all systems share, for the test cases of functions. */
-import { type Answer, create, dummy, fake, overlay } from '../../src/verify/authoring.ts';
-
-export type Fake = ReturnType<typeof fake>;
+import { type Answer, create, dummy, fake, overlay } from './functions.ts';
 
 /** The settings of node1, which has two peers. */
 export const config = create('shared/config#readConfig', {
@@ -13,7 +11,7 @@ export const config = create('shared/config#readConfig', {
 });
 
 /** A log file on a fake disk. @param syncs how its writes end */
-export const storage = (...syncs: Answer[]) =>
+export const storage = (...syncs: Answer<'sync'>[]) =>
   overlay(create('shared/storage#Storage', dummy('the file of Storage')), {
     append: fake('append'),
     sync: fake('sync', ...syncs),

@@ -1,31 +1,29 @@
 /** The rules that `sendWithRetry` has to follow, from its first attempt to its end. */
 
-import type { sendWithRetry } from '../../../solutions/messaging/retry.ts';
+import type { Message } from '../../../solutions/messaging/messages.ts';
+import type { Timing } from '../../../solutions/messaging/retry.ts';
+import { firstViolation, type Rule, type Rules, type Violation } from '../../../src/verify/authoring.ts';
+import type { EndOf, Fake } from '../../shared/functions.ts';
 import {
   type Answer,
-  type Call,
   type CallOf,
   type CaseResults,
+  createdWith,
   type Ended,
   type FakeCall,
-  firstViolation,
   hasThrown,
   plain,
-  type Rule,
-  type Rules,
-  type Violation,
-} from '../../../src/verify/authoring.ts';
+} from '../../shared/functions.ts';
 import { named } from '../../shared/inputs.ts';
-import type { Fake } from '../../shared/objects.ts';
 import { GRAIN_MS } from './messages.ts';
 import type { Timed } from './timing.ts';
-import { ceilingOf, type Timing } from './timing.ts';
+import { ceilingOf } from './timing.ts';
 
 /** A call of `sendWithRetry`, with its arguments. */
-export interface Send extends CallOf<typeof sendWithRetry> {
+export interface Send extends CallOf<'messaging/retry', 'sendWithRetry'> {
   at: number;
-  message: unknown;
-  attempt: Fake;
+  message: Message;
+  attempt: Fake<'attempt'>;
   timing: Timing;
   deadlineMs: number;
 }
@@ -34,16 +32,16 @@ export interface SendCase extends Timed {
   /** The call that's judged. */
   last: Send;
   /** What the node does in the meantime. */
-  work: Call & { at: number };
+  work: CallOf<'others', 'work'> & { at: number };
 }
 
 /** What came of a call of `sendWithRetry`. Times are in ms since it began. */
 interface Sending {
-  message: unknown;
+  message: Message;
   timing: Timing;
   deadlineMs: number;
   attempts: Attempt[];
-  ended: Ended;
+  ended: EndOf<Send>;
   /** How long the node's other work had to wait, ms. */
   blockedMs: number;
 }
@@ -53,14 +51,14 @@ interface Attempt {
   /** From 1. */
   number: number;
   isLast: boolean;
-  message: Record<string, unknown> | undefined;
+  message: Message | undefined;
   timeoutMs: number;
   /** How long after the previous attempt failed it began, ms. */
   pauseMs: number;
   beganAt: number;
   endedAt: number;
-  answer: Answer;
-  call: FakeCall;
+  answer: Answer<'attempt'>;
+  call: FakeCall<'attempt'>;
 }
 
 function sendingOf(yours: CaseResults, { last: send, work }: SendCase): Sending {
@@ -68,14 +66,15 @@ function sendingOf(yours: CaseResults, { last: send, work }: SendCase): Sending 
   const { message, timing, deadlineMs } = send;
   const { answers, serial } = send.attempt;
   let endedAt = 0;
-  const attempts = yours.fakes
+  const attempts = yours
+    .callsOf('attempt')
     .filter((call) => call.serial === serial)
     .map((call, index, all): Attempt => {
       const [message, timeoutMs] = call.args;
       const answer = answers[Math.min(index, answers.length - 1)]!;
       const beganAt = call.at - send.at;
       const pauseMs = beganAt - endedAt;
-      endedAt = beganAt + (answer.after === 'timeout' ? timeoutMs : answer.after);
+      endedAt = beganAt + (answer.after === 'timeout' ? timeoutMs : answer.after!);
       const isLast = index === all.length - 1;
       return { number: index + 1, isLast, message, timeoutMs, pauseMs, beganAt, endedAt, answer, call };
     });
@@ -90,8 +89,9 @@ function sendingOf(yours: CaseResults, { last: send, work }: SendCase): Sending 
 }
 
 /** @returns the status with which the peer refuses the message, or undefined if it doesn't */
-function refusedWith({ throws }: Answer): number | undefined {
-  return throws?.$ === 'new' && throws.class.endsWith('#HttpError') ? (throws.args[0] as number) : undefined;
+function refusedWith({ throws }: Answer<'attempt'>): number | undefined {
+  const [status] = createdWith('shared/http-error#HttpError', throws) ?? [];
+  return status;
 }
 
 /** Says what the call threw, if anything. */
@@ -127,7 +127,9 @@ const WHEN_AN_ATTEMPT_BEGINS: Rules<[Attempt, Sending]> = {
       hint: '#still-running',
     },
   'sends the same message': ({ number, message }, sending) =>
-    Object.entries(plain(sending.message) as object).some(([field, value]) => message?.[field] !== value) && {
+    Object.entries(plain(sending.message)).some(
+      ([field, value]) => message?.[field as keyof Message] !== value,
+    ) && {
       expected: `attempt ${number} should send the same message, with the same id`,
       seen: 'sends another one',
       hint: '#changed-message',

@@ -1,18 +1,11 @@
 import * as fc from 'fast-check';
-import type { backoffMs as ourBackoffMs } from '../../../solutions/messaging/retry.ts';
-import {
-  type CallOf,
-  type CaseResults,
-  data,
-  type FunctionDescription,
-  type Hint,
-  type Rule,
-  type Violation,
-} from '../../../src/verify/authoring.ts';
+import type { Timing } from '../../../solutions/messaging/retry.ts';
+import type { Hint, Rule, Violation } from '../../../src/verify/authoring.ts';
+import { type CallOf, type CaseResults, data, type FunctionDescription } from '../../shared/functions.ts';
 import { int } from '../../shared/inputs.ts';
 import { simplestOf } from '../../shared/simplest-of.ts';
 import type { Timed } from './timing.ts';
-import { ceilingOf, leavesTimingAlone, RETRY, type Timing, timing } from './timing.ts';
+import { ceilingOf, leavesTimingAlone, RETRY, timing } from './timing.ts';
 
 /** Enough calls to see whether the pauses are spread out. */
 const PAUSES = 16;
@@ -27,15 +20,21 @@ const ROUNDING_MS = 1;
 /** Some solutions overflow 32 bits, and some can't go past 2 ** 1023. */
 const failures = simplestOf(int(0, 12), fc.constantFrom(30, 1_100));
 
+type Pause = CallOf<typeof RETRY, 'backoffMs'>;
+
 interface Pauses extends Timed {
   failures: number;
   timing: Timing;
-  calls: CallOf<typeof ourBackoffMs>[];
+  calls: Pause[];
 }
 
 function pausesAfter(failures: number, timing: Timing): Pauses {
-  const args = [failures, data(`${RETRY}#Timing`, timing)];
-  const call = { of: RETRY, name: 'backoffMs', args, probe: true as const };
+  const call: Pause = {
+    of: RETRY,
+    name: 'backoffMs',
+    args: [failures, data(`${RETRY}#Timing`, timing)],
+    probe: true,
+  };
   const last = { ...call, timing };
   return {
     failures,

@@ -1,7 +1,7 @@
 /** Messages and refusals, for the functions of both the sender and the receiver. */
 
 import * as fc from 'fast-check';
-import { type Answer, create, data } from '../../../src/verify/authoring.ts';
+import { type Answer, create, data } from '../../shared/functions.ts';
 import { json, refusalStatus } from '../../shared/inputs.ts';
 
 /** Clocks and timers count in whole ms. */
@@ -23,5 +23,8 @@ export const reply = fc.oneof(
 export const unknownType = create('shared/http-error#HttpError', 400, 'unknown_type', 'no');
 
 export const refusal = refusalStatus.map(
-  (status): Answer => ({ throws: create('shared/http-error#HttpError', status, 'refused', 'no'), after: 1 }),
+  (status): Pick<Answer<'handle'>, 'throws' | 'after'> => ({
+    throws: create('shared/http-error#HttpError', status, 'refused', 'no'),
+    after: 1,
+  }),
 );

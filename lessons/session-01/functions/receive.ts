@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
-import type { Inbox } from '../../../solutions/messaging/inbox.ts';
+import type { Message } from '../../../solutions/messaging/messages.ts';
+import { firstViolationAmong, type Hint, type Rules } from '../../../src/verify/authoring.ts';
 import {
   type Answer,
   type CallOf,
@@ -9,12 +10,9 @@ import {
   type FakeCall,
   type FunctionDescription,
   fake,
-  firstViolationAmong,
-  type Hint,
-  type Rules,
   resultOf,
   type TestCase,
-} from '../../../src/verify/authoring.ts';
+} from '../../shared/functions.ts';
 import { ids, int, LONGEST_WAIT_MS, MONTH_MS, orRarely } from '../../shared/inputs.ts';
 import { withRoundNumbers } from '../../shared/simplest-of.ts';
 import { GRAIN_MS, message, refusal, reply, unknownType } from './messages.ts';
@@ -25,7 +23,7 @@ const LONG = 'word '.repeat(200_000);
 /** A node remembers this many ids, and their replies. */
 const REMEMBERED = 10_000;
 
-interface Arrival extends CallOf<Inbox['receive']> {
+interface Arrival extends CallOf<'inbox', 'receive'> {
   id: string;
   at: number;
   /** Set if the contract doesn't say what it returns. */
@@ -35,14 +33,14 @@ interface Arrival extends CallOf<Inbox['receive']> {
 interface Arrivals extends TestCase {
   calls: Arrival[];
   /** How `handle` responds. */
-  answers: Answer[];
+  answers: Answer<'handle'>[];
 }
 
-function arrival(arriving: { id: string; [field: string]: unknown }, at: number): Arrival {
+function arrival(arriving: Message, at: number): Arrival {
   return { of: 'inbox', name: 'receive', args: [arriving], at, id: arriving.id };
 }
 
-function arrivals(answers: Answer[], calls: Arrival[]): Arrivals {
+function arrivals(answers: Answer<'handle'>[], calls: Arrival[]): Arrivals {
   return { given: { inbox: create('messaging/inbox#Inbox', fake('handle', ...answers)) }, calls, answers };
 }
 
@@ -52,7 +50,7 @@ const manyMessages = (() => {
   const long = 'long-reply';
   const early = 'the-first';
   const receive = (id: string, at: number, type?: string) => arrival(message(id, type), at);
-  const answers: Answer[] = [
+  const answers: Answer<'handle'>[] = [
     { when: [{ id: refused }], until: 2, throws: unknownType, after: 1 },
     { when: [{ id: long }], returns: LONG, after: 1 },
     { when: [{ type: 'slow' }], returns: 'done', after: 1_000 },
@@ -103,12 +101,12 @@ const withCopies = fc
   .record({
     // A failure is over before the next copy arrives, because the exercise doesn't say what a waiting
     // copy gets.
-    answers: fc.array(
+    answers: fc.array<Answer<'handle'>>(
       fc.oneof(
         { withCrossShrink: true },
         fc
           .tuple(reply, withRoundNumbers(fc.constantFrom(12, 900, LONGEST_WAIT_MS)))
-          .map(([returns, after]): Answer => ({ returns, after })),
+          .map(([returns, after]): Answer<'handle'> => ({ returns, after })),
         refusal,
       ),
       { minLength: 1, maxLength: 5 },
@@ -138,13 +136,13 @@ interface Copies {
   /** How `receive` ended for the last one. */
   last: Ended;
   /** The calls of `handle`. */
-  handled: { call: FakeCall; answer: Answer }[];
+  handled: { call: FakeCall; answer: Answer<'handle'> }[];
   testCase: Arrivals;
 }
 
 function copiesOf(yours: CaseResults, testCase: Arrivals): Copies[] {
   const { calls, answers } = testCase;
-  const handledById = Map.groupBy(yours.fakes, ({ args: [message] }): string => message.id);
+  const handledById = Map.groupBy(yours.callsOf('handle'), ({ args: [message] }) => message.id);
   return [...Map.groupBy(calls, ({ id }) => id)].map(([id, copies]) => ({
     subject: `the message with the id ${JSON.stringify(id)}`,
     copies: copies.map((copy) => ({ index: yours.of(copy).index, at: copy.at })),

@@ -1,4 +1,7 @@
 import * as fc from 'fast-check';
+import type { Message } from '../../../solutions/messaging/messages.ts';
+import type { Timing } from '../../../solutions/messaging/retry.ts';
+import type { Fake } from '../../shared/functions.ts';
 import {
   type Answer,
   create,
@@ -7,15 +10,15 @@ import {
   type FunctionDescription,
   fake,
   overlay,
-} from '../../../src/verify/authoring.ts';
+} from '../../shared/functions.ts';
 import { int, mostly } from '../../shared/inputs.ts';
-import type { Fake } from '../../shared/objects.ts';
+import type { Objects } from '../../shared/solution.ts';
 import type { Send, SendCase } from './attempts.ts';
 import { followsTheRules } from './attempts.ts';
 import { message, refusal, reply, unknownType } from './messages.ts';
-import { leavesTimingAlone, RETRY, type Timing, timing } from './timing.ts';
+import { leavesTimingAlone, RETRY, timing } from './timing.ts';
 
-const silence = (after: NonNullable<Answer['after']>, why: string): Answer => ({
+const silence = (after: NonNullable<Answer<'attempt'>['after']>, why: string): Answer<'attempt'> => ({
   throws: create('shared/rpc-client#NoAnswer', why),
   after,
 });
@@ -29,12 +32,17 @@ const silences = [
   silence(3, "the response was cut off or isn't JSON: aborted"),
 ];
 
-function sending(message: unknown, attempt: Fake, timing: Timing, deadlineMs: number, at = 0): Send {
-  const args = [message, attempt, data(`${RETRY}#Timing`, timing), deadlineMs];
+function sending(
+  message: Message,
+  attempt: Fake<'attempt'>,
+  timing: Timing,
+  deadlineMs: number,
+  at = 0,
+): Send {
   return {
     of: RETRY,
     name: 'sendWithRetry',
-    args,
+    args: [message, attempt, data(`${RETRY}#Timing`, timing), deadlineMs],
     at,
     returnsTuple: true,
     message,
@@ -45,11 +53,11 @@ function sending(message: unknown, attempt: Fake, timing: Timing, deadlineMs: nu
 }
 
 /** What the node can do in the meantime, and when. */
-const others = overlay(dummy('the node'), { work: fake('work') });
+const others = overlay(dummy<Objects['others']>('the node'), { work: fake('work') });
 
 /** After the `earlier` calls, a message is sent, and at `workAt`, the node does something else. */
 function whileWorking(earlier: Send[], last: Send, workAt: number): SendCase {
-  const work = { of: 'others', name: 'work', args: [], at: workAt, probe: true as const };
+  const work: SendCase['work'] = { of: 'others', name: 'work', args: [], at: workAt, probe: true };
   return { given: { others }, calls: [...earlier, last, work], last, work };
 }
 
@@ -91,37 +99,48 @@ const testCases = fc
     deadlineMs: mostly(int(20, 1_500), int(5_000, 25_000)),
     failures: mostly(
       fc.array(fc.constantFrom(...silences), { maxLength: 7 }),
-      fc.constantFrom(...silences).map((silence): Answer[] => Array(10).fill(silence)),
+      fc.constantFrom(...silences).map((silence): Answer<'attempt'>[] => Array(10).fill(silence)),
     ),
     last: fc.oneof(
       { withCrossShrink: true },
-      reply.map((returns): Answer => ({ returns, after: 2 })),
+      reply.map((returns): Answer<'attempt'> => ({ returns, after: 2 })),
       refusal,
       fc.constant(silences[0]!),
     ),
     meanwhile: int(1, 500),
   })
-  .map(({ timing: inUnits, deadlineMs: units, unitMs, failures, last, meanwhile, twinMs, setBackMs }) => {
-    const deadlineMs = units * unitMs;
-    const timing = {
-      attemptTimeoutMs: inUnits.attemptTimeoutMs * unitMs,
-      backoffBaseMs: inUnits.backoffBaseMs * unitMs,
-      backoffMaxMs: inUnits.backoffMaxMs * unitMs,
-    };
-    // The first response can take almost as long as the node is willing to wait.
-    const longest = Math.floor(0.9 * Math.min(timing.attemptTimeoutMs, deadlineMs));
-    const isSlow = failures.length === 0 && last.after !== 'timeout';
-    const end = isSlow ? { ...last, after: longest } : last;
-    const twin = { ...message('m1'), id: 'm0' };
-    const answered = { returns: 'for m0', after: Math.min(twinMs! * unitMs, longest) };
-    const ofTwin = fake('attempt', twinMs === 0 ? { throws: unknownType, after: 1 } : answered);
-    const sentAt = twinMs === 0 ? 5 : 0;
-    const earlier = twinMs === null ? [] : [sending(twin, ofTwin, timing, deadlineMs)];
-    const judged = sending(message('m1'), fake('attempt', ...failures, end), timing, deadlineMs, sentAt);
-    // A call counts as stuck some time after the last one has begun.
-    const workAt = sentAt + (unitMs === 1 ? meanwhile : deadlineMs);
-    return { ...whileWorking(earlier, judged, workAt), setBackMs };
-  });
+  .map(
+    ({
+      timing: inUnits,
+      deadlineMs: units,
+      unitMs,
+      failures,
+      last,
+      meanwhile,
+      twinMs,
+      setBackMs,
+    }): SendCase => {
+      const deadlineMs = units * unitMs;
+      const timing = {
+        attemptTimeoutMs: inUnits.attemptTimeoutMs * unitMs,
+        backoffBaseMs: inUnits.backoffBaseMs * unitMs,
+        backoffMaxMs: inUnits.backoffMaxMs * unitMs,
+      };
+      // The first response can take almost as long as the node is willing to wait.
+      const longest = Math.floor(0.9 * Math.min(timing.attemptTimeoutMs, deadlineMs));
+      const isSlow = failures.length === 0 && last.after !== 'timeout';
+      const end: Answer<'attempt'> = isSlow ? { ...last, after: longest } : last;
+      const twin: Message = { ...message('m1'), id: 'm0' };
+      const answered: Answer<'attempt'> = { returns: 'for m0', after: Math.min(twinMs! * unitMs, longest) };
+      const ofTwin = fake('attempt', twinMs === 0 ? { throws: unknownType, after: 1 } : answered);
+      const sentAt = twinMs === 0 ? 5 : 0;
+      const earlier = twinMs === null ? [] : [sending(twin, ofTwin, timing, deadlineMs)];
+      const judged = sending(message('m1'), fake('attempt', ...failures, end), timing, deadlineMs, sentAt);
+      // A call counts as stuck some time after the last one has begun.
+      const workAt = sentAt + (unitMs === 1 ? meanwhile : deadlineMs);
+      return { ...whileWorking(earlier, judged, workAt), setBackMs };
+    },
+  );
 
 export const sendWithRetry: FunctionDescription<SendCase> = {
   id: 'sendWithRetry',
@@ -135,8 +154,9 @@ export const sendWithRetry: FunctionDescription<SendCase> = {
     testCase === amongMany ? { meanwhile: `${IN_VAIN} other messages wait for node3, which is silent` } : {},
   rules: {
     'makes the right attempts, and ends in the right way': followsTheRules,
-    'decides by the pause that it drew': ({ fakes }) =>
-      fakes.filter(({ args: [message] }) => message?.to === 'node4').length === IN_A_HURRY && {
+    'decides by the pause that it drew': (yours) =>
+      yours.callsOf('attempt').filter(({ args: [message] }) => message?.to === 'node4').length ===
+        IN_A_HURRY && {
         expected: 'with 897 ms left and pauses of 500 to 1000 ms, most messages should get a second attempt',
         seen: `gives up on all ${IN_A_HURRY} after one attempt`,
         about: IN_VAIN,

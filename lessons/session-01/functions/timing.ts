@@ -1,16 +1,12 @@
 /** The settings that `backoffMs` and `sendWithRetry` share. */
 
 import * as fc from 'fast-check';
-import type { Call, CaseResults, Rule, TestCase } from '../../../src/verify/authoring.ts';
+import type { Timing } from '../../../solutions/messaging/retry.ts';
+import type { Rule } from '../../../src/verify/authoring.ts';
+import type { Call, CaseResults, TestCase } from '../../shared/functions.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 
 export const RETRY = 'messaging/retry';
-
-export interface Timing {
-  attemptTimeoutMs: number;
-  backoffBaseMs: number;
-  backoffMaxMs: number;
-}
 
 export const timing: fc.Arbitrary<Timing> = fc.record({
   attemptTimeoutMs: mostly(int(50, 300), int(5_000, 20_000)),
@@ -26,14 +22,17 @@ export function ceilingOf(failures: number, { backoffBaseMs, backoffMaxMs }: Tim
 /** A test case of either function. */
 export interface Timed extends TestCase {
   /** The function's last call. */
-  last: Call & { timing: Timing };
+  last: Call<typeof RETRY, 'backoffMs' | 'sendWithRetry'> & { timing: Timing };
 }
+
+const isTiming = (value: unknown): value is Timing =>
+  (value as Timing | undefined)?.backoffBaseMs !== undefined;
 
 /** All messages of a node share its timing. */
 export const leavesTimingAlone: Rule<[CaseResults, Timed]> = (yours, { last }) => {
   const { args, index } = yours.of(last);
   const given = last.timing;
-  const now: Timing | undefined = args.find((arg) => arg?.backoffBaseMs !== undefined);
+  const now = [...args].find(isTiming);
   const changed = now && (Object.keys(given) as (keyof Timing)[]).find((name) => now[name] !== given[name]);
   return (
     changed && {

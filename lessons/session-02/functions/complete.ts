@@ -1,7 +1,6 @@
-import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { orRarely } from '../../shared/inputs.ts';
-import { broker } from './broker.ts';
-import { amongMany, type BrokerCase, inSteps, NEXT_MONTH, step } from './broker-test-cases.ts';
+import { type BrokerFunction, broker } from './broker.ts';
+import { amongMany, inSteps, NEXT_MONTH, step } from './broker-test-cases.ts';
 import { requests } from './random-requests.ts';
 
 /** A worker reports another result under the same lease. The broker can take that for a repeat, or refuse it. */
@@ -57,7 +56,7 @@ const repeatsLate = inSteps([
   step(NEXT_MONTH + 4, 'enqueue', ['a', 1]),
 ]);
 
-export const complete: FunctionDescription<BrokerCase> = {
+export const complete: BrokerFunction = {
   ...broker,
   id: 'complete',
   exercise: 'settle',

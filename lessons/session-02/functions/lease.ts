@@ -1,12 +1,11 @@
-import type { FunctionDescription } from '../../../src/verify/authoring.ts';
-import { broker } from './broker.ts';
-import { amongMany, type BrokerCase } from './broker-test-cases.ts';
+import { type BrokerFunction, broker } from './broker.ts';
+import { amongMany } from './broker-test-cases.ts';
 import { requests } from './random-requests.ts';
 
 /** Even with a long backlog, a worker gets the task that has been available the longest. */
 const WAITING = 1_000;
 
-export const lease: FunctionDescription<BrokerCase> = {
+export const lease: BrokerFunction = {
   ...broker,
   id: 'lease',
   exercise: 'lease',

@@ -1,24 +1,24 @@
 import * as fc from 'fast-check';
+import type { JournalRecord } from '../../../solutions/workqueue/journal.ts';
 import type { Entry } from '../../../solutions/workqueue/lease.ts';
+import type { CallsView } from '../../shared/functions.ts';
 import {
   type CallResult,
   type FunctionDescription,
   type OneCall,
   oneCall,
-  resultsOf,
-} from '../../../src/verify/authoring.ts';
+  resultOf,
+} from '../../shared/functions.ts';
 import { int, withOnly } from '../../shared/inputs.ts';
 import { TASK_FIELDS } from './broker.ts';
 import { NOW } from './broker-test-cases.ts';
 
 /** A task's leases only get more, and once it's completed or set aside, it stays that way. */
-function possible<T extends { task: { id: string; status: string }; leases: number }>(
-  records: readonly T[],
-): T[] {
-  const last = new Map<string, T>();
+function possible(records: readonly JournalRecord[]): JournalRecord[] {
+  const last = new Map<string, JournalRecord>();
   return records.flatMap((record) => {
     const before = last.get(record.task.id);
-    if (before && ['completed', 'failed'].includes(before.task.status)) return [];
+    if (before?.task.status === 'completed' || before?.task.status === 'failed') return [];
     const next = { ...record, leases: Math.max(before?.leases ?? 0, record.leases) };
     last.set(record.task.id, next);
     return [next];
@@ -50,19 +50,20 @@ const records = fc.array(
 );
 
 /** Leaves out the fields that a learner has added to the entries, or to their tasks. */
-function withOurFields(result: CallResult): unknown {
+function withOurFields(result: CallResult<Record<string, Entry>>): CallResult {
   if (!result.returned) return result;
-  const entries = Object.entries<Entry>(result.returned).map(([id, { task, leases, lease, completedBy }]) => [
+  const entries = Object.entries(result.returned).map(([id, { task, leases, lease, completedBy }]) => [
     id,
     { task: withOnly(task, TASK_FIELDS), leases, lease, completedBy },
   ]);
   return { returned: Object.fromEntries(entries) };
 }
 
-/** In a result, a Map has become an object. */
-type Replay = () => Record<string, Entry>;
+interface View extends CallsView {
+  'the order of the tasks': string[];
+}
 
-export const replay: FunctionDescription<OneCall<Replay>> = {
+export const replay: FunctionDescription<OneCall<'workqueue/journal', 'replay'>, View> = {
   id: 'replay',
   file: 'workqueue/journal',
   property: '`replay` rebuilds the tasks as they were, in their order of arrival',
@@ -79,7 +80,7 @@ export const replay: FunctionDescription<OneCall<Replay>> = {
     return field === 'status' || field === 'availableAt' ? '#after-a-restart' : undefined;
   },
   view: (results, { call }) => ({
-    calls: resultsOf(results).map(withOurFields),
+    calls: [withOurFields(resultOf(results.of(call)))],
     'the order of the tasks': Object.keys(results.of(call).returned ?? {}),
   }),
 };

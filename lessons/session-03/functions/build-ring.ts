@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
-import type { buildRing as ourBuildRing } from '../../../solutions/store/partitioned/ring.ts';
-import type { CallOf, CaseResults, FunctionDescription, TestCase } from '../../../src/verify/authoring.ts';
+import type { Point } from '../../../solutions/store/partitioned/ring.ts';
+import type { CallOf, CaseResults, FunctionDescription, TestCase } from '../../shared/functions.ts';
 import { int } from '../../shared/inputs.ts';
 import { hash32, nodes, RING } from './inputs.ts';
 
@@ -10,18 +10,22 @@ const MAX_VNODES = 10_000;
 
 interface Rings extends TestCase {
   /** The call that's judged. */
-  last: CallOf<typeof ourBuildRing>;
+  last: CallOf<typeof RING, 'buildRing'>;
 }
 
 /** The ring is built again whenever nodes join or leave. */
 function rings(clusters: readonly string[][], vnodes: number): Rings {
-  const calls = clusters.map((nodes) => ({ of: RING, name: 'buildRing', args: [nodes, vnodes] }));
+  const calls = clusters.map((nodes): Rings['last'] => ({
+    of: RING,
+    name: 'buildRing',
+    args: [nodes, vnodes],
+  }));
   return { calls, last: calls.at(-1)! };
 }
 
 const pointsIn = (results: CaseResults, { last }: Rings) => [results.of(last).returned].flat();
 
-export const buildRing: FunctionDescription<Rings> = {
+export const buildRing: FunctionDescription<Rings, { returned: Record<keyof Point, unknown>[] }> = {
   id: 'buildRing',
   exercise: 'build-ring',
   file: RING,

@@ -1,5 +1,6 @@
 import * as fc from 'fast-check';
-import type { Entry } from '../../../solutions/store/partitioned/entry.ts';
+import type { Change, Entry } from '../../../solutions/store/partitioned/entry.ts';
+import type { Send } from '../../../solutions/store/partitioned/messages.ts';
 import type { StoreSettings } from '../../../solutions/store/partitioned/settings.ts';
 import {
   type Answer,
@@ -11,9 +12,10 @@ import {
   given,
   overlay,
   type TestCase,
-} from '../../../src/verify/authoring.ts';
+} from '../../shared/functions.ts';
 import { counter, int } from '../../shared/inputs.ts';
 import { storage, trace } from '../../shared/objects.ts';
+import type { Given } from '../../shared/solution.ts';
 import { DISK_MS, value } from '../../store/scenes.ts';
 import { COORDINATOR, ENTRY, RING } from './inputs.ts';
 
@@ -21,7 +23,10 @@ const NODES = ['node1', 'node2', 'node3', 'node4', 'node5'];
 
 /** How long it takes the coordinator to find out that a node won't respond. */
 const SILENCE_MS = 8;
-const silence: Answer = { throws: create('shared/rpc-client#NoAnswer', 'no response'), after: SILENCE_MS };
+const silence: Answer<'send'> = {
+  throws: create('shared/rpc-client#NoAnswer', 'no response'),
+  after: SILENCE_MS,
+};
 
 /**
  * What three to five owners hold: all but one have the latest entry, or none has any. The remaining owner may
@@ -40,7 +45,7 @@ const held = fc
     isAhead: fc.boolean(),
   })
   .map(({ owners, value, version, exists, deleted, behind, isOlder, isAhead }) => {
-    const write = (writer: string, version: number, timestamp: number, change: object) => {
+    const write = (writer: string, version: number, timestamp: number, change: Change): Entry => {
       return { key: 'x', ...change, version, timestamp, writer, seen: { [writer]: version } };
     };
     const change = deleted ? { value: null, deleted } : { value, deleted };
@@ -54,7 +59,7 @@ const held = fc
 
 /** A node that isn't on the ring yet. It responds to everything, but it doesn't own any keys. */
 export const NEWCOMER = 'node9';
-const welcome: Answer = { when: [NEWCOMER], returns: {}, after: 1 };
+const welcome: Answer<'send'> = { when: [NEWCOMER], returns: {}, after: 1 };
 
 const journal = create('store/partitioned/journal#Journal', storage({ after: DISK_MS }));
 
@@ -64,13 +69,16 @@ const othersRespond = fc.oneof(
   fc.array(fc.boolean(), { minLength: 4, maxLength: 4 }),
 );
 
+/** What a coordinator sends. In our solution, that can be any string. */
+export type MessageType = 'read' | 'write' | 'copy';
+
 /** An owner of the key, and how it responds. */
 interface Owner {
   node: string;
   /** What it responds to a read with, unless it stays silent. */
   entry: Entry | null | undefined;
-  read: Answer;
-  write: Answer;
+  read: Answer<'send'>;
+  write: Answer<'send'>;
 }
 
 /** A test case of `read` or `write`. */
@@ -102,7 +110,11 @@ export const coordinator = (request: 'read' | 'write') =>
       // The write itself begins after that, because it goes to this node's own disk first.
       const until = Math.max(SILENCE_MS, paceMs * nodes.length) + DISK_MS - 1;
       const owners = nodes.map((node, index) => {
-        const answer = (type: string, responds: boolean | undefined, returns: unknown): Answer => ({
+        const answer = (
+          type: MessageType,
+          responds: boolean | undefined,
+          returns: Awaited<ReturnType<Send>>,
+        ): Answer<'send'> => ({
           when: [node, { type }],
           // In cp, the first majority to respond decides, so it has to be the same for every solution.
           ...(index === 0 || responds ? { returns, after: paceMs * (1 + index) } : silence),
@@ -110,10 +122,10 @@ export const coordinator = (request: 'read' | 'write') =>
         const read = answer('read', reads[index - 1], { entry: held[index] });
         const write = answer('write', request === 'read' || writes[index - 1], {});
         const isBrief = index > 0 && fallSilent;
-        const first = isBrief ? { ...read, until } : read;
+        const first: Answer<'send'> = isBrief ? { ...read, until } : read;
         const later = isBrief ? [{ ...read, ...silence }] : [];
         const answers = [first, ...later, write, answer('copy', true, {})];
-        const entry = read.throws ? undefined : (held[index] as Entry | null);
+        const entry = read.throws ? undefined : held[index];
         return { node, entry, read: first, write, answers };
       });
       const settings = overlay(create('store/partitioned/settings#readSettings', {}), {
@@ -128,10 +140,11 @@ export const coordinator = (request: 'read' | 'write') =>
       const remembered = data('store/partitioned/journal#Remembered', {
         entries,
         conflicts: [],
+        // @ts-expect-error It's Python's None. A replica doesn't read it.
         ring: null,
         pending: null,
       });
-      const objects = {
+      const objects: Partial<Given> = {
         membership: create(
           'store/partitioned/membership#Membership',
           journal,

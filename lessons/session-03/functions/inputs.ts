@@ -2,7 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import * as fc from 'fast-check';
-import { data } from '../../../src/verify/authoring.ts';
+import { data } from '../../shared/functions.ts';
 import { counter, int, json, mostly } from '../../shared/inputs.ts';
 import { simplestOf } from '../../shared/simplest-of.ts';
 

@@ -1,6 +1,5 @@
 import type { Entry } from '../../../solutions/store/partitioned/entry.ts';
-import type { merge as ourMerge } from '../../../solutions/store/partitioned/merge.ts';
-import { type FunctionDescription, type OneCall, oneCall, resultsOf } from '../../../src/verify/authoring.ts';
+import { type FunctionDescription, type OneCall, oneCall, resultsOf } from '../../shared/functions.ts';
 import { mostly } from '../../shared/inputs.ts';
 import { RING_RECORDS } from '../../shared/records.ts';
 import { entries, MERGE } from './inputs.ts';
@@ -8,7 +7,7 @@ import { entries, MERGE } from './inputs.ts';
 /** Two copies of one write. One of them has taken over the version of a write that lost to it. */
 const copies = entries.map(([a]) => [a!, { ...a!, version: a!.version + 1 }]);
 
-interface Conflict extends OneCall<typeof ourMerge> {
+interface Conflict extends OneCall<typeof MERGE, 'merge'> {
   a: Entry;
   b: Entry;
 }
@@ -23,7 +22,7 @@ export const merge: FunctionDescription<Conflict> = {
   testCases: mostly(entries, copies).map(([a, b]) => ({
     a: a!,
     b: b!,
-    ...oneCall({ of: MERGE, name: 'merge', args: [a, b] }),
+    ...oneCall({ of: MERGE, name: 'merge', args: [a!, b!] }),
   })),
   hintFor: (yours, ours, { a, b, call }) => {
     const kept = yours.of(call).returned;

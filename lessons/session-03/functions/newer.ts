@@ -1,4 +1,4 @@
-import type { FunctionDescription } from '../../../src/verify/authoring.ts';
+import type { FunctionDescription, TestCase } from '../../shared/functions.ts';
 import { RING_RECORDS } from '../../shared/records.ts';
 import { entries } from './inputs.ts';
 
@@ -10,5 +10,5 @@ export const newer: FunctionDescription = {
   property: '`newer` keeps the higher version',
   chapter: 'data-store/05-cap-theorem.md#copies',
   records: RING_RECORDS,
-  testCases: entries.map((args) => ({ calls: [{ of: FILE, name: 'newer', args }] })),
+  testCases: entries.map(([a, b]): TestCase => ({ calls: [{ of: FILE, name: 'newer', args: [a!, b!] }] })),
 };

@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import type { Coordinator } from '../../../solutions/store/partitioned/coordinator.ts';
-import { type CallOf, data, type FunctionDescription } from '../../../src/verify/authoring.ts';
+import { type CallOf, data, type FunctionDescription } from '../../shared/functions.ts';
 import { RING_RECORDS } from '../../shared/records.ts';
 import { DISK_MS, isBefore } from '../../store/scenes.ts';
 import type { Coordinating } from './coordinator.ts';
@@ -8,7 +7,7 @@ import { changeRing, coordinating, coordinator } from './coordinator.ts';
 import { ENTRY } from './inputs.ts';
 
 const UNSYNCED = 'not on disk yet';
-const storeUnsynced = {
+const storeUnsynced: CallOf<'replica', 'store'> = {
   of: 'replica',
   name: 'store',
   description: `node1 gets the value "${UNSYNCED}", and begins to write it to disk`,
@@ -25,7 +24,7 @@ const storeUnsynced = {
   ],
 };
 
-type Read = CallOf<Coordinator['read']>;
+type Read = CallOf<'coordinator', 'read'>;
 
 const usualRead: Read = { of: 'coordinator', name: 'read', args: ['x'] };
 

@@ -1,26 +1,24 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
-import type { Coordinator } from '../../../solutions/store/partitioned/coordinator.ts';
-import type { Change } from '../../../solutions/store/partitioned/entry.ts';
-import type { Replica } from '../../../solutions/store/partitioned/replica.ts';
+import type { Change, Entry } from '../../../solutions/store/partitioned/entry.ts';
+import type { Send } from '../../../solutions/store/partitioned/messages.ts';
+import { firstViolation, type Rules } from '../../../src/verify/authoring.ts';
 import {
   type CallOf,
   type CallResult,
   type CaseResults,
   data,
   type FunctionDescription,
-  firstViolation,
-  type Rules,
   resultOf,
   resultsOf,
-} from '../../../src/verify/authoring.ts';
+} from '../../shared/functions.ts';
 import { int } from '../../shared/inputs.ts';
 import { RING_RECORDS } from '../../shared/records.ts';
 import { change, isBefore } from '../../store/scenes.ts';
-import type { Coordinating } from './coordinator.ts';
+import type { Coordinating, MessageType } from './coordinator.ts';
 import { changeRing, coordinating, coordinator, NEWCOMER } from './coordinator.ts';
 
-type WriteCall = CallOf<Coordinator['write']>;
+type WriteCall = CallOf<'coordinator', 'write'>;
 
 interface Writing extends Coordinating {
   change: Change;
@@ -37,7 +35,7 @@ const writing = (change: Change): WriteCall => ({
   args: ['x', data('store/partitioned/entry#Change', change)],
 });
 
-const heldAfterward: CallOf<Replica['get']> = { of: 'replica', name: 'get', args: ['x'], probe: true };
+const heldAfterward: CallOf<'replica', 'get'> = { of: 'replica', name: 'get', args: ['x'], probe: true };
 
 function alone(node: Omit<Coordinating, 'calls'>, change: Change, ring: Writing['ring']): Writing {
   const write = writing(change);
@@ -46,8 +44,8 @@ function alone(node: Omit<Coordinating, 'calls'>, change: Change, ring: Writing[
 }
 
 function withRival(node: Omit<Coordinating, 'calls'>, change: Change, rivalAt: number): Writing {
-  const write = { ...writing(change), at: 0 };
-  const rival = { ...writing({ value: 'other', deleted: false }), at: rivalAt };
+  const write: WriteCall = { ...writing(change), at: 0 };
+  const rival: WriteCall = { ...writing({ value: 'other', deleted: false }), at: rivalAt };
   // Either write can come first, and owners can fall silent before the other one begins.
   const rulesOnly = node.owners.some(({ read }) => read.until);
   return { ...node, change, write, rival, ring: 'stable', calls: [write, rival], rulesOnly };
@@ -55,7 +53,9 @@ function withRival(node: Omit<Coordinating, 'calls'>, change: Change, rivalAt: n
 
 /** The messages that the coordinator sent. */
 const messagesIn = (results: CaseResults) =>
-  results.callsOf('send').map(({ args: [to, message], at }) => ({ to, type: message?.type, at }));
+  results
+    .callsOf<Parameters<Send>>('send')
+    .map(({ args: [to, message], at }) => ({ to, type: message?.type as MessageType, at }));
 
 const isSent = (results: CaseResults) => messagesIn(results).some(({ type }) => type === 'write');
 
@@ -87,7 +87,7 @@ interface Write {
   /** Whether node1 now holds what it or another owner held before. */
   holdsOld: boolean;
   /** What node1 now holds, if anything. */
-  held: unknown;
+  held: Entry | undefined;
 }
 
 function writeOf(yours: CaseResults, testCase: Writing): Write {
@@ -151,7 +151,7 @@ const FOR_A_SINGLE_WRITE: Rules<[Write]> = {
     },
 };
 
-function withoutSeen({ returned, ...rest }: CallResult): unknown {
+function withoutSeen({ returned, ...rest }: CallResult<Entry>): CallResult {
   return { ...rest, returned: returned && { ...returned, seen: undefined } };
 }
 
@@ -196,6 +196,6 @@ export const write: FunctionDescription<Writing> = {
   view: (results, { calls, write, rival }) => {
     if (rival) return { calls: resultsOf(results).map(({ threw }) => ({ threw })) };
     // An entry's `seen` depends on how many owners a solution waits for.
-    return { calls: calls.map((call) => (call === write ? withoutSeen(resultOf(results.of(call))) : {})) };
+    return { calls: calls.map((call) => (call === write ? withoutSeen(resultOf(results.of(write))) : {})) };
   },
 };

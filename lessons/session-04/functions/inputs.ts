@@ -1,7 +1,7 @@
 /** Nodes, logs, and settings of the replicated store. Session 5 uses them, too. */
 
 import * as fc from 'fast-check';
-import { create, data, overlay } from '../../../src/verify/authoring.ts';
+import { create, data, overlay } from '../../shared/functions.ts';
 import { int } from '../../shared/inputs.ts';
 
 export const WRITE = 'store/replicated/write';

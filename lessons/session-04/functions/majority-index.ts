@@ -1,10 +1,9 @@
 import * as fc from 'fast-check';
-import type { majorityIndex as ourMajorityIndex } from '../../../solutions/store/replicated/write.ts';
-import { type FunctionDescription, type OneCall, oneCall } from '../../../src/verify/authoring.ts';
+import { type FunctionDescription, type OneCall, oneCall } from '../../shared/functions.ts';
 import { counter } from '../../shared/inputs.ts';
 import { WRITE } from './inputs.ts';
 
-interface Cluster extends OneCall<typeof ourMajorityIndex> {
+interface Cluster extends OneCall<typeof WRITE, 'majorityIndex'> {
   /** The index of each node's last entry. */
   stored: number[];
 }

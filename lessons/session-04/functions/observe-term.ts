@@ -1,5 +1,9 @@
 import * as fc from 'fast-check';
+import type { JournalRecord } from '../../../solutions/store/replicated/journal.ts';
+import type { Role } from '../../../solutions/store/replicated/node-state.ts';
 import type { Voter } from '../../../solutions/store/replicated/vote.ts';
+import type { Hint } from '../../../src/verify/authoring.ts';
+import type { Answer, CallsView } from '../../shared/functions.ts';
 import {
   type Call,
   type CallOf,
@@ -8,11 +12,10 @@ import {
   type FunctionDescription,
   fake,
   given,
-  type Hint,
   overlay,
   resultOf,
   type TestCase,
-} from '../../../src/verify/authoring.ts';
+} from '../../shared/functions.ts';
 import { counter, int } from '../../shared/inputs.ts';
 import { trace } from '../../shared/objects.ts';
 import { node, settings } from './inputs.ts';
@@ -31,12 +34,14 @@ const CANDIDATE_AT_MS = 1_100;
 const NEXT_ELECTION_BY_MS = CANDIDATE_AT_MS + settings.electionMaxMs + 1;
 
 interface Observing extends TestCase {
-  before: Pick<Voter, 'term' | 'votedFor'> & { role: string; leader: string | null };
-  observe: Call;
+  before: Pick<Voter, 'term' | 'votedFor'> & { role: Role; leader: string | null };
+  observe: CallOf<'election', 'observeTerm'>;
 }
 
 /** Nothing waits for observeTerm, so the state has to be right as soon as it's called. */
-const look = (name: string): Call => ({ of: 'state', name, args: [], at: 1, probe: true });
+const LOOK: Omit<CallOf<'state', 'role'>, 'name' | 'rule'> = { of: 'state', args: [], at: 1, probe: true };
+
+const look = <Name extends keyof Observing['before']>(name: Name) => ({ ...LOOK, name });
 
 const AFTERWARD = {
   term: look('term'),
@@ -54,7 +59,7 @@ const START: Call = {
 };
 
 /** Waits until the node must have started an election, although it has heard of this term. */
-function nextElection(term: number, heardAt: number): CallOf {
+function nextElection(term: number, heardAt: number): CallOf<'state', 'role'> {
   const isCandidate = heardAt === CANDIDATE_AT_MS;
   const dueAt = isCandidate ? NEXT_ELECTION_BY_MS : ELECTION_BY_MS;
   return {
@@ -94,9 +99,17 @@ const testCases = fc
       elected: fake('elected'),
       deposed: fake('deposed'),
     });
-    const silence = { throws: create('shared/rpc-client#NoAnswer', 'no response'), after: 500 };
+    const silence: Answer<'send'> = {
+      throws: create('shared/rpc-client#NoAnswer', 'no response'),
+      after: 500,
+    };
     const waits = role === 'follower' && waitedMs !== null;
-    const observe = { of: 'election', name: 'observeTerm', args: [term + later], at: waits ? waitedMs : 0 };
+    const observe: Observing['observe'] = {
+      of: 'election',
+      name: 'observeTerm',
+      args: [term + later],
+      at: waits ? waitedMs : 0,
+    };
     return {
       before,
       observe,
@@ -123,7 +136,12 @@ const testCases = fc
 
 const ON_DISK = 'what it wrote to the journal';
 
-const BY_PART: Readonly<Record<string, Hint>> = {
+interface View extends CallsView, Record<keyof Observing['before'], unknown> {
+  'whether it called deposed': boolean;
+  [ON_DISK]: JournalRecord | undefined;
+}
+
+const BY_PART: Partial<Record<keyof View, Hint>> = {
   term: '#old-term',
   votedFor: '#old-vote',
   role: '#old-role',
@@ -131,7 +149,7 @@ const BY_PART: Readonly<Record<string, Hint>> = {
   [ON_DISK]: '#term-in-memory',
 };
 
-export const observeTerm: FunctionDescription<Observing> = {
+export const observeTerm: FunctionDescription<Observing, View> = {
   id: 'observeTerm',
   exercise: 'step-down',
   file: 'store/replicated/election',
@@ -147,7 +165,7 @@ export const observeTerm: FunctionDescription<Observing> = {
     return ours.callsOf('append').length === 0 ? '#known-term' : BY_PART[part!];
   },
   view: (results, { observe }) => {
-    const [saved] = results.callsOf('append').at(-1)?.args ?? [];
+    const [saved] = results.callsOf<[JournalRecord]>('append').at(-1)?.args ?? [];
     return {
       // Nothing reads what it returns.
       calls: [resultOf({ ...results.of(observe), returned: undefined })],

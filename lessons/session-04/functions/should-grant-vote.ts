@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import type { VoteRequest, Voter } from '../../../solutions/store/replicated/vote.ts';
-import { data, type FunctionDescription, type TestCase } from '../../../src/verify/authoring.ts';
+import { data, type FunctionDescription, type TestCase } from '../../shared/functions.ts';
 import { counter, int, mostly } from '../../shared/inputs.ts';
 import { node } from './inputs.ts';
 
@@ -37,7 +37,7 @@ export const shouldGrantVote: FunctionDescription<Ballot> = {
       terms: int(-1, 1),
       indexes: mostly(int(-1, 1), fc.constantFrom(-MANY_ENTRIES, MANY_ENTRIES)),
     })
-    .map(({ term: least, isOver, votedFor, candidate, last: [lastTerm, index], terms, indexes }) => {
+    .map(({ term: least, isOver, votedFor, candidate, last: [lastTerm, index], terms, indexes }): Ballot => {
       // Nobody gets a vote whose log is behind, so a candidate that already has this one isn't.
       const isAgain = votedFor === candidate;
       const later = isAgain ? Math.abs(terms) : terms;
@@ -48,8 +48,17 @@ export const shouldGrantVote: FunctionDescription<Ballot> = {
       const term = 1 + Math.max(least, voters.lastLogTerm, candidates.lastLogTerm);
       const voter = { term: isOver === 0 ? term + 1 : term, votedFor, ...voters };
       const request = { term, candidate, ...candidates };
-      const args = [data(`${VOTE}#Voter`, voter), data(`${VOTE}#VoteRequest`, request)];
-      return { voter, request, calls: [{ of: VOTE, name: 'shouldGrantVote', args }] };
+      return {
+        voter,
+        request,
+        calls: [
+          {
+            of: VOTE,
+            name: 'shouldGrantVote',
+            args: [data(`${VOTE}#Voter`, voter), data(`${VOTE}#VoteRequest`, request)],
+          },
+        ],
+      };
     }),
   hintFor: (_yours, _ours, { voter, request }) => {
     if (request.term < voter.term) return '#old-candidate';

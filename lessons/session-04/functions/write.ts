@@ -1,5 +1,9 @@
 import { inspect } from 'node:util';
 import * as fc from 'fast-check';
+import type { LeadersLog } from '../../../solutions/store/replicated/write.ts';
+import { firstViolationAmong, type Hint, type Rules } from '../../../src/verify/authoring.ts';
+import { count } from '../../shared/count.ts';
+import type { Call, CallsView } from '../../shared/functions.ts';
 import {
   type Answer,
   type CaseResults,
@@ -8,14 +12,10 @@ import {
   type FakeCall,
   type FunctionDescription,
   fake,
-  firstViolationAmong,
   given,
-  type Hint,
-  type Rules,
   resultsOf,
   type TestCase,
-} from '../../../src/verify/authoring.ts';
-import { count } from '../../shared/count.ts';
+} from '../../shared/functions.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 import { STORE_RECORDS } from '../../shared/records.ts';
 import { change, isBefore } from '../../store/scenes.ts';
@@ -52,7 +52,7 @@ function writes(
   isSafe: boolean,
   { storeMs, safeMs }: Pace,
 ): Writes {
-  const entries = changes.map((change, at): Answer => {
+  const entries = changes.map((change, at): Answer<'append'> => {
     const entry = { index: 9 + at, term: 2, ...change };
     return { returns: data(ENTRY, entry) };
   });
@@ -67,14 +67,18 @@ function writes(
         isOnMajority: fake('isOnMajority', { returns: isSafe, after: safeMs }),
       }),
     },
-    calls: changes.map(({ key, ...change }, at) => {
-      const args = [
-        given('leadership'),
-        key,
-        data('store/replicated/entry#Change', change),
-        fake('isSafe', { returns: isSafe, after: safeMs }),
-      ];
-      return { of: WRITE, name: 'write', args, at };
+    calls: changes.map(({ key, ...change }, at): Call => {
+      return {
+        of: WRITE,
+        name: 'write',
+        args: [
+          given('leadership'),
+          key,
+          data('store/replicated/entry#Change', change),
+          fake('isSafe', { returns: isSafe, after: safeMs }),
+        ],
+        at,
+      };
     }),
   };
 }
@@ -90,7 +94,7 @@ interface Write extends Ended {
   count: number;
   takes: Writes['takes'];
   /** The calls that all writes made, by name. */
-  called: ReadonlyMap<string, FakeCall[]>;
+  called: ReadonlyMap<FakeCall['name'], FakeCall[]>;
 }
 
 function writesOf({ calls, fakes }: CaseResults, { takes }: Writes): Write[] {
@@ -98,8 +102,12 @@ function writesOf({ calls, fakes }: CaseResults, { takes }: Writes): Write[] {
   return calls.map((ended, index) => ({ ...ended, ...shared, index }));
 }
 
-/** The steps after `append`, each with the hint for leaving it out. */
-const STEPS: Readonly<Record<string, Hint>> = {
+/** The steps after `append`. */
+const STEPS = ['sendToFollowers', 'store', 'isSafe'] as const;
+
+type Step = (typeof STEPS)[number];
+
+const IF_LEFT_OUT: Record<Step, Hint> = {
   sendToFollowers: '#not-sent',
   store: '#own-disk',
   isSafe: '#not-safe-yet',
@@ -115,17 +123,16 @@ const FOR_EACH_WRITE: Rules<[Write]> = {
       hint: count > 1 ? '#writes-wait' : undefined,
     },
   'waits for the disk and the followers': ({ returned, at, index, takes, called }) => {
-    const [skipped] =
-      Object.entries(takes).find(([name, ms]) => {
-        const call = called.get(name)?.[index];
-        return !call || isBefore(at!, call.at + ms);
-      }) ?? [];
+    const skipped = (['store', 'isSafe'] as const).find((name) => {
+      const call = called.get(name)?.[index];
+      return !call || isBefore(at!, call.at + takes[name]);
+    });
     if (!returned || !skipped) return undefined;
     return {
       expected: `write should call ${skipped} and wait for it`,
       seen: called.get(skipped)?.[index] ? 'returns without waiting' : 'returns without calling it',
       about: index,
-      hint: STEPS[skipped],
+      hint: IF_LEFT_OUT[skipped],
     };
   },
 };
@@ -143,15 +150,21 @@ const rules: Rules<[CaseResults, Writes]> = {
   'returns at the right time': (yours, testCase) =>
     firstViolationAmong(FOR_EACH_WRITE, writesOf(yours, testCase)),
   'leaves out no step': (yours) => {
-    const lastAt = (step: string) => yours.callsOf(step).at(-1)?.at ?? -1;
-    const missing = Object.keys(STEPS).find((step) => lastAt(step) < lastAt('append'));
+    const lastAt = (step: Step | 'append') => yours.callsOf(step).at(-1)?.at ?? -1;
+    const missing = STEPS.find((step) => lastAt(step) < lastAt('append'));
     return missing
-      ? { expected: `write should call ${missing}`, seen: "doesn't", hint: STEPS[missing] }
+      ? { expected: `write should call ${missing}`, seen: "doesn't", hint: IF_LEFT_OUT[missing] }
       : undefined;
   },
 };
 
-export const write: FunctionDescription<Writes> = {
+type View = CallsView &
+  Record<
+    'what it passed to append' | 'what it passed to store' | 'the indexes that it waited for',
+    unknown[]
+  >;
+
+export const write: FunctionDescription<Writes, View> = {
   id: 'write',
   exercise: 'write',
   file: WRITE,
@@ -193,14 +206,15 @@ export const write: FunctionDescription<Writes> = {
   },
   view: (results) => {
     // They can be called in any order, and more than once.
-    const passedTo = (step: string, what = ([first]: FakeCall['args']) => first) => {
-      const all = results.callsOf(step).map(({ args }) => what(args));
+    const inAnyOrder = (all: unknown[]) => {
       const distinct = new Map(all.map((each) => [inFull(each), each]));
       return [...distinct.keys()].sort().map((text) => distinct.get(text));
     };
+    const passedTo = (step: Step) => inAnyOrder(results.callsOf(step).map(({ args: [first] }) => first));
+    const appended = results.callsOf<Parameters<LeadersLog['append']>>('append');
     return {
       calls: resultsOf(results),
-      'what it passed to append': passedTo('append', ([key, change]) => ({ key, ...change })),
+      'what it passed to append': inAnyOrder(appended.map(({ args: [key, change] }) => ({ key, ...change }))),
       'what it passed to store': passedTo('store'),
       'the indexes that it waited for': passedTo('isSafe'),
     };

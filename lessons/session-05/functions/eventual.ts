@@ -1,7 +1,8 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { log } from '../../session-04/functions/inputs.ts';
+import type { Call, FunctionDescription } from '../../shared/functions.ts';
 import { int, MONTH_MS } from '../../shared/inputs.ts';
+import type { Fakes } from '../../shared/solution.ts';
 import type { WeakReads } from './reads.ts';
 import { commit, readingWeakly, viewOfReads, weakRead } from './reads.ts';
 
@@ -13,16 +14,15 @@ export const eventual: FunctionDescription<WeakReads> = {
   // The second read comes later. The node may have heard nothing new for a month.
   testCases: fc
     .tuple(log(5), int(0, 5), fc.boolean(), fc.constantFrom(2, 2, MONTH_MS))
-    .map(([entries, index, leads, later]) => {
+    .map(([entries, index, leads, later]): WeakReads => {
       const commits = [commit(Math.min(index, entries.length))];
-      const reads = [1, later].map((at) => ({ of: 'reads', name: 'eventual', args: ['x'], at }));
+      const reads = [1, later].map((at): Call => ({ of: 'reads', name: 'eventual', args: ['x'], at }));
       return { given: readingWeakly(entries, leads), calls: [...commits, ...reads], leads, commits };
     }),
   rules: {
     'asks no other node': ({ fakes }) => {
-      const call = fakes.find(({ name }) =>
-        ['lastLogIndex', 'isReady', 'confirm', 'isOnMajority', 'isOnAll'].includes(name),
-      );
+      const asking: (keyof Fakes)[] = ['lastLogIndex', 'isReady', 'confirm', 'isOnMajority', 'isOnAll'];
+      const call = fakes.find(({ name }) => asking.includes(name));
       return (
         call && {
           expected: "eventual shouldn't ask any other node",

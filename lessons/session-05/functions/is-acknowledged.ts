@@ -1,5 +1,7 @@
 import * as fc from 'fast-check';
-import type { isAcknowledged as ourIsAcknowledged } from '../../../solutions/store/replicated/acknowledge.ts';
+import type { Rules } from '../../../src/verify/authoring.ts';
+import { GRACE_MS } from '../../session-04/functions/inputs.ts';
+import { withKeys } from '../../session-04/functions/objects.ts';
 import {
   type CaseResults,
   type FunctionDescription,
@@ -7,17 +9,14 @@ import {
   given,
   type OneCall,
   oneCall,
-  type Rules,
   resultsOf,
-} from '../../../src/verify/authoring.ts';
-import { GRACE_MS } from '../../session-04/functions/inputs.ts';
-import { withKeys } from '../../session-04/functions/objects.ts';
+} from '../../shared/functions.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 import { leading } from './reads.ts';
 
 const ACKNOWLEDGE = 'store/replicated/acknowledge';
 
-interface Acknowledging extends OneCall<typeof ourIsAcknowledged> {
+interface Acknowledging extends OneCall<typeof ACKNOWLEDGE, 'isAcknowledged'> {
   index: number;
   ack: 'one' | 'majority' | 'all';
   /** Which nodes get the entry, in words. */
@@ -69,7 +68,7 @@ export const isAcknowledged: FunctionDescription<Acknowledging> = {
       index: int(1, 12),
       waitMs: mostly(fc.constant(30), fc.constant(1_900)),
     })
-    .map(({ ack, onMajority, onAll, index, waitMs }) => {
+    .map(({ ack, onMajority, onAll, index, waitMs }): Acknowledging => {
       const majorityMs = waitMs * 0.6;
       const ifNotAll = onMajority ? 'a majority, but not all nodes' : 'only a minority of the nodes';
       const leadership = leading(2, {

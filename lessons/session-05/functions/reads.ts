@@ -1,8 +1,12 @@
 /** A node that serves reads, and how their results are compared. */
 
+import type { ReplicationLogEntry } from '../../../solutions/store/replicated/entry.ts';
+import type { Leadership } from '../../../solutions/store/replicated/leadership.ts';
+import { settings } from '../../session-04/functions/inputs.ts';
+import { type LeadershipFakes, leadership, nodeState, withKeys } from '../../session-04/functions/objects.ts';
+import type { CallOf, CallResult, CallsView } from '../../shared/functions.ts';
 import {
   type Answer,
-  type Call,
   type CaseResults,
   create,
   type FunctionDescription,
@@ -12,10 +16,9 @@ import {
   resultOf,
   spy,
   type TestCase,
-} from '../../../src/verify/authoring.ts';
-import { settings } from '../../session-04/functions/inputs.ts';
-import { leadership, nodeState, withKeys } from '../../session-04/functions/objects.ts';
+} from '../../shared/functions.ts';
 import { withOnly } from '../../shared/inputs.ts';
+import type { Given } from '../../shared/solution.ts';
 
 export const READS = 'store/replicated/reads';
 
@@ -23,8 +26,8 @@ export const READS = 'store/replicated/reads';
 export const TERM = 305;
 
 /** A leader whose followers all respond at once, apart from what these fakes say. */
-export function leading<T extends object>(term: number, fakes: T): T {
-  const waits = ['isOnMajority', 'isOnAll', 'isReady', 'confirm'];
+export function leading(term: number, fakes: LeadershipFakes): Leadership {
+  const waits = ['isOnMajority', 'isOnAll', 'isReady', 'confirm'] as const;
   const usual = Object.fromEntries(waits.map((name) => [name, fake(name, { returns: true, after: 1 })]));
   return leadership(term, { ...usual, ...fakes });
 }
@@ -39,16 +42,19 @@ const quorum = overlay(
  * @param leaderships by name
  * @param current which of those the node has, and when
  */
-export const reading = (log: unknown[], leaderships: object = {}, current: Answer[] = []) => ({
+export const reading = (
+  log: ReplicationLogEntry[],
+  leaderships: Partial<Given> = {},
+  current: Answer<'leadership'>[] = [],
+): Partial<Given> => ({
   ...withKeys(log),
   ...leaderships,
-  reaches: spy('keyValues.applied', 'reaches'),
+  reaches: spy('keyValues', 'applied', 'reaches'),
   reads: create(`${READS}#Reads`, given('keyValues'), quorum, settings, fake('leadership', ...current)),
 });
 
 /** The node applies its log up to an entry. */
-export interface Commit extends Call {
-  name: 'commit';
+export interface Commit extends CallOf<'keyValues', 'commit'> {
   index: number;
 }
 
@@ -85,9 +91,9 @@ export const weakRead = {
  * Compares only the results of reads.
  * @param mayRefuse whether a 503 is as good as leaving the read to the leader
  */
-export function viewOfReads(results: CaseResults, { calls }: TestCase, mayRefuse = false): unknown {
+export function viewOfReads(results: CaseResults, { calls }: TestCase, mayRefuse = false): CallsView {
   return {
-    calls: calls.map((call) => {
+    calls: calls.map((call): CallResult => {
       if (call.of !== 'reads') return {};
       const result = resultOf(results.of(call));
       if (result.returned) return { returned: withOnly(result.returned, ['value', 'exists', 'version']) };
@@ -105,5 +111,5 @@ const cutOff = leading(TERM, {
 });
 
 /** A node that has this log and serves weak reads. It might lead, but that doesn't matter to them. */
-export const readingWeakly = (log: unknown[], leads: boolean) =>
+export const readingWeakly = (log: ReplicationLogEntry[], leads: boolean) =>
   leads ? reading(log, { cutOff }, [{ returns: given('cutOff') }]) : reading(log);

@@ -1,13 +1,12 @@
 import * as fc from 'fast-check';
-import type { Reads } from '../../../solutions/store/replicated/reads.ts';
-import type { CallOf, CaseResults, FunctionDescription, Hint, Rules } from '../../../src/verify/authoring.ts';
+import type { Hint, Rules } from '../../../src/verify/authoring.ts';
 import { GRACE_MS, log, settings } from '../../session-04/functions/inputs.ts';
+import type { CallOf, CaseResults, FunctionDescription } from '../../shared/functions.ts';
 import { int } from '../../shared/inputs.ts';
 import type { Commit, WeakReads } from './reads.ts';
 import { commit, readingWeakly, viewOfReads, weakRead } from './reads.ts';
 
-interface Read extends CallOf<Reads['session']> {
-  name: 'session';
+interface Read extends CallOf<'reads', 'session'> {
   at: number;
   token: number;
 }
@@ -22,7 +21,7 @@ function hintForUnit(yours: CaseResults): Hint | undefined {
   const ms = settings.sessionWaitMs;
   const limits = yours.callsOf('reaches').map(({ args: [_index, limit] }) => limit);
   const limit = limits.find((each) => [ms / 1000, ms * 1000].includes(each));
-  return limit && { key: '#wrong-unit', values: { limit, ms } };
+  return limit === undefined ? undefined : { key: '#wrong-unit', values: { limit, ms } };
 }
 
 /** When the node has applied a read's token, ms. Infinity if it never does. */
@@ -71,9 +70,9 @@ export const session: FunctionDescription<SessionReads> = {
       gap: fc.constantFrom(1, 200),
       leads: fc.boolean(),
     })
-    .map(({ entries, before, later, tokens, at, gap, leads }) => {
+    .map(({ entries, before, later, tokens, at, gap, leads }): SessionReads => {
       const known = (index: number) => Math.min(index, entries.length);
-      const commits = [
+      const commits: (Commit & { at: number })[] = [
         { ...commit(known(before)), at: 1 },
         { ...commit(known(Math.max(before, later))), at: at * 50 + 5 },
       ];

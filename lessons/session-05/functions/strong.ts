@@ -1,14 +1,9 @@
 import * as fc from 'fast-check';
-import type { Reads } from '../../../solutions/store/replicated/reads.ts';
-import {
-  type CallOf,
-  type FunctionDescription,
-  fake,
-  given,
-  type TestCase,
-} from '../../../src/verify/authoring.ts';
 import { log, settings } from '../../session-04/functions/inputs.ts';
+import type { Answer } from '../../shared/functions.ts';
+import { type CallOf, type FunctionDescription, fake, given, type TestCase } from '../../shared/functions.ts';
 import { int, mostly } from '../../shared/inputs.ts';
+import type { Given } from '../../shared/solution.ts';
 import { commit, leading, READS, reading, TERM, viewOfReads } from './reads.ts';
 
 /** How long a leader waits for the other nodes, ms. */
@@ -25,8 +20,10 @@ const QUICK: Pace = { readyMs: 1, confirmMs: 5, changeMs: 50 };
 /** Together, almost as long as REQUEST_TIMEOUT_MS allows. */
 const SLOW: Pace = { readyMs: 1_400, confirmMs: 490, changeMs: 5_000 };
 
+type Read = CallOf<'reads', 'strong'> & { at: number };
+
 interface StrongReads extends TestCase {
-  reads: (CallOf<Reads['strong']> & { at: number })[];
+  reads: Read[];
   leads: 'never' | 'throughout' | 'twice';
   confirmMs: number;
 }
@@ -51,12 +48,12 @@ const testCases = fc
     // A node that no longer leads waits before it stands for election again.
     const electedMs = isElectedAgain ? changeMs + settings.electionMinMs : changeMs;
     const secondAt = isLate ? electedMs + 1 : readyMs + 3;
-    const ready = isReady.map((returns) => ({ returns, after: readyMs }));
-    const confirmed = confirms.map((returns) => ({ returns, after: confirmMs }));
-    const first = { ...confirmed[0], until: changeMs };
+    const ready = isReady.map((returns): Answer<'isReady'> => ({ returns, after: readyMs }));
+    const confirmed = confirms.map((returns): Answer<'confirm'> => ({ returns, after: confirmMs }));
+    const first: Answer<'confirm'> = { ...confirmed[0], until: changeMs };
     // It's fine to ask again, so in the same term, the answer never gets better.
     const later = confirms[0] ? confirmed[1]! : confirmed[0]!;
-    const terms = {
+    const terms: Partial<Given> = {
       firstLeadership: leading(TERM, {
         isReady: fake('isReady', ready[0]!),
         confirm: fake('confirm', first, later),
@@ -66,12 +63,12 @@ const testCases = fc
         confirm: fake('confirm', confirmed[1]!),
       }),
     };
-    const leadership = [
+    const leadership: Answer<'leadership'>[] = [
       { returns: given('firstLeadership'), until: changeMs },
       ...(isElectedAgain ? [{ returns: undefined, until: electedMs }] : []),
       { returns: given(isElectedAgain ? 'secondLeadership' : 'firstLeadership') },
     ];
-    const reads = [1, secondAt].map((at) => ({ of: 'reads', name: 'strong', args: ['x'], at }));
+    const reads = [1, secondAt].map((at): Read => ({ of: 'reads', name: 'strong', args: ['x'], at }));
     const ifAtAll = isElectedAgain ? 'twice' : 'throughout';
     return {
       given: reading(entries, terms, leads === 0 ? [] : leadership),

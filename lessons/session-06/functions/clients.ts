@@ -1,9 +1,10 @@
 /** Many clients, and clients that read slowly. */
 
 import * as fc from 'fast-check';
-import type { Connection } from '../../../solutions/chat/connection.ts';
-import type { Answer, CallOf, CaseResults, Rule } from '../../../src/verify/authoring.ts';
+import type { Rule } from '../../../src/verify/authoring.ts';
 import { crowdOf, NAMES } from '../../chat/connections.ts';
+import type { Answer, CallOf, CaseResults, TestCase } from '../../shared/functions.ts';
+import type { Window } from '../../shared/solution.ts';
 
 /** More members than code that limits them would expect. */
 export const CROWD = crowdOf(1_100);
@@ -12,7 +13,8 @@ export const CROWD = crowdOf(1_100);
 export const LIMIT = 100;
 
 /** For each window, the same amount is always waiting. */
-export const always = (waiting: readonly number[]): Answer[][] => waiting.map((returns) => [{ returns }]);
+export const always = (waiting: readonly number[]): Answer<'bufferedBytes'>[][] =>
+  waiting.map((returns) => [{ returns }]);
 
 /** One value for each window. */
 export const forEach = <T>(value: fc.Arbitrary<T>) =>
@@ -25,30 +27,28 @@ export const amounts = forEach(fc.constantFrom(0, 0, LIMIT - 1, LIMIT, LIMIT + 1
 export const someWindows = fc.subarray(NAMES, { minLength: 1 });
 
 /** The values of `forEach`, by window. */
-export const byWindow = (values: readonly number[]): Record<string, number> =>
+export const byWindow = (values: readonly number[]): Record<Window, number> =>
   Object.fromEntries(NAMES.map((name, n) => [name, values[n]!]));
 
 /** The calls of `giveUp` for each window. */
 export const givenUpIn = (results: CaseResults) =>
-  Map.groupBy(results.callsOf('giveUp'), ({ args: [window] }): string => window);
+  Map.groupBy(results.callsOf('giveUp'), ({ args: [window] }) => window);
 
-export interface Silence extends CallOf<Connection['silentMs']> {
-  name: 'silentMs';
-}
+export type Silence = CallOf<Window, 'silentMs'>;
 
 /** Looks at how long a window has been silent, for `staysSilent`. */
-export const silenceOf = (of: string): Silence => ({ of, name: 'silentMs', args: [], probe: true });
+export const silenceOf = (of: Window): Silence => ({ of, name: 'silentMs', args: [], probe: true });
 
 /** How much less silence a window can report, because its clock starts a moment after the test case's, ms. */
 const SILENCE_GRAIN_MS = 5;
 
 /** For test cases without a ping. */
-export const staysSilent: Rule = (yours, { calls }) => {
+export const staysSilent: Rule<[CaseResults, TestCase]> = (yours, { calls }) => {
   const reset = calls
-    .filter(({ name }) => name === 'silentMs')
+    .filter((call) => call.name === 'silentMs')
     .find((look) => {
       const { returned: silentMs, at } = yours.of(look);
-      return silentMs < at! - SILENCE_GRAIN_MS;
+      return silentMs! < at! - SILENCE_GRAIN_MS;
     });
   return (
     reset && {

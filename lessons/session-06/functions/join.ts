@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/authoring.ts';
-import { afterSilence, groups } from '../../chat/connections.ts';
+import { afterSilence, groups, windowsOf } from '../../chat/connections.ts';
+import type { FunctionDescription } from '../../shared/functions.ts';
 import { marked, mostly, withLongPause } from '../../shared/inputs.ts';
 import { CROWD } from './clients.ts';
-import type { Moves } from './moves.ts';
+import type { Moves, MovesView } from './moves.ts';
 import { moves, ofMoves, testCaseOf } from './moves.ts';
 
 /** Users and rooms that look the same once they're joined by a mark. */
@@ -20,7 +20,7 @@ const usual = afterSilence(
   fc.tuple(groups, moves('join')).map(([participants, moves]) => testCaseOf(participants, moves)),
 );
 
-export const join: FunctionDescription<Moves> = {
+export const join: FunctionDescription<Moves, MovesView> = {
   id: 'join',
   exercise: 'join-leave',
   file: 'chat/rooms',
@@ -29,7 +29,7 @@ export const join: FunctionDescription<Moves> = {
   testCases: mostly(withLongPause(usual), lookalikes),
   largest: testCaseOf(
     CROWD,
-    Object.keys(CROWD.windows).map((_, window) => ['join', window, 0]),
+    windowsOf(CROWD).map((_, window) => ['join', window, 0]),
   ),
   ...ofMoves,
 };

@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import { afterSilence, groups } from '../../chat/connections.ts';
+import type { FunctionDescription } from '../../shared/functions.ts';
 import { withLongPause } from '../../shared/inputs.ts';
-import type { Moves } from './moves.ts';
+import type { Moves, MovesView } from './moves.ts';
 import { moves, ofMoves, possible, testCaseOf } from './moves.ts';
 
-export const leave: FunctionDescription<Moves> = {
+export const leave: FunctionDescription<Moves, MovesView> = {
   id: 'leave',
   exercise: 'join-leave',
   file: 'chat/rooms',

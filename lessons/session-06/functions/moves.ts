@@ -1,20 +1,21 @@
 /** Windows that join rooms and leave them. */
 
 import * as fc from 'fast-check';
+import type { Hint } from '../../../src/verify/authoring.ts';
+import { connections, NAMES, type Participants, windowsOf } from '../../chat/connections.ts';
+import type { CallsView } from '../../shared/functions.ts';
 import {
   type Call,
-  type CallOf,
   type CaseResults,
   create,
   type FunctionDescription,
   fake,
   given,
-  type Hint,
   resultOf,
   type TestCase,
-} from '../../../src/verify/authoring.ts';
-import { connections, NAMES, type Participants } from '../../chat/connections.ts';
-import { int } from '../../shared/inputs.ts';
+} from '../../shared/functions.ts';
+import { int, recordOf } from '../../shared/inputs.ts';
+import type { Window } from '../../shared/solution.ts';
 import type { Silence } from './clients.ts';
 import { silenceOf, staysSilent } from './clients.ts';
 
@@ -28,17 +29,19 @@ export const moves = (...names: Move[0][]): fc.Arbitrary<Move[]> =>
     maxLength: 10,
   });
 
-interface MoveCall extends Call {
-  name: Move[0];
-  window: string;
-}
+type MoveCall = (Call<'rooms', 'join' | 'leave'> | Call<'chat/on-close', 'onClose'>) & { window: Window };
 
 /** A look at who is in which room. In a result, a connection has become its window's name. */
-interface Look extends CallOf<() => string[]> {
-  name: 'membersOf' | 'roomIds';
+type Look = (Call<'rooms', 'membersOf' | 'roomIds'> | Call<Window, 'roomIds'>) & {
   /** What learners read as the name of its result. */
-  label: string;
-}
+  label: Label;
+};
+
+type Label = `the members of ${string}` | `${Window | 'rooms'}.roomIds`;
+
+export type Membership = Record<Label, string[]>;
+
+export type MovesView = Membership & CallsView;
 
 export interface Moves extends TestCase {
   calls: (MoveCall | Look | Silence)[];
@@ -46,11 +49,11 @@ export interface Moves extends TestCase {
 }
 
 const membersOf = (room: string): Look => {
-  const label = `the members of ${JSON.stringify(room)}`;
+  const label: Label = `the members of ${JSON.stringify(room)}`;
   return { of: 'rooms', name: 'membersOf', args: [room], probe: true, label };
 };
 
-const roomIdsOf = (of: string): Look => ({
+const roomIdsOf = (of: Window | 'rooms'): Look => ({
   of,
   name: 'roomIds',
   args: [],
@@ -60,17 +63,17 @@ const roomIdsOf = (of: string): Look => ({
 
 /** The moves, and what's true after them. */
 export function testCaseOf(participants: Participants, moves: readonly Move[]): Moves {
-  const windows = Object.keys(participants.windows);
+  const windows = windowsOf(participants);
   const calls = moves.map(([name, number, room]): MoveCall => {
     const window = windows[number]!;
     if (name !== 'onClose')
-      return { of: 'rooms', name, args: [given(window), participants.rooms[room]], window };
+      return { of: 'rooms', name, args: [given(window), participants.rooms[room]!], window };
     return { of: 'chat/on-close', name, args: [given(window), given('rooms'), fake('announce')], window };
   });
   const looks = [
     ...participants.rooms.map(membersOf),
     // Asking for a room's members doesn't create the room.
-    ...['rooms', ...windows].map(roomIdsOf),
+    ...['rooms' as const, ...windows].map(roomIdsOf),
     ...windows.slice(0, NAMES.length).map(silenceOf),
   ];
   return {
@@ -98,13 +101,15 @@ const looksIn = ({ calls }: Moves) => calls.filter((call) => 'label' in call);
 const movesIn = ({ calls }: Moves) => calls.filter((call) => 'window' in call);
 
 /** Who is in which room in the end, in any order. */
-export function membership(results: CaseResults, testCase: Moves): Record<string, unknown> {
-  return Object.fromEntries(
-    looksIn(testCase).map((look) => [look.label, results.of(look).returned!.toSorted()]),
-  );
+export function membership(results: CaseResults, testCase: Moves): Membership {
+  return recordOf(looksIn(testCase).map((look) => [look.label, results.of(look).returned!.toSorted()]));
 }
 
-function hintForMove({ of, name }: Call, shouldReturn: unknown, returned: unknown): Hint | undefined {
+function hintForMove(
+  { of, name }: Moves['calls'][number],
+  shouldReturn: unknown,
+  returned: unknown,
+): Hint | undefined {
   if (name === 'membersOf') return '#wrong-members';
   if (name === 'roomIds') return of === 'rooms' ? '#wrong-rooms' : '#connection-forgets';
   if (returned !== !shouldReturn) return undefined;
@@ -113,7 +118,7 @@ function hintForMove({ of, name }: Call, shouldReturn: unknown, returned: unknow
 }
 
 /** How moves are judged and told. A wrong result usually comes from wrong members, so those are compared first. */
-export const ofMoves: Pick<FunctionDescription<Moves>, 'rules' | 'view' | 'hintFor' | 'facts'> = {
+export const ofMoves: Pick<FunctionDescription<Moves, MovesView>, 'rules' | 'view' | 'hintFor' | 'facts'> = {
   rules: { 'is no sign of life': staysSilent },
   view: (results, testCase) => ({
     ...membership(results, testCase),

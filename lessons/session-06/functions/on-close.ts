@@ -1,9 +1,9 @@
 import * as fc from 'fast-check';
-import type { CaseResults, FunctionDescription } from '../../../src/verify/authoring.ts';
-import { afterSilence, groups, NAMES, PARTICIPANTS } from '../../chat/connections.ts';
+import { afterSilence, groups, NAMES, PARTICIPANTS, windowsOf } from '../../chat/connections.ts';
+import type { CaseResults, FunctionDescription } from '../../shared/functions.ts';
 import { int } from '../../shared/inputs.ts';
 import { CROWD } from './clients.ts';
-import type { Moves } from './moves.ts';
+import type { Membership, Moves } from './moves.ts';
 import { type Move, membership, moves, ofMoves, possible, testCaseOf } from './moves.ts';
 
 /** In any order, and without any extra arguments that callbacks get. */
@@ -15,7 +15,7 @@ const announced = (results: CaseResults) =>
 
 const ANNOUNCED = 'the users that it announces';
 
-export const onClose: FunctionDescription<Moves> = {
+export const onClose: FunctionDescription<Moves, Membership & { [ANNOUNCED]: string[] }> = {
   id: 'onClose',
   exercise: 'on-close',
   file: 'chat/on-close',
@@ -28,8 +28,8 @@ export const onClose: FunctionDescription<Moves> = {
         testCaseOf(participants, possible([...moves, ['onClose', last, 0]])),
       ),
   ),
-  largest: testCaseOf({ ...PARTICIPANTS, rooms: Object.keys(CROWD.windows) }, [
-    ...Object.keys(CROWD.windows).map((_, room): Move => ['join', 0, room]),
+  largest: testCaseOf({ ...PARTICIPANTS, rooms: windowsOf(CROWD) }, [
+    ...windowsOf(CROWD).map((_, room): Move => ['join', 0, room]),
     ['onClose', 0, 0],
   ]),
   ...ofMoves,

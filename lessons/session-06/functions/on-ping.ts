@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
-import { type FunctionDescription, given, type TestCase } from '../../../src/verify/authoring.ts';
 import { connections, PARTICIPANTS, sendOf } from '../../chat/connections.ts';
+import { type FunctionDescription, given, type TestCase } from '../../shared/functions.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 import type { Silence } from './clients.ts';
 import { always, amounts, byWindow, silenceOf } from './clients.ts';
@@ -16,24 +16,30 @@ const notesThePing: Silence['rule'] = ({ returned }) => {
   return silentMs !== 5 && { expected, seen: `is ${silentMs}`, hint: '#ping-not-noted' };
 };
 
-export const onPing: FunctionDescription<Ping> = {
+export type PingView = { 'the frames that it sends': unknown[] };
+
+export const onPing: FunctionDescription<Ping, PingView> = {
   id: 'onPing',
   exercise: 'heartbeat',
   file: 'chat/heartbeat',
   property: '`onPing` notes a sign of life, and responds with one',
   chapter: 'real-time/08-websockets.md#the-heartbeat',
-  testCases: fc.tuple(mostly(int(10, 90), fc.constant(90_000_000)), amounts).map(([at, waiting]) => ({
-    given: connections(PARTICIPANTS, always(waiting)),
-    waiting: byWindow(waiting).bob1!,
-    calls: [
-      { of: 'chat/heartbeat', name: 'onPing', args: [given('bob1')], at },
-      { ...silenceOf('bob1'), at: at + 5, rule: notesThePing },
-    ],
-  })),
+  testCases: fc.tuple(mostly(int(10, 90), fc.constant(90_000_000)), amounts).map(
+    ([at, waiting]): Ping => ({
+      given: connections(PARTICIPANTS, always(waiting)),
+      waiting: byWindow(waiting).bob1!,
+      calls: [
+        { of: 'chat/heartbeat', name: 'onPing', args: [given('bob1')], at },
+        { ...silenceOf('bob1'), at: at + 5, rule: notesThePing },
+      ],
+    }),
+  ),
   view: ({ fakes }) => ({
     'the frames that it sends': fakes
       .filter(({ name }) => name !== 'bufferedBytes')
-      .map(({ name, args: [text] }) => (name === sendOf('bob1') ? JSON.parse(text) : { type: 'close' })),
+      .map(({ name, args: [text] }) =>
+        name === sendOf('bob1') ? JSON.parse(String(text)) : { type: 'close' },
+      ),
   }),
   hintFor: () => '#wrong-pong',
   facts: ({ waiting }) => ({ 'bytes waiting': waiting || undefined }),

@@ -1,19 +1,27 @@
 import * as fc from 'fast-check';
+import type { ChatMessage } from '../../../solutions/chat/message.ts';
+import { firstViolationAmong, type Rules } from '../../../src/verify/authoring.ts';
+import {
+  connections,
+  NAMES,
+  PARTICIPANTS,
+  type Participants,
+  sendOf,
+  windowsOf,
+} from '../../chat/connections.ts';
+import type { CallOf } from '../../shared/functions.ts';
 import {
   type Answer,
-  type Call,
   type CaseResults,
   data,
   type FunctionDescription,
   fake,
-  firstViolationAmong,
   given,
   overlay,
-  type Rules,
-  type Special,
   type TestCase,
-} from '../../../src/verify/authoring.ts';
-import { connections, NAMES, PARTICIPANTS, sendOf } from '../../chat/connections.ts';
+} from '../../shared/functions.ts';
+import { recordOf } from '../../shared/inputs.ts';
+import type { Window } from '../../shared/solution.ts';
 import {
   amounts,
   byWindow,
@@ -51,27 +59,38 @@ function newsOf(isMessage: boolean, userId: string, sequenceNumber: number) {
   });
 }
 
-interface Publish extends Call {
-  members: string[];
+interface Publish extends CallOf<'chat/publish', 'publish'> {
+  members: Window[];
   news: ReturnType<typeof newsOf>;
   /** How many bytes are waiting for each member at that time, if any. */
-  waiting: Record<string, number>;
+  waiting: Record<Window, number>;
 }
 
 interface Publishing extends TestCase {
   rounds: Publish[];
 }
 
-function publishTo(members: string[], news: Publish['news'], waiting: Publish['waiting'] = {}): Publish {
-  const args = [members.map(given), news, LIMIT, fake('giveUp')];
-  return { of: 'chat/publish', name: 'publish', args, members, news, waiting };
+function publishTo(members: Window[], news: Publish['news'], waiting: Publish['waiting'] = {}): Publish {
+  return {
+    of: 'chat/publish',
+    name: 'publish',
+    args: [members.map(given), news, LIMIT, fake('giveUp')],
+    members,
+    news,
+    waiting,
+  };
 }
 
-function publishing([windows, rounds]: [string[], Round[]]): Publishing {
+function publishing([windows, rounds]: [Window[], Round[]]): Publishing {
   let at = 0;
   const times = rounds.map(({ passed }) => (at += passed));
   const waiting = NAMES.map((_, window) =>
-    rounds.map((round, n): Answer => ({ returns: round.waiting[window], until: times[n + 1] ?? 1e9 })),
+    rounds.map(
+      (round, n): Answer<'bufferedBytes'> => ({
+        returns: round.waiting[window]!,
+        until: times[n + 1] ?? 1e9,
+      }),
+    ),
   );
   // Members that were given up are gone.
   const isIn = (window: number, n: number) =>
@@ -82,25 +101,22 @@ function publishing([windows, rounds]: [string[], Round[]]): Publishing {
   });
   return {
     rounds: calls,
-    given: inTheRoom(connections(PARTICIPANTS, waiting)),
+    given: inTheRoom(PARTICIPANTS, waiting),
     calls: [...calls, ...windows.map(silenceOf)],
   };
 }
 
 /** These clients have joined the room. */
-const inTheRoom = (clients: Record<string, unknown>) =>
-  Object.fromEntries(
-    Object.entries(clients).map(([name, client]) => [
-      name,
-      overlay(client as Special, { roomIds: new Set(['r1']) }),
-    ]),
+const inTheRoom = (participants: Participants, waiting?: Answer<'bufferedBytes'>[][]) => {
+  const clients = connections(participants, waiting);
+  return recordOf(
+    windowsOf(participants).map((name) => [name, overlay(clients[name]!, { roomIds: new Set(['r1']) })]),
   );
+};
 
 function toTheCrowd(): Publishing {
-  const rounds = [true, false].map((isMessage) =>
-    publishTo(Object.keys(CROWD.windows), newsOf(isMessage, 'dora', 1)),
-  );
-  return { given: inTheRoom(connections(CROWD)), calls: rounds, rounds };
+  const rounds = [true, false].map((isMessage) => publishTo(windowsOf(CROWD), newsOf(isMessage, 'dora', 1)));
+  return { given: inTheRoom(CROWD), calls: rounds, rounds };
 }
 
 /** What one call did with each member. */
@@ -117,7 +133,9 @@ function deliveriesIn(yours: CaseResults, { rounds }: Publishing) {
       member,
       waiting: bytes[n]!,
       isAfterSlow: bytes.slice(0, n).some((each) => each > LIMIT),
-      news: message ? `${message.userId}'s message` : `the presence update about ${JSON.parse(text).userId}`,
+      news: message
+        ? `${message.userId}'s message`
+        : `the presence update about ${(JSON.parse(text) as Pick<ChatMessage, 'userId'>).userId}`,
       sent: byName.get(sendOf(member))?.filter(({ args: [sent] }) => sent === text).length ?? 0,
       // It can give up a moment later, when the next call has begun.
       givenUpIn: givenUp.has(member)
@@ -171,5 +189,5 @@ export const publish: FunctionDescription<Publishing> = {
   },
   facts: () => ({}),
   defaults: { timestamp },
-  untold: ['bufferedBytes', ...Object.keys(CROWD.windows).map(sendOf)],
+  untold: ['bufferedBytes', ...windowsOf(CROWD).map(sendOf)],
 };

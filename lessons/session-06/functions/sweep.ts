@@ -1,32 +1,33 @@
 import * as fc from 'fast-check';
+import { firstViolationAmong, type Rules } from '../../../src/verify/authoring.ts';
+import { connections, NAMES, PARTICIPANTS, sendOf, windowsOf } from '../../chat/connections.ts';
+import type { CallOf } from '../../shared/functions.ts';
 import {
   type Call,
   type CaseResults,
   type FunctionDescription,
   fake,
-  firstViolationAmong,
   given,
-  type Rules,
   type TestCase,
-} from '../../../src/verify/authoring.ts';
-import { connections, NAMES, PARTICIPANTS, sendOf } from '../../chat/connections.ts';
+} from '../../shared/functions.ts';
+import type { Window } from '../../shared/solution.ts';
 import { always, amounts, byWindow, CROWD, forEach, givenUpIn, someWindows } from './clients.ts';
 
-interface Sweep extends Call {
+interface Sweep extends CallOf<'chat/heartbeat', 'sweep'> {
   at: number;
-  windows: readonly string[];
+  windows: readonly Window[];
   timeoutMs: number;
 }
 
 interface Sweeps extends TestCase {
   sweeps: Sweep[];
   /** When each window was last heard from, ms. By default, at 0. */
-  heardAt: Record<string, number>;
+  heardAt: Record<Window, number>;
   /** How many bytes are waiting for each window, if any. */
-  waiting: Record<string, number>;
+  waiting: Record<Window, number>;
 }
 
-const sweepAt = (at: number, windows: readonly string[], timeoutMs: number): Sweep => ({
+const sweepAt = (at: number, windows: readonly Window[], timeoutMs: number): Sweep => ({
   of: 'chat/heartbeat',
   name: 'sweep',
   args: [windows.map(given), timeoutMs, fake('giveUp')],
@@ -37,10 +38,10 @@ const sweepAt = (at: number, windows: readonly string[], timeoutMs: number): Swe
 
 /** The first hundred are fine. That says nothing about the others. */
 function overTheCrowd(): Sweeps {
-  const windows = Object.keys(CROWD.windows);
-  const heard = windows.slice(0, 100).map((of) => ({ of, name: 'heard', args: [], at: 80 }));
+  const windows = windowsOf(CROWD);
+  const heard = windows.slice(0, 100).map((of): Call => ({ of, name: 'heard', args: [], at: 80 }));
   const sweeps = [sweepAt(100, windows, 50)];
-  const heardAt = Object.fromEntries(heard.map(({ of, at }) => [of, at]));
+  const heardAt = Object.fromEntries(heard.map(({ of, at }) => [of, at!]));
   return { given: connections(CROWD), calls: [...heard, ...sweeps], sweeps, heardAt, waiting: {} };
 }
 
@@ -118,8 +119,8 @@ export const sweep: FunctionDescription<Sweeps> = {
       amounts,
       fc.constantFrom(1, 2, 4, 4, 4),
     )
-    .map(([windows, times, scale, waiting, rounds]) => {
-      const heardAt = (window: string) => times[NAMES.indexOf(window)]!;
+    .map(([windows, times, scale, waiting, rounds]): Sweeps => {
+      const heardAt = (window: Window) => times[NAMES.indexOf(window)]!;
       const heard = windows.map((of): Call => {
         const at = heardAt(of) * scale;
         if (of === NAMES[0]) return { of, name: 'heard', args: [], at };

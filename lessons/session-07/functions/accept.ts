@@ -1,18 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
-import type { OrderingBuffer } from '../../../solutions/chat/ordering-buffer.ts';
+import { type Hint, type Rule, runs } from '../../../src/verify/authoring.ts';
+import type { CallsView } from '../../shared/functions.ts';
 import {
-  type Call,
   type CallOf,
   type CaseResults,
   create,
   type FunctionDescription,
-  type Hint,
-  type Rule,
   resultOf,
-  runs,
   type TestCase,
-} from '../../../src/verify/authoring.ts';
+} from '../../shared/functions.ts';
 import { int, MONTH_MS } from '../../shared/inputs.ts';
 import { CHAT_RECORDS } from '../../shared/records.ts';
 import { message } from './messages.ts';
@@ -20,7 +17,7 @@ import { message } from './messages.ts';
 /** The numbers of arriving messages, relative to the last one that was already released. */
 const arrivals = fc.array(int(0, 7), { minLength: 1, maxLength: 14 });
 
-interface Arrival extends CallOf<OrderingBuffer['accept']> {
+interface Arrival extends CallOf<'buffer', 'accept'> {
   sequenceNumber: number;
 }
 
@@ -30,17 +27,16 @@ interface Arrivals extends TestCase {
   arrivals: Arrival[];
 }
 
-const hasGap: Call = { of: 'buffer', name: 'hasGap', args: [], probe: true };
+const hasGap: CallOf<'buffer', 'hasGap'> = { of: 'buffer', name: 'hasGap', args: [], probe: true };
 
 /** Messages arrive at a room that already has some. After a few of them, nothing happens for a while. */
 function arriving(last: number, numbers: readonly number[], pauseAfter = 0, pauseMs = 0): Arrivals {
   const arrivals = numbers.map((number, index): Arrival => {
     const sequenceNumber = Math.max(1, last + number);
-    const args = [{ ...message(sequenceNumber), content: 'hi' }];
     return {
       of: 'buffer',
       name: 'accept',
-      args,
+      args: [{ ...message(sequenceNumber), content: 'hi' }],
       sequenceNumber,
       ...(index === pauseAfter && { at: pauseMs }),
     };
@@ -87,7 +83,7 @@ const releasesWhatIsDue: Rule<[CaseResults, Arrivals]> = (yours, testCase) => {
   return undefined;
 };
 
-export const accept: FunctionDescription<Arrivals> = {
+export const accept: FunctionDescription<Arrivals, CallsView & { 'buffer.hasGap': unknown }> = {
   id: 'accept',
   exercise: 'ordering-buffer',
   file: 'chat/ordering-buffer',

@@ -1,27 +1,35 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as fc from 'fast-check';
 import type { Excerpt } from '../../../solutions/chat/message.ts';
+import type { Rooms } from '../../../solutions/chat/rooms.ts';
+import { firstViolationAmong, type Rules, runs } from '../../../src/verify/authoring.ts';
+import {
+  connections,
+  crowdOf,
+  PARTICIPANTS,
+  type Participants,
+  sendOf,
+  windowsOf,
+} from '../../chat/connections.ts';
+import { silenceOf, staysSilent } from '../../session-06/functions/clients.ts';
+import type { CallOf, Fake } from '../../shared/functions.ts';
 import {
   type Answer,
   type Call,
   type CaseResults,
   create,
+  createdWith,
   data,
   type FunctionDescription,
   fake,
-  firstViolationAmong,
   given,
   plain,
-  type Rules,
-  runs,
   systemError,
   type TestCase,
-} from '../../../src/verify/authoring.ts';
-import { connections, crowdOf, PARTICIPANTS, type Participants, sendOf } from '../../chat/connections.ts';
-import { silenceOf, staysSilent } from '../../session-06/functions/clients.ts';
-import { int, LONGEST_WAIT_MS, mostly } from '../../shared/inputs.ts';
-import type { Fake } from '../../shared/objects.ts';
+} from '../../shared/functions.ts';
+import { int, LONGEST_WAIT_MS, mostly, recordOf } from '../../shared/inputs.ts';
 import { CHAT_RECORDS } from '../../shared/records.ts';
+import type { Fakes, Window } from '../../shared/solution.ts';
 import { message } from './messages.ts';
 
 /** A client joins a room. The other server or the client may be so slow that it takes many seconds. */
@@ -45,7 +53,7 @@ const joining = fc.record({
 type Joining = typeof joining extends fc.Arbitrary<infer T> ? T : never;
 
 interface Joiner {
-  window: string;
+  window: Window;
   roomId: string;
   /** Whether it's already in the room. It can join again, to find out whether it has missed anything. */
   isMember: boolean;
@@ -55,22 +63,22 @@ interface Joiner {
 }
 
 /** A message that's sent to the room while a client joins. */
-interface LiveMessage extends Call {
+interface LiveMessage extends CallOf<Window, 'sendLive'> {
   at: number;
   text: string;
   sequenceNumber: number;
 }
 
 /** A call of `catchUp`, and what it's told. Times are in ms. */
-interface CatchUp extends Call {
-  window: string;
+interface CatchUp extends CallOf<'chat/catch-up', 'catchUp'> {
+  window: Window;
   isMember: boolean;
   /** Whether an earlier join of this client has failed. */
   hasFailed: boolean;
-  callbacks: Record<'register' | 'readHistory' | 'sendHistory', Fake>;
+  callbacks: { [Name in 'register' | 'readHistory' | 'sendHistory']: Fake<Name> };
   /** What `readHistory` returns or throws. */
   history: Excerpt | undefined;
-  error: Answer['throws'];
+  error: Error | undefined;
   begin: number;
   /** When the history has been read. */
   readAt: number;
@@ -114,15 +122,15 @@ function callsOfJoin(
   const [readMs, sendMs] = took;
   const first = Math.max(1, last - missed + 1);
   const messages = Array.from({ length: last - first + 1 }, (_, n) => message(first + n, roomId));
-  const history: Answer = {
+  const history: Answer<'readHistory'> = {
     returns: data('chat/message#Excerpt', { messages, sequenceNumber: last }),
     after: readMs,
   };
-  const failure: Answer = {
+  const failure: Answer<'readHistory'> = {
     throws: isUnavailable ? create('chat/frames#FrameError', 'room_unavailable', 'no') : systemError('EIO'),
     after: readMs,
   };
-  const member = [given(window), roomId];
+  const member: Parameters<Rooms['join']> = [given(window), roomId];
   const callbacks = {
     register: fake('register', { does: { of: 'rooms', name: 'join', args: member } }),
     readHistory: fake('readHistory', isRead ? history : failure),
@@ -160,7 +168,7 @@ function callsOfJoin(
     isMember,
     hasFailed,
     callbacks,
-    history: isRead ? (plain(history.returns) as Excerpt) : undefined,
+    history: isRead ? plain(history.returns) : undefined,
     error: isRead ? undefined : failure.throws,
     begin,
     readAt: begin + readMs,
@@ -190,7 +198,7 @@ function joiningAtOnce(participants: Participants, joiners: readonly Joiner[]): 
 /** Many clients join and don't read. Then one comes back after a long time, and has missed a lot. */
 function joiningAfterMany(): Joins {
   const crowd = crowdOf(120);
-  const [last, ...silent] = Object.keys(crowd.windows).toReversed();
+  const [last, ...silent] = windowsOf(crowd).toReversed();
   const join: Joining = {
     more: 0,
     missed: 0,
@@ -209,7 +217,8 @@ function joiningAfterMany(): Joins {
 /** A call of `catchUp`, and what it did. */
 function withResults(join: CatchUp, yours: CaseResults) {
   const { window, begin, end, history, callbacks } = join;
-  const callsOf = ({ serial }: Fake) => yours.fakes.filter((each) => each.serial === serial);
+  const callsOf = <Name extends keyof Fakes>({ name, serial }: Fake<Name>) =>
+    yours.callsOf<Name>(name).filter((each) => each.serial === serial);
   const [registered] = callsOf(callbacks.register);
   const [read] = callsOf(callbacks.readHistory);
   const frames = yours.callsOf(sendOf(window)).filter(({ at }) => at > begin && at < end + BETWEEN_JOINS_MS);
@@ -271,7 +280,10 @@ const FOR_EACH_JOIN: Rules<[ReturnType<typeof withResults>]> = {
   // Each language has errors of its own, and the learner can turn them into a FrameError.
   'passes on an error': ({ about, error, ended: { threw, at } }) =>
     error &&
-    !(threw && (threw.code === 'room_unavailable') === (error.$ === 'new')) && {
+    !(
+      threw &&
+      (threw.code === 'room_unavailable') === (createdWith('chat/frames#FrameError', error) !== undefined)
+    ) && {
       expected: 'catchUp should pass on the error from readHistory',
       seen: threw ? 'throws another one' : at === undefined ? 'waits forever' : 'returns',
       hint: '#error-not-passed-on',
@@ -316,7 +328,7 @@ const FOR_EACH_JOIN: Rules<[ReturnType<typeof withResults>]> = {
   },
 };
 
-export const catchUp: FunctionDescription<Joins> = {
+export const catchUp: FunctionDescription<Joins, Record<`${Window}.roomIds`, unknown>> = {
   id: 'catchUp',
   exercise: 'catch-up',
   file: 'chat/catch-up',
@@ -348,8 +360,8 @@ export const catchUp: FunctionDescription<Joins> = {
     'is no sign of life': staysSilent,
   },
   view: (results, { calls }) => {
-    const looks = calls.filter(({ name }) => name === 'roomIds');
-    return Object.fromEntries(looks.map((look) => [`${look.of}.roomIds`, results.of(look).returned]));
+    const looks = calls.filter((call) => call.name === 'roomIds');
+    return recordOf(looks.map((look) => [`${look.of}.roomIds`, results.of(look).returned]));
   },
   hintFor: () => '#rooms-changed',
   facts: ({ joins: { length } }) => ({

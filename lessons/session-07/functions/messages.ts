@@ -1,4 +1,4 @@
-import { data } from '../../../src/verify/authoring.ts';
+import { data } from '../../shared/functions.ts';
 
 /** When virtual time begins. Stories tell times from then on. */
 export const NOW = Date.UTC(2026, 0, 1, 12);

@@ -1,10 +1,10 @@
 import * as fc from 'fast-check';
 import type { JournalRecord } from '../../../solutions/chat/journal.ts';
 import type { ChatMessage, Draft } from '../../../solutions/chat/message.ts';
-import type { sequence as ourSequence } from '../../../solutions/chat/sequence.ts';
+import type { Rule, Rules } from '../../../src/verify/authoring.ts';
+import type { CallsView } from '../../shared/functions.ts';
 import {
   type Answer,
-  type Call,
   type CallOf,
   type CaseResults,
   create,
@@ -12,23 +12,24 @@ import {
   type FunctionDescription,
   given,
   hasThrown,
-  type Rule,
-  type Rules,
-  resultsOf,
+  resultOf,
   systemError,
   type TestCase,
-} from '../../../src/verify/authoring.ts';
+} from '../../shared/functions.ts';
 import { int, LONGEST_WAIT_MS, MONTH_MS, marked, similarNames, withOnly } from '../../shared/inputs.ts';
 import { storage } from '../../shared/objects.ts';
 import { message, NOW } from './messages.ts';
 
-interface Submission extends CallOf<typeof ourSequence> {
+interface Submission extends CallOf<'chat/sequence', 'sequence'> {
   draft: Draft;
 }
 
+type Restart = CallOf<'room1', 'remember'>;
+
 interface Sequencing extends TestCase {
+  calls: (Restart | Submission)[];
   /** How each write ends. */
-  write: Answer;
+  write: Answer<'sync'>;
   /** What's on disk from before a restart. */
   record: JournalRecord | undefined;
   submissions: Submission[];
@@ -70,7 +71,7 @@ const draft = fc.record({
 /** @param earlier the id of a message that alice sent before the server was restarted, as a number in the cast */
 function sequencing(
   { users, rooms, ids }: ReturnType<typeof participantsOf>,
-  write: Answer,
+  write: Answer<'sync'>,
   drafts: readonly (typeof draft extends fc.Arbitrary<infer T> ? T : never)[],
   earlier?: number,
 ): Sequencing {
@@ -82,7 +83,7 @@ function sequencing(
     return {
       of: 'chat/sequence',
       name: 'sequence',
-      args: [given(`room${room + 1}`), data('chat/message#Draft', draft), NOW + at - setBack],
+      args: [given(room === 0 ? 'room1' : 'room2'), data('chat/message#Draft', draft), NOW + at - setBack],
       at,
       draft,
     };
@@ -100,7 +101,7 @@ function sequencing(
           clientMessageId: ids[earlier]!,
         });
   const description = `room1 reads message 1 from its disk: ${JSON.stringify(users[0])} sent it as ${JSON.stringify(ids[earlier!])}`;
-  const restart: Call = { of: 'room1', name: 'remember', args: [record], description };
+  const restart: Restart = { of: 'room1', name: 'remember', args: [record!], description };
   const room = create('chat/numbered-room#NumberedRoom', given('journal'));
   return {
     given: {
@@ -158,12 +159,14 @@ const partsOfManyMessages = () => [
 ];
 
 /** Ids are random, so the rules judge them. */
-const COMPARED = ['roomId', 'userId', 'content', 'timestamp', 'sequenceNumber'];
+const COMPARED: (keyof ChatMessage)[] = ['roomId', 'userId', 'content', 'timestamp', 'sequenceNumber'];
 
-function viewOfSequence(results: CaseResults): unknown {
-  const calls = resultsOf(results).map((result) =>
-    result.returned?.id ? { returned: withOnly(result.returned, COMPARED) } : result,
-  );
+type View = CallsView & { 'the number of messages that it appended': number };
+
+function viewOfSequence(results: CaseResults, testCase: Sequencing): View {
+  const calls = testCase.calls
+    .map((call) => resultOf(results.of(call)))
+    .map((result) => (result.returned?.id ? { returned: withOnly(result.returned, COMPARED) } : result));
   return { calls, 'the number of messages that it appended': results.callsOf('append').length };
 }
 
@@ -207,7 +210,7 @@ function timesOnDisk({ fakes }: CaseResults, syncMs: number): Map<string, number
     at,
     args: [record],
   } of fakes) {
-    if (name === 'append') unwritten.push(record.message.id);
+    if (name === 'append') unwritten.push((record as JournalRecord).message.id);
     if (name !== 'sync') continue;
     for (const id of unwritten) written.set(id, at + syncMs);
     unwritten = [];
@@ -261,7 +264,7 @@ const rules: Rules<[CaseResults, Sequencing]> = {
   'tells repeated drafts from new ones': knowsEachDraft,
 };
 
-export const sequence: FunctionDescription<Sequencing> = {
+export const sequence: FunctionDescription<Sequencing, View> = {
   id: 'sequence',
   exercise: 'sequence',
   file: 'chat/sequence',
@@ -273,7 +276,7 @@ export const sequence: FunctionDescription<Sequencing> = {
       // Even if they're written one at a time, with two syncs each, all messages must be on disk in the end.
       const slowMs = Math.floor(LONGEST_WAIT_MS / drafts.length / 2) + DISK_MS;
       const after = disk === 'slow' ? slowMs : DISK_MS;
-      const answer: Answer = disk === 'full' ? { after, throws: systemError('ENOSPC') } : { after };
+      const answer: Answer<'sync'> = disk === 'full' ? { after, throws: systemError('ENOSPC') } : { after };
       // Before the restart, the disk wasn't full yet, so it would be fine to return that message.
       const known = disk === 'full' ? undefined : earlier;
       return sequencing(participants, answer, drafts, known);

@@ -1,6 +1,5 @@
 import * as fc from 'fast-check';
-import type { FunctionDescription, Hint } from '../../../src/verify/authoring.ts';
-import type { RaftCase } from '../../consensus/raft-nodes.ts';
+import type { RaftCase, RaftView } from '../../consensus/raft-nodes.ts';
 import {
   alsoInNewTerm,
   laterTerms,
@@ -9,34 +8,39 @@ import {
   startingWith,
   stepOf,
 } from '../../consensus/raft-nodes.ts';
+import type { FunctionDescription, HintsByField } from '../../shared/functions.ts';
 import { RAFT_RECORDS } from '../../shared/records.ts';
 import { file, hintForPersist, voter } from './election.ts';
 
-export type SteppingDown = RaftCase<{ term: number }>;
+export type SteppingDown = RaftCase<'becomeFollower'>;
 
 /**
  * Makes the call in a step that has already asked for a new election timer, which must stay that way. That only happens
  * to a leader that steps down without having heard of a later term.
  */
 function afterReset(testCase: SteppingDown): SteppingDown {
-  const { node, inputs, effects } = testCase;
-  if (node.state !== 'leader' || inputs.term !== node.currentTerm) return testCase;
+  const {
+    node,
+    inputs: [term],
+    effects,
+  } = testCase;
+  if (node.state !== 'leader' || term !== node.currentTerm) return testCase;
   return startingWith(testCase, { effects: { ...effects, resetElectionTimer: true } });
 }
 
 const calls = fc
   .tuple(voter, laterTerms(0, 2))
-  .map(([node, later]) => raftCall('election', 'becomeFollower', node, { term: node.currentTerm + later }));
+  .map(([node, later]) => raftCall('election', 'becomeFollower', node, node.currentTerm + later));
 
 /** By the first field that differs. */
-const HINTS: Record<string, Hint> = {
+const HINTS: HintsByField = {
   currentTerm: '#wrong-term',
   state: '#not-a-follower',
   leader: '#leader-unknown',
   resetElectionTimer: '#timer-changed',
 };
 
-export const becomeFollower: FunctionDescription<SteppingDown> = {
+export const becomeFollower: FunctionDescription<SteppingDown, RaftView> = {
   id: 'becomeFollower',
   exercise: 'become-follower',
   file,
@@ -57,9 +61,13 @@ export const becomeFollower: FunctionDescription<SteppingDown> = {
   hintFor: (yours, _ours, testCase, { field }) => {
     if (field === 'persist') return hintForPersist(testCase);
     if (field !== 'votedFor') return HINTS[field!];
-    const { call, node: before, inputs } = testCase;
+    const {
+      call,
+      node: before,
+      inputs: [term],
+    } = testCase;
     const { votedFor } = stepOf(yours.of(call)).node;
-    if (inputs.term > before.currentTerm) return votedFor === before.votedFor ? '#old-vote' : undefined;
+    if (term > before.currentTerm) return votedFor === before.votedFor ? '#old-vote' : undefined;
     return votedFor ? undefined : '#forgotten-vote';
   },
 };

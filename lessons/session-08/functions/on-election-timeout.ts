@@ -1,33 +1,41 @@
 import * as fc from 'fast-check';
 import type { Effects } from '../../../solutions/consensus/effects.ts';
-import {
-  type CaseResults,
-  type FunctionDescription,
-  type Hint,
-  isPreVote,
-  type Rules,
-} from '../../../src/verify/authoring.ts';
-import type { RaftCase } from '../../consensus/raft-nodes.ts';
+import type { RaftNode } from '../../../solutions/consensus/state.ts';
+import { isPreVote, type Rules } from '../../../src/verify/authoring.ts';
+import type { RaftCase, RaftView } from '../../consensus/raft-nodes.ts';
 import { raftCall, raftCalls, raftNode, raftView, stepOf } from '../../consensus/raft-nodes.ts';
 import { count } from '../../shared/count.ts';
+import type { CaseResults, FunctionDescription, HintsByField } from '../../shared/functions.ts';
 import { int, mostly } from '../../shared/inputs.ts';
 import { RAFT_RECORDS } from '../../shared/records.ts';
 import { file } from './election.ts';
 
+type Timeout = RaftCase<'onElectionTimeout'>;
+
 /** A node that can't reach the others starts one election after another. */
-const elections = fc
-  .tuple(raftNode('follower', 'candidate'), int(2, 20))
-  .map(([node, times]) =>
-    raftCalls('election', 'onElectionTimeout', node, Array(times).fill({ inputs: {} })),
-  );
+const elections = fc.tuple(raftNode('follower', 'candidate'), int(2, 20)).map(([node, times]) =>
+  raftCalls(
+    'election',
+    'onElectionTimeout',
+    node,
+    Array.from({ length: times }, () => ({ inputs: [] })),
+  ),
+);
 
 /** A node that was just created, and has never heard of anyone. */
 const beginner = raftNode('follower').map((node) => {
-  const nothing = { currentTerm: 0, log: [], votedFor: null, leader: null, commitIndex: 0, lastApplied: 0 };
-  return raftCall('election', 'onElectionTimeout', { ...node, ...nothing, firstIndexOfTerm: 1 }, {});
+  const nothing: Partial<RaftNode> = {
+    currentTerm: 0,
+    log: [],
+    votedFor: null,
+    leader: null,
+    commitIndex: 0,
+    lastApplied: 0,
+  };
+  return raftCall('election', 'onElectionTimeout', { ...node, ...nothing, firstIndexOfTerm: 1 });
 });
 
-const rules: Rules<[CaseResults, RaftCase]> = {
+const rules: Rules<[CaseResults, Timeout]> = {
   'sends whole messages': (yours, { call }) =>
     stepOf(yours.of(call)).effects.send.some((each) => !each?.to || !each.data) && {
       expected: 'each item in effects.send should be a message, with a term, a sender, a receiver, and data',
@@ -72,7 +80,7 @@ const rules: Rules<[CaseResults, RaftCase]> = {
 };
 
 /** By the first field that differs. */
-const HINTS: Record<string, Hint> = {
+const HINTS: HintsByField = {
   state: '#no-election',
   currentTerm: '#same-term',
   votedFor: '#own-vote',
@@ -83,7 +91,7 @@ const HINTS: Record<string, Hint> = {
   send: '#wrong-requests',
 };
 
-export const onElectionTimeout: FunctionDescription<RaftCase> = {
+export const onElectionTimeout: FunctionDescription<Timeout, RaftView> = {
   id: 'onElectionTimeout',
   exercise: 'election-timeout',
   file,
@@ -91,7 +99,7 @@ export const onElectionTimeout: FunctionDescription<RaftCase> = {
   chapter: 'consensus/13-raft-leader-election.md#an-election',
   records: RAFT_RECORDS,
   testCases: mostly(
-    raftNode('follower', 'candidate').map((node) => raftCall('election', 'onElectionTimeout', node, {})),
+    raftNode('follower', 'candidate').map((node) => raftCall('election', 'onElectionTimeout', node)),
     fc.oneof(elections, beginner),
   ),
   rules,

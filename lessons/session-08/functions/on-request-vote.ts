@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
-import type { Message, RequestVote } from '../../../solutions/consensus/messages.ts';
-import type { CallOf, FunctionDescription } from '../../../src/verify/authoring.ts';
-import type { RaftCase } from '../../consensus/raft-nodes.ts';
+import type { RequestVoteResponse } from '../../../solutions/consensus/messages.ts';
+import type { RaftNode } from '../../../solutions/consensus/state.ts';
+import type { RaftCase, RaftView } from '../../consensus/raft-nodes.ts';
 import {
   alsoInNewTerm,
   largeNode,
@@ -10,11 +10,14 @@ import {
   raftCalls,
   raftView,
 } from '../../consensus/raft-nodes.ts';
+import type { FunctionDescription } from '../../shared/functions.ts';
 import { int, MONTH_MS, mostly } from '../../shared/inputs.ts';
 import { RAFT_RECORDS } from '../../shared/records.ts';
-import { file, hintForPersist, message, voter } from './election.ts';
+import { file, hintForPersist, voteRequest, voter } from './election.ts';
 
-type Request = RaftCase<{ message: Message<RequestVote> }>;
+type Request = RaftCase<'onRequestVote'>;
+
+type View = RaftView & { returned?: Record<keyof RequestVoteResponse, unknown> };
 
 /** A candidate asks for a vote. Its log can be ahead of the voter's, or behind it. */
 const requests = fc
@@ -31,7 +34,7 @@ const requests = fc
     const last = node.log.at(-1) ?? { index: 0, term: 0 };
     const peer = asksAgain ? node.peers.indexOf(node.votedFor!) : -1;
     const sender = peer < 0 ? from : { ...from, peer };
-    const request = message(node, sender, { lastLogIndex: 0, lastLogTerm: 0 });
+    const request = voteRequest(node, sender, { lastLogIndex: 0, lastLogTerm: 0 });
     // A candidate that already has this vote isn't behind.
     const isAgain = node.votedFor === request.from;
     const terms = isAgain ? Math.abs(later) : later;
@@ -41,28 +44,30 @@ const requests = fc
     const lastLogIndex = Math.max(least, last.index + indexes);
     // A candidate has just entered its term, so its log can't have an entry from it.
     const lastLogTerm = Math.min(request.term - 1, Math.max(1, last.term + terms));
-    if (lastLogIndex > 0 && lastLogTerm > 0) Object.assign(request.data, { lastLogIndex, lastLogTerm });
-    return raftCall('election', 'onRequestVote', node, { message: request });
+    if (lastLogIndex > 0 && lastLogTerm > 0) request.data = { ...request.data, lastLogIndex, lastLogTerm };
+    return raftCall('election', 'onRequestVote', node, request);
   });
 
 /** A node gets a candidate's request, and a month later, still in that term, a rival's. */
 function lateRival(): Request {
-  const node = { ...largeNode('follower', 0), votedFor: null, leader: null };
+  const node: RaftNode = { ...largeNode('follower', 0), votedFor: null, leader: null };
   const end = { lastLogIndex: 0, lastLogTerm: 0 };
-  const from = (peer: number) => ({ message: message(node, { peer, isOver: false }, end) });
-  const remembersItsVote: CallOf['rule'] = (_ended, { calls }) =>
-    calls.every(({ returned }) => returned?.voteGranted) && {
+  const from = (peer: number) => voteRequest(node, { peer, isOver: false }, end);
+  const remembersItsVote: Request['call']['rule'] = ({ returned }, yours) =>
+    !!yours.of(testCase.call).returned?.voteGranted &&
+    !!returned?.voteGranted && {
       expected: 'a node should refuse a second candidate in the same term, no matter how much later it asks',
       seen: 'votes for both',
       hint: '#second-vote',
     };
-  return raftCalls('election', 'onRequestVote', node, [
-    { inputs: from(0) },
-    { inputs: from(1), at: MONTH_MS, rule: remembersItsVote },
+  const testCase: Request = raftCalls('election', 'onRequestVote', node, [
+    { inputs: [from(0)] },
+    { inputs: [from(1)], at: MONTH_MS, rule: remembersItsVote },
   ]);
+  return testCase;
 }
 
-export const onRequestVote: FunctionDescription<Request> = {
+export const onRequestVote: FunctionDescription<Request, View> = {
   id: 'onRequestVote',
   exercise: 'request-vote',
   file,
@@ -72,10 +77,10 @@ export const onRequestVote: FunctionDescription<Request> = {
   records: RAFT_RECORDS,
   testCases: alsoInNewTerm(requests),
   largest: lateRival(),
-  view: (results, testCase) => {
+  view: (results, testCase): View => {
     const view = raftView(results, testCase);
     const { call, node, inputs } = testCase;
-    const { from, term } = inputs.message;
+    const [{ from, term }] = inputs;
     // A node can reset its timer when a candidate asks again, but it doesn't have to.
     if (node.votedFor === from) delete view.effects.resetElectionTimer;
     // By now, that candidate leads, and has written to this log. Its old request can get either response.
@@ -85,7 +90,7 @@ export const onRequestVote: FunctionDescription<Request> = {
   },
   hintFor: (yours, _ours, testCase, { field }) => {
     const { call, node, inputs } = testCase;
-    const { from, term, data } = inputs.message;
+    const [{ from, term, data }] = inputs;
     if (field === 'persist') return hintForPersist(testCase);
     if (field === 'resetElectionTimer') return '#timer-after-vote';
     if (term < node.currentTerm) return '#old-candidate';

@@ -1,16 +1,13 @@
-import type { advanceCommitIndex as ourAdvanceCommitIndex } from '../../../solutions/consensus/commit.ts';
-import {
-  type FunctionDescription,
-  type HintFor,
-  type OneCall,
-  oneCall,
-} from '../../../src/verify/authoring.ts';
-import { largeNode, type RaftNode, raftNode } from '../../consensus/raft-nodes.ts';
+import type { RaftNode } from '../../../solutions/consensus/state.ts';
+import { largeNode, raftNode } from '../../consensus/raft-nodes.ts';
+import { type FunctionDescription, type HintFor, type OneCall, oneCall } from '../../shared/functions.ts';
 import { RAFT_RECORDS } from '../../shared/records.ts';
 
-interface Advancing extends OneCall<typeof ourAdvanceCommitIndex> {
+interface Advancing extends OneCall<'consensus/commit', 'advanceCommitIndex'> {
   node: RaftNode;
 }
+
+type View = Record<`node.${'commitIndex' | 'log'}`, unknown>;
 
 const advance = (node: RaftNode): Advancing => ({
   ...oneCall({ of: 'consensus/commit', name: 'advanceCommitIndex', args: [node] }),
@@ -18,7 +15,7 @@ const advance = (node: RaftNode): Advancing => ({
 });
 const many = largeNode('leader', 5_000);
 
-const hintFor: HintFor<Advancing> = (yours, ours, { call, node }, { part }) => {
+const hintFor: HintFor<Advancing, View> = (yours, ours, { call, node }, { part }) => {
   const { log, matchIndex, commitIndex, clusterSize: size } = node;
   const [{ commitIndex: index }] = yours.of(call).args;
   const [{ commitIndex: should }] = ours.of(call).args;
@@ -31,7 +28,7 @@ const hintFor: HintFor<Advancing> = (yours, ours, { call, node }, { part }) => {
   return values.nodes > size / 2 ? '#earlier-term' : { key: '#on-no-majority', values };
 };
 
-export const advanceCommitIndex: FunctionDescription<Advancing> = {
+export const advanceCommitIndex: FunctionDescription<Advancing, View> = {
   id: 'advanceCommitIndex',
   exercise: 'advance-commit-index',
   file: 'consensus/commit',

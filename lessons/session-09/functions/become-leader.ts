@@ -1,16 +1,21 @@
-import type { FunctionDescription } from '../../../src/verify/authoring.ts';
-import type { RaftCase } from '../../consensus/raft-nodes.ts';
+import type { RaftCase, RaftView } from '../../consensus/raft-nodes.ts';
 import { RAFT_DEFAULTS, raftCall, raftNode, raftView } from '../../consensus/raft-nodes.ts';
+import type { FunctionDescription } from '../../shared/functions.ts';
 import { RAFT_RECORDS } from '../../shared/records.ts';
 
-export const becomeLeader: FunctionDescription<RaftCase> = {
+interface View {
+  node: Record<'state' | 'leader' | 'matchIndex' | 'log', unknown>;
+  effects: Pick<RaftView['effects'], 'persist'>;
+}
+
+export const becomeLeader: FunctionDescription<RaftCase<'becomeLeader'>, View> = {
   id: 'becomeLeader',
   file: 'consensus/leader',
   property: '`becomeLeader` assumes nothing about the logs of its peers',
   chapter: 'consensus/14-log-replication.md#one-log',
   records: RAFT_RECORDS,
   defaults: RAFT_DEFAULTS,
-  testCases: raftNode('candidate').map((node) => raftCall('leader', 'becomeLeader', node, {})),
+  testCases: raftNode('candidate').map((node) => raftCall('leader', 'becomeLeader', node)),
   view: (results, testCase) => {
     const { node, effects } = raftView(results, testCase);
     const { state, leader, matchIndex, log } = node;

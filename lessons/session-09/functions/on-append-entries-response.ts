@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
-import type { AppendEntries, AppendEntriesResponse, Message } from '../../../solutions/consensus/messages.ts';
-import type { CaseResults, FunctionDescription, HintFor, Rule } from '../../../src/verify/authoring.ts';
+import type { AppendEntriesResponse } from '../../../solutions/consensus/messages.ts';
+import type { RaftNode } from '../../../solutions/consensus/state.ts';
+import type { Rule } from '../../../src/verify/authoring.ts';
 import type { RaftCase } from '../../consensus/raft-nodes.ts';
 import {
   afterCommitting,
   RAFT_DEFAULTS,
-  type RaftNode,
   type RaftView,
   type Role,
   raftCall,
@@ -15,11 +15,14 @@ import {
   stepOf,
   termOfMessage,
 } from '../../consensus/raft-nodes.ts';
+import type { CaseResults, FunctionDescription, HintFor } from '../../shared/functions.ts';
 import { int } from '../../shared/inputs.ts';
 import { RAFT_RECORDS } from '../../shared/records.ts';
 import { anyIn, file, fromAnEarlierTerm } from './replication.ts';
 
-type Exchange = RaftCase<{ request: Message<AppendEntries>; response: Message<AppendEntriesResponse> }>;
+type Exchange = RaftCase<'onAppendEntriesResponse'>;
+
+type View = RaftView & { 'node.inFlight'?: string[] | undefined };
 
 /**
  * A peer's possible responses to a leader: it accepts the entries of the latest request or of an old one, or
@@ -65,7 +68,7 @@ const responses = fc
         : { leaderCommit: 0, round: 0 }),
     };
     const conflictIndex = conflict > 0 ? Math.max(1, Math.min(conflict, prevLogIndex)) : undefined;
-    const data = isRefusal
+    const data: AppendEntriesResponse = isRefusal
       ? { success: false, matchIndex: 0, ...(conflictIndex && { conflictIndex }) }
       : { success: true, matchIndex: prevLogIndex + sent.entries.length };
     const term = termOfMessage(node, isOver);
@@ -75,16 +78,18 @@ const responses = fc
       inFlight: new Set([...node.inFlight].filter((each) => each !== from)),
       ...(role === 'leader' && { heardFrom: new Set([...node.heardFrom, from]) }),
     };
-    return raftCall('replication', 'onAppendEntriesResponse', own, {
-      request: raftMessage('AppendEntries', { term, from: node.id, to: from, data: sent }),
-      response: raftMessage('AppendEntriesResponse', { term, from, to: node.id, data }),
-    });
+    return raftCall(
+      'replication',
+      'onAppendEntriesResponse',
+      own,
+      raftMessage('AppendEntries', { term, from: node.id, to: from, data: sent }),
+      raftMessage('AppendEntriesResponse', { term, from, to: node.id, data }),
+    );
   });
 
 /** A heartbeat does no harm, unless every response triggers another one. That never ends. */
 const sendsNoEcho: Rule<[CaseResults, Exchange]> = (yours, { call, node, inputs }) => {
-  const sent = inputs.request.data;
-  const { from, term, data } = inputs.response;
+  const [{ data: sent }, { from, term, data }] = inputs;
   const { node: after, effects } = stepOf(yours.of(call));
   const isCurrent = node.state === 'leader' && term === node.currentTerm && data.success;
   const hasNoNews = sent.prevLogIndex === node.log.length && sent.leaderCommit === after.commitIndex;
@@ -101,26 +106,25 @@ function onlyFor(peer: string, view: RaftView): RaftView {
   const { node, effects } = view;
   // The leader can send several messages at once.
   effects.send = effects.send
-    .filter(({ to, data }: Message<AppendEntries>) => to === peer && data.entries?.length > 0)
+    .filter(({ to, data }) => to === peer && Number(data.entries?.length) > 0)
     .slice(0, 1);
-  if (node.inFlight)
-    node.inFlight = node.inFlight.filter((to: string) => to === peer && effects.send.length > 0);
+  if (node.inFlight) node.inFlight = node.inFlight.filter((to) => to === peer && effects.send.length > 0);
   return view;
 }
 
-function viewOfResponse(results: CaseResults, testCase: Exchange): unknown {
+function viewOfResponse(results: CaseResults, testCase: Exchange): View {
   const { node, inputs } = testCase;
-  const { from, term, data } = inputs.response;
+  const [request, { from, term, data }] = inputs;
   const view = onlyFor(from, raftView(results, testCase));
   // The rest follows from matchIndex, so that's compared first.
   view.node = { state: view.node.state, matchIndex: view.node.matchIndex, ...view.node };
   // A message that leaves before the new entries are committed is fine. The next one says that they are.
   for (const message of view.effects.send) {
     const before = node.commitIndex;
-    const after = view.node.commitIndex;
+    const after = view.node.commitIndex!;
     message.data = {
       ...message.data,
-      leaderCommit: anyIn([before, after], message.data.leaderCommit, after),
+      leaderCommit: anyIn([before, after], message.data.leaderCommit!, after),
     };
   }
   const isCurrent = node.state === 'leader' && term === node.currentTerm;
@@ -140,20 +144,19 @@ function viewOfResponse(results: CaseResults, testCase: Exchange): unknown {
   // The leader can go back by one entry, to conflictIndex, or to the beginning, but not at all after an old refusal.
   const match = node.matchIndex.get(from)!;
   const next = node.nextIndex.get(from)!;
-  const { prevLogIndex } = inputs.request.data;
+  const { prevLogIndex } = request.data;
   const conflict = prevLogIndex < next ? 0 : (data.conflictIndex ?? prevLogIndex);
   const earliest = Math.max(match + 1, Math.min(prevLogIndex, conflict));
-  view.node.nextIndex[from] = anyIn(
+  view.node.nextIndex![from] = anyIn(
     [earliest, Math.min(prevLogIndex, next)],
-    view.node.nextIndex[from],
+    view.node.nextIndex![from]!,
     earliest,
   );
   return view;
 }
 
-const hintFor: HintFor<Exchange> = (yours, ours, { call, node, inputs }, { field }) => {
-  const sent = inputs.request.data;
-  const { from, term, data } = inputs.response;
+const hintFor: HintFor<Exchange, View> = (yours, ours, { call, node, inputs }, { field }) => {
+  const [{ data: sent }, { from, term, data }] = inputs;
   const wrong = stepOf(yours.of(call));
   const right = stepOf(ours.of(call));
   if (node.state !== 'leader' || term !== node.currentTerm) return '#late-response';
@@ -178,7 +181,7 @@ const hintFor: HintFor<Exchange> = (yours, ours, { call, node, inputs }, { field
   return field === 'send' && shouldSend && !sends ? '#nothing-sent' : undefined;
 };
 
-export const onAppendEntriesResponse: FunctionDescription<Exchange> = {
+export const onAppendEntriesResponse: FunctionDescription<Exchange, View> = {
   id: 'onAppendEntriesResponse',
   exercise: 'append-entries-response',
   file,

@@ -1,33 +1,36 @@
 import * as fc from 'fast-check';
-import type { AppendEntries, Message } from '../../../solutions/consensus/messages.ts';
-import {
-  type CaseResults,
-  type FunctionDescription,
-  given,
-  type Hint,
-  type HintFor,
-  plain,
-  type Rule,
-} from '../../../src/verify/authoring.ts';
+import type {
+  AppendEntries,
+  AppendEntriesResponse,
+  LogEntry,
+  Message,
+} from '../../../solutions/consensus/messages.ts';
+import type { RaftNode } from '../../../solutions/consensus/state.ts';
+import type { Hint, Rule } from '../../../src/verify/authoring.ts';
 import type { RaftCase } from '../../consensus/raft-nodes.ts';
 import {
   alsoInNewTerm,
-  type Entry,
   largeNode,
   logEntry,
   newcomer,
-  type RaftNode,
   type RaftView,
   raftCall,
   raftMessage,
   raftNode,
   raftView,
-  type Step,
   stepOf,
   termOfMessage,
 } from '../../consensus/raft-nodes.ts';
 import { hintForPersist } from '../../session-08/functions/election.ts';
-import { int, json, mostly } from '../../shared/inputs.ts';
+import type { HintsByField } from '../../shared/functions.ts';
+import {
+  type CaseResults,
+  type FunctionDescription,
+  given,
+  type HintFor,
+  plain,
+} from '../../shared/functions.ts';
+import { int, json, mostly, recordOf } from '../../shared/inputs.ts';
 import { RAFT_RECORDS } from '../../shared/records.ts';
 import { anyIn, file, fromAnEarlierTerm } from './replication.ts';
 
@@ -56,13 +59,15 @@ const followerAndLeader = fc
       log.push(logEntry({ index, term, command: term > before ? null : { key: 'y', value } }));
     }
     const commitIndex = Math.min(node.commitIndex, shared, node.log.length);
-    return { node: { ...node, commitIndex, lastApplied: commitIndex }, log };
+    return { node: { ...node, commitIndex, lastApplied: commitIndex } satisfies RaftNode, log };
   });
 
-type Receiving = RaftCase<{ message: Message<AppendEntries> }>;
+type Receiving = RaftCase<'onAppendEntries'>;
+
+type View = RaftView & { returned: AppendEntriesResponse };
 
 const receiving = (node: RaftNode, message: Message<AppendEntries>): Receiving =>
-  raftCall('replication', 'onAppendEntries', node, { message: raftMessage('AppendEntries', message) });
+  raftCall('replication', 'onAppendEntries', node, raftMessage('AppendEntries', message));
 
 const appendEntries = fc
   .record({
@@ -97,7 +102,7 @@ const replacing = fc.tuple(raftNode('follower'), int(1, 3), int(-1, 1)).map(([fo
     return logEntry({ index: kept + 1 + n, term, command: n === 0 ? null : { key: 'y', value: n } });
   });
   const from = follower.peers[0]!;
-  const node = { ...follower, currentTerm: term, votedFor: null, leader: from };
+  const node: RaftNode = { ...follower, currentTerm: term, votedFor: null, leader: from };
   const prevLogTerm = node.log[kept - 1]?.term ?? 0;
   const data = { prevLogIndex: kept, prevLogTerm, entries, leaderCommit: node.commitIndex, round: 1 };
   return receiving(node, { term, from, to: node.id, data });
@@ -117,14 +122,14 @@ const allEntries = (() => {
  * them or replaces them with equal ones.
  */
 const sentAgain = followerAndLeader.map(({ node, log }): Receiving => {
-  const names = node.log.map(({ index, term }) => `entry ${index} of term ${term}`);
+  const names = node.log.map(({ index, term }) => `entry ${index} of term ${term}` as const);
   const message = { prevLogIndex: 0, prevLogTerm: 0, entries: log, leaderCommit: 0, round: 1 };
   const from = node.leader ?? node.peers[0]!;
   return {
-    given: Object.fromEntries(names.map((name, n) => [name, node.log[n]])),
+    given: recordOf(names.map((name, n) => [name, node.log[n]!])),
     rulesOnly: true,
     ...receiving(
-      { ...node, log: names.map(given) as unknown as Entry[] },
+      { ...node, log: names.map(given) },
       { term: node.currentTerm, from, to: node.id, data: message },
     ),
   };
@@ -145,8 +150,8 @@ const hasOnlyEntries: Rule<[CaseResults, Receiving]> = (yours, { call }) => {
 /** Entries that the node has confirmed must never be gone from its disk, not even for a moment. */
 const keepsWhatMatches: Rule<[CaseResults, Receiving]> = (yours, { call, given }) => {
   if (!given) return undefined;
-  const log: (string | Entry)[] = stepOf(yours.of(call)).node.log;
-  const again = log.find((entry): entry is Entry => {
+  const log: (string | LogEntry)[] = stepOf(yours.of(call)).node.log;
+  const again = log.find((entry): entry is LogEntry => {
     if (typeof entry === 'string') return false;
     const name = `entry ${entry.index} of term ${entry.term}`;
     return name in given && !log.includes(name);
@@ -165,30 +170,32 @@ const keepsWhatMatches: Rule<[CaseResults, Receiving]> = (yours, { call, given }
  * was committed, and the last one that this leader wrote. It can report either.
  */
 function agreedOn(
-  view: RaftView & Pick<Step, 'returned'>,
+  view: View,
   { currentTerm, commitIndex }: RaftNode,
   { prevLogIndex, entries, leaderCommit }: AppendEntries,
-): unknown {
+): View {
   const { node, returned } = view;
   const end = prevLogIndex + entries.length;
-  const written = node.log.findLast(({ term }: Entry) => term === currentTerm)?.index ?? 0;
+  const written = node.log!.findLast(({ term }) => term === currentTerm)?.index ?? 0;
   const matched = Math.max(end, commitIndex, written);
   const committed = Math.max(commitIndex, Math.min(leaderCommit, end));
   node.commitIndex = anyIn(
     [committed, Math.min(leaderCommit, returned.matchIndex)],
-    node.commitIndex,
+    node.commitIndex!,
     committed,
   );
   returned.matchIndex = anyIn([end, matched], returned.matchIndex, end);
   return view;
 }
 
-function viewOfAppend(results: CaseResults, testCase: Receiving): unknown {
-  const view = { returned: results.of(testCase.call).returned, ...raftView(results, testCase) };
+function viewOfAppend(results: CaseResults, testCase: Receiving): View {
+  const { success, matchIndex, conflictIndex } = results.of(testCase.call).returned ?? {};
+  const view: View = {
+    returned: { success: success!, matchIndex: matchIndex! },
+    ...raftView(results, testCase),
+  };
   const { node: before, inputs, effects } = testCase;
-  const { term, data } = inputs.message;
-  const { success, matchIndex, conflictIndex } = view.returned ?? {};
-  view.returned = { success, matchIndex };
+  const [{ term, data }] = inputs;
   if (success) return agreedOn(view, before, data);
   // A leader from an earlier term steps down when it gets the response, and doesn't need a conflictIndex.
   if (term < before.currentTerm) return view;
@@ -197,7 +204,7 @@ function viewOfAppend(results: CaseResults, testCase: Receiving): unknown {
   view.returned.conflictIndex = anyIn([1, latest], conflictIndex ?? 1, latest);
   // A node that has a different entry at that index can remove it now, or later, when the leader's entry
   // arrives.
-  if (view.node.log.length === data.prevLogIndex - 1 && before.log.length >= data.prevLogIndex) {
+  if (view.node.log!.length === data.prevLogIndex - 1 && before.log.length >= data.prevLogIndex) {
     view.node.log = plain(before.log);
     const isNewTerm = effects.persist;
     if (!isNewTerm) view.effects.persist = 'as you like';
@@ -206,21 +213,22 @@ function viewOfAppend(results: CaseResults, testCase: Receiving): unknown {
 }
 
 /** By the first field that differs. */
-const HINTS: Record<string, Hint> = {
+const HINTS: HintsByField = {
   success: '#logs-match',
   commitIndex: '#wrong-commit-index',
   matchIndex: '#wrong-match-index',
   conflictIndex: '#wrong-conflict-index',
 };
 
-const hintFor: HintFor<Receiving> = (yours, ours, testCase, { field }) => {
+const hintFor: HintFor<Receiving, View> = (yours, ours, testCase, { field }) => {
   const { call, node: before, inputs } = testCase;
-  const { term, data } = inputs.message;
+  const [{ term, data }] = inputs;
   const wrong = stepOf(yours.of(call));
   const right = stepOf(ours.of(call));
   if (term < before.currentTerm) return field === 'matchIndex' ? '#after-refusal' : '#old-leader';
   if (field === 'persist') return hintForPersist(testCase);
-  if (['state', 'leader', 'resetElectionTimer'].includes(field!)) return '#leader-not-followed';
+  if (field === 'state' || field === 'leader' || field === 'resetElectionTimer')
+    return '#leader-not-followed';
   if (!right.returned.success && field === 'success') return '#logs-differ';
   if (!right.returned.success && field !== 'conflictIndex') return '#after-refusal';
   const { log } = wrong.node;
@@ -232,9 +240,9 @@ const hintFor: HintFor<Receiving> = (yours, ours, testCase, { field }) => {
 
 /** For a log that's wrong after a success. */
 function hintForLog(
-  log: readonly Entry[],
-  should: readonly Entry[],
-  before: readonly Entry[],
+  log: readonly LogEntry[],
+  should: readonly LogEntry[],
+  before: readonly LogEntry[],
 ): Hint | undefined {
   if (log.some((entry) => !Number.isInteger(entry?.index))) return undefined;
   const staying = before.filter((entry, n) => entry.term === should[n]?.term);
@@ -245,7 +253,7 @@ function hintForLog(
   return log.length === should.length ? undefined : '#entries-missing';
 }
 
-export const onAppendEntries: FunctionDescription<Receiving> = {
+export const onAppendEntries: FunctionDescription<Receiving, View> = {
   id: 'onAppendEntries',
   exercise: 'append-entries',
   file,

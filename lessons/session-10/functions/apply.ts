@@ -1,11 +1,11 @@
 import * as fc from 'fast-check';
 import type { Command } from '../../../solutions/consensus/messages.ts';
 import type { Outcome } from '../../../solutions/consensus/state-machine.ts';
-import type { FunctionDescription, TestCase } from '../../../src/verify/authoring.ts';
 import { logEntry } from '../../consensus/raft-nodes.ts';
+import type { FunctionDescription } from '../../shared/functions.ts';
 import { callsBefore, int, MONTH_MS, mostly } from '../../shared/inputs.ts';
 import { simplestOf } from '../../shared/simplest-of.ts';
-import type { Operation } from './state-machine.ts';
+import type { MachineCase, Operation } from './state-machine.ts';
 import { command, crowd, isOperation, lookUpAll, MACHINE, machine, viewOfMachine } from './state-machine.ts';
 
 /** A client's request numbers go up, with gaps and repeats. A client that uses the time as its number skips many. */
@@ -34,7 +34,7 @@ const retry = [
 type Numbered = readonly [command: Command, from: { clientId: string; requestId: number } | null];
 
 /** @param first is added to all request numbers */
-function applications(commands: readonly Numbered[], first: number): Operation[] {
+function applications(commands: readonly Numbered[], first: number): Operation<'apply'>[] {
   return commands.map(([each, from], index) => {
     const command = { ...each, ...(from && { ...from, requestId: first + from.requestId }) };
     // Between two entries, there may have been many elections.
@@ -43,15 +43,15 @@ function applications(commands: readonly Numbered[], first: number): Operation[]
   });
 }
 
-function testCaseOf(operations: readonly Operation[]): TestCase {
+function testCaseOf(operations: readonly Operation[]): MachineCase {
   return { given: machine, calls: [...operations, ...lookUpAll(operations.map(({ command }) => command))] };
 }
 
-function retryAfterCrowd(): TestCase {
+function retryAfterCrowd(): MachineCase {
   const operations = applications([retry, ...crowd, retry], 0);
   const first = operations[0]!;
   const again = operations.at(-1)!;
-  const inWords = (outcome: Outcome | undefined) => JSON.stringify([outcome?.result, outcome?.held]);
+  const inWords = (outcome: Outcome | null | undefined) => JSON.stringify([outcome?.result, outcome?.held]);
   again.rule = ({ returned }, yours) =>
     inWords(returned) !== inWords(yours.of(first).returned) && {
       expected: `a client that repeats its request after those of ${crowd.length} other clients should get the same outcome again`,
@@ -79,7 +79,7 @@ function lastOfEach(commands: readonly Numbered[]): Numbered[] {
   return [...new Map(commands.map((numbered) => [numbered[1]?.clientId, numbered])).values()];
 }
 
-export const apply: FunctionDescription = {
+export const apply: FunctionDescription<MachineCase> = {
   id: 'apply',
   exercise: 'apply-once',
   file: MACHINE,
@@ -106,7 +106,7 @@ export const apply: FunctionDescription = {
     if (!isOperation(call)) return undefined;
     const { command } = call;
     const before = callsBefore(call, calls.filter(isOperation));
-    if (!('clientId' in command)) return '#no-request-number';
+    if (command.clientId === undefined) return '#no-request-number';
     // The simplest example begins with request 8, so it has a request 0 only if that number matters.
     if (command.requestId === 0) return '#request-zero';
     if ([...before, call].some(({ at }) => at)) return '#forgotten-in-time';

@@ -1,8 +1,8 @@
-import type { FunctionDescription } from '../../../src/verify/authoring.ts';
 import type { RaftView } from '../../consensus/raft-nodes.ts';
 import { pendingRead, startingWith, stepOf } from '../../consensus/raft-nodes.ts';
 import type { SteppingDown } from '../../session-08/functions/become-follower.ts';
 import { becomeFollower as before } from '../../session-08/functions/become-follower.ts';
+import type { FunctionDescription } from '../../shared/functions.ts';
 import { withOwnReads } from './readers.ts';
 
 /** A read that waits while its leader steps down. Either `becomeFollower` or `confirmReads` refuses it. */
@@ -13,7 +13,7 @@ function whileReading(testCase: SteppingDown): SteppingDown {
   return startingWith(testCase, { node: { ...testCase.node, reads } });
 }
 
-export const becomeFollower: FunctionDescription<SteppingDown> = {
+export const becomeFollower: FunctionDescription<SteppingDown, RaftView> = {
   ...before,
   testCases: before.testCases.map(whileReading).map(withOwnReads),
   rules: {
@@ -29,7 +29,7 @@ export const becomeFollower: FunctionDescription<SteppingDown> = {
     },
   },
   view: (results, testCase) => {
-    const view = before.view!(results, testCase) as RaftView;
+    const view = before.view!(results, testCase);
     delete view.node.reads;
     delete view.effects.reads;
     return view;

@@ -1,23 +1,26 @@
-import {
-  type CaseResults,
-  data,
-  type FunctionDescription,
-  type Hint,
-  type Rules,
-} from '../../../src/verify/authoring.ts';
+import type { RaftNode } from '../../../solutions/consensus/state.ts';
+import type { Hint, Rules } from '../../../src/verify/authoring.ts';
 import type { RaftCase } from '../../consensus/raft-nodes.ts';
-import { noEffects, type RaftNode, raftCall, startingWith, stepOf } from '../../consensus/raft-nodes.ts';
+import { noEffects, raftCall, startingWith, stepOf } from '../../consensus/raft-nodes.ts';
+import { type CaseResults, data, type FunctionDescription } from '../../shared/functions.ts';
 import { busy, busyReader, READS, reading, withOwnReads } from './readers.ts';
 
-const confirm = (node: RaftNode): RaftCase => {
+type Confirming = RaftCase<'confirmReads'>;
+
+const confirm = (node: RaftNode): Confirming => {
   // confirmReads is called after every step, so a node that doesn't lead may have just refused a read.
   const hasRefused = node.state !== 'leader' && node.reads.length === 0;
   const reads = hasRefused ? [data('consensus/effects#ReadAnswer', { id: 7, confirmed: false })] : [];
-  const testCase = raftCall('reads', 'confirmReads', node, {});
+  const testCase = raftCall('reads', 'confirmReads', node);
   return withOwnReads(startingWith(testCase, { effects: { ...noEffects, reads } }));
 };
 
 type Fate = 'confirm' | 'refuse' | 'keep';
+
+interface Handled {
+  id: number;
+  fate: Fate;
+}
 
 /** What has to happen to a read, why, and the hint for code that does something else. */
 function verdictOn(node: RaftNode, { round, readIndex }: RaftNode['reads'][number]): [Fate, string, Hint] {
@@ -33,13 +36,13 @@ function verdictOn(node: RaftNode, { round, readIndex }: RaftNode['reads'][numbe
  * For a read that's lost, doubled, or passed over, rather than judged wrongly.
  * @param previous what happened to the read before it
  */
-function hintForHandling(did: readonly string[], should: Fate, previous: Fate | undefined): Hint | undefined {
+function hintForHandling(did: readonly Fate[], should: Fate, previous: Fate | undefined): Hint | undefined {
   if (did.length > 1) return '#read-stays';
   if (should === 'keep') return did.includes('confirm') ? undefined : '#read-forgotten';
   return previous === should && did.every((fate) => fate === 'keep') ? '#read-skipped' : undefined;
 }
 
-const rules: Rules<[CaseResults, RaftCase]> = {
+const rules: Rules<[CaseResults, Confirming]> = {
   'keeps the answers from earlier in the step': (yours, { call, effects: before }) => {
     const [earlier] = before.reads;
     const { effects } = stepOf(yours.of(call));
@@ -53,11 +56,13 @@ const rules: Rules<[CaseResults, RaftCase]> = {
   },
   'confirms, refuses, or keeps each read': (yours, { call, node: before }) => {
     const { node, effects } = stepOf(yours.of(call));
-    const answered = effects.reads.map(({ id, confirmed }) => ({
-      id,
-      fate: confirmed ? 'confirm' : 'refuse',
-    }));
-    const kept = node.reads.map(({ id }) => ({ id, fate: 'keep' }));
+    const answered = effects.reads.map(
+      ({ id, confirmed }): Handled => ({
+        id,
+        fate: confirmed ? 'confirm' : 'refuse',
+      }),
+    );
+    const kept = node.reads.map(({ id }): Handled => ({ id, fate: 'keep' }));
     const fates = Map.groupBy([...answered, ...kept], ({ id }) => id);
     for (const [position, read] of before.reads.entries()) {
       const [should, why, hint] = verdictOn(before, read);
@@ -74,7 +79,7 @@ const rules: Rules<[CaseResults, RaftCase]> = {
   },
 };
 
-export const confirmReads: FunctionDescription<RaftCase> = {
+export const confirmReads: FunctionDescription<Confirming> = {
   id: 'confirmReads',
   exercise: 'confirm-reads',
   file: READS,

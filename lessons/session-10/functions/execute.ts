@@ -1,14 +1,8 @@
 import * as fc from 'fast-check';
 import type { Command } from '../../../solutions/consensus/messages.ts';
-import {
-  type CaseResults,
-  type FunctionDescription,
-  float,
-  type HintFor,
-  type TestCase,
-} from '../../../src/verify/authoring.ts';
+import { type CaseResults, type FunctionDescription, float, type HintFor } from '../../shared/functions.ts';
 import { lookalikes, withLongPause } from '../../shared/inputs.ts';
-import type { Operation } from './state-machine.ts';
+import type { MachineCase, Operation } from './state-machine.ts';
 import { command, crowd, isOperation, lookUpAll, MACHINE, machine, viewOfMachine } from './state-machine.ts';
 
 /** Values that differ only deep inside. */
@@ -20,7 +14,7 @@ const numbers = [1, float(1), true, [1], [float(1)], { a: 1 }, { a: float(1) }];
 /** Each value is compared with itself and with those that look almost the same. */
 const comparisons = [nested, numbers, ...lookalikes].flatMap((few) =>
   few.flatMap((held) =>
-    few.map((expected) => [
+    few.map((expected): Command[] => [
       { op: 'put', key: 'x', value: held },
       { op: 'cas', key: 'x', value: 'new', expected },
     ]),
@@ -40,7 +34,7 @@ const muchToKeep: Command[] = [
   ...crowd.map((_, index): Command => ({ op: 'put', key: `key${index}`, value: index })),
 ];
 
-const executions = (all: readonly Command[]): TestCase => ({
+const executions = (all: readonly Command[]): MachineCase => ({
   given: machine,
   calls: [
     ...all.map(
@@ -56,7 +50,7 @@ const executions = (all: readonly Command[]): TestCase => ({
 });
 
 /** The calls of `execute` that deleted a key. If there was no such key, nothing was deleted. */
-function deletions(results: CaseResults, { calls }: TestCase): Operation[] {
+function deletions(results: CaseResults, { calls }: MachineCase): Operation[] {
   const keys = new Set<string>();
   return calls.filter(isOperation).filter((call) => {
     const { result, held } = results.of(call).returned ?? {};
@@ -66,7 +60,7 @@ function deletions(results: CaseResults, { calls }: TestCase): Operation[] {
   });
 }
 
-const hintFor: HintFor = (yours, ours, _testCase, { call }) => {
+const hintFor: HintFor<MachineCase> = (yours, ours, _testCase, { call }) => {
   if (!isOperation(call)) return '#key-changed';
   const result = yours.of(call).returned?.result;
   const right = ours.of(call).returned?.result;
@@ -81,14 +75,14 @@ const hintFor: HintFor = (yours, ours, _testCase, { call }) => {
   return value === null ? '#expects-nothing' : '#compare-and-set';
 };
 
-export const execute: FunctionDescription = {
+export const execute: FunctionDescription<MachineCase> = {
   id: 'execute',
   exercise: 'execute',
   file: MACHINE,
   property: '`execute` changes a key only if the command fits what it holds',
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
   parameters: ['command'],
-  testCases: withLongPause(commands.map((all) => executions(all as Command[]))),
+  testCases: withLongPause(commands.map(executions)),
   largest: executions(muchToKeep),
   view: (results, testCase) => viewOfMachine(results, testCase, deletions(results, testCase)),
   hintFor,

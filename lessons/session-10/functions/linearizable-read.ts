@@ -1,16 +1,13 @@
 import * as fc from 'fast-check';
-import {
-  type CaseResults,
-  type FunctionDescription,
-  firstViolation,
-  type Rules,
-} from '../../../src/verify/authoring.ts';
+import type { RaftNode } from '../../../solutions/consensus/state.ts';
+import { firstViolation, type Rules } from '../../../src/verify/authoring.ts';
 import type { RaftCase, Step } from '../../consensus/raft-nodes.ts';
-import { RAFT_DEFAULTS, type RaftNode, raftCall, stepOf } from '../../consensus/raft-nodes.ts';
+import { RAFT_DEFAULTS, raftCall, stepOf } from '../../consensus/raft-nodes.ts';
+import type { CaseResults, FunctionDescription } from '../../shared/functions.ts';
 import { int } from '../../shared/inputs.ts';
 import { busyReader, READS, reading, withOwnReads } from './readers.ts';
 
-type Reading = RaftCase<{ id: number }>;
+type Reading = RaftCase<'linearizableRead'>;
 
 /** A new read, and what a node did with it. */
 interface Read {
@@ -24,7 +21,7 @@ interface Read {
   waiting: RaftNode['reads'][number] | undefined;
 }
 
-function readOf(yours: CaseResults, { call, node: before, inputs: { id } }: Reading): Read {
+function readOf(yours: CaseResults, { call, node: before, inputs: [id] }: Reading): Read {
   const { node: after, effects } = stepOf(yours.of(call));
   const isRefused = effects.reads.some((read) => read.id === id && !read.confirmed);
   const isConfirmed = effects.reads.some((read) => read.id === id && read.confirmed);
@@ -108,8 +105,8 @@ export const linearizableRead: FunctionDescription<Reading> = {
   defaults: RAFT_DEFAULTS,
   testCases: fc
     .tuple(reading, int(7, 9))
-    .map(([node, id]) => withOwnReads(raftCall('reads', 'linearizableRead', node, { id }))),
-  largest: withOwnReads(raftCall('reads', 'linearizableRead', busyReader, { id: 7 })),
+    .map(([node, id]) => withOwnReads(raftCall('reads', 'linearizableRead', node, id))),
+  largest: withOwnReads(raftCall('reads', 'linearizableRead', busyReader, 7)),
   rules: {
     'refuses the read, or lets it wait long enough': (yours, testCase) => {
       const read = readOf(yours, testCase);

@@ -1,18 +1,18 @@
 /** Nodes with reads that are waiting. */
 
 import * as fc from 'fast-check';
-import { like, sample } from '../../../src/verify/authoring.ts';
+import type { RaftNode } from '../../../solutions/consensus/state.ts';
 import type { RaftCase } from '../../consensus/raft-nodes.ts';
 import {
   afterCommitting,
   largeNode,
   noEffects,
   pendingRead,
-  type RaftNode,
   raftNode,
   startingWith,
 } from '../../consensus/raft-nodes.ts';
-import { int } from '../../shared/inputs.ts';
+import { like, sample } from '../../shared/functions.ts';
+import { int, recordOf } from '../../shared/inputs.ts';
 
 export const READS = 'consensus/reads';
 
@@ -20,10 +20,10 @@ export const READS = 'consensus/reads';
 const MAX_SAMPLES = 3;
 
 /** Gives each waiting read the fields that the learner's `linearizableRead` would have added to it. */
-export function withOwnReads<Inputs extends object>(testCase: RaftCase<Inputs>): RaftCase<Inputs> {
+export function withOwnReads<Case extends RaftCase>(testCase: Case): Case {
   const { node } = testCase;
   const samples = node.reads.slice(0, MAX_SAMPLES).map(({ id, readIndex, round }, n) => {
-    const leader = {
+    const leader: RaftNode = {
       ...node,
       state: 'leader',
       leader: node.id,
@@ -31,12 +31,12 @@ export function withOwnReads<Inputs extends object>(testCase: RaftCase<Inputs>):
       round: round - 1,
       reads: [],
     };
-    return [`read${n}`, sample(`${READS}#linearizableRead`, leader, id, noEffects)];
+    return [`read${n}`, sample(`${READS}#linearizableRead`, leader, id, noEffects)] as const;
   });
   const reads = node.reads.map((read, n) =>
     like([`read${Math.min(n, MAX_SAMPLES - 1)}`, 'args', 0, 'reads', 0], read),
   );
-  return { ...startingWith(testCase, { node: { ...node, reads } }), given: Object.fromEntries(samples) };
+  return { ...startingWith(testCase, { node: { ...node, reads } }), given: recordOf(samples) };
 }
 
 /** A node with reads that wait for different rounds. Each one began after the one before. */

@@ -2,7 +2,8 @@
 
 import * as fc from 'fast-check';
 import type { Command } from '../../../solutions/consensus/messages.ts';
-import type { Outcome } from '../../../solutions/consensus/state-machine.ts';
+import type { Held, Outcome } from '../../../solutions/consensus/state-machine.ts';
+import type { CallResult, CallsView } from '../../shared/functions.ts';
 import {
   type Call,
   type CallOf,
@@ -10,8 +11,9 @@ import {
   create,
   resultOf,
   type TestCase,
-} from '../../../src/verify/authoring.ts';
+} from '../../shared/functions.ts';
 import { json, mostly, withOnly } from '../../shared/inputs.ts';
+import type { Given } from '../../shared/solution.ts';
 
 export const MACHINE = 'consensus/state-machine';
 
@@ -23,7 +25,7 @@ const key = mostly(fc.constantFrom('x', 'x', 'y'), fc.constantFrom(...similarKey
 /** Few values, so that a compare-and-set often finds what it expects. */
 const value = fc.oneof(json, fc.constantFrom<unknown>('a', 1, null, { a: 1, b: 2 }, { b: 2, a: 1 }));
 
-export const command = fc.oneof(
+export const command: fc.Arbitrary<Command> = fc.oneof(
   fc.record({ key, value }),
   fc.record({ op: fc.constant('put'), key, value }),
   fc.record({ op: fc.constant('delete'), key }),
@@ -40,18 +42,24 @@ export const crowd = Array.from({ length: 1_100 }, (_, index) => {
 });
 
 /** A call of `execute` or `apply`. */
-export interface Operation extends CallOf<() => Outcome> {
+export type Operation<Name extends 'apply' | 'execute' = 'apply' | 'execute'> = Call<'machine', Name> & {
   command: Command;
+};
+
+type LookUp = CallOf<'machine', 'get'>;
+
+export interface MachineCase extends TestCase {
+  calls: (Operation | LookUp)[];
 }
 
 export const isOperation = (call: Call | undefined): call is Operation =>
-  call !== undefined && 'command' in call;
+  call?.name === 'apply' || call?.name === 'execute';
 
-export const machine = { machine: create(`${MACHINE}#StateMachine`) };
-const lookUp = (key: string): Call => ({ of: 'machine', name: 'get', args: [key], probe: true });
+export const machine: Partial<Given> = { machine: create(`${MACHINE}#StateMachine`) };
+const lookUp = (key: string): LookUp => ({ of: 'machine', name: 'get', args: [key], probe: true });
 
 /** Looks up all keys that the commands may have changed. */
-export function lookUpAll(commands: readonly { key: string }[]): Call[] {
+export function lookUpAll(commands: readonly { key: string }[]): LookUp[] {
   const isUsual = commands.every(({ key }) => ['x', 'y'].includes(key));
   return [...(isUsual ? ['x'] : similarKeys), 'y'].map(lookUp);
 }
@@ -63,13 +71,17 @@ export function lookUpAll(commands: readonly { key: string }[]): Call[] {
  */
 export function viewOfMachine(
   results: CaseResults,
-  { calls }: TestCase,
+  { calls }: MachineCase,
   deleted: readonly Call[] = [],
-): unknown {
-  const compared = calls.map((call) => {
-    const result = resultOf(results.of(call));
+): CallsView {
+  const compared = calls.map((call): CallResult => {
+    const result: CallResult<Partial<Outcome & Held> | null> = resultOf(results.of(call));
     const { returned } = result;
-    let held = withOnly(returned?.held ?? returned, ['value', 'exists', 'version']);
+    let held: Partial<Record<keyof Held, unknown>> | null | undefined = withOnly(returned?.held ?? returned, [
+      'value',
+      'exists',
+      'version',
+    ]);
     if (held?.exists === false && !deleted.includes(call)) held = { ...held, version: undefined };
     // The response to a stale request doesn't have to say what the key holds.
     if (returned?.result === 'stale_request') return { returned: { result: 'stale_request' } };

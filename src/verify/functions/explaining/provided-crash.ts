@@ -8,7 +8,7 @@ import { isObject } from '../../../systems/bodies.ts';
 import type { Fact } from '../../outcome.ts';
 import { findDifference } from '../comparing/difference.ts';
 import { formatName } from '../names.ts';
-import { type Frame, given, type Library, plain } from '../test-case.ts';
+import { type Frame, type Library, plain } from '../test-case.ts';
 import { thrownAtRow } from './account.ts';
 import { parameterName } from './call-text.ts';
 import type { Counterexample } from './counterexample.ts';
@@ -107,7 +107,7 @@ function callRows(name: string, args: readonly unknown[] | undefined, found: Cou
   const changes: string[] = [];
   const texts = args?.map((arg) => {
     if (typeof arg === 'string' && Object.hasOwn(testCase.given ?? {}, arg))
-      return formatValue(given(arg), context);
+      return formatValue({ $: 'given', name: arg }, context);
     const n = isObject(arg) ? outcome.calls[call]!.args.findIndex((each) => isSame(each, arg)) : -1;
     if (n < 0) return formatBriefly(arg, context);
     const parameter = parameterName(call, n, context);

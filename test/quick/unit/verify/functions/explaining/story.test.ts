@@ -4,18 +4,25 @@ import { wrongFunction } from '../../../../../../src/cli/verify/wrong-function.t
 import { accountOf } from '../../../../../../src/verify/functions/explaining/account.ts';
 import { type CallContext, titleOf } from '../../../../../../src/verify/functions/explaining/call-text.ts';
 import type { Violation } from '../../../../../../src/verify/functions/function-check.ts';
-import {
-  type Call,
-  type CallEvent,
-  type CallResults,
-  create,
-  type FakeCall,
-  fake,
-  type Special,
-  systemError,
-  type TestCase,
+import type {
+  Answer,
+  Call,
+  CallEvent,
+  CallResults,
+  FakeCall,
+  Special,
+  SpecialOf,
+  TestCase,
 } from '../../../../../../src/verify/functions/test-case.ts';
 import { WRONG_FUNCTION } from '../../../../../support/outcomes.ts';
+
+let serial = 0;
+const fake = (name: string, ...answers: Answer[]): SpecialOf<'fake'> => ({
+  $: 'fake',
+  name,
+  serial: ++serial,
+  answers,
+});
 
 const send = (...args: unknown[]) => ({ of: 'messaging/retry', name: 'sendIt', args });
 
@@ -46,7 +53,10 @@ function calling(testCase: TestCase, fakes: FakeCall[], about?: Violation['about
 const linesOf = ({ story }: ReturnType<typeof accountOf>) => story.map(({ text, result }) => text + result);
 
 test('fakes with the same name each show their own answer, and faults are told in words', () => {
-  const fakes = [fake('isReady', { returns: true }), fake('isReady', { throws: systemError('ENOSPC') })];
+  const fakes = [
+    fake('isReady', { returns: true }),
+    fake('isReady', { throws: { $: 'system', name: 'ENOSPC' } }),
+  ];
   const testCase = { setBackMs: 500, calls: [send(...fakes)] };
   expect(linesOf(calling(testCase, [callOf(fakes[0]!), callOf(fakes[1]!, 5)]))).toEqual([
     'send_it(is_ready, is_ready)',
@@ -89,7 +99,8 @@ test.each([
 });
 
 test.each([9, 11, 14])('in %i lines, a long story still has its call and its violation', (room) => {
-  const attempt = fake('attempt', { throws: create('shared/rpc-client#NoAnswer', 'silence'), after: 1 });
+  const silence: Special = { $: 'new', class: 'shared/rpc-client#NoAnswer', args: ['silence'] };
+  const attempt = fake('attempt', { throws: silence, after: 1 });
   const fakes = Array.from({ length: 50_000 }, (_, n) => callOf(attempt, 10 * n));
   const account = calling({ calls: [send(attempt)] }, fakes, fakes[300]);
   const failure = { ...WRONG_FUNCTION, account };
