@@ -81,8 +81,8 @@ export type Plain<T> = T extends Objects[Window]
 
 type ErrorName = ErrorClass extends `${string}#${infer Name}` ? Name : never;
 
-/** In our solution, the code of an `HttpError` can be any string. */
-type ErrorCode = Created<'chat/frames#FrameError'>['code'] | 'id_conflict' | 'lease_lost';
+/** The codes that checks ask about. In our solution, a code can be any string. */
+type ErrorCode = 'id_conflict' | 'internal' | 'lease_lost' | 'room_unavailable';
 
 interface Threw
   extends Partial<Pick<Created<'shared/http-error#HttpError'>, 'status'>>,

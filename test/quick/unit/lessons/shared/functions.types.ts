@@ -74,6 +74,8 @@ export const results = [
   yours.of(lease).returned?.leaseID,
   // @ts-expect-error an error's field
   yours.of(lease).threw?.stauts,
+  // @ts-expect-error an error's code
+  yours.of(lease).threw?.code === 'lease_lots',
   // @ts-expect-error an error's class
   hasThrown(yours.of(lease), 'HTTPError'),
   // @ts-expect-error a fake
