@@ -14,6 +14,14 @@ body:
       description: Leave out links to your own book, because they contain a secret.
       render: text
   - type: textarea
+    id: debug
+    attributes:
+      label: If it hangs, is slow, or can't start your nodes, its debug log
+      description: >-
+        Run it again like this, and paste debug.txt: `NODE_DEBUG="dsc*" npx dsc start 2> debug.txt`.
+        In PowerShell: `$env:NODE_DEBUG = "dsc*"; npx dsc start 2> debug.txt; $env:NODE_DEBUG = $null`.
+      render: text
+  - type: textarea
     id: doctor
     attributes:
       label: The output of npx dsc doctor

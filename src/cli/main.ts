@@ -1,5 +1,6 @@
 import { CommanderError } from 'commander';
 import { findIncident, refuseRoot } from '../course/workspace/workspace.ts';
+import { debugPrograms } from '../machine/debug.ts';
 import { cacheNotice } from '../machine/files/cache-folder.ts';
 import { pruneCache } from '../machine/files/prune-cache.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
@@ -7,6 +8,8 @@ import { type Context, changed, processContext } from './context.ts';
 import { BrokenPipe } from './program/interruption.ts';
 import { buildProgram, type CommandName, type Dispatch, type OptionsOf } from './program/program.ts';
 import { currentWorkspace, mentionOtherVersion } from './session/upgrade.ts';
+
+debugPrograms();
 
 /**
  * Errors that mean a command ended early: Ctrl-C in a prompt or during its work, or a reader that closed the

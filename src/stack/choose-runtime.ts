@@ -1,3 +1,4 @@
+import { debug } from '../machine/debug.ts';
 import type { Build } from './compose/model.ts';
 import { readStages, type Stage } from './docker/dockerfile.ts';
 import type { DockerEngine } from './docker/engine.ts';
@@ -73,6 +74,7 @@ function offeringProcesses(cause: DockerProblem): DockerProblem {
  * @throws DockerProblem if its engine isn't responding
  */
 export async function reopenRuntime(name: RuntimeName, project: string, home: string): Promise<Runtime> {
+  debug('runtime', `runtime ${name}: the nodes were started with it`);
   if (name === 'process') {
     const { ProcessRuntime } = await import('./process/runtime.ts');
     return new ProcessRuntime(home);
@@ -92,16 +94,18 @@ export async function reopenRuntime(name: RuntimeName, project: string, home: st
 
 async function docker(
   engine: DockerEngine,
-  { home, builds, report, signal }: RuntimeOptions,
+  { requested, home, builds, report, signal }: RuntimeOptions,
   languages: readonly BaseLanguage[],
 ): Promise<RuntimeChoice> {
   const { ensureBaseImages } = await import('./docker/base-images.ts');
   const { DockerRuntime } = await import('./docker/runtime.ts');
   // The arguments have any image that the learner chose, whether in the shell or in `.env`.
   const environment = builds[0]?.args ?? {};
+  const note = `runtime docker: ${engine.description}`;
+  debug('runtime', `${note}: ${requested ? 'you chose it' : 'it responds'}`);
   return {
     name: 'docker',
-    note: `runtime docker: ${engine.description}`,
+    note,
     ...(await ensureBaseImages(engine, languages, { report, signal, environment })),
     make: (project) => new DockerRuntime(engine, project, home),
   };
@@ -109,9 +113,11 @@ async function docker(
 
 async function processes({ home, guest }: RuntimeOptions, because: string): Promise<RuntimeChoice> {
   const { ProcessRuntime } = await import('./process/runtime.ts');
+  const note = `runtime process (local processes, no containers): ${because}`;
+  debug('runtime', note);
   return {
     name: 'process',
-    note: `runtime process (local processes, no containers): ${because}`,
+    note,
     warnings: [],
     variables: {},
     make: () => new ProcessRuntime(home, guest),

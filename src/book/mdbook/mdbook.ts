@@ -3,6 +3,7 @@ import { constants, getPriority, setPriority } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { execa } from 'execa';
 import { rethrowIfBug } from '../../machine/bugs.ts';
+import { WITHOUT_DEBUG } from '../../machine/debug.ts';
 import { cacheFolder } from '../../machine/files/cache-folder.ts';
 import { move, removeFolder } from '../../machine/files/files.ts';
 import { withLock } from '../../machine/files/lock.ts';
@@ -157,7 +158,7 @@ export async function buildBook(options: {
   const aside = `${target}.building`;
   // mdBook starts the preprocessor as "node", which must be the Node that's running now.
   const PATH = [dirname(process.execPath), process.env.PATH].join(delimiter);
-  const env = { ...(await repositoryLinks(source)), PATH, NO_COLOR: '1' };
+  const env = { ...(await repositoryLinks(source)), ...WITHOUT_DEBUG, PATH, NO_COLOR: '1' };
   try {
     const built = await runBehind(mdbook, ['build', source, '--dest-dir', aside], signal, env);
     signal?.throwIfAborted();

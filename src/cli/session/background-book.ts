@@ -3,6 +3,7 @@ import { mkdir, open, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findServer, type ServedBook } from '../../book/server/served-book.ts';
 import { stateFolder } from '../../course/workspace/workspace.ts';
+import { WITHOUT_DEBUG } from '../../machine/debug.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { until } from '../../machine/wait.ts';
 import { commandWords } from '../program/program.ts';
@@ -23,7 +24,8 @@ export async function serveInBackground(workspace: string): Promise<ServedBook> 
   const output = await open(log, 'w');
   const args = [packagePath('bin', 'dsc.js'), ...commandWords('book', { open: false, untilStop: true })];
   const stdio = ['ignore', 'ignore', output.fd] as const;
-  const child = spawn(process.execPath, args, { cwd: workspace, detached: true, stdio: [...stdio] });
+  const env = { ...process.env, ...WITHOUT_DEBUG };
+  const child = spawn(process.execPath, args, { cwd: workspace, env, detached: true, stdio: [...stdio] });
   // A server that can't be started is reported below, like one that doesn't respond.
   child.on('error', () => {});
   child.unref();

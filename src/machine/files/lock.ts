@@ -4,6 +4,7 @@ import { hostname } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import * as v from 'valibot';
+import { debugStep } from '../debug.ts';
 import { parseJson } from '../json.ts';
 import { orUndefined } from '../or-undefined.ts';
 import { identify, processState } from '../processes/processes.ts';
@@ -74,10 +75,13 @@ export async function withLock<T>(
   options: LockOptions = {},
 ): Promise<T> {
   const file = join(directory, options.name ?? USUAL_NAME);
+  const end = debugStep('lock', `taking ${file}`);
   try {
     await mkdir(directory, { recursive: true });
     await acquire(file, command, options);
+    end('taken');
   } catch (error) {
+    end('not taken');
     if (!options.optional || error instanceof UserError || options.signal?.aborted) throw error;
     return work();
   }
@@ -106,12 +110,15 @@ export async function waitForHolder(
 ): Promise<void> {
   const file = join(directory, name);
   let holder = await liveHolder(file);
-  if (holder?.notice) onWait?.(holder.notice);
+  if (!holder?.notice) return;
+  onWait?.(holder.notice);
+  const end = debugStep('lock', `waiting for process ${holder.pid}, which holds ${file}`);
   while (holder?.notice) {
     if (holder.machine !== machineId() || isSuspended(holder)) throw busy(file, holder);
     await pause(RETRY_MS, undefined, { signal });
     holder = await liveHolder(file);
   }
+  end('done');
 }
 
 async function acquire(file: string, command: string, options: LockOptions): Promise<void> {

@@ -1,4 +1,5 @@
 import type Dockerode from 'dockerode';
+import { debugStep, isDebugging } from '../../machine/debug.ts';
 import type { Environment } from './client-config.ts';
 import { type EngineAddress, engineAddresses, type MissingContext } from './engine-address.ts';
 
@@ -77,6 +78,7 @@ async function connect(
   const remoteHost = ['tcp:', 'http:', 'https:', 'ssh:'].includes(url.protocol) ? url.hostname : '';
   const isLocal = ['', 'localhost', LOOPBACK, '[::1]'].includes(remoteHost);
   const docker = new Docker(connection(address, url, environment));
+  if (isDebugging('docker')) debugCalls(docker);
   await ask(docker, 'ping', PING_WITHIN_MS);
   const version = await ask<Version>(docker, 'version', VERSION_WITHIN_MS);
   const product = version.Components?.some(({ Name }) => Name.startsWith('Podman')) ? 'Podman' : 'Docker';
@@ -84,11 +86,31 @@ async function connect(
     found: true,
     docker,
     product,
-    description: `${product} ${version.Version.split('+')[0]} at ${address.url}`,
+    description: `${product} ${version.Version.split('+')[0]} at ${withoutLogin(address.url)}`,
     url: address.url,
     host: isLocal ? LOOPBACK : remoteHost,
     isLocal,
     architecture: version.Arch,
+  };
+}
+
+/** An address as it's shown. People paste dsc's output into bug reports. */
+function withoutLogin(url: string): string {
+  return url.replace(/^(tcp|https?|ssh):\/\/.*@/is, '$1://');
+}
+
+/**
+ * Logs every call, but not its query, headers, or body, which have logins and variables. For a stream, the time is
+ * until it opens.
+ */
+function debugCalls({ modem }: Dockerode): void {
+  const dial = modem.dial.bind(modem);
+  modem.dial = (request, callback) => {
+    const end = debugStep('docker', `${request.method} ${request.path.split('?')[0]}`);
+    dial(request, (error: (NodeJS.ErrnoException & { statusCode?: number }) | null, result) => {
+      end(error ? String(error.statusCode ?? error.code ?? 'failed') : 'ok');
+      callback?.(error, result);
+    });
   };
 }
 
@@ -137,7 +159,8 @@ async function ask<T>(docker: Dockerode, what: 'ping' | 'version', timeoutMs: nu
 
 /** Undefined if a default socket doesn't exist, which isn't worth reporting. */
 function explain(address: EngineAddress, error: NodeJS.ErrnoException): NoEngine | undefined {
-  const { url, source } = address;
+  const { source } = address;
+  const url = withoutLogin(address.url);
   const socket = url.startsWith('unix://') ? url.slice('unix://'.length) : url;
   const named = source ? `${source} says ${url}, but ` : '';
   const correct = source
