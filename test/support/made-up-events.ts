@@ -207,7 +207,7 @@ function madeUpVerify(now: number): ClusterEvent[] {
     ms: 1_204,
     attempts: 1,
     facts: [],
-    hint: 'Who may vote, and how many times?',
+    hints: ['Who may vote, and how many times?', 'Look at `votedFor`.'],
   });
   const rows = Array.from({ length: 9 }, (_, at) => ({
     at: at * 150,
