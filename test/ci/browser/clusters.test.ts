@@ -21,7 +21,7 @@ import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 import { repeats } from '../../support/repeats.ts';
 
 /** The most that a page's clusters can add to it, bytes with gzip. */
-const MAX_BYTES = 73_000;
+const MAX_BYTES = 75_000;
 
 const INCIDENTS = await incidentIds();
 

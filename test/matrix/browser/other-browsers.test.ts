@@ -1,5 +1,9 @@
 import { expect, onTestFinished, test } from 'vitest';
+import { serveBook } from '../../../src/book/server/serve.ts';
 import { BROWSERS, openTab } from '../../support/browsers.ts';
+import { MadeUpCluster } from '../../support/made-up-cluster.ts';
+import { madeUpEvents } from '../../support/made-up-events.ts';
+import { builtBook } from '../../support/rendered-book.ts';
 import { serveSite } from '../../support/site.ts';
 
 test.for(BROWSERS)("in %s, a figure's nodes replace a leader that the reader kills", async (browser) => {
@@ -15,4 +19,20 @@ test.for(BROWSERS)("in %s, a figure's nodes replace a leader that the reader kil
   await expect.poll(leadersTerm).toBe(1);
   await tab.click("//button[contains(., 'Kill the leader')]");
   await expect.poll(leadersTerm).toBeGreaterThan(1);
+});
+
+test.for(BROWSERS)('in %s, the panel shows the nodes, and injects a fault', async (browser) => {
+  const cluster = new MadeUpCluster();
+  cluster.begin(madeUpEvents('raft', Date.now()));
+  const server = await serveBook(await builtBook(), 0, cluster);
+  onTestFinished(() => server.close());
+  const tab = await openTab(browser);
+  onTestFinished(async () => void (await tab.close()));
+  const panelText = () => tab.evaluate<string>("document.querySelector('#live-panel')?.innerText ?? ''");
+  await tab.goTo(`${server.url}/promises/consensus.html`);
+  await expect.poll(panelText).toContain('Your nodes, live');
+  await tab.evaluate("document.querySelector('#ui-toggle[aria-expanded=false]')?.click()");
+  await expect.poll(panelText).toContain('Terms, votes, and logs');
+  await tab.click("//button[@aria-label='Kill node2']");
+  await expect.poll(panelText).toContain('node2 was killed');
 });
