@@ -14,6 +14,8 @@ const env = process.argv.includes('--coverage') ? { TESTS_RUN_SOURCES: '1' } : {
  */
 function project(name: string, folders: string, groupOrder: number) {
   return {
+    // tsconfig.json says the same, but Vitest ignores it for src/web, which it excludes.
+    oxc: { jsx: { importSource: 'preact' } },
     test: {
       name,
       env,
