@@ -12,12 +12,12 @@ const OUTCOMES: Readonly<Record<string, string>> = {
   abandoned: 'caller gave up',
 };
 
-/** What happened to a message: `200`, `cut`, `200 · no, delayed 120 ms`. */
+/** What happened to a message: `200`, `cut`, `200 · no, delayed 120 ms`. Empty if that isn't known. */
 export function fateWords(message: MessageEvent): string {
   const { outcome, method, faults, sentAt, deliveredAt, delayMs } = message;
   if (outcome === 'responded') return [statusWords(message), ...faults].join(', ');
   // A node traces a client's request, but not its response.
-  if (outcome === 'delivered' && method !== FRAME) return 'response unknown';
+  if (outcome === 'delivered' && method !== FRAME) return '';
   if (isOverdue(message)) return 'on its way, caller gave up';
   if (outcome === 'abandoned' && delayMs > 0)
     return `arrived after ${Math.round(deliveredAt! - sentAt)} ms, caller gave up`;
