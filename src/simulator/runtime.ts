@@ -62,6 +62,8 @@ interface Options {
 export class SimulatedRuntime implements Runtime {
   readonly name = 'simulated';
   readonly changes: StateChange[] = [];
+  /** When each service's data was last deleted, epoch ms. */
+  readonly wipedAt: Record<string, number> = {};
   /** The lines that each service has printed, across restarts. */
   readonly outputs = new Map<string, string[]>();
   readonly #world: World;
@@ -237,6 +239,7 @@ export class SimulatedRuntime implements Runtime {
 
   async wipeData(service: string): Promise<void> {
     this.#world.disk.wipe(dataOf(service));
+    this.wipedAt[service] = EPOCH + this.#world.scheduler.now;
   }
 
   async remove(): Promise<void> {

@@ -124,6 +124,7 @@ export class BareStack {
     // Wait for all of them even if one fails: a node that's still starting would escape the cleanup.
     await Promise.allSettled(changing);
     await Promise.all(changing);
+    if (options.fresh) this.afterWipe(this.services);
     await this.save();
     try {
       await this.#ready(services, options.signal);
@@ -151,7 +152,10 @@ export class BareStack {
   ): Promise<void> {
     this.url(name);
     await this.runtime.kill(name);
-    if (options.wipe) await this.runtime.wipeData(name, this.disk);
+    if (options.wipe) {
+      await this.runtime.wipeData(name, this.disk);
+      this.afterWipe([name]);
+    }
     await this.start(name, options.settings);
   }
 
@@ -232,6 +236,9 @@ export class BareStack {
   writeData(name: string, path: string, content: Buffer): Promise<void> {
     return this.runtime.writeData(name, path, content, this.disk);
   }
+
+  /** Called after the data of these nodes has been deleted in one step. */
+  protected afterWipe(_names: readonly string[]): void {}
 
   /** @returns a heading for the node's log, if this start needs one */
   protected async beforeStart(_service: Service): Promise<string | undefined> {

@@ -91,7 +91,8 @@ async function removeStack(
 
 /** Deletes a home folder's records of its stack and faults. */
 export async function removeRecords(home: string): Promise<void> {
-  for (const name of ['stack.json', 'faults.json']) await rm(join(home, name), { force: true });
+  for (const name of ['stack.json', 'faults.json', 'violations.json'])
+    await rm(join(home, name), { force: true });
 }
 
 /**

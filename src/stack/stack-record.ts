@@ -14,6 +14,11 @@ export type StackRecord = v.InferOutput<typeof StackRecordSchema>;
 
 const StringsSchema = v.record(v.string(), v.string());
 
+const TimesSchema = v.record(v.string(), v.number());
+
+/** What has happened to the learner's nodes. */
+export type NodeHistory = Required<Pick<StackRecord, 'startedAt' | 'wipedAt' | 'code'>>;
+
 const StackRecordSchema = v.object({
   runtime: RuntimeNameSchema,
   /** The Compose file that the nodes were started with, with each node's settings filled in. */
@@ -31,6 +36,9 @@ const StackRecordSchema = v.object({
   code: v.exactOptional(StringsSchema),
   /** The `codeVersion` of all code that has run on the learner's data since that was last empty. */
   ranOnData: v.exactOptional(v.array(v.string())),
+  /** For each service, when it was last started on the learner's data, and when that was last deleted, epoch ms. */
+  startedAt: v.exactOptional(TimesSchema),
+  wipedAt: v.exactOptional(TimesSchema),
   /** For each service, whether it was last started on the checks' disk. */
   onScratch: v.exactOptional(v.record(v.string(), v.boolean())),
   /** See `Stack.isLent`. */
@@ -51,6 +59,11 @@ const RecordFileSchema = v.object({
 /** Where a stack's record is. It changes whenever nodes are started. */
 export function recordFile(home: string): string {
   return join(home, 'stack.json');
+}
+
+/** Where screens keep the safety violations that they've proved about a stack's nodes. */
+export function violationsFile(home: string): string {
+  return join(home, 'violations.json');
 }
 
 /**

@@ -26,7 +26,7 @@ import {
   type Runtime,
   type RuntimeName,
 } from './runtime.ts';
-import { readStackRecord, type StackRecord, writeStackRecord } from './stack-record.ts';
+import { type NodeHistory, readStackRecord, type StackRecord, writeStackRecord } from './stack-record.ts';
 import { ImageProblem } from './startup/image-problem.ts';
 import { NodeDidNotStart } from './startup/node-did-not-start.ts';
 
@@ -65,11 +65,13 @@ export function nodesStopped(): UserError {
 /** The part of the record that only `Stack` uses. */
 type State = Required<
   Pick<StackRecord, 'settings' | 'nodeSettings' | 'built' | 'code' | 'ranOnData' | 'onScratch' | 'isLent'>
->;
+> &
+  NodeHistory;
 
 /** The live cluster described by a Compose file. It has a home folder, where later commands find it. */
 export class Stack extends BareStack {
-  readonly #home: string;
+  /** See `StackOptions.home`. */
+  readonly home: string;
   #state: State;
 
   private constructor(
@@ -80,7 +82,7 @@ export class Stack extends BareStack {
   ) {
     super(model, record.placement, runtime, new LedgerFile(home));
     Object.assign(this.started, record.started);
-    this.#home = home;
+    this.home = home;
     this.#state = stateOf(record);
   }
 
@@ -99,7 +101,7 @@ export class Stack extends BareStack {
     const runtime = await options.runtime(model.project);
     const built = await versionsOf(model.services);
     const earlier = await readStackRecord(home);
-    const { nodeSettings, ranOnData } = stateOf((keepData && earlier) || {});
+    const { nodeSettings, ranOnData, wipedAt } = stateOf((keepData && earlier) || {});
     for (const [node, own] of Object.entries(nodeSettings))
       await fillIn(model, node, { ...settings, ...own });
     try {
@@ -125,7 +127,7 @@ export class Stack extends BareStack {
         const stack = new Stack(
           home,
           model,
-          { placement, started: {}, settings, nodeSettings, built, ranOnData },
+          { placement, started: {}, settings, nodeSettings, built, ranOnData, wipedAt },
           runtime,
         );
         await stack.save();
@@ -267,7 +269,7 @@ export class Stack extends BareStack {
    */
   async hasSuspectData({ number, inMemory }: Lesson): Promise<boolean> {
     if (inMemory) return false;
-    const passed = await readPassedCode(this.#home, number);
+    const passed = await readPassedCode(this.home, number);
     const hasPassed = (version: string) => passed.includes(version);
     if (passed.length === 0 || this.#state.ranOnData.every(hasPassed)) return false;
     return Object.values(await versionsOf(this.model.services)).every(hasPassed);
@@ -277,9 +279,36 @@ export class Stack extends BareStack {
   async wipe(names: readonly string[]): Promise<void> {
     await Promise.all(names.map((name) => this.runtime.kill(name)));
     await Promise.all(names.map((name) => this.runtime.wipeData(name, this.disk)));
+    this.afterWipe(names);
     // A node that keeps its data can copy it back to the others.
     if (this.services.every((name) => names.includes(name))) this.#state.ranOnData = [];
     await this.save();
+  }
+
+  protected override afterWipe(names: readonly string[]): void {
+    // The same time for all nodes means that none of them kept its data meanwhile.
+    const at = Date.now();
+    if (this.disk === 'own') for (const name of names) this.#state.wipedAt[name] = at;
+  }
+
+  /**
+   * What the record says right now. `wipe` is in it before the nodes respond again.
+   * @returns undefined while the checks have the nodes, if they were started by hand, or if the stack has been replaced
+   */
+  async history(): Promise<NodeHistory | undefined> {
+    const record = await this.#ownRecord();
+    return record && !record.isLent ? stateOf(record) : undefined;
+  }
+
+  /** Whether `docker compose` has replaced any of its containers. */
+  async isReplacedByHand(): Promise<boolean> {
+    const containers = (await this.runtime.containers?.()) ?? [];
+    return containers.some(({ createdBy }) => createdBy !== 'dsc');
+  }
+
+  async #ownRecord(): Promise<StackRecord | undefined> {
+    const record = await readStackRecord(this.home);
+    return record?.placement.control?.token === this.placement.control?.token ? record : undefined;
   }
 
   override async hasLostPort(name: string): Promise<boolean> {
@@ -318,12 +347,12 @@ export class Stack extends BareStack {
       if (this.isLent) await this.restore();
       return work();
     };
-    return withLock(this.#home, command, locked, { ...BREAKING, ...options });
+    return withLock(this.home, command, locked, { ...BREAKING, ...options });
   }
 
   /** Restores the nodes if dsc was killed while the checks had them. */
   async recover(): Promise<void> {
-    if (!this.isLent || (await isLocked(this.#home, BREAKING.name))) return;
+    if (!this.isLent || (await isLocked(this.home, BREAKING.name))) return;
     const options = { notice: 'dsc is starting your nodes again.', onWait() {} };
     await this.undisturbed('verify', async () => {}, options);
   }
@@ -332,15 +361,15 @@ export class Stack extends BareStack {
   async waitForChecks(waiting: Waiting): Promise<void> {
     await this.reload();
     if (!this.isLent) return;
-    await waitForHolder(this.#home, { ...waiting, name: BREAKING.name });
+    await waitForHolder(this.home, { ...waiting, name: BREAKING.name });
     await this.reload();
     await this.recover();
   }
 
   /** Takes over what other commands have changed since this one read the record, unless they've replaced the stack. */
   async reload(): Promise<void> {
-    const record = await readStackRecord(this.#home);
-    if (!record || record.placement.control?.token !== this.placement.control?.token) return;
+    const record = await this.#ownRecord();
+    if (!record) return;
     Object.assign(this.model, record.model);
     Object.assign(this.placement, record.placement);
     Object.assign(this.started, record.started);
@@ -411,7 +440,7 @@ export class Stack extends BareStack {
   /** Removes the stack and everything that it created. */
   async remove(): Promise<void> {
     await this.runtime.remove();
-    await removeRecords(this.#home);
+    await removeRecords(this.home);
     await unregisterStack(this.project);
   }
 
@@ -430,6 +459,7 @@ export class Stack extends BareStack {
     if (name in code && code[name] !== version) news.push(HEADINGS.newCode);
     if (version) code[name] = version;
     if (version && !isChecked && !ranOnData.includes(version)) ranOnData.push(version);
+    if (!isChecked) this.#state.startedAt[name] = Date.now();
     onScratch[name] = isChecked;
     return news.length > 0 ? logHeading(news.join('; ')) : undefined;
   }
@@ -439,7 +469,7 @@ export class Stack extends BareStack {
     const { name: runtime } = this.runtime;
     if (this.isByHand) return;
     const { model, placement, started } = this;
-    await writeStackRecord(this.#home, { runtime, model, placement, started, ...this.#state });
+    await writeStackRecord(this.home, { runtime, model, placement, started, ...this.#state });
   }
 }
 
@@ -449,10 +479,12 @@ function stateOf({
   built = {},
   code = {},
   ranOnData = [],
+  startedAt = {},
+  wipedAt = {},
   onScratch = {},
   isLent = false,
 }: Partial<State>): State {
-  return { settings, nodeSettings, built, code, ranOnData, onScratch, isLent };
+  return { settings, nodeSettings, built, code, ranOnData, startedAt, wipedAt, onScratch, isLent };
 }
 
 /** Gives one node of the model the environment that the Compose file has with these settings. */

@@ -29,8 +29,12 @@ export function listWords(names: readonly string[]): string {
 
 /** A rule that the nodes' own answers prove to be broken. */
 export interface Violation {
-  /** One sentence: `node1 and node3 both lead in term 4.` */
+  /** One sentence: `node1 and node3 both led in term 4.` */
   text: string;
+  /** When it was proved, epoch ms. Absent if it's marked only while the nodes show it. */
+  at?: number;
+  /** The section of the book that has the rule. */
+  chapter: string;
   /** What gets a mark: a node itself, or with `at`, one of its keys, or a position in its log. */
   places: { node: string; at?: string | number }[];
 }

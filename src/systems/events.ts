@@ -64,6 +64,8 @@ export interface NoteEvent {
   fault?: FaultReference;
   /** Set on the fault that starts a node again. */
   isRestart?: true;
+  /** Set on such a fault if it deletes the node's data first. */
+  isWipe?: true;
   /** Set if it ends the faults before it, except for kills. */
   isHeal?: true;
 }

@@ -1,4 +1,6 @@
+import { parseBody } from '../machine/parse-body.ts';
 import { UNKNOWN } from './display.ts';
+import type { Fields } from './message.ts';
 
 export const ROLES = ['leader', 'candidate', 'follower'] as const;
 
@@ -33,8 +35,11 @@ export interface PolledCluster {
   /** What /health said, by node. */
   health: ReadonlyMap<string, Record<string, unknown>>;
   asker: Asker;
-  /** Set during a check and in a figure, where a probe mustn't make a node write to its disk. */
-  mustNotSync?: boolean;
+  /**
+   * Reads a node's journal from its disk. It's set during a check and in a figure, where a probe mustn't send a request
+   * that makes a node write to its disk.
+   */
+  journal?(node: string): Promise<Fields[]>;
 }
 
 /** Finds out what matters in a system by asking its nodes. A node that doesn't respond is not an error. */
@@ -45,6 +50,14 @@ export interface Probe<View> {
    */
   readonly askGivenCodeOnly: boolean;
   poll(cluster: PolledCluster): Promise<View>;
+}
+
+/** The records of a node's journal, which is the only file on its disk. @param files their contents, by path */
+export function journalIn(files: ReadonlyMap<string, unknown>): Fields[] {
+  const [file = ''] = files.values();
+  // What follows the last line break is a line that hasn't been written completely.
+  const lines = String(file).split('\n').slice(0, -1);
+  return lines.map((line) => Object(parseBody(line)));
 }
 
 /** A field of a response if it's a number; otherwise nothing. */

@@ -1,6 +1,7 @@
 import type { Wait } from '../simulator/browser/page-process.ts';
 import type { SimulatedService } from '../simulator/runtime.ts';
 import type { ProxyMessage } from '../stack/proxy/protocol.ts';
+import type { Claim, SafetyRule } from './claims.ts';
 import type { KeyRing, Logs, Note, Person, SystemTable, TimerView, Violation } from './display.ts';
 import type { Fields, ParsedMessage, Summary } from './message.ts';
 import type { NodeState, PolledCluster, Probe, Role } from './probe.ts';
@@ -42,12 +43,18 @@ export interface System<View extends { kind: string }> {
   /** For nodes that run in a page. */
   inspector(inside: Inside): Inspector<View>;
 
+  /** For a system with leaders and a replicated log. What its nodes claim is compared over time. */
+  safety?: {
+    /** The section of the book that has each rule. */
+    chapters: Record<SafetyRule, string>;
+    /** The entries that the nodes say are committed. */
+    commits(view: View): Claim[];
+  };
   /**
-   * The rules that these answers prove to be broken, with one sentence for each rule. The nodes answered at different
+   * Other rules that a view proves to be broken, with one sentence for each rule. The nodes answered at different
    * moments, so only what can never happen counts, and not what can't happen at the same time.
-   * @param view undefined if there's none yet
    */
-  violations(view: View | undefined, nodes: readonly NodeState[]): Violation[];
+  violations?(view: View): Violation[];
 
   // What's shown of it. A figure shows the ring or the logs, if there are any, and otherwise the table.
 

@@ -18,3 +18,8 @@ export function systemNamed(name: string): System<SystemView> {
 export function systemOf({ kind }: SystemView): System<SystemView> {
   return Object.values<System<SystemView>>(SYSTEMS).find(({ views }) => views.includes(kind))!;
 }
+
+/** Whether a session's nodes elect a leader. */
+export function hasLeaders(system: string, session: number): boolean {
+  return systemNamed(system).roles(session).includes('leader');
+}

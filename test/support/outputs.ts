@@ -10,6 +10,7 @@ import type { listRuns } from '../../src/observe/recording/runs.ts';
 import type { Election } from '../../src/session/faults/election.ts';
 import type { NodeStatus } from '../../src/stack/bare-stack.ts';
 import type { FaultInForce } from '../../src/stack/faults/in-force.ts';
+import type { Violation } from '../../src/systems/display.ts';
 import type { Outcome } from '../../src/verify/outcome.ts';
 import type { toJson } from '../../src/verify/report/reporters.ts';
 import type { CheckResult } from '../../src/verify/result.ts';
@@ -31,6 +32,7 @@ export interface StatusOutput {
   proxied: boolean;
   nodes: NodeStatus[];
   faults: FaultInForce[];
+  violations: Violation[];
   settings: Record<string, Record<string, string>>;
   code: RunningCode['kind'];
   oldCode: string[];

@@ -1,6 +1,7 @@
 import { titleOf } from '../../course/workspace/track.ts';
 import { ExitCode, inOneLine } from '../../machine/user-error.ts';
 import { codeNotes, runningCode } from '../../observe/live/running-code.ts';
+import { violationsNow } from '../../observe/live/stack-observer.ts';
 import { roleIn } from '../../observe/model/known-nodes.ts';
 import { leaderWords, moreIn } from '../../observe/model/node-view.ts';
 import { checkDeployment, type Deployment } from '../../session/deployment.ts';
@@ -16,16 +17,17 @@ import { parseTrace } from '../../systems/trace-line.ts';
 import type { Context } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { paragraph, wrapProse } from '../output/paragraph.ts';
+import { violationLines } from '../output/violations.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { obstacleTexts } from '../session/deployment-text.ts';
 
 /** Enough for an exception with its stack trace. */
 const LAST_LINES = 50;
 
-/** `dsc status`: shows the state of each node, and the faults in force. */
+/** `dsc status`: shows the state of each node, the rules that they've broken, and the faults in force. */
 export async function run(options: OptionsOf<'status'>, context: Context): Promise<ExitCode> {
   const { target, stack } = await requireStack(context.cwd);
-  const [nodes, faults, proxied, outdated, code, settings] = await Promise.all([
+  const [nodes, faults, proxied, outdated, code, settings, violations] = await Promise.all([
     stack.status(),
     stack.faults.inForce(),
     // Whatever is wrong with the proxy, this command has to show the nodes.
@@ -33,6 +35,7 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
     stack.outdatedProxy(),
     runningCode(stack, target),
     changedSettings(stack, target.lesson),
+    violationsNow({ ...target, stack }, context.signal),
   ]);
   const isChecked = code.kind === 'checks';
   const { deployIt } = target.lesson;
@@ -47,6 +50,7 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
         proxied,
         nodes,
         faults,
+        violations,
         settings,
         code: code.kind,
         oldCode: code.kind === 'old' ? code.nodes : [],
@@ -68,6 +72,7 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
     const why = !isChecked && (await whyItExited(node, stack, faults));
     if (why) context.print(paragraph('    ', why, context.width));
   }
+  context.print(...violationLines(violations, context));
   for (const fault of faults.map(describe)) {
     context.print(paint.yellow(paragraph('  ⚡ ', fault, context.width)));
   }

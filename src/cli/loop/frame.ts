@@ -9,6 +9,7 @@ import type { Context } from '../context.ts';
 import { renderError } from '../output/error.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
 import { FOLD, heightOf, stacked } from '../output/rows.ts';
+import { violationLines } from '../output/violations.ts';
 import { impactEvents } from '../verify/impact-summary.ts';
 import type { Activity } from './after-pass.ts';
 import { bestRunOf, impactNotice, impactPage } from './impact-text.ts';
@@ -35,6 +36,7 @@ export function frameOf(state: LoopState, context: Context): Frame {
     title: `${place.filter(Boolean).join(', ')} · ${title}`,
     body: (room) => bodyOf(state, room, context),
     fromEnd: page ? page.content.name === 'impact' : Boolean(error || link || activity || endsWithTimeline),
+    brokenRules: violationLines(state.violations ?? [], context),
     busy,
     notice: impact && !page ? impactNotice(impact, context) : undefined,
     waiting: state.code?.kind === 'solution' ? WAITING_BESIDE_SOLUTION : WAITING,

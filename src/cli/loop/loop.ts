@@ -20,11 +20,13 @@ import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
 import { runningCode } from '../../observe/live/running-code.ts';
+import { savedViolations } from '../../observe/live/safety-watch.ts';
+import { violationsIn } from '../../observe/model/violations.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import { findTarget, ownStack } from '../../session/session-target.ts';
 import { findTypeErrors } from '../../session/type-errors.ts';
 import { type SessionClient, verifySession } from '../../session/verify-session.ts';
-import { recordFile } from '../../stack/stack-record.ts';
+import { recordFile, violationsFile } from '../../stack/stack-record.ts';
 import type { Engine } from '../../verify/engine.ts';
 import { takeHint } from '../commands/hint.ts';
 import { type Context, changed } from '../context.ts';
@@ -106,9 +108,9 @@ class Loop {
     const files = await this.#watchFiles();
     const onResize = () => this.#send({ type: 'resized' });
     context.stdout.on('resize', onResize);
-    const record = recordFile(this.#state.target.home);
+    const records = [recordFile, violationsFile].map((fileIn) => fileIn(this.#state.target.home));
     const onRecord = () => this.#send({ type: 'nodes-changed' });
-    watchFile(record, { interval: POLL_MS }, onRecord);
+    for (const record of records) watchFile(record, { interval: POLL_MS }, onRecord);
     void this.#try(() => this.#readCode());
     try {
       await this.#show();
@@ -118,7 +120,7 @@ class Loop {
       }
     } finally {
       context.stdout.off('resize', onResize);
-      unwatchFile(record, onRecord);
+      for (const record of records) unwatchFile(record, onRecord);
       this.#isOver = true;
       this.#cancel.abort();
       await files.close();
@@ -394,6 +396,8 @@ class Loop {
     // If the nodes' engine doesn't respond, there's nothing to say about them.
     const stack = await ownStack(target.home).catch(rethrowIfBug);
     const code = stack && (await runningCode(stack, target).catch(rethrowIfBug));
-    this.#send({ type: 'code-read', code });
+    const safetyViolations = stack ? await savedViolations(stack) : [];
+    const violations = violationsIn({ cluster: target.lesson, nodes: [], view: undefined, safetyViolations });
+    this.#send({ type: 'code-read', code, violations });
   }
 }

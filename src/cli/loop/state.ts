@@ -6,6 +6,7 @@ import type { IncidentHints } from '../../on-call/incident-hints.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
 import type { SessionEvent, SessionResult } from '../../session/verify-session.ts';
+import type { Violation } from '../../systems/display.ts';
 import type { CheckResult, TypeErrors, VerifyResult } from '../../verify/result.ts';
 import type { Hint } from '../commands/hint.ts';
 import type { IncidentDocument } from '../on-call/documents.ts';
@@ -32,6 +33,8 @@ export interface LoopState {
   files: SavedFiles;
   /** Whose code the nodes run. Undefined if there are none. */
   code?: RunningCode | undefined;
+  /** The safety rules that they've broken, as far as `dsc top`, `dsc status`, or the panel has seen. */
+  violations?: Violation[];
   /** Warnings that apply to every run. */
   lastingNotes: string[];
   view: View;
@@ -118,9 +121,9 @@ export type LoopEvent =
   | { type: 'saved' | 'compose-saved'; names: string[] }
   | { type: 'progress-changed' }
   | { type: 'session-read'; target: SessionTarget }
-  /** Some command has started, restarted, or removed nodes. */
+  /** Some command has started, restarted, or removed nodes, or has seen them break a rule. */
   | { type: 'nodes-changed' }
-  | { type: 'code-read'; code: RunningCode | undefined }
+  | { type: 'code-read'; code: RunningCode | undefined; violations?: Violation[] }
   | { type: 'polling'; why: string }
   | { type: 'planned'; snapshot: Snapshot }
   | { type: 'run-event'; event: SessionEvent }

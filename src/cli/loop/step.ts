@@ -49,6 +49,7 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
       return state.run.phase === 'idle' ? [{ type: 'read-code' }, ...reloadActivity(state)] : [];
     case 'code-read':
       state.code = event.code;
+      state.violations = event.violations ?? [];
       return [];
     case 'polling':
       state.lastingNotes.push(`Your files are polled instead of watched: ${event.why}.`);

@@ -17,6 +17,8 @@ export interface Frame {
   body(room: number): string[];
   /** Whether to start scrolled to the end if the body doesn't fit. */
   fromEnd?: boolean;
+  /** Lines about the rules that the live nodes have broken. They stay in view, below the body. */
+  brokenRules?: string[];
   /** What dsc is doing right now. Undefined if it's waiting for the learner. */
   busy?: string | undefined;
   /** A sentence that stays in view, above the keys. */
@@ -103,7 +105,11 @@ export function wholeScreen(context: Context, current: () => Frame): Terminal {
   const draw = (size: Size) => {
     const frame = current();
     const gap = size.height < TALL ? [] : [''];
-    const foot = [...statusLines(frame, size, context), ...keysLine(frame, context).split('\n')];
+    const foot = [
+      ...(frame.brokenRules ?? []),
+      ...statusLines(frame, size, context),
+      ...keysLine(frame, context).split('\n'),
+    ];
     const between = Math.max(1, size.height - 1 - gap.length - foot.length);
     const [fixed, body] = divided(frame.body(between), between, size);
     room = between - fixed.length;
@@ -145,6 +151,7 @@ export function appendedLines(context: Context, current: () => Frame): Terminal 
     if (!isOpen) return;
     const frame = current();
     const lines = frame.body(Infinity).map((line) => line.replace(FOLD, ''));
+    if (frame.brokenRules?.length) lines.push('', ...frame.brokenRules);
     if (frame.notice) lines.push('', paragraph('', frame.notice, context.width));
     const firstNew = lines.findIndex((line, index) => line !== printed[index]);
     const title = frame.title === lastTitle ? [] : ['', frame.title];

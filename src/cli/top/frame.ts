@@ -9,8 +9,13 @@ import { fateWords } from '../../observe/model/fate-words.ts';
 import { type NodeSign, signOf } from '../../observe/model/node-sign.ts';
 import { leaderWords } from '../../observe/model/node-view.ts';
 import { unwrittenWords } from '../../observe/model/unwritten.ts';
-import { violationsIn } from '../../observe/model/violations.ts';
-import { type CheckState, progressWords, type WorkspaceModel } from '../../observe/model/workspace-model.ts';
+import { type Evidence, type TimeWords, violationsIn } from '../../observe/model/violations.ts';
+import {
+  type CheckState,
+  checksTitle,
+  progressWords,
+  type WorkspaceModel,
+} from '../../observe/model/workspace-model.ts';
 import { isViolatedAt, SIGNS } from '../../systems/display.ts';
 import { isLost } from '../../systems/events.ts';
 import { withCount } from '../../systems/streaks.ts';
@@ -20,6 +25,7 @@ import { inline } from '../output/inline.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { TALL } from '../output/rows.ts';
 import { colorOfStatus } from '../output/status-mark.ts';
+import { violationLines } from '../output/violations.ts';
 import type { NodeKey } from './node-keys.ts';
 import type { Size } from './screen.ts';
 import { systemLines } from './system-lines.ts';
@@ -85,8 +91,9 @@ function part(title: string, lines: readonly string[], most: number, paint: Chal
  * broken rule follows.
  */
 export function nodeLines(
-  model: Pick<ClusterModel, 'cluster' | 'nodes' | 'faults' | 'view'>,
+  model: Evidence & Pick<ClusterModel, 'faults'>,
   { width, paint, selected }: Pick<FrameOptions, 'width' | 'paint' | 'selected'>,
+  timeWords?: TimeWords,
 ): string[] {
   const { nodes, faults } = model;
   const violations = violationsIn(model);
@@ -106,10 +113,7 @@ export function nodeLines(
     const line = `${mark}${index + 1} ${glyphOf(sign)} ${name.padEnd(longest)}  ${state.padEnd(8)} ${details}`;
     return colorOf(sign, paint)(cut(line.trimEnd(), width));
   });
-  return [
-    ...lines,
-    ...violations.map(({ text }) => paint.red.bold(cut(`${SIGNS.violation} ${text}`, width))),
-  ];
+  return [...lines, ...violationLines(violations, { width, paint }, timeWords)];
 }
 
 const GLYPHS = { leader: '●', candidate: '◐', follower: '○', dead: '✕' };
@@ -135,7 +139,7 @@ function faultLines({ faults }: ClusterModel, { width, paint }: FrameOptions): s
 
 /** The current check and the ones before it. */
 function checkLines(
-  { cluster, run }: WorkspaceModel,
+  { cluster, run, code }: WorkspaceModel,
   most: number,
   { width, paint }: FrameOptions,
 ): string[] {
@@ -151,7 +155,7 @@ function checkLines(
   }[run.verdict];
   return [
     '',
-    `${paint.bold('Checks')} ${progressWords(run, verdict)}`,
+    `${paint.bold(checksTitle(code))} ${progressWords(run, verdict)}`,
     ...shown.map((check) =>
       checkColor(check, paint)(cut(`${markOf(check)} ${inline(check.property)}`, width)),
     ),

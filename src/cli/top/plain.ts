@@ -1,15 +1,15 @@
 import { codeNotes } from '../../observe/live/running-code.ts';
-import { type ClusterModel, isNoteworthy, markWords, stateWords } from '../../observe/model/cluster-model.ts';
-import type { ClusterEvent } from '../../observe/model/events.ts';
+import { isNoteworthy, markWords, stateWords } from '../../observe/model/cluster-model.ts';
+import type { ClusterEvent, FaultView } from '../../observe/model/events.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
-import { violationsIn } from '../../observe/model/violations.ts';
-import { SIGNS } from '../../systems/display.ts';
+import { type Evidence, violationsIn } from '../../observe/model/violations.ts';
 import { isPending, type LogEvent, type MessageEvent } from '../../systems/events.ts';
 import { type Streak, Streaks } from '../../systems/streaks.ts';
 import { statusOf } from '../../verify/outcome.ts';
 import { STATUSES } from '../../verify/report/wording.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { inline } from '../output/inline.ts';
+import { violationText } from '../output/violations.ts';
 import { clock, happeningWords } from './frame.ts';
 import { systemSummary } from './system-lines.ts';
 
@@ -24,10 +24,11 @@ export class PlainLines {
   #nodes = new Map<string, string>();
   #faults: string[] = [];
   /** What `violationsIn` needs, and the sentences that it had last time. */
-  readonly #answers: Pick<ClusterModel, 'cluster' | 'nodes' | 'view'> = {
+  readonly #answers: Evidence = {
     cluster: undefined,
     nodes: [],
     view: undefined,
+    safetyViolations: [],
   };
   #violations: string[] = [];
   /** The system's summary as it was last printed, and as it is now. */
@@ -41,8 +42,9 @@ export class PlainLines {
   /** @returns lines without color, or none if the event isn't worth mentioning */
   handle(event: ClusterEvent): string[] {
     const counts = this.counts(event.at);
+    const begun = event.type === 'faults' ? this.#newFaults(event.faults) : [];
     const lines = this.#words(event).map((words) => `${clock(event.at)} ${words}`);
-    return [...counts, ...lines, ...this.summary(event.at)];
+    return [...counts, ...begun, ...lines, ...this.summary(event.at)];
   }
 
   /** A line about the system, if that has changed, and one is due at `now`, epoch ms. Call it now and then. */
@@ -72,7 +74,12 @@ export class PlainLines {
       case 'cluster':
         this.#nodes.clear();
         this.#faults = [];
-        Object.assign(this.#answers, { cluster: event.cluster, nodes: [], view: undefined });
+        Object.assign(this.#answers, {
+          cluster: event.cluster,
+          nodes: [],
+          view: undefined,
+          safetyViolations: [],
+        });
         if (event.cluster === null) return [asTyped(event.stopped ?? 'No nodes are running here.')];
         return [
           `Session ${event.cluster.session}: ${event.cluster.title} · runtime ${event.cluster.runtime}`,
@@ -81,13 +88,15 @@ export class PlainLines {
         return codeNotes(event.code).map((note) => asTyped(note));
       case 'nodes':
         this.#answers.nodes = event.nodes;
-        return [...event.nodes.flatMap((node) => this.#node(node)), ...this.#newViolations()];
+        return event.nodes.flatMap((node) => this.#node(node));
       case 'faults':
         return this.#takeFaults([...new Set(event.faults.map(({ what }) => what))]);
       case 'system':
         this.#answers.view = event.view;
-        this.#latestView = event.view ? systemSummary(event.view, violationsIn(this.#answers)) : this.#view;
-        return this.#newViolations();
+        return this.#takeViolations();
+      case 'violations':
+        this.#answers.safetyViolations = event.violations;
+        return this.#takeViolations();
       case 'message':
         return isPending(event) ? [] : this.#happening(event);
       case 'left-out':
@@ -114,17 +123,29 @@ export class PlainLines {
     return [`${name}: ${words}`];
   }
 
-  #newViolations(): string[] {
+  /** Updates the summary, which marks their places. @returns those that are new */
+  #takeViolations(): string[] {
+    const { view } = this.#answers;
+    const violations = violationsIn(this.#answers);
+    this.#latestView = view ? systemSummary(view, violations) : this.#view;
     const earlier = this.#violations;
-    this.#violations = violationsIn(this.#answers).map(({ text }) => `${SIGNS.violation} ${text}`);
+    this.#violations = violations.map((violation) => violationText(violation));
     return this.#violations.filter((text) => !earlier.includes(text));
   }
 
+  /** Whole lines, each with the time when its fault was injected. */
+  #newFaults(faults: readonly FaultView[]): string[] {
+    const begun = Map.groupBy(
+      faults.filter(({ what }) => !this.#faults.includes(what)),
+      ({ what }) => what,
+    );
+    return [...begun].map(([what, [first]]) => `${clock(first!.at)} ⚡ ${what}`);
+  }
+
   #takeFaults(faults: string[]): string[] {
-    const begun = faults.filter((what) => !this.#faults.includes(what)).map((what) => `⚡ ${what}`);
     const over = this.#faults.filter((what) => !faults.includes(what)).map((what) => `over: ${what}`);
     this.#faults = faults;
-    return [...begun, ...over];
+    return over;
   }
 }
 

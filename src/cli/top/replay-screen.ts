@@ -100,7 +100,11 @@ export class ReplayScreen {
       this.#check.outcome.timeline.played,
     );
     const nodes = [
-      ...nodeLines(model, { width, paint }),
+      ...nodeLines(
+        model,
+        { width, paint },
+        (at) => `${Math.round(at - this.#check.outcome.timeline.began)} ms`,
+      ),
       paint.yellow(cut(this.#faultWords(model.faults), width)),
       ...(model.view ? systemLines(model.view, violationsIn(model), width) : []).slice(
         0,

@@ -124,13 +124,7 @@ class StackWatch {
     const stop = new AbortController();
     const signal = AbortSignal.any([stop.signal, this.#signal]);
     const { maxMessages } = this.#options;
-    const observer = new StackObserver(found, emit, signal, {
-      ...(maxMessages !== undefined && { maxMessages }),
-      async verifying() {
-        await found.stack.reload();
-        return found.stack.isLent;
-      },
-    });
+    const observer = new StackObserver(found, emit, signal, maxMessages === undefined ? {} : { maxMessages });
     this.#observing = { stop, ended: observer.run().catch(onBug) };
   }
 
@@ -262,7 +256,7 @@ function endsRun(event: ClusterEvent): boolean {
   return event.type === 'verify' && ['finished', 'ended'].includes(event.event.type);
 }
 
-const STATES = ['cluster', 'code', 'nodes', 'faults', 'system'] as const;
+const STATES = ['cluster', 'code', 'nodes', 'faults', 'system', 'violations'] as const;
 
 /** The latest state of each type, and the events of the last `dsc verify`. A new client gets these first. */
 export class Latest {

@@ -7,6 +7,7 @@ import { sleep } from '../../machine/wait.ts';
 import type { NodeStatus } from '../../stack/bare-stack.ts';
 import type { LogLine } from '../../stack/runtime.ts';
 import type { Stack } from '../../stack/stack.ts';
+import type { Violation } from '../../systems/display.ts';
 import {
   CLIENT,
   clientEvent,
@@ -17,14 +18,18 @@ import {
   traceEvent,
 } from '../../systems/events.ts';
 import { MessageReader } from '../../systems/message-reader.ts';
-import type { Probe } from '../../systems/probe.ts';
-import { type SystemView, systemNamed } from '../../systems/systems.ts';
+import { journalIn, type Probe } from '../../systems/probe.ts';
+import { hasLeaders, type SystemView, systemNamed } from '../../systems/systems.ts';
 import { parseTrace, type TraceLine } from '../../systems/trace-line.ts';
 import { faultView } from '../fault-view.ts';
+import { ClusterModel } from '../model/cluster-model.ts';
 import type { Cluster, ClusterEvent } from '../model/events.ts';
 import { roleIn } from '../model/known-nodes.ts';
 import { moreIn, type NodeView } from '../model/node-view.ts';
+import type { Answers } from '../model/safety-record.ts';
+import { violationsIn } from '../model/violations.ts';
 import { HttpAsker } from './http-asker.ts';
+import { hasChangedSince, SafetyWatch } from './safety-watch.ts';
 
 /** The stack to observe, and its session. */
 export interface Observed {
@@ -38,12 +43,8 @@ export interface Observed {
 export interface ObserveOptions {
   /** How many messages to look at each time. If there are more, only their number is reported. */
   maxMessages?: number;
-  /** Whether the checks are using the nodes. */
-  verifying?: () => Promise<boolean>;
-  /** Whether to leave out the requests of clients, as for checks, which record their own. */
-  withoutClients?: boolean;
-  /** Whether to report the system's view even if it hasn't changed, so that a replay knows how old it is. */
-  repeatsViews?: boolean;
+  /** Set for the recording of a check, which records its own requests. Its replay finds the safety violations. */
+  isOfCheck?: boolean;
 }
 
 export const POLL_EVERY_MS = 400;
@@ -90,6 +91,16 @@ export function clusterOf({ stack, lesson, languages, track }: Observed): Cluste
   };
 }
 
+/** The broken rules that any screen has proved, and those that the nodes' answers prove right now. */
+export async function violationsNow(observed: Observed, signal: AbortSignal): Promise<Violation[]> {
+  const { system, number } = observed.lesson;
+  if (!hasLeaders(system, number) && !systemNamed(system).violations) return [];
+  const model = new ClusterModel();
+  model.cluster = clusterOf(observed);
+  await new StackObserver(observed, (event) => model.handle(event), signal).pollOnce();
+  return violationsIn(model);
+}
+
 /**
  * Observes a stack without disturbing it, and reports events. If a node, the proxy, or the engine doesn't
  * respond, it tries again later.
@@ -99,13 +110,17 @@ export class StackObserver {
   readonly #emit: (event: ClusterEvent) => void;
   readonly #signal: AbortSignal;
   readonly #options: ObserveOptions;
-  /** Both remember earlier responses, so they're replaced once a node might have other code or data. */
-  #asking: { asker: HttpAsker; probe: Probe<SystemView> } | undefined;
+  /**
+   * Both remember earlier responses, so they're replaced once a node might have other code or data. Nothing that they
+   * know is older than `since`, epoch ms.
+   */
+  #asking: { asker: HttpAsker; probe: Probe<SystemView>; since: number } | undefined;
+  readonly #safety: SafetyWatch | undefined;
   readonly #messageReader: MessageReader;
   /** The last reported state of each type. */
-  readonly #emitted = new Map<string, string>();
-  #nodes: NodeView[] | undefined;
-  readonly #health = new Map<string, Record<string, unknown>>();
+  readonly #emitted = new Map([['violations', JSON.stringify({ violations: [] })]]);
+  /** The last poll of the nodes, what their /health said, and when it began, epoch ms. */
+  #polled: { nodes: NodeView[]; health: Map<string, Record<string, unknown>>; at: number } | undefined;
   #lastSeq = -1;
   #lastClientSeq = 0;
   /** How many requests from clients were skipped since the last poll for messages. */
@@ -130,6 +145,8 @@ export class StackObserver {
     this.#options = options;
     const { system, number } = observed.lesson;
     this.#messageReader = new MessageReader(system, number);
+    if (hasLeaders(system, number) && !options.isOfCheck)
+      this.#safety = new SafetyWatch(observed.stack, system);
   }
 
   /**
@@ -153,6 +170,12 @@ export class StackObserver {
     ]);
   }
 
+  /** Reports the state of the nodes and of their system once. */
+  async pollOnce(): Promise<void> {
+    await this.#pollNodes();
+    await this.#pollSystem();
+  }
+
   /** Reports the messages that the nodes have sent so far. */
   pollMessages(): Promise<void> {
     return this.#polls.run(() => this.#emitMessages());
@@ -174,15 +197,20 @@ export class StackObserver {
     // The states are read first. Waiting for a silent node's /health takes a while.
     const at = Date.now();
     const status = await stack.status();
-    for (const { name, health } of status) {
-      const before = this.#health.get(name);
-      const mayHaveRestarted = health && (!before || Number(health.uptimeMs) < Number(before.uptimeMs));
-      if (mayHaveRestarted) this.#asking = undefined;
-      if (health) this.#health.set(name, health);
-      else this.#health.delete(name);
-    }
-    this.#nodes = status.map((node, index) => nodeView(node, languageOf(languages, index)));
-    this.#emitState('nodes', { nodes: this.#nodes }, at);
+    const health = new Map(
+      status.flatMap((node) => (node.health ? [[node.name, node.health] as const] : [])),
+    );
+    // Something besides dsc might have restarted a node that didn't respond last time.
+    if ([...health.keys()].some((name) => !this.#polled?.health.has(name))) this.#asking = undefined;
+    const nodes = status.map((node, index) => nodeView(node, languageOf(languages, index)));
+    this.#polled = { nodes, health, at };
+    this.#emitState('nodes', { nodes }, at);
+    await this.#checkSafety({ nodes }, at);
+  }
+
+  /** @param at no later than when the nodes gave these answers, epoch ms */
+  async #checkSafety(answers: Answers, at: number): Promise<void> {
+    if (this.#safety) this.#emitState('violations', { violations: await this.#safety.add(answers, at) });
   }
 
   async #pollFaults(): Promise<void> {
@@ -193,22 +221,43 @@ export class StackObserver {
 
   /** @returns how long to leave the nodes alone, ms */
   async #pollSystem(): Promise<number> {
-    const nodes = this.#nodes;
-    if (!nodes) return 0;
+    if (!this.#polled) return 0;
+    const { nodes, health, at } = this.#polled;
     const { stack, lesson } = this.#observed;
+    const { isOfCheck } = this.#options;
+    const newProbe = () => systemNamed(lesson.system).probe(lesson.number);
     this.#asking ??= {
       asker: new HttpAsker((node) => stack.url(node), this.#signal),
-      probe: systemNamed(lesson.system).probe(lesson.number),
+      probe: newProbe(),
+      since: at,
     };
-    const { asker, probe } = this.#asking;
-    const isChecked = (await this.#options.verifying?.()) ?? false;
-    const cluster = { nodes, health: this.#health, asker, mustNotSync: isChecked };
-    if (this.#options.repeatsViews) this.#emitted.delete('system');
-    this.#emitState(
-      'system',
-      isChecked && !probe.askGivenCodeOnly ? {} : { view: await probe.poll(cluster) },
-    );
+    const asking = this.#asking;
+    if (!isOfCheck) await stack.reload();
+    const isChecked = isOfCheck || stack.isLent;
+    // Nothing records when such nodes are wiped, so a probe mustn't remember their entries.
+    if ((isChecked || stack.isByHand) && hasLeaders(lesson.system, lesson.number)) asking.probe = newProbe();
+    const { asker, probe, since } = asking;
+    const journal = async (node: string) => (isOfCheck ? journalIn(await stack.readData(node)) : []);
+    const isAsked = !isChecked || probe.askGivenCodeOnly;
+    const view = isAsked
+      ? await probe.poll({ nodes, health, asker, ...(isChecked && { journal }) })
+      : undefined;
+    if (!isChecked && !stack.isByHand && (await this.#hasChangedSince(since))) {
+      this.#asking = undefined;
+      return 0;
+    }
+    // A replay has to know how old a view is.
+    if (isOfCheck) this.#emitted.delete('system');
+    this.#emitState('system', view ? { view } : {});
+    if (!isChecked) await this.#checkSafety({ view }, at);
     return Math.min(LONGEST_PAUSE_MS, GENTLE * asker.takeSpentMs());
+  }
+
+  /** Whether any node has been started, wiped, or lent to the checks since a moment, epoch ms. */
+  async #hasChangedSince(at: number): Promise<boolean> {
+    const { stack } = this.#observed;
+    const history = await stack.history();
+    return !history || stack.services.some((node) => hasChangedSince(at, node, history));
   }
 
   async #emitMessages(): Promise<void> {
@@ -252,7 +301,13 @@ export class StackObserver {
         requests = 0;
       }
       const trace = parseTrace(line.text);
-      if (trace?.event === 'recv' && trace.msg?.from === CLIENT && !this.#options.withoutClients) {
+      // A leader can step down between two polls. The clock of a container can be ahead of ours.
+      if (trace?.event === 'state' && trace.more.role === 'leader' && !stack.isByHand)
+        await this.#checkSafety(
+          { nodes: [{ name: node, ...roleIn(trace.more) }] },
+          Math.min(trace.ts, Date.now()),
+        );
+      if (trace?.event === 'recv' && trace.msg?.from === CLIENT && !this.#options.isOfCheck) {
         if (++requests > MAX_REQUESTS) this.#skipped += 1;
         else this.#emit(clientEvent(node, trace, --this.#lastClientSeq));
         continue;
@@ -266,7 +321,7 @@ export class StackObserver {
   }
 
   /** Reports states that have changed. */
-  #emitState(type: 'nodes' | 'faults' | 'system', state: object, at = Date.now()): void {
+  #emitState(type: 'nodes' | 'faults' | 'system' | 'violations', state: object, at = Date.now()): void {
     const text = JSON.stringify(state);
     if (this.#emitted.get(type) === text) return;
     this.#emitted.set(type, text);

@@ -10,7 +10,7 @@ import {
 } from '../../systems/events.ts';
 import { type Streak, Streaks } from '../../systems/streaks.ts';
 import type { SystemView } from '../../systems/systems.ts';
-import type { Cluster, ClusterEvent, FaultView, RunningCode } from './events.ts';
+import type { Cluster, ClusterEvent, FaultView, RunningCode, SafetyViolation } from './events.ts';
 import { isIsolated } from './node-sign.ts';
 import type { NodeView } from './node-view.ts';
 
@@ -60,6 +60,8 @@ export class ClusterModel {
   nodes: NodeView[] = [];
   faults: FaultView[] = [];
   view: SystemView | undefined;
+  /** Screens get these from `violationsIn`. */
+  safetyViolations: SafetyViolation[] = [];
   timers: TimerView[] = [];
   messages: MessageEvent[] = [];
   marks: Mark[] = [];
@@ -92,12 +94,17 @@ export class ClusterModel {
         break;
       case 'nodes':
         this.#takeNodes(event.nodes, event.at);
+        this.#dateStops();
         break;
       case 'faults':
         this.#takeFaults(event.faults, event.at);
+        this.#dateStops();
         break;
       case 'system':
         this.view = event.view;
+        break;
+      case 'violations':
+        this.safetyViolations = event.violations;
         break;
       case 'timers':
         this.timers = event.timers;
@@ -122,6 +129,7 @@ export class ClusterModel {
     const before = this.cluster;
     this.cluster = cluster;
     this.code = { kind: 'yours' };
+    this.safetyViolations = [];
     if (before?.session !== cluster?.session || before?.project !== cluster?.project) {
       this.nodes = [];
       this.faults = [];
@@ -176,11 +184,20 @@ export class ClusterModel {
     const noted = this.marks.slice(-20).flatMap(({ fault }) => fault ?? []);
     for (const fault of faults) {
       if (showsInState(fault) || isIn(before, fault) || isIn(noted, fault)) continue;
-      this.#mark(at, undefined, 'fault', fault.what, fault);
+      this.#mark(fault.at, undefined, 'fault', fault.what, fault);
     }
     for (const fault of before) {
       if (showsInState(fault) || isIn(faults, fault)) continue;
       this.#mark(at, undefined, 'healed', `Healed: ${fault.what}`, fault);
+    }
+  }
+
+  /** A poll notices a kill or a pause only later. Either the node's state or the fault can be reported first. */
+  #dateStops(): void {
+    for (const { kind, nodes, at } of this.faults.filter(showsInState)) {
+      const status = kind === 'kill' ? 'exited' : 'paused';
+      const mark = this.marks.findLast(({ node, kind }) => node === nodes[0] && kind === status);
+      if (mark && mark.at > at) mark.at = at;
     }
   }
 

@@ -1,4 +1,5 @@
 import type { FaultKind } from '../../stack/faults/fault.ts';
+import type { SafetyRule } from '../../systems/claims.ts';
 import type { TimerView } from '../../systems/display.ts';
 import type { NodeEvent } from '../../systems/events.ts';
 import type { SystemView } from '../../systems/systems.ts';
@@ -24,6 +25,8 @@ export type ClusterEvent =
   | (Moment & { type: 'faults'; faults: FaultView[] })
   /** State: what matters in this system. There's no view while the nodes can't be asked. */
   | (Moment & { type: 'system'; view?: SystemView })
+  /** State: the safety rules that the nodes are known to have broken. */
+  | (Moment & { type: 'violations'; violations: SafetyViolation[] })
   /** State: the timers that matter in this system. Only a simulation knows them. */
   | (Moment & { type: 'timers'; timers: TimerView[] })
   | NodeEvent
@@ -75,6 +78,13 @@ export type RunningCode =
 export interface NodesEvent extends Moment {
   type: 'nodes';
   nodes: NodeView[];
+}
+
+/** The first proof that a safety rule is broken. `at` is when the nodes gave it. */
+export interface SafetyViolation extends Moment {
+  rule: SafetyRule;
+  /** Names the nodes and the values, and any wipe that could be the cause. */
+  text: string;
 }
 
 export interface FaultView {

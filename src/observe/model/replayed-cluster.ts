@@ -2,9 +2,10 @@ import type { FaultKind } from '../../stack/faults/fault.ts';
 import type { NoteEvent } from '../../systems/events.ts';
 import type { TimelineRow } from '../../verify/report/timeline.ts';
 import { type ClusterModel, modelAt, showsInState } from './cluster-model.ts';
-import type { ClusterEvent, FaultView } from './events.ts';
+import type { ClusterEvent, FaultView, SafetyViolation } from './events.ts';
 import { KnownNodes, type NodeChange, roleIn, statusChange } from './known-nodes.ts';
 import type { NodeView } from './node-view.ts';
+import { SafetyRecord } from './safety-record.ts';
 
 /** The cluster at a step of a replay. */
 export interface Replayed {
@@ -20,8 +21,19 @@ export function clusterAtStep(
   index: number,
   played: readonly string[] = [],
 ): Replayed {
-  const replayed = learnersNodesAt(events, steps, index);
-  const { model } = replayed;
+  const { at: moment } = steps[index]!;
+  const past = [...events, ...steps.map(({ event }) => event)].filter(({ at }) => at <= moment);
+  const began =
+    past.findLast((event) => event.type === 'verify' && event.event.type === 'nodes-ready')?.at ?? 0;
+  const model = modelAt(events, moment);
+  model.faults = faultsInForce(events, began, steps.slice(index));
+  const replayed = withLearnersNodes(model, past, began, moment);
+  // A node that dsc plays can say what no real one would, so then, only the latest answers are compared.
+  model.safetyViolations = violationsAt(
+    model,
+    played.length > 0 ? [] : past.filter(({ at }) => at >= began),
+    moment,
+  );
   const fakes = played.map(
     (name): NodeView => ({
       name,
@@ -37,21 +49,37 @@ export function clusterAtStep(
   return replayed;
 }
 
+/** The safety violations that a check's events, and then the model's state, prove. @param moment epoch ms */
+function violationsAt(
+  model: ClusterModel,
+  events: readonly ClusterEvent[],
+  moment: number,
+): SafetyViolation[] {
+  if (!model.cluster) return [];
+  const record = new SafetyRecord(model.cluster);
+  const wipedAt: Record<string, number> = {};
+  for (const event of events.toSorted((one, other) => one.at - other.at)) {
+    if (event.type === 'note' && event.isWipe) wipedAt[event.node!] = event.at;
+    if (event.type === 'system') record.add(event, event.at, wipedAt);
+    if (event.type === 'nodes') record.add(event, event.at, wipedAt);
+    if (event.type === 'log' && event.trace === 'state')
+      record.add({ nodes: [{ name: event.node, ...roleIn(event.fields!) }] }, event.at, wipedAt);
+  }
+  if (events.length === 0) record.add(model, moment);
+  return record.violations;
+}
+
 /**
  * Live nodes are polled only a few times a second, and a whole check can fit
  * between two polls, so what the check did and what the nodes said correct the polls.
+ * @param began when the check began, epoch ms
  */
-function learnersNodesAt(
-  events: readonly ClusterEvent[],
-  steps: readonly TimelineRow[],
-  index: number,
+function withLearnersNodes(
+  model: ClusterModel,
+  past: readonly ClusterEvent[],
+  began: number,
+  moment: number,
 ): Replayed {
-  const { at: moment } = steps[index]!;
-  const model = modelAt(events, moment);
-  const past = [...events, ...steps.map(({ event }) => event)].filter(({ at }) => at <= moment);
-  const began =
-    past.findLast((event) => event.type === 'verify' && event.event.type === 'nodes-ready')?.at ?? 0;
-  model.faults = faultsInForce(events, began, steps.slice(index));
   if (!model.cluster || model.cluster.runtime === 'simulated') return { model };
   const nodes = new KnownNodes(model.cluster);
   /** Nodes that the check has killed or paused. A poll might have seen them just before that took effect. */

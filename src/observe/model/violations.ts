@@ -1,12 +1,39 @@
-import type { Violation } from '../../systems/display.ts';
+import { disputedAmong } from '../../systems/claims.ts';
+import { SIGNS, type Violation } from '../../systems/display.ts';
 import { systemNamed } from '../../systems/systems.ts';
 import type { ClusterModel } from './cluster-model.ts';
+import { claimsIn } from './safety-record.ts';
 
-/** The rules that the nodes' latest answers prove to be broken. Every screen asks this function. */
-export function violationsIn({
-  cluster,
-  nodes,
-  view,
-}: Pick<ClusterModel, 'cluster' | 'nodes' | 'view'>): Violation[] {
-  return cluster ? systemNamed(cluster.system).violations(view, nodes) : [];
+/** The part of a model that says which rules are broken. */
+export type Evidence = Pick<ClusterModel, 'nodes' | 'view' | 'safetyViolations'> & {
+  cluster: { system: string } | null | undefined;
+};
+
+/**
+ * The rules that are proved to be broken. Every screen asks this function. A safety violation outlasts its traces, so it
+ * has places only while the nodes' latest answers disagree.
+ */
+export function violationsIn({ cluster, nodes, view, safetyViolations }: Evidence): Violation[] {
+  if (!cluster) return [];
+  const { safety, violations } = systemNamed(cluster.system);
+  const lasting = safetyViolations.map(({ rule, text, at }) => {
+    const claims = claimsIn(cluster.system, { nodes, view }).filter((claim) => claim.rule === rule);
+    return {
+      text,
+      at,
+      chapter: safety!.chapters[rule],
+      places: disputedAmong(claims).map(({ place }) => place),
+    };
+  });
+  return [...lasting, ...((view && violations?.(view)) ?? [])];
+}
+
+/** Turns epoch ms into a time as a screen shows it: `12:00:03`, or `344 ms`. */
+export type TimeWords = (at: number) => string;
+
+const timeOfDay: TimeWords = (at) => new Date(at).toTimeString().slice(0, 8);
+
+/** `✖ Broken rule, seen at 12:00:03: node1 and node3 both led in term 4.` */
+export function violationWords({ text, at }: Violation, timeWords = timeOfDay): string {
+  return `${SIGNS.violation} Broken rule${at === undefined ? '' : `, seen at ${timeWords(at)}`}: ${text}`;
 }

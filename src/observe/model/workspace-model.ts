@@ -2,7 +2,7 @@ import { type CheckStatus, isFailure, statusOf } from '../../verify/outcome.ts';
 import { passedWords, STATUSES } from '../../verify/report/wording.ts';
 import { type CheckResult, statusOfRun, type TypeErrors } from '../../verify/result.ts';
 import { ClusterModel } from './cluster-model.ts';
-import type { ClusterEvent, RunEvent } from './events.ts';
+import type { ClusterEvent, RunEvent, RunningCode } from './events.ts';
 
 export interface CheckState {
   id: string;
@@ -75,6 +75,11 @@ export class WorkspaceModel extends ClusterModel {
       this.onNews('dsc verify was interrupted', at, 'verify');
     }
   }
+}
+
+/** The heading of a run's checks. Only runs of the learner's code are recorded, even while the nodes run ours. */
+export function checksTitle({ kind }: RunningCode): string {
+  return kind === 'solution' ? 'Checks of your code' : 'Checks';
 }
 
 /** How far a run has come, and then its state: `2 of 3 passed on live nodes · running`. */

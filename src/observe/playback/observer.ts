@@ -11,6 +11,7 @@ import {
   progressOf,
 } from '../../systems/events.ts';
 import { MessageReader } from '../../systems/message-reader.ts';
+import { journalIn } from '../../systems/probe.ts';
 import type { Inside, Inspector } from '../../systems/system.ts';
 import { type SystemView, systemNamed } from '../../systems/systems.ts';
 import type { Cluster, ClusterEvent } from '../model/events.ts';
@@ -156,12 +157,7 @@ function insideOf({ about, services, people = [] }: RunPlan, cluster: PageCluste
     messages: () => cluster.messages(0),
     exitedAt: (name) =>
       cluster.changes.findLast(({ node, status }) => node === name && status === 'exited')?.at ?? 0,
-    async journal(node) {
-      const [file = ''] = (await cluster.disk(node)).values();
-      // What follows the last line break is a line that hasn't been written completely.
-      const lines = String(file).split('\n').slice(0, -1);
-      return lines.map((line) => JSON.parse(line));
-    },
+    journal: async (node) => journalIn(await cluster.disk(node)),
     waits: (node) => cluster.waits(node),
   };
 }

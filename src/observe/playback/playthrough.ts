@@ -3,9 +3,11 @@ import { type Command, PageCluster } from '../../simulator/browser/cluster.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 import type { MessageEvent } from '../../systems/events.ts';
+import { hasLeaders } from '../../systems/systems.ts';
 import { faultView } from '../fault-view.ts';
 import { ClusterModel } from '../model/cluster-model.ts';
 import type { ClusterEvent } from '../model/events.ts';
+import { SafetyRecord } from '../model/safety-record.ts';
 import { PageObserver, type RunPlan } from './observer.ts';
 
 /** Something that the reader does at a virtual moment. */
@@ -32,6 +34,8 @@ export class Playthrough {
   readonly #cluster: PageCluster;
   readonly #observer: PageObserver;
   readonly #services: readonly string[];
+  /** Absent if the system has no leaders. */
+  readonly #safety: SafetyRecord | undefined;
 
   /** @param emit called with important news */
   static async begin(
@@ -48,6 +52,8 @@ export class Playthrough {
     this.#cluster = cluster;
     this.#services = plan.about.services;
     this.#observer = new PageObserver(plan, cluster);
+    const { system, session } = plan.about;
+    if (hasLeaders(system, session)) this.#safety = new SafetyRecord(plan.about);
     this.model = new ClusterModel(emit);
     for (const event of this.#observer.beginning()) this.model.handle(event);
     this.#takeNews();
@@ -82,6 +88,10 @@ export class Playthrough {
   /** Asks the nodes what they know, which takes a moment, but no virtual time. */
   async poll(): Promise<void> {
     for (const event of await this.#observer.poll(this.model.nodes)) this.model.handle(event);
+    if (!this.#safety) return;
+    const at = EPOCH + this.now;
+    this.#safety.add(this.model, at, this.#cluster.wipedAt);
+    this.model.handle({ type: 'violations', at, violations: this.#safety.violations });
   }
 
   async #run(to: number, actions: readonly Action[], isEnough: () => boolean): Promise<void> {
@@ -90,7 +100,8 @@ export class Playthrough {
       const isDue = action !== undefined && action.at <= to;
       const until = isDue ? action.at : to;
       if (await this.#cluster.turn(until)) {
-        this.#takeNews();
+        // A reader can jump over the moment at which a rule is broken, so the nodes are asked on the way.
+        if (this.#takeNews() && this.#safety) await this.poll();
         if (isEnough()) return;
         continue;
       }
@@ -108,13 +119,16 @@ export class Playthrough {
     this.model.handle({ type: 'faults', at: EPOCH + this.now, faults });
   }
 
-  #takeNews(): void {
-    for (const event of this.#observer.news()) {
+  /** @returns whether anything has happened that's worth a stop */
+  #takeNews(): boolean {
+    const news = this.#observer.news();
+    for (const event of news) {
       this.model.handle(event);
       if (isWorthAStop(event)) this.#stopSoon();
       if (event.type === 'message' && !event.routine)
         this.busyUntil = Math.max(this.busyUntil, endOf(event) - EPOCH);
     }
+    return news.some(isWorthAStop);
   }
 
   /** What happens in quick succession is one stop. */

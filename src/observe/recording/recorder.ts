@@ -42,11 +42,7 @@ export class RunRecorder {
     this.id = id;
     this.#file = file;
     const see = (event: ClusterEvent) => this.#see(event);
-    this.#observer = new StackObserver(observed, see, this.#ended.signal, {
-      verifying: async () => true,
-      withoutClients: true,
-      repeatsViews: true,
-    });
+    this.#observer = new StackObserver(observed, see, this.#ended.signal, { isOfCheck: true });
     this.#watching = this.#observer.run();
     // `end` throws it.
     this.#watching.catch(() => {});

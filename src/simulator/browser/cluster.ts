@@ -105,6 +105,11 @@ export class PageCluster {
     return this.#runtime.changes;
   }
 
+  /** When each node's data was last deleted, epoch ms. */
+  get wipedAt(): Readonly<Record<string, number>> {
+    return this.#runtime.wipedAt;
+  }
+
   /** The lines that each node has printed. To save memory, a reader can remove them. */
   get outputs(): ReadonlyMap<string, string[]> {
     return this.#runtime.outputs;

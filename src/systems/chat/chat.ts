@@ -35,7 +35,6 @@ export const chat = {
     messageNotes,
   }),
   // A server may be behind with a room's messages, and with who is there.
-  violations: () => [],
   table: chatTable,
   nodeWords({ rooms }, { name }, { state }) {
     const isSequencer = rooms.some(({ sequencer }) => sequencer === name);

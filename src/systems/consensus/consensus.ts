@@ -2,10 +2,9 @@ import { clientSummary } from '../key-value.ts';
 import { ROLES, roleWords } from '../probe.ts';
 import { electionsIn, isHeartbeat, isRefused, peerSummary } from '../replicated-log.ts';
 import type { System } from '../system.ts';
-import { twoLeaders } from '../two-leaders.ts';
 import { raftLogs, withDisks } from './logs.ts';
 import { RaftProbe, type RaftView, raftTable } from './status.ts';
-import { logViolations } from './violations.ts';
+import { commitClaims, indexesOutOfOrder } from './violations.ts';
 
 /** The session whose checks keep reading the nodes' logs. */
 const LOG_SESSION = 9;
@@ -29,7 +28,14 @@ export const consensus = {
     const probe = new RaftProbe();
     return { ...electionsIn(inside), poll: (cluster) => probe.poll(withDisks(cluster, inside)) };
   },
-  violations: (view, nodes) => [...twoLeaders(nodes), ...(view ? logViolations(view) : [])],
+  safety: {
+    chapters: {
+      'one-leader': 'consensus/13-raft-leader-election.md#one-vote-a-term',
+      'one-entry': 'consensus/14-log-replication.md#when-is-an-entry-committed',
+    },
+    commits: commitClaims,
+  },
+  violations: indexesOutOfOrder,
   table: raftTable,
   nodeWords: (_, node, { state }) => (state.length > 0 ? state : roleWords(node)),
   logs: raftLogs,

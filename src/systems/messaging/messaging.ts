@@ -20,7 +20,7 @@ export const messaging = {
   views: ['messages'],
   probe: () => new MessagesProbe(),
   inspector: () => new MessagesProbe(),
-  violations: (view) => (view ? handledTwice(view) : []),
+  violations: handledTwice,
   table: messagesTable,
   nodeWords({ nodes }, node, { state }) {
     const counter = nodes.find(({ name }) => name === node.name)?.counter;
@@ -102,7 +102,8 @@ function handledTwice({ nodes }: MessagesView): Violation[] {
   const [first] = guilty;
   if (!first) return [];
   const text = `${first.name} has handled the message ${shorten(first.repeatedId!, ID_LENGTH)} more than once.`;
-  return [{ text, places: guilty.map(({ name }) => ({ node: name })) }];
+  const chapter = 'fundamentals/02-message-passing.md#duplicates';
+  return [{ text, chapter, places: guilty.map(({ name }) => ({ node: name })) }];
 }
 
 /** A message whose handling has failed may be handled again, so only those that can't fail count. */

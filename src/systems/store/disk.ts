@@ -25,11 +25,12 @@ export function ringInspector(inside: Inside): Inspector<RingView> {
 }
 
 /** Sessions 4 and 5: adds the values that each node has applied. */
-export function replicasInspector(inside: Inside, probe: ReplicasProbe): Inspector<ReplicasView> {
+export function replicasInspector(inside: Inside, newProbe: () => ReplicasProbe): Inspector<ReplicasView> {
   return {
     ...electionsIn(inside),
     async poll(cluster) {
-      const view = await probe.poll({ ...cluster, mustNotSync: true });
+      // A probe remembers entries, but a node in a figure can be restarted at any time.
+      const view = await newProbe().poll({ ...cluster, journal: inside.journal });
       for (const node of view.nodes) node.held = appliedIn(await inside.journal(node.name), node.commitIndex);
       return view;
     },

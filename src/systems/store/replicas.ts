@@ -1,15 +1,9 @@
-import { SIGNS, type SystemTable, shorten, UNKNOWN, type Violation } from '../display.ts';
-import { changeWords, type Held, valueText } from '../key-value.ts';
+import { type Claim, type CommittedEntry, commitClaim, committedEntry, hashOf } from '../claims.ts';
+import { SIGNS, type SystemTable, UNKNOWN, type Violation } from '../display.ts';
+import { changeWords, type Held } from '../key-value.ts';
 import type { Fields } from '../message.ts';
-import {
-  type Asker,
-  committedWords,
-  number,
-  type PolledCluster,
-  type Probe,
-  type Reported,
-  reported,
-} from '../probe.ts';
+import { committedWords, number, type PolledCluster, type Probe, type Reported, reported } from '../probe.ts';
+import { logIn } from '../replicated-log.ts';
 import { FEW_KEYS, put, valuesColumn, type WithValues } from './values.ts';
 
 /** Sessions 4 and 5: the leader, and how far behind each copy is. */
@@ -25,34 +19,34 @@ interface Replica extends WithValues {
   commitIndex?: Reported;
   /** ms since it heard from the leader; null if it never did. */
   silentMs?: number | null;
-  /** The last entries that it has applied, oldest first. */
+  /** The last entries that it has committed, oldest first, after the first one that differs from another node's. */
   applied?: AppliedEntry[];
+  /** A hash of all its committed entries. Absent unless all have been read. */
+  hash?: number;
 }
 
-interface AppliedEntry {
-  index: number;
+interface AppliedEntry extends CommittedEntry {
   /** Empty if it changes no key, like a new leader's first entry. */
   key: string;
-  /** Its term and its change, shortened. Equal entries have the same words. */
-  words: string;
 }
 
 /** What a node has applied, up to an index of its log. */
 interface Applied {
   index: number;
-  held: Map<string, Held>;
-  latest: AppliedEntry[];
+  /** By index, oldest first. */
+  entries: Map<number, AppliedEntry>;
+  /** The first one that differs from another node's. */
+  disputed?: AppliedEntry;
+  /** Absent once entries were skipped. */
+  all?: { hash: number; held: Map<string, Held> | undefined };
 }
 
-/** How many applied entries a view has for each node, and how many characters of each. */
+/** How many applied entries a view has for each node, and how many the probe keeps for comparisons. */
 const MAX_APPLIED = 20;
-const WORDS_LENGTH = 60;
+const MAX_KEPT = 1_000;
 
-/** A log is read only while it has at most this many unread entries. */
+/** If a log has more unread entries, only the last ones are read. */
 const MAX_UNREAD = 500;
-
-/** How many characters of a key a sentence shows. */
-const KEY_LENGTH = 16;
 
 /**
  * How far along each copy is, mostly from /health. From session 5 on, also how long ago it heard from the
@@ -69,7 +63,8 @@ export class ReplicasProbe implements Probe<ReplicasView> {
     this.#reportsLag = reportsLag;
   }
 
-  async poll({ nodes, health, asker, mustNotSync }: PolledCluster): Promise<ReplicasView> {
+  async poll(cluster: PolledCluster): Promise<ReplicasView> {
+    const { nodes, health, asker } = cluster;
     const rows = nodes.map(async ({ name, role, responds }) => {
       const { lastLogIndex, commitIndex } = health.get(name) ?? {};
       const lag =
@@ -82,76 +77,85 @@ export class ReplicasProbe implements Probe<ReplicasView> {
         ...(lag?.silentMs === null ? { silentMs: null } : number('silentMs', lag?.silentMs)),
         held: undefined,
       };
-      // A node syncs its log before it shows it.
-      return mustNotSync ? replica : { ...replica, ...(await this.#read(replica, asker)) };
+      await this.#read(replica, cluster);
+      return replica;
     });
-    return { kind: 'replicas', nodes: await Promise.all(rows) };
+    const replicas = await Promise.all(rows);
+    return { kind: 'replicas', nodes: replicas.map((replica) => ({ ...replica, ...this.#known(replica) })) };
   }
 
-  async #read(
-    { name, commitIndex, lastLogIndex }: Replica,
-    asker: Asker,
-  ): Promise<Partial<Pick<Replica, 'held' | 'applied'>>> {
-    if (typeof commitIndex !== 'number' || typeof lastLogIndex !== 'number') return {};
-    const applied: Applied = this.#applied.get(name) ?? { index: 0, held: new Map(), latest: [] };
+  /** Reads the entries that a node has committed since the last poll. */
+  async #read({ name, commitIndex }: Replica, { asker, health, journal }: PolledCluster): Promise<void> {
+    if (typeof commitIndex !== 'number') return;
+    const applied = this.#applied.get(name) ?? {
+      index: 0,
+      entries: new Map(),
+      all: { hash: 0, held: new Map() },
+    };
     this.#applied.set(name, applied);
-    const isCheap = applied.held.size <= FEW_KEYS && lastLogIndex - applied.index <= MAX_UNREAD;
-    if (applied.index < commitIndex && isCheap) {
-      const log = await asker.ask<Fields[]>(name, `/_log?from=${applied.index + 1}`, 'log');
-      const committed = Array.isArray(log) ? log.slice(0, commitIndex - applied.index) : [];
-      for (const entry of committed) apply(applied, Object(entry));
+    if (commitIndex - applied.index > MAX_UNREAD) {
+      applied.index = Math.floor(commitIndex) - MAX_APPLIED;
+      delete applied.all;
     }
-    if (applied.index !== commitIndex || applied.held.size > FEW_KEYS) return {};
-    return { held: [...applied.held.values()], applied: applied.latest };
+    if (applied.index >= commitIndex) return;
+    // A node syncs its log before it shows it.
+    const log = journal
+      ? certainPartOf(await journal(name), health.get(name)?.term).slice(applied.index)
+      : await asker.ask<Fields[]>(name, `/_log?from=${applied.index + 1}`, 'log');
+    const committed = Array.isArray(log) ? log.slice(0, commitIndex - applied.index) : [];
+    for (const entry of committed) this.#apply(applied, Object(entry));
   }
-}
 
-function apply(applied: Applied, entry: Fields): void {
-  const index = ++applied.index;
-  put(applied.held, entry, index);
-  const key = typeof entry.key === 'string' ? entry.key : '';
-  const words = shorten(`${entry.term} ${key && changeWords(entry)}`, WORDS_LENGTH);
-  applied.latest = [...applied.latest, { index, key, words }].slice(-MAX_APPLIED);
+  #apply(applied: Applied, fields: Fields): void {
+    const index = ++applied.index;
+    const key = typeof fields.key === 'string' ? fields.key : '';
+    const entry = { ...committedEntry(index, fields.term, key ? changeWords(fields) : undefined), key };
+    for (const other of this.#applied.values()) {
+      const rival = other.entries.get(index);
+      if (!rival || rival.hash === entry.hash) continue;
+      other.disputed ??= rival;
+      applied.disputed ??= entry;
+    }
+    applied.entries.set(index, entry);
+    const [oldest] = applied.entries.keys();
+    if (applied.entries.size > MAX_KEPT) applied.entries.delete(oldest!);
+    const { all } = applied;
+    if (!all) return;
+    all.hash = hashOf(`${all.hash} ${entry.hash}`);
+    if (all.held) put(all.held, fields, index);
+    if (all.held && all.held.size > FEW_KEYS) all.held = undefined;
+  }
+
+  #known({ name, commitIndex }: Replica): Partial<Replica> {
+    const applied = this.#applied.get(name);
+    if (!applied || applied.index !== commitIndex) return {};
+    const { entries, disputed, all } = applied;
+    const latest = [...entries.values()].slice(-MAX_APPLIED);
+    return {
+      applied: disputed && !latest.includes(disputed) ? [disputed, ...latest] : latest,
+      held: all?.held && [...all.held.values()],
+      ...(all && { hash: all.hash }),
+    };
+  }
 }
 
 /**
- * All copies apply the same entries, and so have the same values at the same commit index. Committed entries never
- * change, so it doesn't matter when each node answered.
+ * The part of the log on a node's disk that the node certainly has in memory, too. It might have replaced other entries
+ * a moment ago, but never a committed one, or one up to an entry of its current term.
  */
-export function divergence({ nodes }: ReplicasView): Violation[] {
-  const known = nodes.filter(({ held }) => held);
-  const found = known.flatMap((one, at) =>
-    known.slice(at + 1).flatMap((other) => [...differentValues(one, other), ...differentEntries(one, other)]),
+function certainPartOf(journal: readonly Fields[], term: unknown): Fields[] {
+  const log = logIn(journal);
+  // A program of the learner's own can have another format.
+  if (log.some((entry, at) => entry.index !== at + 1)) return [];
+  const committed = journal.findLast((record) => 'commitIndex' in record)?.commitIndex ?? 0;
+  return log.slice(0, Math.max(committed, log.findLastIndex((entry) => entry.term === term) + 1));
+}
+
+/** Committed entries never change, so it doesn't matter when each was read. */
+export function commitClaims({ nodes }: ReplicasView): Claim[] {
+  return nodes.flatMap(({ name, applied = [] }) =>
+    applied.map((entry) => commitClaim(entry, { node: name, at: entry.key })),
   );
-  const [first] = found;
-  return first ? [{ text: first.text, places: found.flatMap(({ places }) => places) }] : [];
-}
-
-function differentValues(one: Replica, other: Replica): Violation[] {
-  if (one.commitIndex !== other.commitIndex) return [];
-  const textAt = ({ held }: Replica, key: string) => valueText(held!.find((each) => each.key === key)?.value);
-  const keys = new Set([...one.held!, ...other.held!].map(({ key }) => key));
-  const both = `${one.name} and ${other.name} have both committed index ${one.commitIndex}`;
-  return [...keys]
-    .filter((key) => textAt(one, key) !== textAt(other, key))
-    .map((key) => ({
-      text: `${both}, but disagree about "${shorten(key, KEY_LENGTH)}."`,
-      places: [one, other].map(({ name }) => ({ node: name, at: key })),
-    }));
-}
-
-function differentEntries(one: Replica, other: Replica): Violation[] {
-  return (one.applied ?? []).flatMap((entry) => {
-    const rival = other.applied?.find(({ index }) => index === entry.index);
-    if (!rival || rival.words === entry.words) return [];
-    return {
-      text: `${one.name} and ${other.name} have committed different entries at index ${entry.index}.`,
-      places: [
-        { node: one.name, at: entry.key },
-        { node: other.name, at: rival.key },
-      ],
-    };
-  });
 }
 
 /** How far along each copy is, and what a read from it can miss. The list of nodes already has their roles. */
@@ -175,8 +179,11 @@ export function replicasTable({ nodes }: ReplicasView, violations: readonly Viol
   };
 }
 
-/** A committed entry is on a majority of the nodes. So a copy has them all if a majority has no later entry. */
-function stalenessWords({ commitIndex }: Replica, nodes: readonly Replica[]): string {
+/**
+ * A committed entry is on a majority of the nodes, so a copy has reached the last one if a majority has no later entry.
+ * It's up to date if it was also compared with the other copies at that index.
+ */
+function stalenessWords({ commitIndex, hash }: Replica, nodes: readonly Replica[]): string {
   if (typeof commitIndex !== 'number') return UNKNOWN;
   const all = nodes.flatMap((node) => (typeof node.commitIndex === 'number' ? node.commitIndex : []));
   const behind = Math.max(...all) - commitIndex;
@@ -184,7 +191,10 @@ function stalenessWords({ commitIndex }: Replica, nodes: readonly Replica[]): st
   const withNoMore = nodes.filter(
     ({ lastLogIndex }) => typeof lastLogIndex === 'number' && lastLogIndex <= commitIndex,
   );
-  return withNoMore.length > nodes.length / 2 ? 'up to date' : 'may be stale';
+  if (withNoMore.length <= nodes.length / 2) return 'may be stale';
+  const hashes = nodes.filter((node) => node.commitIndex === commitIndex).flatMap((node) => node.hash ?? []);
+  const isSame = hashes.length >= Math.min(2, nodes.length) && hashes.every((each) => each === hash);
+  return isSame ? 'up to date' : `at index ${commitIndex}`;
 }
 
 function silenceWords({ role, silentMs }: Replica): string {

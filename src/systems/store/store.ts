@@ -3,9 +3,8 @@ import { lastSegment, type ParsedMessage, resultWords, type Summary, words } fro
 import { ROLES, roleWords } from '../probe.ts';
 import { isHeartbeat, isRefused, peerSummary } from '../replicated-log.ts';
 import type { System } from '../system.ts';
-import { twoLeaders } from '../two-leaders.ts';
 import { replicasInspector, ringInspector } from './disk.ts';
-import { divergence, ReplicasProbe, type ReplicasView, replicasTable } from './replicas.ts';
+import { commitClaims, ReplicasProbe, type ReplicasView, replicasTable } from './replicas.ts';
 import { keyRing, type RingNode, RingProbe, type RingView, ringTable } from './ring.ts';
 
 /** From this session on, the store has a leader and replicas. */
@@ -35,9 +34,15 @@ export const store = {
   inspector: (inside) =>
     inside.session < REPLICATED_SINCE
       ? ringInspector(inside)
-      : replicasInspector(inside, replicasProbe(inside.session)),
-  // On a ring, a copy may be behind, or in conflict with another.
-  violations: (view, nodes) => [...twoLeaders(nodes), ...(view?.kind === 'replicas' ? divergence(view) : [])],
+      : replicasInspector(inside, () => replicasProbe(inside.session)),
+  safety: {
+    chapters: {
+      'one-leader': 'data-store/06-replication.md#who-next',
+      'one-entry': 'data-store/06-replication.md#when-may-i-say-done',
+    },
+    // On a ring, a copy may be behind, or in conflict with another.
+    commits: (view) => (view.kind === 'replicas' ? commitClaims(view) : []),
+  },
   table: (view, violations) => (view.kind === 'ring' ? ringTable(view) : replicasTable(view, violations)),
   nodeWords(view, node, { state }) {
     const isNode = ({ name }: { name: string }) => name === node.name;

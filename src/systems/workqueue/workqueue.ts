@@ -24,7 +24,6 @@ export const workqueue = {
   probe: () => new QueueProbe(),
   inspector: (inside) => new BrokerInspector(inside),
   // The broker's lists are from different moments, and a task can move between them.
-  violations: () => [],
   table: queueTable,
   nodeWords: (_, { name, status }, situation) =>
     status === 'exited' ? situation.state : [...situation.state, ...workWords(name, situation)],

@@ -83,9 +83,9 @@ export class CheckRecord {
   }
 
   /** Records that a node is being started again. */
-  restart(text: string, node: string): void {
+  restart(text: string, node: string, { wipe = false } = {}): void {
     this.hasFaults = true;
-    this.#enter({ kind: 'fault', text, node, isRestart: true });
+    this.#enter({ kind: 'fault', text, node, isRestart: true, ...(wipe && { isWipe: true }) });
   }
 
   #enter(note: Omit<NoteEvent, 'type' | 'at'>): void {

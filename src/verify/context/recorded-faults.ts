@@ -28,7 +28,7 @@ export function recordedFaults(stack: BareStack, record: CheckRecord): Faults {
     ...faultFunctions(inject),
     restart: async (node, options) => {
       const how = [options?.wipe && 'empty data', formatSettings(options?.settings ?? {})].filter(Boolean);
-      record.restart(`${node} restarted${how.length > 0 ? ` with ${how.join(' and ')}` : ''}`, node);
+      record.restart(`${node} restarted${how.length > 0 ? ` with ${how.join(' and ')}` : ''}`, node, options);
       record.stopped.add(node);
       await stack.restart(node, options);
       record.stopped.delete(node);

@@ -4,7 +4,7 @@
  */
 import { EPOCH, type SimulatedCluster, type World } from '../../simulator/index.ts';
 import type { BareStack } from '../../stack/bare-stack.ts';
-import { type Asker, type NodeState, number } from '../../systems/probe.ts';
+import { type Asker, journalIn, type NodeState, number } from '../../systems/probe.ts';
 import { systemNamed } from '../../systems/systems.ts';
 import type { PolledView, Setup } from './jobs.ts';
 
@@ -47,7 +47,7 @@ export async function pollView(at: number, polled: Polled): Promise<PolledView> 
     nodes: (await Promise.all(nodes)).flat(),
     health,
     asker,
-    mustNotSync: true,
+    journal: async (node) => journalIn(await stack.readData(node)),
   });
   return { type: 'system', at, view };
 }

@@ -1,5 +1,5 @@
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
-import { type Log, type LogEntry, type Logs, SIGNS } from '../../systems/display.ts';
+import { type Log, type LogEntry, type Logs, SIGNS, type Violation } from '../../systems/display.ts';
 import { systemOf } from '../../systems/systems.ts';
 import { escapeHtml } from './escape-html.ts';
 
@@ -14,9 +14,14 @@ export function entriesThatFit(width: number): number {
 /**
  * The ends of the logs that the nodes and the people in a figure have. Undefined if the system isn't about logs.
  * @param width how much room there is, px
+ * @param violations those to mark
  */
-export function logsIn({ view }: ClusterModel, width = 480): Logs | undefined {
-  return view && systemOf(view).logs?.(view, entriesThatFit(width), []);
+export function logsIn(
+  { view }: ClusterModel,
+  width = 480,
+  violations: readonly Violation[] = [],
+): Logs | undefined {
+  return view && systemOf(view).logs?.(view, entriesThatFit(width), violations);
 }
 
 /** The index of each of the logs' columns. Readers who can't see them get the indexes from the lists. */

@@ -3,11 +3,12 @@ import { showsInState } from '../../observe/model/cluster-model.ts';
 import type { Cluster } from '../../observe/model/events.ts';
 import { unwrittenWords } from '../../observe/model/unwritten.ts';
 import { violationsIn } from '../../observe/model/violations.ts';
-import type { RunState } from '../../observe/model/workspace-model.ts';
+import { checksTitle, type RunState } from '../../observe/model/workspace-model.ts';
 import { CLIENT } from '../../systems/events.ts';
 import { systemNamed } from '../../systems/systems.ts';
 import { slowLegsAt } from '../drawing/legs.ts';
 import { ringSvg } from '../drawing/ring.ts';
+import { BrokenRules } from '../widgets/broken-rules.tsx';
 import { Button } from '../widgets/button.tsx';
 import { ClusterFaults } from '../widgets/cluster-faults.tsx';
 import { Html } from '../widgets/html.tsx';
@@ -68,7 +69,8 @@ export function ClusterView({ live, run }: { live: LiveCluster; run: RunState | 
         ))}
       </ul>
       <p class="ui-unwritten">{unwrittenWords(model.happenings, now)}</p>
-      <SystemSection view={view} violations={violations} />
+      <BrokenRules violations={violations} />
+      {view && <SystemSection view={view} violations={violations} />}
       {view && <HashRing view={view} />}
       <section>
         <h3>Messages</h3>
@@ -82,7 +84,7 @@ export function ClusterView({ live, run }: { live: LiveCluster; run: RunState | 
         <MessageList model={model} now={now} />
       </section>
       <section>
-        <h3>Checks</h3>
+        <h3>{checksTitle(model.code)}</h3>
         <CheckList run={run} />
       </section>
       <section>

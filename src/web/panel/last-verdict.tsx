@@ -6,11 +6,14 @@ import type { RunState } from '../../observe/model/workspace-model.ts';
 import { statusOf } from '../../verify/outcome.ts';
 import { outcomeWords, STATUSES } from '../../verify/report/wording.ts';
 import { firstToExplain } from '../../verify/result.ts';
-import { pageOf, replayOf, shortPlace, TypeErrorsView, WithCode } from './outcome-parts.tsx';
+import { pageOf } from '../widgets/page-of.ts';
+import { replayOf, shortPlace, TypeErrorsView, WithCode } from './outcome-parts.tsx';
 
 /** How the last `dsc verify` ended, in one line at the top of the panel. It opens for the rest. */
 export function LastVerdict({ run, code }: { run: RunState | undefined; code: RunningCode }) {
-  const [first, ...more] = run ? linesOf(run) : [];
+  const [summary, ...more] = run ? linesOf(run) : [];
+  // The panel's title says "Our solution," but its runs aren't recorded.
+  const first = [code.kind === 'solution' && run && run.verdict !== 'running' && 'Your code: ', summary];
   if (run?.typeErrors) more.push(['Compiler: ', <TypeErrorsView errors={run.typeErrors} />]);
   if (run?.verdict === 'pass' && code.kind === 'suspect-data')
     more.push(withNpx(`${code.what} ${code.next}`));

@@ -17,11 +17,6 @@ export function WithCode({ text }: { text: string }) {
   return <span>{text.split(/`([^`]+)`/).map((part, n) => (n % 2 === 1 ? <code>{part}</code> : part))}</span>;
 }
 
-/** The address of a page such as `consensus/13-raft.md#terms`. */
-export function pageOf(chapter: string): string {
-  return `${path_to_root}${chapter.replace(/\.md(?=#|$)/, '.html')}`;
-}
-
 /** The address of a check's replay. */
 export function replayOf(run: string, check: string): string {
   return `?${new URLSearchParams({ run, check })}`;

@@ -23,7 +23,8 @@ import {
 } from '../../verify/report/wording.ts';
 import type { CheckResult, TypeErrors } from '../../verify/result.ts';
 import { firstHintOf, subjectOf } from '../../verify/result.ts';
-import { pageOf, type Row, Rows, replayOf, shortPlace, TypeErrorsView, WithCode } from './outcome-parts.tsx';
+import { pageOf } from '../widgets/page-of.ts';
+import { type Row, Rows, replayOf, shortPlace, TypeErrorsView, WithCode } from './outcome-parts.tsx';
 import { TimelineView } from './timeline.tsx';
 
 const HISTORY_COLUMNS = 64;

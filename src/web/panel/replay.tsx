@@ -6,6 +6,7 @@ import { clusterAtStep } from '../../observe/model/replayed-cluster.ts';
 import { violationsIn } from '../../observe/model/violations.ts';
 import { systemNamed } from '../../systems/systems.ts';
 import type { Timeline } from '../../verify/report/timeline.ts';
+import { BrokenRules } from '../widgets/broken-rules.tsx';
 import { Button } from '../widgets/button.tsx';
 import { SystemSection } from '../widgets/system-section.tsx';
 import { ReplayScene } from './replay-scene.tsx';
@@ -45,6 +46,7 @@ export function Replay({ timeline, events, above, below }: Props) {
     () => clusterAtStep(events, rows, step, played),
     [events, rows, step, played],
   );
+  const violations = violationsIn(model);
   const { services, system, session } = events.find((event) => event.type === 'cluster')!.cluster!;
   return (
     <>
@@ -59,7 +61,7 @@ export function Replay({ timeline, events, above, below }: Props) {
             <span class="role cut">isolated or paused</span>
             <span>dotted line: broken link</span>
           </p>
-          <p class="ui-in-force">{model.faults.map(({ what }) => `In force: ${what}.`).join(' ')}</p>
+          <p class="ui-in-force">{model.faults.map(({ what }) => `⚡ In force: ${what}.`).join(' ')}</p>
         </div>
         {below}
       </section>
@@ -73,7 +75,8 @@ export function Replay({ timeline, events, above, below }: Props) {
         </div>
         <p role="status">{`Step ${step + 1} of ${rows.length}: ${rows[step]!.label}`}</p>
         <TimelineView timeline={timeline} replay={{ step, goTo }} />
-        <SystemSection view={model.view} violations={violationsIn(model)} />
+        <BrokenRules violations={violations} timeWords={(at) => `${Math.round(at - timeline.began)} ms`} />
+        {model.view && <SystemSection view={model.view} violations={violations} />}
         <p class="ui-faint">{tableAge}</p>
       </section>
     </>

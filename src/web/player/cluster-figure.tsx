@@ -1,4 +1,5 @@
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { violationsIn } from '../../observe/model/violations.ts';
 import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import { CLIENT } from '../../scenario/step.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
@@ -7,6 +8,7 @@ import { systemNamed } from '../../systems/systems.ts';
 import { describe } from '../drawing/ring.ts';
 import { sceneSvg } from '../drawing/scene.ts';
 import type { Announcer } from '../widgets/announcer.ts';
+import { BrokenRules } from '../widgets/broken-rules.tsx';
 import { Button } from '../widgets/button.tsx';
 import { ClusterFaults, type OnFault } from '../widgets/cluster-faults.tsx';
 import { useChanges, useWidth } from '../widgets/hooks.ts';
@@ -41,6 +43,7 @@ export function ClusterFigure(props: Props) {
   const { plan, people } = setup;
   const { model } = run;
   const now = EPOCH + run.now;
+  const violations = violationsIn(model);
   /** Why the reader's last action couldn't be done. */
   const [refusal, refuse] = useState('');
   const { player, polls } = usePlayer(props, refuse);
@@ -115,10 +118,15 @@ export function ClusterFigure(props: Props) {
       {above}
       <div class="cluster-scene">
         <div>
-          <Html ref={scene} class="cluster-drawing" html={sceneSvg(model, { now, client, people, width })} />
+          <Html
+            ref={scene}
+            class="cluster-drawing"
+            html={sceneSvg(model, { now, client, people, width, violations })}
+          />
           <p class="cluster-news" aria-hidden="true">
             {news}
           </p>
+          <BrokenRules violations={violations} timeWords={(at) => `${((at - EPOCH) / 1_000).toFixed(3)} s`} />
           <p class="ui-hidden" role="status" ref={announcer.region} />
           <p class="ui-problem" role="alert">
             {refusal}

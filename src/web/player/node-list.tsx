@@ -1,4 +1,5 @@
 import { type ClusterModel, showsInState } from '../../observe/model/cluster-model.ts';
+import { violationsIn } from '../../observe/model/violations.ts';
 import { systemOf } from '../../systems/systems.ts';
 import { keyRingHtml } from '../drawing/hash-ring.ts';
 import { logLegendHtml, logsIn } from '../drawing/logs.ts';
@@ -17,7 +18,8 @@ export function NodeList({ model, act }: { model: ClusterModel; act: OnFault }) 
   const { view, faults } = model;
   const [ref, width] = useWidth();
   const inForce = faults.flatMap((fault) => (showsInState(fault) ? [] : fault.what)).join('; ');
-  const logs = logsIn(model, width - WIRE_PX);
+  const violations = violationsIn(model);
+  const logs = logsIn(model, width - WIRE_PX, violations);
   const ring = view && systemOf(view).ring?.(view);
   // If there are people, the legend is below their logs.
   const hasLegend = logs && logs.byOwner.size > 0 && peopleIn(model).length === 0;
@@ -27,7 +29,7 @@ export function NodeList({ model, act }: { model: ClusterModel; act: OnFault }) 
       <NodeCards model={model} act={act} logs={logs} />
       <p class="cluster-faults">{inForce && `Faults: ${inForce}`}</p>
       {hasLegend && <Html html={logLegendHtml(logs)} />}
-      <SystemSection view={logs || ring ? undefined : view} violations={[]} />
+      {view && !logs && !ring && <SystemSection view={view} violations={violations} />}
     </div>
   );
 }

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import { latestLeader } from '../../systems/probe.ts';
-import { systemNamed } from '../../systems/systems.ts';
+import { hasLeaders } from '../../systems/systems.ts';
 import { Button } from './button.tsx';
 
 /** Runs `verify`, or injects a fault, with the same arguments as `dsc chaos`. */
@@ -17,7 +17,7 @@ interface Props {
 
 /** Buttons for the whole cluster (kill the leader, heal), and forms for partitions, loss, and delays. */
 export function ClusterFaults({ model: { cluster, nodes }, act, children }: Props) {
-  const hasLeaders = cluster && systemNamed(cluster.system).roles(cluster.session).includes('leader');
+  const hasElections = cluster && hasLeaders(cluster.system, cluster.session);
   const sides = useRef<HTMLSpanElement>(null);
   const loss = useRef<HTMLInputElement>(null);
   const delay = useRef<HTMLInputElement>(null);
@@ -31,7 +31,7 @@ export function ClusterFaults({ model: { cluster, nodes }, act, children }: Prop
     <div class="ui-controls">
       <div class="ui-row">
         {children}
-        {hasLeaders && (
+        {hasElections && (
           <Button
             class="ui-kill-leader"
             aria-disabled={!latestLeader(nodes)}

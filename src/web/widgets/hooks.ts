@@ -6,8 +6,8 @@ export function useChanges() {
 }
 
 /** @returns a ref for an element, and that element's width at the last redraw, px; 0 at first */
-export function useWidth() {
-  const ref = useRef<HTMLDivElement>(null);
+export function useWidth<Measured extends Element = HTMLDivElement>() {
+  const ref = useRef<Measured>(null);
   const [width, setWidth] = useState(0);
   useLayoutEffect(() => setWidth(ref.current!.clientWidth));
   return [ref, width] as const;

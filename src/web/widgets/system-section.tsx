@@ -5,27 +5,14 @@ import { useWidth } from './hooks.ts';
 import { Html } from './html.tsx';
 
 interface Props {
-  view: SystemView | undefined;
+  view: SystemView;
+  /** Those to mark. */
   violations: readonly Violation[];
 }
 
-/** The part that's different for each system: its broken rules, a table, and perhaps logs. */
+/** The part that's different for each system: a table, and perhaps logs. */
 export function SystemSection({ view, violations }: Props) {
-  const [ref, width] = useWidth();
-  return (
-    <div ref={ref}>
-      <div class="ui-violations" aria-live="polite">
-        {violations.map(({ text }) => (
-          <p key={text}>{`${SIGNS.violation} ${text}`}</p>
-        ))}
-      </div>
-      {view && <SystemTable view={view} violations={violations} width={width} />}
-    </div>
-  );
-}
-
-/** @param props.width how much room there is, px */
-function SystemTable({ view, violations, width }: Props & { view: SystemView; width: number }) {
+  const [ref, width] = useWidth<HTMLElement>();
   const system = systemOf(view);
   const table = system.table(view, violations);
   const { title, about, heads, rows } = table;
@@ -34,7 +21,7 @@ function SystemTable({ view, violations, width }: Props & { view: SystemView; wi
   // A list or a log goes on a separate line, below the rest of its row.
   const columns = heads.length - (rows.some((row) => Array.isArray(row.at(-1))) ? 1 : 0);
   return (
-    <section>
+    <section ref={ref}>
       <h3>{title}</h3>
       <p class="ui-faint">{about}</p>
       <table>

@@ -8,6 +8,7 @@ import type { RaftView } from '../../../src/systems/consensus/status.ts';
 import type { RingView } from '../../../src/systems/store/ring.ts';
 import { nodeWords } from '../../../src/web/drawing/ring.ts';
 import { sceneSvg } from '../../../src/web/drawing/scene.ts';
+import { parseAction } from '../../../src/web/player/action-words.ts';
 import { readSetup, runTo } from '../../support/page-cluster.ts';
 
 /** Each figure shows what its question, its caption, and the text around it say. */
@@ -306,3 +307,20 @@ test.each(['raft-election', 'straw-or-slate'])(
     ]);
   },
 );
+
+test('a figure marks a commit that was lost while the reader jumped ahead', async () => {
+  const steps = [
+    '1500 kill node3',
+    '1550 call node1 POST /command key=roof value=slate',
+    '1800 kill node1',
+    '1810 restart node2 --wipe',
+    '1820 restart node3',
+  ];
+  const { model } = await runTo(
+    { ...(await readSetup('old-leader')), actions: steps.map(parseAction) },
+    5_000,
+  );
+  expect(model.safetyViolations.map(({ text }) => text).join()).toMatch(
+    /roof=slate .* no-op .* node2 had been wiped/,
+  );
+});

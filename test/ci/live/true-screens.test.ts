@@ -24,7 +24,8 @@ import type { Stack } from '../../../src/stack/stack.ts';
 import { chatClient } from '../../../src/systems/chat/client.ts';
 import { CLIENT } from '../../../src/systems/events.ts';
 import { nodeWords, ringSvg } from '../../../src/web/drawing/ring.ts';
-import { dsc } from '../../support/dsc.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import type { StatusOutput } from '../../support/outputs.ts';
 import { repeats } from '../../support/repeats.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -267,7 +268,7 @@ const BUGS: Bug[] = [
     session: 1,
     mutant: 'no-memory',
     provoke: twice('call node2 POST /message id=pizza type=add from=node1 to=node2 data.n:=1'),
-    shows: /node2 running ✖.*✖ node2 has handled the message pizza more than once/s,
+    shows: /node2 running ✖.*✖ Broken rule: node2 has handled the message pizza more than once/s,
   },
   {
     session: 2,
@@ -279,7 +280,7 @@ const BUGS: Bug[] = [
     session: 4,
     mutant: 'one-is-a-majority',
     provoke: writeOnBothSides('PUT', '/key'),
-    shows: /✖ node\d and node\d have .*committed.*✖ diverged ✖key=straw/s,
+    shows: /✖ Broken rule, seen at .*: Two entries were committed at index.*✖ diverged ✖key=straw/s,
   },
   {
     session: 7,
@@ -296,7 +297,7 @@ const BUGS: Bug[] = [
       await writeOnBothSides('POST', '/command')(watched);
       await watched.run('chaos heal');
     },
-    shows: /have committed different entries at index.*✖key=straw/s,
+    shows: /Two entries were committed at index.*✖key=straw/s,
   },
 ];
 
@@ -311,11 +312,36 @@ test.each(repeats(BUGS))(
   },
 );
 
-/** Long enough for about five faults. */
-const RANDOM_FAULTS_MS = 15_000;
+test('a commit that a wipe has lost stays marked, also in dsc status, until all nodes are restarted', async () => {
+  const { run, stack, model, violations } = await watch(10, { settings: {} });
+  const inStatus = async () =>
+    json<StatusOutput>(await run('status --json')).violations.map(({ text }) => text);
+  // dsc start has emptied all disks at once, which explains nothing.
+  expect(new Set(Object.values((await stack.history())!.wipedAt)).size).toBe(1);
+  const leader = leaderAmong(await stack.status())!.node;
+  const [wiped, behind] = stack.services.filter((node) => node !== leader);
+  await run(`chaos kill ${behind}`);
+  await run(`call ${leader} PUT /kv/roof value=slate`);
+  await expect.poll(() => topLines(model).join()).toMatch(/roof=slate \(\d+\)\|/);
+  await run(`chaos kill ${leader}`);
+  await run(`chaos restart ${wiped} --wipe`);
+  await run(`chaos restart ${behind}`);
+  await expect.poll(() => [...violations].join()).toContain(`The data of ${wiped} had been wiped`);
+  // Now all logs agree.
+  await run(`chaos restart ${leader}`);
+  await run(`chaos restart ${wiped}`);
+  expect(await inStatus()).toEqual([...violations]);
+  expect(topLines(model).join(' ')).toContain([...violations][0]);
+  await run(`chaos restart ${behind}`);
+  expect(await inStatus()).toEqual([]);
+  await expect.poll(() => violationsIn(model)).toEqual([]);
+});
+
+/** Long enough for two or three faults. It's done before and after a wipe. */
+const RANDOM_FAULTS_MS = 7_000;
 
 test.each(repeats([1, 3, 4, 5, 8, 9, 10]))(
-  'in session %d, our solution never gets the mark of a broken rule, under random faults and load',
+  'in session %d, our solution never gets the mark of a broken rule, under random faults, a wipe, and load',
   async (session) => {
     // With the usual timeouts, a fault is long enough for an election.
     const { run, stack, model, violations } = await watch(session, { settings: { MODE: 'ap' } });
@@ -335,7 +361,10 @@ test.each(repeats([1, 3, 4, 5, 8, 9, 10]))(
     };
     const load = Promise.all(stack.services.map(writeTo));
     const seed = randomInt(1_000_000);
-    await run(`chaos random --for ${RANDOM_FAULTS_MS}ms --seed ${seed}`).finally(() => ended.abort());
+    const faults = (next: number) => `chaos random --for ${RANDOM_FAULTS_MS}ms --seed ${seed + next}`;
+    onTestFinished(() => ended.abort());
+    for (const command of [faults(0), 'chaos restart all --wipe', faults(1)]) await run(command);
+    ended.abort();
     await load;
     expect(model.marks.length).toBeGreaterThan(2);
     expect(violations, `with seed ${seed}`).toEqual(new Set());

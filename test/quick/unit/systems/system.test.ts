@@ -185,17 +185,23 @@ test('the views of messages, ring, replicas, and chat come from what nodes say, 
   ]);
 });
 
-test('a replica is called up to date only if a majority has nothing newer, and its log is read once', async () => {
+test('a replica is called up to date only if a majority has nothing newer and another copy is equal, and its log is read once', async () => {
   const log = [
     { key: 'a', value: 4 },
     { key: 'a', value: 'not committed' },
   ];
-  const cluster = clusterWith({ 'node1 /_log?from=1': log }, ['node1', 'node2', 'node3']);
+  const cluster = clusterWith({ 'node1 /_log?from=1': log, 'node2 /_log?from=1': log }, [
+    'node1',
+    'node2',
+    'node3',
+  ]);
   const probe = new ReplicasProbe(false);
   const firstRow = async () => replicasTable(await probe.poll(cluster), []).rows[0];
   cluster.health.set('node1', { lastLogIndex: 1, commitIndex: 1 });
   expect(await firstRow()).toMatchObject(['node1', '1/1', 'may be stale', [{ text: 'a=4' }]]);
   cluster.health.set('node2', { lastLogIndex: 1, commitIndex: 0 });
+  expect(await firstRow()).toContain('at index 1');
+  cluster.health.set('node2', { lastLogIndex: 1, commitIndex: 1 });
   expect(await firstRow()).toContain('up to date');
-  expect(cluster.asked).toHaveLength(1);
+  expect(cluster.asked).toHaveLength(2);
 });

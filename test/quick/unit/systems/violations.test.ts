@@ -1,6 +1,9 @@
 /** From the nodes' answers to what `dsc top` prints: what gets the mark of a broken rule, and what's only a difference. */
 import { expect, test } from 'vitest';
 import { systemLines } from '../../../../src/cli/top/system-lines.ts';
+import type { NodeView } from '../../../../src/observe/model/node-view.ts';
+import { SafetyRecord } from '../../../../src/observe/model/safety-record.ts';
+import { violationsIn } from '../../../../src/observe/model/violations.ts';
 import type { Asker, NodeState } from '../../../../src/systems/probe.ts';
 import { systemNamed } from '../../../../src/systems/systems.ts';
 
@@ -13,10 +16,21 @@ async function screenOf(name: string, session: number, answers: Answers) {
   const nodes = [...health].map(
     ([name, { role, term }]): NodeState => ({ name, status: 'running', responds: true, role, term }),
   );
-  const ask = async (node: string, path: string) =>
-    answers[node]![path] ?? answers[node]![path.split('?')[0]!];
+  const ask = async (node: string, path: string) => {
+    const answer = answers[node]![path] ?? answers[node]![path.split('?')[0]!];
+    const from = /from=(\d+)/.exec(path)?.[1];
+    return from ? (answer as unknown[]).slice(Number(from) - 1) : answer;
+  };
   const view = await system.probe(session).poll({ nodes, health, asker: { ask } as Asker });
-  const violations = system.violations(view, nodes);
+  const cluster = { system: name, services: Object.keys(answers) };
+  const record = new SafetyRecord(cluster);
+  record.add({ nodes, view }, 1);
+  const violations = violationsIn({
+    cluster,
+    nodes: nodes as NodeView[],
+    view,
+    safetyViolations: record.violations,
+  });
   const lines = systemLines(view, violations, 100).map((line) => line.replace(/ +/g, ' '));
   return { sentences: violations.map(({ text }) => text), lines };
 }
@@ -32,8 +46,7 @@ test.each([
     return (await screenOf(system, session, answers)).sentences;
   };
   expect(await sentences(3, 4, 5)).toEqual([]);
-  expect(await sentences(4, 5, 4)).toEqual(['node1 and node3 both lead in term 4.']);
-  expect(await sentences(4, 4, 4)).toEqual(['node1, node2, and node3 all lead in term 4.']);
+  expect(await sentences(4, 5, 4)).toEqual(['node1 and node3 both led in term 4.']);
 });
 
 /** @param log each entry's term, value, and if it isn't its position, its index */
@@ -78,7 +91,9 @@ test('Raft: different entries are a difference until both are committed', async 
     ],
   });
   const { sentences, lines } = await withCommitIndex(2);
-  expect(sentences).toEqual(['node1 and node2 have committed different entries at index 2.']);
+  expect(sentences).toEqual([
+    'Two entries were committed at index 2: x=2 (term 3) on node1, and x=9 (term 2) on node2.',
+  ]);
   expect(lines.slice(1, 3)).toEqual([
     'node1 3 nobody 2/2 x=1 (1) ✖x=2 (3)|',
     'node2 3 nobody 2/2 x=1 (1) ✖x=9 (2)|',
@@ -113,7 +128,7 @@ test('Raft: repeated indexes and values of the wrong type are shown as they are'
 });
 
 function replica(commitIndex: number, ...log: [key: string, value: unknown][]) {
-  const entries = log.map(([key, value]) => ({ key, value, deleted: value === null }));
+  const entries = log.map(([key, value]) => ({ term: 1, key, value, deleted: value === null }));
   return { '/health': { commitIndex, lastLogIndex: log.length }, '/_log': entries };
 }
 
@@ -127,13 +142,36 @@ test('the store: values may differ only while a copy is behind', async () => {
 
   const diverged = await beside(replica(2, ['a', 1], ['a', 7]));
   expect(diverged.sentences).toEqual([
-    'node1 and node2 have both committed index 2, but disagree about "a."',
+    'Two entries were committed at index 2: a=2 (term 1) on node1, and a=7 (term 1) on node2.',
   ]);
   expect(diverged.lines.slice(1)).toEqual(['node1 2/2 ✖ diverged ✖a=2', 'node2 2/2 ✖ diverged ✖a=7']);
   expect((await beside(replica(2, ['a', 1], ['a', null]))).sentences).toHaveLength(1);
-  expect((await beside(replica(3, ['a', 1], ['a', 7], ['b', 1]))).sentences).toEqual([
-    'node1 and node2 have committed different entries at index 2.',
-  ]);
+  expect((await beside(replica(3, ['a', 1], ['a', 7], ['b', 1]))).sentences).toEqual(diverged.sentences);
+});
+
+test('the store: a copy is up to date only if it was compared, however many keys it has', async () => {
+  const withKeys = async (count: number, roof: string) => {
+    const log = Array.from({ length: count }, (_, at): [string, number] => [`key${at}`, at]);
+    const copy = (value: string) => replica(count + 1, ['roof', value], ...log);
+    return (await screenOf('store', 4, { node1: copy('slate'), node2: copy(roof) })).lines[1];
+  };
+  expect(await withKeys(300, 'slate')).toBe('node1 301/301 up to date');
+  expect(await withKeys(300, 'straw')).toBe('node1 301/301 ✖ diverged');
+  // Only the end of such a long log is read.
+  expect(await withKeys(600, 'straw')).toBe('node1 601/601 at index 601');
+});
+
+test("the store: during a check, values come from the part of a node's disk that's certain", async () => {
+  const entry = (index: number, term: number) => ({ entry: { index, term, key: 'a', value: index } });
+  const heldWith = async (...records: object[]) => {
+    const nodes: NodeState[] = [{ name: 'node1', status: 'running', responds: true }];
+    const health = new Map([['node1', { term: 2, commitIndex: 2, lastLogIndex: 2 }]]);
+    const cluster = { nodes, health, asker: {} as Asker, journal: async () => records };
+    return systemLines(await systemNamed('store').probe(4).poll(cluster), [], 100)[1];
+  };
+  expect(await heldWith(entry(1, 1), entry(2, 2))).toContain('a=2');
+  // The node might have replaced that entry, and not have written the new one yet.
+  expect(await heldWith(entry(1, 1), { commitIndex: 1 }, entry(2, 1))).not.toContain('a=');
 });
 
 test('the ring: a conflict is only a difference', async () => {

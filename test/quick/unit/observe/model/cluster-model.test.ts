@@ -132,3 +132,16 @@ test("a node's sign shows its role, and whether it can be reached", () => {
     { role: 'dead', cut: false },
   ]);
 });
+
+test('a fault has the time when it was injected, whichever poll notices it first', () => {
+  const nodes = (at: number, status: string) => ({ type: 'nodes', at, nodes: [node('node1', { status })] });
+  const faults = [
+    madeUpFault({ kind: 'kill', node: 'node1' }, 100),
+    madeUpFault({ kind: 'isolate', node: 'node2' }, 200),
+  ];
+  const polls = [nodes(400, 'exited'), { type: 'faults', at: 400, faults }];
+  for (const order of [polls, polls.toReversed()]) {
+    const { marks } = told(cluster(8), nodes(0, 'running'), ...order).model;
+    expect(Object.fromEntries(marks.map(({ kind, at }) => [kind, at]))).toEqual({ exited: 100, fault: 200 });
+  }
+});

@@ -5,12 +5,16 @@ import type { NodeView } from '../../../../../src/observe/model/node-view.ts';
 import { clusterAtStep } from '../../../../../src/observe/model/replayed-cluster.ts';
 import { EPOCH } from '../../../../../src/simulator/index.ts';
 import type { MessageEvent, NodeEvent, NoteEvent } from '../../../../../src/systems/events.ts';
-import type { SystemView } from '../../../../../src/systems/systems.ts';
 import { cutNotes } from '../../../../../src/verify/random-runs/explain-violation.ts';
 import { rowsOf } from '../../../../../src/verify/report/timeline.ts';
 
 const services = ['node1', 'node2'];
-const cluster = { runtime: 'process', services, languages: ['typescript', 'typescript'] } as Cluster;
+const cluster = {
+  runtime: 'process',
+  system: 'consensus',
+  services,
+  languages: ['typescript', 'typescript'],
+} as Cluster;
 
 function poll(at: number, ...states: NodeView['status'][]): ClusterEvent {
   const nodes = states.map((status, index) => {
@@ -107,7 +111,27 @@ test('roles and faults change at their own steps, and a polled table says how ol
     note(30, { isHeal: true }),
   ];
   expect([19, 20, 25, 30].map((moment) => at(moment, faults).model.faults.length)).toEqual([0, 1, 1, 0]);
-  const table = (when: number): ClusterEvent[] => [{ type: 'system', at: when, view: {} as SystemView }];
+  const table = (when: number): ClusterEvent[] => [
+    { type: 'system', at: when, view: { kind: 'raft', nodes: [] } },
+  ];
   expect(at(50, table(20)).tableAge).toContain('30 ms before');
   expect(at(50, table(5)).model.view).toBeUndefined();
+});
+
+test('two leaders in one term are marked from the step of the second one on, unless all disks were wiped', () => {
+  const leads = (when: number, node: string): ClusterEvent => ({
+    type: 'log',
+    at: when,
+    node,
+    text: '',
+    trace: 'state',
+    fields: { role: 'leader', term: 1 },
+  });
+  const marksAt = (moment: number, ...more: ClusterEvent[]) =>
+    at(moment, [leads(15, 'node1'), ...more, leads(40, 'node2')]).model.safetyViolations;
+  expect(marksAt(39)).toEqual([]);
+  expect(marksAt(90)).toEqual([{ rule: 'one-leader', at: 40, text: 'node1 and node2 both led in term 1.' }]);
+  expect(marksAt(90, ...services.map((node) => note(30, { node, isRestart: true, isWipe: true })))).toEqual(
+    [],
+  );
 });

@@ -1,0 +1,22 @@
+import { type TimeWords, violationWords } from '../../observe/model/violations.ts';
+import type { Violation } from '../../systems/display.ts';
+import { pageOf } from './page-of.ts';
+
+/** A sentence for each broken rule, with a link to its section of the book. */
+export function BrokenRules({
+  violations,
+  timeWords,
+}: {
+  violations: readonly Violation[];
+  timeWords?: TimeWords;
+}) {
+  return (
+    <div class="ui-violations" aria-live="polite">
+      {violations.map((violation) => (
+        <p key={violation.text}>
+          {violationWords(violation, timeWords)} <a href={pageOf(violation.chapter)}>Read about the rule</a>
+        </p>
+      ))}
+    </div>
+  );
+}
