@@ -23,6 +23,8 @@ import { MessageList, WINDOW_MS } from './message-list.tsx';
 
 /** How often the drawings move for readers who prefer reduced motion, ms. */
 const CALM_FRAME_MS = 1_000;
+/** How often the table and the lists are redrawn, ms. Live nodes aren't polled more often. */
+const LISTS_MS = 400;
 /** The size of the nodes' drawing before it's scaled, px. It leaves room for the table on a laptop's screen. */
 const RING = { width: 424, height: 228 };
 /** How far the drawings lag behind the present, ms, because newer events might not have arrived yet. */
@@ -50,6 +52,14 @@ export function ClusterView({ live, run }: { live: LiveCluster; run: RunState | 
       diagram: <MessageDiagram model={model} now={drawnAt} {...DIAGRAM} />,
     };
   }, [drawnAt]);
+  const lists = useMemo(
+    () => ({
+      system: view && [<SystemSection view={view} violations={violations} />, <HashRing view={view} />],
+      messages: <MessageList model={model} now={now} />,
+      log: <LogTail model={model} />,
+    }),
+    [Math.floor(now / LISTS_MS)],
+  );
   const isPaused = pausedAt !== undefined;
   const isVerifying = model.run?.verdict === 'running';
   const inForce = model.faults.filter((fault) => !showsInState(fault));
@@ -70,8 +80,7 @@ export function ClusterView({ live, run }: { live: LiveCluster; run: RunState | 
       </ul>
       <p class="ui-unwritten">{unwrittenWords(model.happenings, now)}</p>
       <BrokenRules violations={violations} />
-      {view && <SystemSection view={view} violations={violations} />}
-      {view && <HashRing view={view} />}
+      {lists.system}
       <section>
         <h3>Messages</h3>
         {diagram}
@@ -81,7 +90,7 @@ export function ClusterView({ live, run }: { live: LiveCluster; run: RunState | 
             Pause the diagram
           </Button>
         </div>
-        <MessageList model={model} now={now} />
+        {lists.messages}
       </section>
       <section>
         <h3>{checksTitle(model.code)}</h3>
@@ -89,7 +98,7 @@ export function ClusterView({ live, run }: { live: LiveCluster; run: RunState | 
       </section>
       <section>
         <h3>Log</h3>
-        <LogTail model={model} />
+        {lists.log}
       </section>
     </div>
   );
