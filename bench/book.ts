@@ -2,7 +2,8 @@
 import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { bookSource, findMdbook } from '../src/book/mdbook/mdbook.ts';
+import { findMdbook } from '../src/book/mdbook/find-mdbook.ts';
+import { bookSource } from '../src/book/mdbook/mdbook.ts';
 import { BUILD_CACHE, prepareBook } from '../src/book/mdbook/prepare-book.ts';
 import { listPages } from '../src/book/pages/list-pages.ts';
 import { packagePath } from '../src/machine/package-root.ts';

@@ -78,7 +78,7 @@ export async function main(argv: readonly string[], given: Context = processCont
 
 /** What this version of dsc needs from its cache, and what running nodes do. */
 async function downloadsInUse(): Promise<string[]> {
-  const { MDBOOK_DOWNLOAD } = await import('../book/mdbook/mdbook.ts');
+  const { MDBOOK_DOWNLOAD } = await import('../book/mdbook/find-mdbook.ts');
   const { environmentName } = await import('../machine/python.ts');
   const { environmentsInUse } = await import('../stack/process/environments.ts');
   return [MDBOOK_DOWNLOAD, environmentName(), ...(await environmentsInUse())];

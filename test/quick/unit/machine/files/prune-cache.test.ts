@@ -1,7 +1,7 @@
 import { mkdir, readdir, rm, symlink, truncate, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { MDBOOK_DOWNLOAD } from '../../../../../src/book/mdbook/mdbook.ts';
+import { MDBOOK_DOWNLOAD } from '../../../../../src/book/mdbook/find-mdbook.ts';
 import { cacheFolder } from '../../../../../src/machine/files/cache-folder.ts';
 import { markNeededBy, markUsed, pin, pruneCache } from '../../../../../src/machine/files/prune-cache.ts';
 import { environmentName } from '../../../../../src/machine/python.ts';
