@@ -28,7 +28,9 @@ function isCurrent({ at }: SafetyViolation, { services }: Stack, { startedAt }: 
 
 /** Whether a node has been started or wiped since a moment, epoch ms. An answer from then might be from other data. */
 export function hasChangedSince(at: number, node: string, { startedAt, wipedAt }: NodeHistory): boolean {
-  return Math.max(startedAt[node] ?? 0, wipedAt[node] ?? 0) >= at;
+  const changedAt = Math.max(startedAt[node] ?? 0, wipedAt[node] ?? 0);
+  // If the clock was set back, an old change seems to be in the future.
+  return changedAt >= at && changedAt <= Date.now();
 }
 
 /** Looks for safety violations in what live nodes say, and shares them with other screens through a file. */

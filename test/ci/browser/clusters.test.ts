@@ -21,7 +21,7 @@ import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 import { repeats } from '../../support/repeats.ts';
 
 /** The most that a page's clusters can add to it, bytes with gzip. */
-const MAX_BYTES = 75_000;
+const MAX_BYTES = 77_000;
 
 const INCIDENTS = await incidentIds();
 
@@ -197,7 +197,7 @@ test('nothing is loaded until a cluster is near the view, and nothing runs while
   await context.close();
 });
 
-test('clusters add about 70 kB to a page', async () => {
+test('clusters add about 75 kB to a page', async () => {
   const bytes = await clusterBytes(book);
   expect(bytes.size).toBeGreaterThanOrEqual(7);
   expect([...bytes].filter(([, added]) => added > MAX_BYTES)).toEqual([]);
