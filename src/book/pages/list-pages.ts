@@ -1,5 +1,11 @@
 import { readFile } from 'node:fs/promises';
 import { chapterNumber, parseChapterNumber } from '../../course/lessons/chapter.ts';
+import {
+  availableSessions,
+  chapterNumbers,
+  loadLesson,
+  sessionNumber,
+} from '../../course/lessons/sessions.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 
@@ -29,8 +35,8 @@ export async function chapterPages(numbers: readonly number[]): Promise<(PageEnt
 }
 
 /**
- * @param text as a reader types it: `3`, `chapter-3`, `ch03`, `glossary`, `03-queue-system`, or its path, optionally with a
- * `#heading`
+ * @param text as a reader types it: `chapter-3`, `ch03`, `glossary`, `03-queue-system`, or its path, optionally with a
+ * `#heading`. A session, such as `3` or `session-3`, stands for its first chapter.
  * @returns the page, and the heading's anchor
  * @throws UserError `no-such-page`
  */
@@ -38,7 +44,7 @@ export async function findPage(text: string): Promise<PageEntry & { anchor: stri
   const pages = await listPages();
   const [name = '', anchor] = text.split('#');
   const wanted = name.toLowerCase().replace(/\.(md|html)$/, '');
-  const number = parseChapterNumber(wanted);
+  const number = parseChapterNumber(wanted) ?? (await firstChapterOfSession(wanted));
   const found = pages.find((page) =>
     number === undefined
       ? nameOf(page) === wanted || page.path === `${wanted}.md`
@@ -48,9 +54,16 @@ export async function findPage(text: string): Promise<PageEntry & { anchor: stri
   throw new UserError(`The book has no page "${text}".`, {
     code: 'no-such-page',
     why: `It has ${pages.map(nameOf).join(', ')}.`,
-    fix: 'dsc book opens it where you are. Or name a page: dsc book chapter-1, dsc book glossary',
+    fix: 'dsc book opens it where you are. Or name a session, a chapter, or a page: dsc book session-1, dsc book chapter-2, dsc book glossary',
     exitCode: ExitCode.usage,
   });
+}
+
+/** Undefined unless the text names one of the course's sessions. */
+async function firstChapterOfSession(text: string): Promise<number | undefined> {
+  const session = sessionNumber(text);
+  if (session === undefined || !(await availableSessions()).includes(session)) return undefined;
+  return chapterNumbers(await loadLesson(session))[0];
 }
 
 function nameOf({ path }: PageEntry): string {

@@ -9,7 +9,7 @@ import type { WorkspaceBackend } from '../../book/server/panel-backend.ts';
 import type { PlainBook } from '../../book/server/plain-book.ts';
 import { parseLanguages } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
-import { chapterNumbers, loadLesson } from '../../course/lessons/sessions.ts';
+import { chapterNumbers, loadLesson, sessionNumber } from '../../course/lessons/sessions.ts';
 import { type Progress, readProgress } from '../../course/workspace/progress.ts';
 import { trackOf } from '../../course/workspace/track.ts';
 import { findWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
@@ -42,7 +42,7 @@ interface Place {
 
 /**
  * `dsc book`: shows the book in the browser until Ctrl-C, or in the terminal. By default, opens it where
- * the learner is, and lists the session's chapters.
+ * the learner is. Unless they've named a page, it also lists the session's chapters.
  */
 export async function run(options: OptionsOf<'book'>, context: Context): Promise<ExitCode> {
   const workspace = await findWorkspace(context.cwd);
@@ -50,13 +50,14 @@ export async function run(options: OptionsOf<'book'>, context: Context): Promise
   const lesson = progress?.session ? await loadLesson(progress.session) : undefined;
   // Start at the introduction, because the page before it is for readers without dsc.
   const wanted =
-    options.chapter ??
+    options.topic ??
     (workspace && progress && lesson ? await placeToRead(workspace, lesson, progress) : 'introduction');
   const { path, anchor } = await findPage(wanted);
   const listChapters = async () => {
-    if (!lesson || options.chapter) return;
-    const lines = await chapterLines('book', chapterNumbers(lesson), context);
-    context.print('', context.paint.bold(`Chapters in session ${lesson.number}:`), ...lines, '');
+    const session = options.topic === undefined ? lesson?.number : sessionNumber(options.topic);
+    if (session === undefined) return;
+    const lines = await chapterLines('book', chapterNumbers(await loadLesson(session)), context);
+    context.print('', context.paint.bold(`Chapters in session ${session}:`), ...lines, '');
   };
   if (options.terminal) {
     const language = options.lang ? parseLanguages(options.lang)[0] : progress?.languages[0];

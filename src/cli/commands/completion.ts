@@ -42,7 +42,7 @@ export async function run(options: OptionsOf<'completion'>, context: Context): P
 
 function argumentWords(command: CommandUnknownOpts, sessions: readonly string[]): readonly string[] {
   const first = command.registeredArguments[0]?.name();
-  if (first === 'session') return sessions;
+  if (first === 'session' || first === 'topic') return sessions;
   if (first === 'fault') return FAULTS;
   return first === 'shell' ? Object.keys(SHELLS) : [];
 }

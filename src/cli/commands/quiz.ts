@@ -8,6 +8,7 @@ import {
 import type { Language } from '../../course/lessons/languages.ts';
 import { optionLetter, rightLetter, type Score, score } from '../../course/lessons/quiz.ts';
 import { loadChapters } from '../../course/lessons/read-chapters.ts';
+import { sessionNumber } from '../../course/lessons/sessions.ts';
 import { readProgress, updateProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
@@ -20,7 +21,8 @@ import type { OptionsOf } from '../program/program.ts';
 
 /**
  * `dsc quiz`: asks a chapter's questions, or grades the answers in --answers. Without a chapter, it takes those of
- * the current session that haven't been answered: in a terminal all in turn, and elsewhere the first.
+ * a session (by default, the current one) that haven't been answered: in a terminal all in turn, and elsewhere
+ * the first.
  */
 export async function run(options: OptionsOf<'quiz'>, context: Context): Promise<ExitCode> {
   const workspace = await findWorkspace(context.cwd);
@@ -30,13 +32,13 @@ export async function run(options: OptionsOf<'quiz'>, context: Context): Promise
     languages = [],
   } = workspace === undefined ? {} : await readProgress(workspace);
   const all = await chaptersIn(languages[0] ?? 'typescript');
-  const own = all.filter((chapter) => chapter.session === (session || 1));
-  const due =
-    options.chapter === undefined
-      ? own.filter(({ name }) => !quizzes[name])
-      : [findChapter(options.chapter, all, own)];
+  const { topic } = options;
+  const namedSession = all.find((chapter) => chapter.session === sessionNumber(topic ?? ''))?.session;
+  const own = all.filter((chapter) => chapter.session === (namedSession ?? (session || 1)));
+  const isWholeSession = topic === undefined || namedSession !== undefined;
+  const due = isWholeSession ? own.filter(({ name }) => !quizzes[name]) : [findChapter(topic, all)];
   const chapter = due[0] ?? own[0]!;
-  if (options.chapter === undefined && !options.json) {
+  if (isWholeSession && !options.json) {
     const notes = own.map(({ name, quiz }) =>
       quizzes[name]
         ? ` (${quizzes[name].right} of ${quizzes[name].of} right)`
@@ -83,17 +85,14 @@ async function chaptersIn(language: Language): Promise<Chapter[]> {
   return (await loadChapters()).map((chapter) => ({ ...chapter, quiz: chapter.quiz.map(adaptQuestion) }));
 }
 
-/**
- * Finds the chapter that the learner has named.
- * @param own the chapters of the current session
- */
-function findChapter(text: string, all: readonly Chapter[], own: readonly Chapter[]): Chapter {
+/** Finds the chapter that the learner has named. */
+function findChapter(text: string, all: readonly Chapter[]): Chapter {
   const number = parseChapterNumber(text);
   const found = all.find((chapter) => chapter.name === text || chapterNumber(chapter) === number);
   if (found) return found;
-  throw new UserError(`There's no quiz for chapter "${text}".`, {
+  throw new UserError(`There's no quiz for "${text}".`, {
     code: 'no-such-chapter',
-    why: `Chapters 1 to ${all.length} have one. In session ${own[0]!.session}: ${own.map(({ name }) => name).join(', ')}.`,
+    why: `There are quizzes for session-1 to session-${all.at(-1)!.session}, and for chapter-1 to chapter-${all.length}. A number alone means a session.`,
     fix: 'dsc quiz',
     exitCode: ExitCode.usage,
   });

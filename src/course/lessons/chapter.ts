@@ -101,10 +101,10 @@ export function chapterNumber({ name }: Pick<Chapter, 'name'>): number {
 }
 
 /**
- * Parses a chapter number as readers might type it: `3`, `03`, `ch3`, `chapter-3`.
- * @returns undefined for anything else, such as a page's name
+ * Parses a chapter number as readers might type it: `chapter-3`, `ch3`, `ch03`.
+ * @returns undefined for anything else, such as a page's name, or a bare number, which means a session
  */
 export function parseChapterNumber(text: string): number | undefined {
-  const digits = /^(?:chapter-?|ch-?)?0*(\d+)$/i.exec(text)?.[1];
+  const digits = /^(?:chapter|ch)-?0*(\d+)$/i.exec(text)?.[1];
   return digits === undefined ? undefined : Number(digits);
 }

@@ -44,7 +44,7 @@ test('dsc start serves the book until dsc stop, even right after a fresh clone',
 
     // Later commands find the same server.
     expect(await start()).toBe(book);
-    const opened = await dsc(['book', '2', '--no-open'], workspace);
+    const opened = await dsc(['book', 'chapter-2', '--no-open'], workspace);
     expect(opened).toMatchObject({
       exitCode: 0,
       stdout: `The book: ${root}/fundamentals/02-message-passing.html`,
@@ -70,7 +70,7 @@ test("if mdBook can't be installed, the pages stay plain and say why", async () 
   await rm(join(clone, 'dist'), { recursive: true, force: true });
   const cwd = await temporaryFolder();
   const env = { PATH: '/nowhere', DSC_PYTHON: '/nowhere/python3', XDG_CACHE_HOME: cwd };
-  const reader = execa(process.execPath, [join(clone, 'bin', 'dsc.js'), 'book', '2', '--no-open'], {
+  const reader = execa(process.execPath, [join(clone, 'bin', 'dsc.js'), 'book', 'chapter-2', '--no-open'], {
     cwd,
     env,
   });

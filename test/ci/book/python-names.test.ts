@@ -66,7 +66,7 @@ test('the contract keeps the spelling of its fields', async () => {
 test("a quiz uses the course folder's language", async () => {
   const workspace = await createWorkspace(await temporaryFolder(), ['python']);
   const { quiz } = chapters.find(({ name }) => name === '14-log-replication')!;
-  const { stdout } = await dsc(['quiz', '14', '--answers', 'a'.repeat(quiz.length)], workspace);
+  const { stdout } = await dsc(['quiz', 'chapter-14', '--answers', 'a'.repeat(quiz.length)], workspace);
   expect(stdout).toContain('`next_index`');
   expect(leaksIn(stdout)).toEqual([]);
 });

@@ -100,5 +100,5 @@ test('a course folder from the tarball works after the npx cache is wiped, and a
   expect(stderr).toContain(`again, from ${tarball}`);
   const onCall = await run(course)({ reject: false })`npx dsc oncall 7 --json`;
   expect(JSON.parse(onCall.stdout).incident.text).toContain('Not reproduced yet');
-  expect((await run(course)`npx dsc book 2 --terminal`).stdout).toContain('timeout');
+  expect((await run(course)`npx dsc book chapter-2 --terminal`).stdout).toContain('timeout');
 }, 600_000);

@@ -4,7 +4,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
 
 const PAGER = 'cat >/dev/null; echo in the pager';
-const SECTION = ['book', '2#duplicates', '--terminal'];
+const SECTION = ['book', 'chapter-2#duplicates', '--terminal'];
 
 test.for([
   { when: 'is too long for the terminal', variables: { PAGER, LINES: '5' }, shown: 'in the pager' },

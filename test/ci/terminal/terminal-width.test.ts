@@ -43,7 +43,7 @@ test('a quiz wraps its questions, and a wrong answer gets no tick', async () => 
   const { quiz } = (await loadChapters()).find(({ name }) => name === '13-raft-leader-election')!;
   const right = rightLetter(quiz[0]!);
   const wrong = quiz[0]!.options.findIndex((_, index) => optionLetter(index) !== right);
-  const terminal = dscInTerminal(['quiz', '13'], await temporaryFolder(), COLUMNS);
+  const terminal = dscInTerminal(['quiz', 'chapter-13'], await temporaryFolder(), COLUMNS);
   const asked = await terminal.shown('navigate');
   terminal.type('\x1b[B'.repeat(wrong));
   terminal.type('\r');

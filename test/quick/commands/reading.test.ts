@@ -16,7 +16,7 @@ import type { ListOutput, QuizOutput, StartOutput } from '../../support/outputs.
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('without a terminal, a quiz shows its questions but not the answers', async () => {
-  const shown = await dsc(['quiz', '2'], await temporaryFolder());
+  const shown = await dsc(['quiz', 'chapter-2'], await temporaryFolder());
   expect(shown.stdout).toContain('1. Which of these can be done twice without harm?');
   expect(shown.stdout).not.toContain('idempotent.');
   const { chapter, questions } = json<QuizOutput>(
@@ -32,9 +32,9 @@ test('answers are graded and explained, and the best result is kept', async () =
   const [first] = await loadChapters();
   const right = first!.quiz.map(rightLetter).join('');
   const wrong = right.replace(/^./, (letter) => (letter === 'a' ? 'b' : 'a'));
-  const marked = await dsc(['quiz', '1', '--answers', right], workspace);
+  const marked = await dsc(['quiz', 'chapter-1', '--answers', right], workspace);
   expect(marked.stdout).toContain(`${right.length} of ${right.length} right.`);
-  const worse = json(await dsc(['quiz', '1', '--answers', wrong, '--json'], workspace));
+  const worse = json(await dsc(['quiz', 'chapter-1', '--answers', wrong, '--json'], workspace));
   expect(worse).toMatchObject({ right: right.length - 1, of: right.length });
   const { quizzes } = json<ListOutput>(await dsc(['list', '--json'], workspace));
   expect(quizzes).toEqual({ '01-what-is-ds': { right: right.length, of: right.length } });
@@ -57,7 +57,7 @@ test("without a chapter, the quiz asks what the session's learner hasn't answere
   expect(piped).toContain('Answer with: dsc quiz chapter-12 --answers');
   expect(json<QuizOutput>(await dsc(['quiz', '--json'], workspace)).chapter).toBe('12-raft-algorithm');
   for (const [number, { quiz }] of [...(await loadChapters()).entries()].slice(11, 13))
-    await dsc(['quiz', String(number + 1), '--answers', quiz.map(rightLetter).join('')], workspace);
+    await dsc(['quiz', `chapter-${number + 1}`, '--answers', quiz.map(rightLetter).join('')], workspace);
   const again = (await dsc(['quiz'], workspace)).stdout;
   expect(again).toContain("You've answered every quiz in session 8");
   expect(again).not.toContain('Answer with');
@@ -79,6 +79,14 @@ test('without a chapter, the book opens at the next chapter, and at the next fun
   expect((await opened()).slice(0, 500)).toBe(section.stdout.slice(0, 500));
 });
 
+test.each(['8', 'session-8'])('%s means a session to the book and the quiz, too', async (session) => {
+  const folder = await temporaryFolder();
+  const book = await dsc(['book', session, '--terminal'], folder);
+  expect(book.stdout).toMatch(/^[^\n]*What Is Consensus\?\n.*Chapters in session 8:/s);
+  const quiz = await dsc(['quiz', session], folder);
+  expect(quiz.stdout).toMatch(/^Quizzes in session 8:.*Answer with: dsc quiz chapter-11 /s);
+});
+
 test('without a session, dsc start means the current one', async () => {
   const workspace = await inSession8();
   onTestFinished(async () => void (await dsc(['stop'], workspace)));
@@ -87,7 +95,7 @@ test('without a session, dsc start means the current one', async () => {
 });
 
 test('too few answers, or an unknown chapter, are usage errors', async () => {
-  const few = await dsc(['quiz', '1', '--answers', 'ab'], await temporaryFolder());
+  const few = await dsc(['quiz', 'chapter-1', '--answers', 'ab'], await temporaryFolder());
   expect(few.exitCode).toBe(2);
   expect(few.stderr).toContain('--answers has 2 letters');
   expect((await dsc(['quiz', '99'], await temporaryFolder())).exitCode).toBe(2);
@@ -97,14 +105,14 @@ test('too few answers, or an unknown chapter, are usage errors', async () => {
 
 test('a chapter can be read in the terminal, in the requested language', async () => {
   const python = await dsc(
-    ['book', '2', '--terminal', '--with-solution', '--lang', 'py'],
+    ['book', 'chapter-2', '--terminal', '--with-solution', '--lang', 'py'],
     await temporaryFolder(),
   );
   expect(python.stdout).toContain('def backoff_ms');
   expect(python.stdout).not.toMatch(/backoffMs\(|\{\{#|<div|\{ #/);
   // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences begin with one
   expect(python.stdout).not.toMatch(/\x1b/);
-  const section = await dsc(['book', '2#duplicates', '--terminal'], await temporaryFolder());
+  const section = await dsc(['book', 'chapter-2#duplicates', '--terminal'], await temporaryFolder());
   expect(section.stdout).toMatch(/^Deduplication\n/);
   expect(section.stdout).not.toContain('Exactly once, and its limits');
 });
@@ -123,7 +131,7 @@ test('the command after a failed check opens the page that the check names', asy
 
 test('with colors, code is highlighted', async () => {
   const env = { FORCE_COLOR: '1', NO_COLOR: '' };
-  const { stdout } = await dsc(['book', '1', '--terminal'], await temporaryFolder(), env);
+  const { stdout } = await dsc(['book', 'chapter-1', '--terminal'], await temporaryFolder(), env);
   // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences begin with one
   expect(stdout).toMatch(/\x1b\[\d+m(const|return)\x1b/);
 });

@@ -59,3 +59,9 @@ test('every lesson has the number of its folder, and a Compose folder', async ()
   expect(lessons.map(({ number }) => number)).toEqual(await availableSessions());
   for (const lesson of lessons) expect(existsSync(packagePath('compose', lesson.stack))).toBe(true);
 });
+
+test("a chapter's number isn't suggested as a session's", () => {
+  expect(() => parseSession('chapter-3')).toThrow(
+    expect.objectContaining({ fix: 'dsc list shows the sessions.' }),
+  );
+});
