@@ -6,6 +6,7 @@ import { codeNotes } from '../../observe/live/running-code.ts';
 import { stageNumber } from '../../verify/report/wording.ts';
 import { firstToExplain, subjectOf } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
+import { nextAction } from '../on-call/played-lines.ts';
 import { renderError } from '../output/error.ts';
 import { paragraph, unbroken } from '../output/paragraph.ts';
 import { FOLD, heightOf, stacked } from '../output/rows.ts';
@@ -22,7 +23,7 @@ const WAITING = 'dsc checks your code whenever you save it.';
 const WAITING_BESIDE_SOLUTION = 'The nodes run our solution, but dsc checks your code whenever you save it.';
 
 export function frameOf(state: LoopState, context: Context): Frame {
-  const { judged, previous, activity, page, error, busy, impact, link } = state.view;
+  const { judged, previous, activity, page, error, busy, link } = state.view;
   const shown = judged ?? previous;
   const place = [
     incidentOf(state.target.track) === FINALE ? 'Finale' : `Session ${state.target.lesson.number}`,
@@ -38,10 +39,18 @@ export function frameOf(state: LoopState, context: Context): Frame {
     fromEnd: page ? page.content.name === 'impact' : Boolean(error || link || activity || endsWithTimeline),
     brokenRules: violationLines(state.violations ?? [], context),
     busy,
-    notice: impact && !page ? impactNotice(impact, context) : undefined,
+    notice: noticeOf(state.view, context),
     waiting: state.code?.kind === 'solution' ? WAITING_BESIDE_SOLUTION : WAITING,
     keys: keysOf(state).map(({ name, does }) => [name, does]),
   };
+}
+
+/** A ticket can be longer than the screen, so what to do about it is a notice, which stays in view. */
+function noticeOf({ page, impact, judged }: View, context: Context): string | undefined {
+  if (!page) return impact && impactNotice(impact, context);
+  const isTicket = page.content.name === 'incident' && page.content.about === 'ticket';
+  const action = isTicket && judged?.result.incident && nextAction(judged.result.incident);
+  return action ? context.paint.bold(action) : undefined;
 }
 
 function bodyOf(state: LoopState, room: number, context: Context): string[] {

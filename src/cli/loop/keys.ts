@@ -63,7 +63,10 @@ function onCallKeys(state: LoopState): Key[] {
     if (document.about === open?.about) return;
     keys.push({ name, does, press: () => openPage(state, { name: 'incident', ...document }) });
   };
-  if (page) keys.push({ name: 'b', does: 'back', press: () => closePage(state) });
+  const phase = judged?.result.incident?.phase;
+  // The ticket is the first screen, so a learner who is still writing a scenario may have nothing to go back to.
+  const behindPage = phase === 'fix' || phase === 'solved' ? 'back' : 'your scenario';
+  if (page) keys.push({ name: 'b', does: behindPage, press: () => closePage(state) });
   if (judged?.result.passed) {
     add('a', 'our answer', { about: 'answer' });
     if (incidentOf(state.target.track) === FINALE) add('e', 'the end', { about: 'ending' });

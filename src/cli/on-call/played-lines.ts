@@ -63,6 +63,17 @@ export function incidentLines(
   return stacked(playedLines(played, options), [...verdict, paint.dim(say(where))]);
 }
 
+/** What to do about the ticket now, and in which file. Undefined once the incident is solved. */
+export function nextAction({ folder, phase }: IncidentReport): string | undefined {
+  const scenario = shownInIncident(folder, SCENARIO_FILE);
+  return {
+    reproduce: `To reproduce it, add faults and requests to ${scenario}.`,
+    narrow: `To narrow it down, remove faults from ${scenario}.`,
+    fix: `To fix it, edit the code in ${shownInIncident(folder, '')}.`,
+    solved: undefined,
+  }[phase];
+}
+
 /** Whether `playedLines` cuts off any response when it isn't verbose. */
 export function isShortened(played: readonly PlayedStep[]): boolean {
   return played.some(({ result = '' }) => cut(result, RESULT_COLUMNS) !== result);

@@ -21,6 +21,7 @@ test("the loop leads from a ticket to its postmortem, and leaves the learner's c
   const save = (...lines: string[]) => writeFile(join(folder, 'scenario.txt'), lines.join('\n'));
   const { type, shown, ended } = dscInTerminal(['oncall'], course, 80, { LINES: '24' });
   await shown('My confirmed order is gone');
+  await shown(`requests to ${join('on-call', 'session-4', 'scenario.txt')}`);
   type('n');
   await shown('gets no reply');
   type('w');
