@@ -17,6 +17,7 @@ export interface ChatEvents {
   outbox: { clientMessageId: string; content: string }[];
   presence: { userId: string; status: 'online' | 'offline' }[];
   missed: number;
+  reset: null;
   /** `content` is that of the refused message, if it was about one. */
   refused: { content: string | undefined; message: string };
 }

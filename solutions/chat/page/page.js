@@ -81,6 +81,7 @@ function join(options) {
   on('outbox', showOutbox);
   on('presence', showPeople);
   on('missed', showMissed);
+  on('reset', showReset);
   on('refused', ({ message }) => {
     byId('notice').textContent = message;
   });
@@ -113,6 +114,10 @@ function showMessage({ sequenceNumber, userId: sender, timestamp, content }) {
 /** @param {number} count */
 function showMissed(count) {
   append(element('li', `Messages missed: ${count}. This server no longer has them.`, 'note'));
+}
+
+function showReset() {
+  append(element('li', 'The server has started over. It no longer has the messages above.', 'note'));
 }
 
 /**

@@ -91,6 +91,9 @@ function talk(
         `the server no longer has ${count === 1 ? 'a message' : `${count} messages`} that you missed`,
       ),
     );
+    on('reset', () =>
+      screen.note('reset', {}, 'the server has started over, and no longer has the messages above'),
+    );
     on('refused', ({ content, message }) => {
       // Without content, it was another frame, such as the join.
       const what = content === undefined ? 'the server reports an error' : 'not sent';

@@ -13,7 +13,7 @@ const BACKOFF_MAX_MS = 5000;
 const SILENT_HEARTBEATS = 3;
 
 /**
- * @typedef {{ roomId: string, userId: string, content: string, timestamp: number, sequenceNumber: number }} ChatMessage
+ * @typedef {{ id: string, roomId: string, userId: string, content: string, timestamp: number, sequenceNumber: number }} ChatMessage
  * @typedef {{ userId: string, status: string, lastSeen: number }} Person
  * @typedef {{ messages: ChatMessage[], sequenceNumber: number, presence: Person[] }} Joined
  * @typedef {{ code: string, message: string, clientMessageId?: string, retryAfterMs?: number }} Refusal
@@ -29,6 +29,7 @@ const FINAL_CODES = new Map([[1008, "The server doesn't accept this name."]]);
  * - `outbox`: messages that haven't been acknowledged yet: `[{ clientMessageId, content }]`
  * - `presence`: everyone in the room: `[{ userId, status, lastSeen }]`
  * - `missed`: how many of the missed messages the server no longer has
+ * - `reset`: null; the server has started over, so the next message is number 1 again
  * - `refused`: `{ content, message }`: a message that the server doesn't accept
  */
 export class ChatClient extends EventTarget {
@@ -52,6 +53,11 @@ export class ChatClient extends EventTarget {
    * @type {number | undefined}
    */
   #last;
+  /**
+   * The id of message number `#last`; undefined if this client never got that message.
+   * @type {string | undefined}
+   */
+  #lastId;
   /** @type {Map<number, ChatMessage>} */
   #held = new Map();
   /** @type {Map<string, string>} */
@@ -170,9 +176,11 @@ export class ChatClient extends EventTarget {
     this.#tell('status', { state: 'ended', reason });
   }
 
+  /** Asks for the last message that was shown, too, because its id tells whether the server has started over. */
   #join() {
     this.#asking = true;
-    this.#write({ type: 'join', roomId: this.#roomId, after: this.#last });
+    const after = this.#last && this.#lastId ? this.#last - 1 : this.#last;
+    this.#write({ type: 'join', roomId: this.#roomId, after });
   }
 
   /** @param {any} frame */
@@ -190,15 +198,12 @@ export class ChatClient extends EventTarget {
   #onJoined({ messages, sequenceNumber, presence }) {
     this.#failures = 0;
     this.#asking = false;
-    // If the server's number is lower than what this client has seen, the server has started over.
-    if (this.#last === undefined || sequenceNumber < this.#last) {
-      this.#last = (messages[0]?.sequenceNumber ?? sequenceNumber + 1) - 1;
-      this.#held.clear();
-    }
+    if (this.#hasStartedOver(messages, sequenceNumber)) return this.#startOver();
+    this.#last ??= (messages[0]?.sequenceNumber ?? sequenceNumber + 1) - 1;
     for (const message of messages) this.#accept(message);
     if (this.#last < sequenceNumber) {
       this.#tell('missed', sequenceNumber - this.#last);
-      this.#last = sequenceNumber;
+      this.#skipTo(sequenceNumber);
     }
     this.#accept();
     this.#people = new Map(presence.map((each) => [each.userId, each]));
@@ -207,6 +212,36 @@ export class ChatClient extends EventTarget {
     this.#joined = true;
     this.#tell('status', { state: 'joined' });
     this.#sayOldest();
+  }
+
+  /**
+   * Whether the server's numbers end before the last message shown, or another message has its number. A missing
+   * message proves nothing, because a server might not keep any.
+   * @param {ChatMessage[]} messages
+   * @param {number} sequenceNumber the number of the room's last message
+   */
+  #hasStartedOver(messages, sequenceNumber) {
+    if (sequenceNumber < (this.#last ?? 0)) return true;
+    const sameNumber = messages.find((message) => message.sequenceNumber === this.#last);
+    return sameNumber !== undefined && this.#lastId !== undefined && sameNumber.id !== this.#lastId;
+  }
+
+  /** Forgets the old numbers, and asks for all of the room's messages. */
+  #startOver() {
+    this.#held.clear();
+    this.#skipTo(0);
+    this.#tell('reset', null);
+    this.#join();
+  }
+
+  /**
+   * Stops waiting for the messages up to this number.
+   * @param {number} sequenceNumber
+   */
+  #skipTo(sequenceNumber) {
+    this.#last = sequenceNumber;
+    this.#lastId = undefined;
+    for (const held of this.#held.keys()) if (held <= sequenceNumber) this.#held.delete(held);
   }
 
   /** @param {ChatMessage} message */
@@ -227,6 +262,7 @@ export class ChatClient extends EventTarget {
     for (let next = this.#held.get(this.#last + 1); next; next = this.#held.get(this.#last + 1)) {
       this.#held.delete(next.sequenceNumber);
       this.#last = next.sequenceNumber;
+      this.#lastId = next.id;
       this.#tell('message', next);
     }
   }

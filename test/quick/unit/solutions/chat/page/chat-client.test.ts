@@ -74,3 +74,43 @@ test("pauses before it joins again, even if the server doesn't say for how long"
   vi.advanceTimersByTime(1000);
   expect(socket.send).toHaveBeenCalledOnce();
 });
+
+/** A room's messages. Each one's content is its id, too. */
+const roomWith = (...ids: string[]) =>
+  ids.map((id, index) => ({ id, content: id, sequenceNumber: index + 1 }));
+
+test.each([
+  ['has gone on', roomWith('a', 'b', 'c'), 'kept', ['c']],
+  ["has gone on, but doesn't keep messages", roomWith('a', 'b', 'c'), 'not kept', ['missed 1']],
+  ['has started over, and has fewer messages', roomWith('x'), 'kept', ['reset', 'x']],
+  ['has started over, and has as many', roomWith('x', 'y'), 'kept', ['reset', 'x', 'y']],
+  ['has started over, and has more', roomWith('x', 'y', 'z'), 'kept', ['reset', 'x', 'y', 'z']],
+  ["has started over, and doesn't keep messages", roomWith('x'), 'not kept', ['reset', 'missed 1']],
+])('after two messages, it reconnects to a server that %s', (_, room, history, expected) => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  let served = { messages: roomWith('a', 'b'), sequenceNumber: 2 };
+  let socket = new EventTarget();
+  const send = (text: string) => {
+    const messages = served.messages.slice(JSON.parse(text).after);
+    const data = JSON.stringify({ type: 'joined', ...served, messages, presence: [] });
+    socket.dispatchEvent(new MessageEvent('message', { data }));
+  };
+  const client = new ChatClient({ server: 'chat1', userId: 'bob', roomId: 'den' }, () => {
+    socket = Object.assign(new EventTarget(), { readyState: 1, send, close: () => {} });
+    return socket;
+  });
+  client.start();
+  socket.dispatchEvent(new Event('open'));
+
+  const shown: string[] = [];
+  client.addEventListener('message', ({ detail }: CustomEvent) => shown.push(detail.content));
+  client.addEventListener('missed', ({ detail }: CustomEvent) => shown.push(`missed ${detail}`));
+  client.addEventListener('reset', () => shown.push('reset'));
+  served = { messages: history === 'kept' ? room : [], sequenceNumber: room.length };
+  socket.dispatchEvent(Object.assign(new Event('close'), { reason: '' }));
+  vi.advanceTimersToNextTimer();
+  socket.dispatchEvent(new Event('open'));
+  expect(shown).toEqual(expected);
+  expect(client.isSettled).toBe(true);
+});
