@@ -81,12 +81,22 @@ async function findGaps(
   const toKnow = nodes.filter(({ name }) => hub === undefined || name === hub);
   const lines = await linesOfVariable(composeFile, 'PEERS').catch(rethrowIfBug);
   return nodes.flatMap(({ name: node, environment }) => {
-    const listed = (environment.PEERS ?? '').split(',').map((peer) => peer.trim().replace(/\/$/, ''));
+    const listed = listedPeers(environment.PEERS ?? '');
     const peers = toKnow.filter(({ name }) => name !== node);
     const wanted = peers.map(({ name, environment }) => `${name}=http://${name}:${environment.PORT}`);
     const lacks = wanted.filter((peer) => !listed.includes(peer));
     return lacks.length > 0 ? { node, lacks, line: lines?.get(node) } : [];
   });
+}
+
+/** The entries of `PEERS`, as `name=url`. Like the nodes, it ignores spaces around names and URLs. */
+export function listedPeers(peers: string): string[] {
+  return peers.split(',').map((peer) =>
+    peer
+      .trim()
+      .replace(/\s*=\s*/, '=')
+      .replace(/\/$/, ''),
+  );
 }
 
 async function respondingByHand(target: SessionTarget): Promise<DeployedNode[]> {
