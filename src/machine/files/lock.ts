@@ -1,4 +1,4 @@
-import { rmSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { link, mkdir, rm, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { basename, dirname, join } from 'node:path';
@@ -8,12 +8,12 @@ import { debugStep } from '../debug.ts';
 import { parseJson } from '../json.ts';
 import { orUndefined } from '../or-undefined.ts';
 import { identify, processState } from '../processes/processes.ts';
-import { shellWord } from '../shell-word.ts';
 import { isWindows } from '../system.ts';
 import { machineId } from '../this-machine.ts';
 import { UserError } from '../user-error.ts';
 import { temporaryName } from './atomic-write.ts';
 import { inodeIdentity, nameFile, readText } from './files.ts';
+import { isBeingTouched, keepTouching, looksQuiet } from './heartbeat.ts';
 
 /** The process that holds a lock. */
 type Holder = v.InferOutput<typeof HolderSchema>;
@@ -64,7 +64,8 @@ export interface LockOptions extends Waiting {
 
 /**
  * Runs `work` while holding the directory's lock. Creates the directory if needed, and takes over locks of
- * dead processes. The lock is released when `work` settles or the process exits.
+ * dead processes, and those of other machines' processes that have gone quiet. The lock is released when `work` settles
+ * or the process exits.
  * @param command the running command, which other commands name in their errors: `verify`
  * @throws UserError `workspace-busy`, which names the process that holds the lock
  */
@@ -76,20 +77,27 @@ export async function withLock<T>(
 ): Promise<T> {
   const file = join(directory, options.name ?? USUAL_NAME);
   const end = debugStep('lock', `taking ${file}`);
+  let content: string;
   try {
     await mkdir(directory, { recursive: true });
-    await acquire(file, command, options);
+    content = await acquire(file, command, options);
     end('taken');
   } catch (error) {
     end('not taken');
     if (!options.optional || error instanceof UserError || options.signal?.aborted) throw error;
     return work();
   }
-  const release = () => rmSync(file, { force: true });
+  const release = () => {
+    // While this process was suspended, another machine might have taken over.
+    if (orUndefined(() => readFileSync(file, 'utf8')) === content) rmSync(file, { force: true });
+  };
   process.once('exit', release);
+  let stopTouching: (() => void) | undefined;
   try {
+    stopTouching = keepTouching(file);
     return await work();
   } finally {
+    stopTouching?.();
     process.removeListener('exit', release);
     release();
   }
@@ -114,18 +122,20 @@ export async function waitForHolder(
   onWait?.(holder.notice);
   const end = debugStep('lock', `waiting for process ${holder.pid}, which holds ${file}`);
   while (holder?.notice) {
-    if (holder.machine !== machineId() || isSuspended(holder)) throw busy(file, holder);
+    if (isElsewhere(holder) || isSuspended(holder)) throw busy(holder);
     await pause(RETRY_MS, undefined, { signal });
     holder = await liveHolder(file);
   }
   end('done');
 }
 
-async function acquire(file: string, command: string, options: LockOptions): Promise<void> {
+/** @returns the lock's content */
+async function acquire(file: string, command: string, options: LockOptions): Promise<string> {
   const { waitMs = 0, notice, onWait, signal } = options;
   let deadline = performance.now() + waitMs;
   for (;;) {
-    if (await create(file, command, notice)) return;
+    const content = JSON.stringify(thisHolder(file, command, notice));
+    if (await create(file, content)) return content;
     let holder = await readHolder(file);
     if (holder === 'damaged') {
       // On a file system without links, it might still be half written.
@@ -133,26 +143,21 @@ async function acquire(file: string, command: string, options: LockOptions): Pro
       holder = await readHolder(file);
     }
     if (holder === 'gone') continue;
-    if (holder === 'damaged' || isCopied(file, holder) || !isAlive(holder)) {
+    if (holder === 'damaged' || (await isDead(file, holder, signal))) {
       await removeDead(file, holder, command);
-    } else if (holder.notice && onWait) {
+    } else if (holder.notice && onWait && !isElsewhere(holder)) {
       await waitForHolder(dirname(file), options);
       deadline = performance.now() + waitMs;
     } else if (performance.now() >= deadline) {
-      throw busy(file, holder);
+      throw busy(holder);
     } else {
       await pause(RETRY_MS, undefined, { signal });
     }
   }
 }
 
-/**
- * Creates the lock with its whole content in one step. Linking fails if the lock exists, and no one can read a
- * half-written file.
- */
-async function create(file: string, command: string, notice: string | undefined): Promise<boolean> {
-  const aside = join(file, '..', temporaryName(basename(file)));
-  const holder: Holder = {
+function thisHolder(file: string, command: string, notice: string | undefined): Holder {
+  return {
     pid: process.pid,
     machine: machineId(),
     host: hostname(),
@@ -162,15 +167,23 @@ async function create(file: string, command: string, notice: string | undefined)
     notice,
     since: new Date().toISOString(),
   };
+}
+
+/**
+ * Creates the lock with its whole content in one step. Linking fails if the lock exists, and no one can read a
+ * half-written file.
+ */
+async function create(file: string, content: string): Promise<boolean> {
+  const aside = join(file, '..', temporaryName(basename(file)));
   try {
-    await writeFile(aside, JSON.stringify(holder));
+    await writeFile(aside, content);
     await link(aside, file);
     return true;
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'EEXIST') return false;
     if (code !== 'EPERM' && code !== 'ENOTSUP') throw nameFile(error, file);
-    return await createWithoutLinks(file, JSON.stringify(holder));
+    return await createWithoutLinks(file, content);
   } finally {
     // A leftover file does no harm, and mustn't cost the lock.
     await rm(aside, { force: true }).catch(() => {});
@@ -196,7 +209,21 @@ async function readHolder(file: string): Promise<Holder | 'gone' | 'damaged'> {
 
 async function liveHolder(file: string): Promise<Holder | undefined> {
   const holder = await readHolder(file);
-  return typeof holder === 'object' && !isCopied(file, holder) && isAlive(holder) ? holder : undefined;
+  return typeof holder === 'object' && !(await looksDead(file, holder)) ? holder : undefined;
+}
+
+/** Another machine's processes can't be looked up, so only their touches tell. */
+async function looksDead(file: string, holder: Holder): Promise<boolean> {
+  if (isCopied(file, holder)) return true;
+  return isElsewhere(holder) ? looksQuiet(file) : !isAlive(holder);
+}
+
+/** Takes a few seconds for another machine's holder, because its clock and its inode numbers can differ from ours. */
+async function isDead(file: string, holder: Holder, signal: AbortSignal | undefined): Promise<boolean> {
+  if (!(await looksDead(file, holder))) return false;
+  if (!isElsewhere(holder)) return true;
+  // A lock that was released meanwhile has no holder to wait for.
+  return !(await isBeingTouched(file, signal)) || (await readHolder(file)) === 'gone';
 }
 
 /**
@@ -218,8 +245,11 @@ function isCopied(file: string, { folder }: Holder): boolean {
   return folder !== undefined && folder !== inodeIdentity(dirname(file));
 }
 
+function isElsewhere({ machine }: Holder): boolean {
+  return machine !== machineId();
+}
+
 function isAlive(holder: Holder): boolean {
-  if (holder.machine !== machineId()) return true;
   try {
     process.kill(holder.pid, 0);
   } catch (error) {
@@ -238,7 +268,7 @@ function startOf(pid: number): string | undefined {
   return orUndefined(() => identify(pid)?.startedAt);
 }
 
-function busy(file: string, holder: Holder): UserError {
+function busy(holder: Holder): UserError {
   const since = new Date(holder.since).toTimeString().slice(0, 8);
   return new UserError(
     holder.notice ??
@@ -246,14 +276,15 @@ function busy(file: string, holder: Holder): UserError {
     {
       code: 'workspace-busy',
       why: 'Only one dsc can change a course folder or its nodes at a time.',
-      fix: wayOut(file, holder),
+      fix: wayOut(holder),
     },
   );
 }
 
-function wayOut(file: string, { pid, machine, host, notice }: Holder): string {
-  if (machine !== machineId())
-    return `It's running on ${host}. Wait until it's done, or if it no longer exists: ${isWindows ? 'del' : 'rm'} ${shellWord(file)}`;
+function wayOut(holder: Holder): string {
+  const { pid, host, notice } = holder;
+  if (isElsewhere(holder))
+    return `It was started on ${host}. Wait until it's done. If it has stopped, try again in a minute.`;
   // A suspended process doesn't notice a SIGTERM until it continues.
   if (isSuspended({ pid }))
     return `It's suspended. Type fg in its terminal, or kill it: kill ${pid}; kill -CONT ${pid}`;

@@ -1,9 +1,9 @@
-import { existsSync } from 'node:fs';
-import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { existsSync, statSync, utimesSync } from 'node:fs';
+import { readdir, readFile, utimes, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { withLock } from '../../../../../src/machine/files/lock.ts';
+import { isLocked, withLock } from '../../../../../src/machine/files/lock.ts';
 import { packagePath } from '../../../../../src/machine/package-root.ts';
 import { identify, processState } from '../../../../../src/machine/processes/processes.ts';
 import { machineId } from '../../../../../src/machine/this-machine.ts';
@@ -17,6 +17,7 @@ const holder = {
   processStart: '',
   command: 'verify',
 };
+const elsewhere = { ...holder, pid: 2 ** 22, machine: 'elsewhere' };
 const since = new Date(2026, 0, 31, 14, 2, 11).toISOString();
 
 function writeLock(folder: string, content: object | string, name = '.dsc.lock'): Promise<void> {
@@ -82,12 +83,45 @@ test("a later process with the same id doesn't hold the lock, if start times are
   expect(await outcome).toBe(existsSync('/proc/self/stat') ? 'done' : 'workspace-busy');
 });
 
-test('a lock held on another machine is left alone, and the file to delete is named', async () => {
+test("another machine's lock holds until it hasn't been touched for a minute", async () => {
   const folder = await temporaryFolder();
-  await writeLock(folder, { ...holder, pid: 2 ** 22, machine: 'elsewhere' });
+  await writeLock(folder, elsewhere);
   await expect(withLock(folder, 'verify', async () => {})).rejects.toMatchObject({
-    fix: expect.stringContaining(join(folder, '.dsc.lock')),
+    fix: expect.stringContaining('started on yesterday'),
   });
+  await utimes(join(folder, '.dsc.lock'), 1, 1);
+  expect(await isLocked(folder)).toBe(false);
+  expect(await withLock(folder, 'verify', async () => 'done')).toBe('done');
+});
+
+test("another machine's lock holds while it's being touched, whatever that machine's clock says", async () => {
+  const folder = await temporaryFolder();
+  await writeLock(folder, { ...elsewhere, folder: 'the inode that it sees' });
+  let seconds = 0;
+  const touch = () => utimesSync(join(folder, '.dsc.lock'), ++seconds, seconds);
+  touch();
+  const touching = setInterval(touch, 100);
+  const taking = withLock(folder, 'verify', async () => {}).finally(() => clearInterval(touching));
+  await expect(taking).rejects.toMatchObject({ code: 'workspace-busy' });
+});
+
+test('a holder touches its lock while its event loop is busy', async () => {
+  const folder = await temporaryFolder();
+  const file = join(folder, '.dsc.lock');
+  await withLock(folder, 'verify', async () => {
+    utimesSync(file, 0, 0);
+    // The test's own time limit needs the event loop.
+    const deadline = performance.now() + 60_000;
+    const neverChanges = new Int32Array(new SharedArrayBuffer(4));
+    while (statSync(file).mtimeMs === 0 && performance.now() < deadline) Atomics.wait(neverChanges, 0, 0, 20);
+    expect(statSync(file).mtimeMs).toBeGreaterThan(0);
+  });
+});
+
+test("a holder whose lock was taken over doesn't release the new one", async () => {
+  const folder = await temporaryFolder();
+  await withLock(folder, 'verify', () => writeLock(folder, elsewhere));
+  expect(await isLocked(folder)).toBe(true);
 });
 
 test("a damaged lock doesn't block anyone", async () => {
