@@ -12,6 +12,9 @@ export interface TracedMessage {
 /** How many characters of a client's request are traced. */
 const MAX_SUMMARY = 200;
 
+/** If the wall clock loses more than this many ms, it has been set back. */
+const SET_BACK_MS = 1000;
+
 export type TraceEvent = 'send' | 'recv' | 'timeout' | 'state' | 'apply' | 'deliver';
 
 /**
@@ -21,6 +24,8 @@ export type TraceEvent = 'send' | 'recv' | 'timeout' | 'state' | 'apply' | 'deli
 export class Trace {
   readonly #node: string;
   readonly #format: Config['trace'];
+  /** How far the monotonic clock is behind the wall clock. */
+  #behindMs = 0;
 
   constructor(config: Config) {
     this.#node = config.nodeId;
@@ -57,9 +62,19 @@ export class Trace {
 
   #write(event: TraceEvent, fields: Record<string, unknown>): void {
     if (this.#format !== 'json') return;
-    // Messages are often less than a millisecond apart, so the time has three decimals.
-    const ts = Math.round((performance.timeOrigin + performance.now()) * 1000) / 1000;
+    const ts = this.#now();
     process.stdout.write(`${JSON.stringify({ ts, node: this.#node, event, ...fields })}\n`);
+  }
+
+  /** Epoch ms. Messages are often less than a millisecond apart, so the time has three decimals. */
+  #now(): number {
+    // The wall clock has no decimals, and the monotonic clock stands still while the computer sleeps.
+    const wall = Date.now();
+    const monotonic = performance.timeOrigin + performance.now();
+    const behind = wall - monotonic;
+    const wasSetBack = behind < this.#behindMs - SET_BACK_MS;
+    if (behind > this.#behindMs || wasSetBack) this.#behindMs = behind;
+    return Math.round((monotonic + this.#behindMs) * 1000) / 1000;
   }
 }
 

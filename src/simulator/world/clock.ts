@@ -32,16 +32,32 @@ export function clocksOf(
   const { scheduler } = process;
   let event = 0;
   let looks = 0;
+  // A trace reads `Date.now()`, `performance.timeOrigin`, and `performance.now()` in a row, to get one precise time.
+  // Those count as one reading, so `partsRead` says how many of them have just been read.
+  let partsRead = 0;
+  const elapsed = () => scheduler.now - process.startedAt + process.aheadMs;
   const look = () => {
     looks = event === scheduler.count ? looks + 1 : 0;
     event = scheduler.count;
     if (scheduler.now !== process.polledAt) scheduler.now += lookMs * Math.max(1, looks / MANY_LOOKS);
-    return scheduler.now - process.startedAt + process.aheadMs;
+    return elapsed();
   };
-  const wallClock = () => Math.floor(EPOCH + process.startedAt + look() - process.setBackMs);
+  const wallClock = () => {
+    partsRead = 1;
+    return Math.floor(EPOCH + process.startedAt + look() - process.setBackMs);
+  };
+  const timeOrigin = () => {
+    partsRead = partsRead === 1 ? 2 : 0;
+    return EPOCH + process.startedAt - process.aheadMs;
+  };
+  const now = () => {
+    const isLastPart = partsRead === 2;
+    partsRead = 0;
+    return isLastPart ? elapsed() : look();
+  };
   const performance = Object.create(real.performance, {
-    now: { value: look },
-    timeOrigin: { get: () => EPOCH + process.startedAt - process.aheadMs },
+    now: { value: now },
+    timeOrigin: { get: timeOrigin },
   });
   const VirtualDate: DateConstructor = new Proxy(real.Date, {
     construct: (target, args, newTarget) =>

@@ -42,6 +42,16 @@ test('events happen in the order of their times, and then in that of their sched
   expect(seen).toEqual(['a 1', 'b 1', 'c 5', 'd 5']);
 });
 
+test('reading both clocks for one precise time takes as long as reading one', () => {
+  const world = new World(1);
+  const clocks = clocksOf(start(world, 'node1'), 1);
+  const monotonic = () => clocks.performance.timeOrigin + clocks.performance.now();
+  expect(clocks.Date.now()).toBe(monotonic());
+  expect(world.scheduler.now).toBe(1);
+  monotonic();
+  expect(world.scheduler.now).toBe(2);
+});
+
 test('a paused process catches up when it continues, and a killed one never does anything again', async () => {
   const world = new World(1);
   const [paused, killed] = [start(world, 'node1'), start(world, 'node2')];
