@@ -11,6 +11,7 @@ import type { Environments, NodeStatus } from '../../stack/bare-stack.ts';
 import type { FaultInForce } from '../../stack/faults/in-force.ts';
 import { isLogHeading, NO_PORT, type NodeState } from '../../stack/runtime.ts';
 import type { Stack } from '../../stack/stack.ts';
+import { findCodeError } from '../../stack/startup/code-error.ts';
 import { describeOutOfMemory } from '../../stack/startup/explain-failure.ts';
 import { describeCodeError } from '../../stack/startup/start-failure.ts';
 import { parseTrace } from '../../systems/trace-line.ts';
@@ -138,7 +139,7 @@ async function whyItExited(
   if (state.status !== 'exited' || state.signal !== null || wasKilled) return undefined;
   const lines: string[] = [];
   for await (const { text } of stack.logs(name, { tail: LAST_LINES })) lines.push(text);
-  const error = await stack.codeError(name, lines);
+  const error = await findCodeError(lines, await stack.ownCode(name));
   const last = error
     ? describeCodeError(error)
     : lines.findLast((line) => line.trim() !== '' && !parseTrace(line) && !isLogHeading(line));

@@ -15,12 +15,17 @@ export interface CodeError {
 /**
  * Finds the error in a node's code from the node's output.
  * @param lines the output since the node started, oldest first
+ * @param code undefined if dsc doesn't know the node's files, so that the error gets no place
  * @returns undefined if there's no error in the output
  */
-export async function findCodeError(lines: readonly string[], code: OwnCode): Promise<CodeError | undefined> {
-  const printed = findError(lines, code.isOwn);
+export async function findCodeError(
+  lines: readonly string[],
+  code: OwnCode | undefined,
+): Promise<CodeError | undefined> {
+  const printed = findError(lines, code?.isOwn ?? (() => false));
   if (!printed) return undefined;
   const { name, message, place: where } = printed;
+  if (!code) return { message: `${name}: ${message}` };
   const place = where && (await placeIn(code, where));
   const cause = await knownCause(message, code, place);
   const found = cause.place ?? place;

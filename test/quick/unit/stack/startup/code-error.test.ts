@@ -134,3 +134,8 @@ test('nodes that fail in the same way are reported together', () => {
     { failure: failures[1], others: [] },
   ]);
 });
+
+test("without the node's files, an error is found all the same, but has no place", async () => {
+  const output = ['Error: too late', '    at file:///app/main.ts:1:7', '', 'Node.js v24.18.1'];
+  expect(await findCodeError(output, undefined)).toEqual({ message: 'Error: too late' });
+});
