@@ -1,4 +1,4 @@
-import { readFile, stat } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { trackOf } from '../../course/workspace/track.ts';
@@ -11,7 +11,7 @@ import { nodesStopped } from '../../stack/stack.ts';
 import { recordFile } from '../../stack/stack-record.ts';
 import type { Cluster, ClusterEvent, RunEvent, RunningCode } from '../model/events.ts';
 import { readPendingRun } from '../recording/pending-run.ts';
-import { GrowingRun, readRunFile, runFile, runIds } from '../recording/run-file.ts';
+import { GrowingRun, readRunFile, runIds } from '../recording/run-file.ts';
 import { newestOfSession } from '../recording/runs.ts';
 import { runningCode } from './running-code.ts';
 import { type Observed, POLL_EVERY_MS, StackObserver } from './stack-observer.ts';
@@ -21,9 +21,6 @@ import { type Observed, POLL_EVERY_MS, StackObserver } from './stack-observer.ts
  * slow.
  */
 const ASK_ENGINE_EVERY_MS = 5_000;
-
-/** If a recording hasn't grown for this many ms, its `dsc verify` was killed. */
-const RUN_SILENT_MS = 150_000;
 
 export interface ObserveWorkspaceOptions {
   workspace: string;
@@ -164,12 +161,12 @@ class RunWatch {
   readonly #emit: (event: ClusterEvent) => void;
   /** The newest run at the last poll; undefined before the first one. */
   #newest: string | null | undefined;
+  /** It's still followed after it has ended, because a type error is added later. */
   #run: GrowingRun | undefined;
-  /** Whether that run has ended. It's still followed, because a type error is added later. */
-  #hasEnded = false;
+  /** The id of the run whose start has been reported, but not its end. */
+  #unfinished: string | undefined;
   /** Whether the run is using the observed nodes right now, so that its notes are reported with their events. */
   #isLive = false;
-  #heardAt = 0;
   /** Whether the last run that was reported has no recording yet. */
   #isPending = false;
   /** The session whose last run has been reported or looked up. */
@@ -191,7 +188,9 @@ class RunWatch {
     // The announcement is read first, because it's removed only after the recording has been created.
     const pending = await readPendingRun(this.#workspace);
     await this.#emitNewEvents();
-    await this.#followNewest();
+    // A run is announced until its recording is complete. A later run's announcement comes after that recording.
+    if (!pending || pending.after === this.#newest) this.#endKilledRun();
+    await this.#followNewest(pending !== undefined);
     const isPending = pending !== undefined && pending.after === this.#newest;
     if (isPending !== this.#isPending) {
       const event: RunEvent['event'] = isPending
@@ -200,8 +199,13 @@ class RunWatch {
       this.#emit({ type: 'verify', at: Date.now(), run: '', event });
     }
     this.#isPending = isPending;
-    const isRunning = isPending || (this.#run !== undefined && !this.#hasEnded);
+    const isRunning = isPending || this.#unfinished !== undefined;
     if (this.#lastRun && !isRunning) await this.#emitLastOfSession();
+  }
+
+  #endKilledRun(): void {
+    if (this.#unfinished === undefined) return;
+    this.#emitRunEvent({ type: 'verify', at: Date.now(), run: this.#unfinished, event: { type: 'ended' } });
   }
 
   /** After a change of session, the newest run is about another one. */
@@ -210,45 +214,42 @@ class RunWatch {
     if (session === undefined || session === this.#session) return;
     this.#session = session;
     const events = await newestOfSession(this.#workspace, session);
-    for (const event of events) if (event.type === 'verify') this.#emit(event);
+    for (const event of events) if (event.type === 'verify') this.#emitRunEvent(event);
   }
 
-  async #followNewest(): Promise<void> {
+  #emitRunEvent(event: RunEvent): void {
+    this.#emit(event);
+    if (endsRun(event)) this.#unfinished = undefined;
+    if (event.event.type !== 'started') return;
+    this.#session = event.event.session;
+    this.#unfinished = event.run;
+  }
+
+  async #followNewest(isAnnounced: boolean): Promise<void> {
     const newest = (await runIds(this.#workspace))[0] ?? null;
     if (newest === this.#newest) return;
     const first = this.#newest === undefined;
     this.#newest = newest;
     if (newest === null) return;
     this.#isPending = false;
-    this.#isLive = !first || (await this.#isUnfinished(newest));
+    this.#isLive = !first || (isAnnounced && !(await readRunFile(this.#workspace, newest)).some(endsRun));
     if (!this.#isLive && !this.#lastRun) return;
     this.#run = new GrowingRun(this.#workspace, newest);
-    this.#hasEnded = false;
-    this.#heardAt = performance.now();
+    this.#unfinished = undefined;
     await this.#emitNewEvents();
   }
 
   async #emitNewEvents(): Promise<void> {
     const events = (await this.#run?.next()) ?? [];
-    if (events.length > 0) this.#heardAt = performance.now();
-    else if (this.#run && performance.now() - this.#heardAt > RUN_SILENT_MS) this.#run = undefined;
     for (const event of events) {
       if (event.type === 'cluster' && !this.#isObserved(event.cluster)) this.#isLive = false;
-      if (event.type === 'verify' || (event.type === 'note' && this.#isLive)) this.#emit(event);
-      if (event.type === 'verify' && event.event.type === 'started') this.#session = event.event.session;
-      if (endsRun(event)) this.#hasEnded = true;
+      if (event.type === 'note' && this.#isLive) this.#emit(event);
+      if (event.type === 'verify') this.#emitRunEvent(event);
     }
   }
 
   #isObserved(cluster: Cluster | null): boolean {
     return cluster?.runtime !== 'simulated' && cluster?.project === this.#stacks.project;
-  }
-
-  async #isUnfinished(id: string): Promise<boolean> {
-    const { mtimeMs } = await stat(runFile(this.#workspace, id));
-    if (Date.now() - mtimeMs > RUN_SILENT_MS) return false;
-    const events = await readRunFile(this.#workspace, id);
-    return !events.some(endsRun);
   }
 }
 
