@@ -14,6 +14,7 @@ import { FROM_DSC, httpRequest } from '../stack/http.ts';
 import type { Report, RuntimeName } from '../stack/runtime.ts';
 import { createSessionStack, type SessionStackOptions } from '../stack/session-stack.ts';
 import type { Stack } from '../stack/stack.ts';
+import { hasStackFiles } from '../stack/unrecognized-data.ts';
 import { readServices } from '../verify/pool/launch.ts';
 import { chosenRuntime } from './chosen-runtime.ts';
 import { courseSettings } from './learners-compose.ts';
@@ -44,7 +45,8 @@ export interface CheckedNodes {
 /**
  * The session's running nodes, with the current code and Compose file. If none are running, starts nodes just
  * for this run. Nodes of another session, in other languages, on another runtime, or with data that a restart would
- * lose keep running alongside them. If dsc can't start the learner's Compose file, the nodes come from the course's.
+ * lose keep running alongside them, and data that dsc doesn't recognize stays as it is. If dsc can't start the learner's
+ * Compose file, the nodes come from the course's.
  * @param runtime undefined for the running nodes' runtime, or the last one requested
  * @returns the nodes, and the lines of the learner's Compose file that the checks ignore
  */
@@ -113,6 +115,8 @@ async function findNodes(
     if (own && (own.isByHand || !fits(own, target, runtime) || (await hasDataInMemory(own, target))))
       return startAside();
     if (own) return { stack: await bringUpToDate(own, target, progress, signal), afterward: 'restore' };
+    // New nodes in the same home folder would delete data whose record dsc doesn't recognize.
+    if (hasStackFiles(target.home)) return startAside();
     // `docker compose down` leaves the learner's volumes, which new nodes in the same project would delete.
     if (wanted !== 'process' && (await findDockerProject(target))) return startAside();
   } catch (error) {

@@ -29,6 +29,7 @@ import type { Placement, Report, Runtime } from '../stack/runtime.ts';
 import { runningLanguages } from '../stack/session-stack.ts';
 import { nodesStopped, Stack } from '../stack/stack.ts';
 import { throwLostRecord } from '../stack/stack-record.ts';
+import { describeUnrecognizedData } from '../stack/unrecognized-data.ts';
 import type { Target } from '../verify/engine.ts';
 
 /** A session in a learner's workspace, with the paths and names that commands need. */
@@ -134,6 +135,11 @@ export async function requireStack(cwd: string): Promise<{ target: SessionTarget
   const runtime = await reopenRuntime('process', target.project, target.home);
   if (!isChanging && Object.values(await runtime.states()).some(({ status }) => status !== 'exited')) {
     await throwLostRecord(target.home, `${start}   (starts them again)`);
+  }
+  const why = isChanging ? undefined : await describeUnrecognizedData(target.home);
+  if (why) {
+    const fix = `${start}   (starts empty nodes in its place)`;
+    throw new UserError('No nodes are running here.', { code: 'no-stack', why, fix });
   }
   const isEmpty = target.track.isEmpty(target.workspace, target.lesson);
   const fix = isEmpty

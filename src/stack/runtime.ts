@@ -109,6 +109,9 @@ export interface NodeContainer extends Pick<Service, 'name' | 'environment'> {
 /** Each live node has two DATA_DIRs: one for the learner's own data, which is the default, and one for the checks. */
 export type Disk = 'own' | 'scratch';
 
+/** Where local processes have those disks, in the stack's home folder. */
+export const DISK_FOLDERS: Readonly<Record<Disk, string>> = { own: 'data', scratch: 'scratch-data' };
+
 /** A position in a node's output. Only the runtime that returned it can interpret it. */
 export type LogMark = number | string;
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import * as v from 'valibot';
 import { atomicWrite, PRIVATE } from '../machine/files/atomic-write.ts';
-import { folderIdentity } from '../machine/files/files.ts';
+import { folderIdentity, isOfThisMachine } from '../machine/files/files.ts';
 import { readCache, readRecord } from '../machine/files/json-file.ts';
 import { parseJson } from '../machine/json.ts';
 import { UserError } from '../machine/user-error.ts';
@@ -74,6 +74,13 @@ export async function readStackRecord(home: string): Promise<StackRecord | undef
   const record = await readCache(recordFile(home), RecordFileSchema);
   if (!record || record.folder !== folderIdentity(home)) return undefined;
   return { ...record, model: withPaths(record.model, (path) => resolve(home, path)) };
+}
+
+/** Where the record is from, if `readStackRecord` found nothing. It's `unknown` if it's missing or damaged. */
+export async function recordOrigin(home: string): Promise<'other-machine' | 'other-folder' | 'unknown'> {
+  const record = await readCache(recordFile(home), RecordFileSchema);
+  if (!record) return 'unknown';
+  return isOfThisMachine(record.folder) ? 'other-folder' : 'other-machine';
 }
 
 /** `Stack.isLent` at this very moment, for whichever stack is in this home folder by now. False if there's none. */

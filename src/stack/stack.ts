@@ -29,6 +29,7 @@ import {
 import { type NodeHistory, readStackRecord, type StackRecord, writeStackRecord } from './stack-record.ts';
 import { ImageProblem } from './startup/image-problem.ts';
 import { NodeDidNotStart } from './startup/node-did-not-start.ts';
+import { hasStackFiles } from './unrecognized-data.ts';
 
 export interface StackOptions {
   /** Where the stack keeps its record, its ledger of faults and, for processes, logs and data. */
@@ -109,7 +110,7 @@ export class Stack extends BareStack {
       options.signal?.throwIfAborted();
     } catch (error) {
       // Some of the images might have been built.
-      if (!earlier && Object.keys(await runtime.states()).length === 0) await runtime.remove();
+      if (!hasStackFiles(home) && Object.keys(await runtime.states()).length === 0) await runtime.remove();
       throw error;
     }
     if (earlier) report('stopping the earlier nodes');

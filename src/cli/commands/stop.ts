@@ -8,6 +8,7 @@ import { ExitCode } from '../../machine/user-error.ts';
 import { findDockerProject, findTarget, openStack } from '../../session/session-target.ts';
 import { registeredStacks } from '../../stack/registry.ts';
 import { removeAllStacks, removeRemains } from '../../stack/remove-stacks.ts';
+import { deletionNotice } from '../../stack/unrecognized-data.ts';
 import type { Context } from '../context.ts';
 import { waiting } from '../output/notices.ts';
 import { ProgressLine } from '../output/progress.ts';
@@ -20,10 +21,12 @@ import type { OptionsOf } from '../program/program.ts';
 export async function run(options: OptionsOf<'stop'>, context: Context): Promise<ExitCode> {
   const workspace = await findWorkspace(context.cwd);
   const book = workspace && (await findServer(workspace));
+  const deleted = workspace && !options.all ? await deletionNotice(stateFolder(workspace)) : undefined;
   const progress = await ProgressLine.create(context, options.json);
   const stopping = options.all ? stopAll(progress) : stopHere(context, progress);
   const stopped = await stopping.finally(() => progress.stop());
-  if (options.json) context.print(JSON.stringify({ stopped }));
+  if (options.json) context.print(JSON.stringify({ stopped, warning: deleted }));
+  else if (stopped.length === 0 && deleted) context.say(`No nodes were running here. ${deleted}`);
   else if (stopped.length === 0)
     context.print(book ? 'Stopped the book. No nodes were running.' : 'Nothing was running.');
   else if (options.all) context.say(`Stopped ${stopped.join(', ')}, and deleted the nodes' data.`);

@@ -16,6 +16,7 @@ import { findStack, requireStack, type SessionTarget } from '../../session/sessi
 import { unlessDockerFails } from '../../stack/docker/errors.ts';
 import { removeRemains } from '../../stack/remove-stacks.ts';
 import type { Stack } from '../../stack/stack.ts';
+import { describeUnrecognizedData } from '../../stack/unrecognized-data.ts';
 import { listWords } from '../../systems/display.ts';
 import { type Context, changed } from '../context.ts';
 import { asTyped } from '../output/as-typed.ts';
@@ -278,11 +279,16 @@ function running(
 type FoundNodes =
   | { state: 'ready' | 'faulty' | 'old' | 'suspect-data'; stack: Stack }
   /** `other` nodes run our solution, or the code in another language. */
-  | { state: 'none' | 'other' };
+  | { state: 'none' | 'other' }
+  /** No nodes are running, but there's data. `origin` is a sentence about where it's from. */
+  | { state: 'unrecognized-data'; origin: string };
 
 async function findNodes(target: SessionTarget): Promise<FoundNodes> {
   const stack = await unlessDockerFails(findStack(target));
-  if (!stack) return { state: 'none' };
+  if (!stack) {
+    const origin = await describeUnrecognizedData(target.home);
+    return origin ? { state: 'unrecognized-data', origin } : { state: 'none' };
+  }
   // Nodes from `docker compose up` are the learner's to restart.
   if (stack.isByHand) return { state: 'ready', stack };
   if (!fits(stack, target, undefined)) return { state: 'other' };
@@ -298,7 +304,9 @@ async function findNodes(target: SessionTarget): Promise<FoundNodes> {
 }
 
 /** What `prepareNodes` is going to do, unless that's nothing, or can't lose anything. */
-function preparationWords({ state }: FoundNodes, { lesson: { inMemory } }: SessionTarget): string[] {
+function preparationWords(found: FoundNodes, { lesson: { inMemory } }: SessionTarget): string[] {
+  if (found.state === 'unrecognized-data')
+    return [`${found.origin} Enter first starts empty nodes in its place.`];
   const effect = inMemory ? `Each forgets ${inMemory.what}.` : 'They keep their data.';
   return {
     ready: [],
@@ -307,7 +315,7 @@ function preparationWords({ state }: FoundNodes, { lesson: { inMemory } }: Sessi
     old: [`Enter first restarts your nodes with your latest code. ${effect}`],
     'suspect-data': ["Enter first deletes your nodes' data, which earlier code might have damaged."],
     other: ['Enter first replaces the running nodes with empty ones that run your code.'],
-  }[state];
+  }[found.state];
 }
 
 /**
@@ -318,6 +326,8 @@ async function prepareNodes(target: SessionTarget, shown: FoundNodes, context: C
   const { lesson, workspace } = target;
   const found = await findNodes(target);
   if (found.state === 'suspect-data' && shown.state !== 'suspect-data') found.state = 'old';
+  // With no nodes running, this throws an error that says where the data is from.
+  if (found.state === 'unrecognized-data' && shown.state !== found.state) await requireStack(workspace);
   if (!('stack' in found)) {
     const { run: start } = await import('../commands/start.ts');
     await start({ session: String(lesson.number), book: false }, changed(context, { print: () => {} }));

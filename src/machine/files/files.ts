@@ -73,6 +73,11 @@ export function folderIdentity(folder: string): string | undefined {
   return inode && `${machineId()}-${inode}`;
 }
 
+/** Whether a `folderIdentity` was made on this machine. */
+export function isOfThisMachine(identity: string): boolean {
+  return identity.startsWith(`${machineId()}-`);
+}
+
 /** Like `folderIdentity`, but the same on all machines that share the folder. */
 export function inodeIdentity(folder: string): string | undefined {
   const found = statSync(folder, { bigint: true, throwIfNoEntry: false });

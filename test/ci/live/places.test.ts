@@ -3,6 +3,7 @@ import { cp, readFile, rename, rm, stat, truncate, writeFile } from 'node:fs/pro
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
 import { until } from '../../../src/machine/wait.ts';
+import { readTree, writeTree } from '../../support/course-fixture.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { filesBelow } from '../../support/files-below.ts';
 import type { StatusOutput } from '../../support/outputs.ts';
@@ -41,7 +42,7 @@ test('a renamed course folder keeps its nodes, a copy gets its own, and deleting
   expect(original).toHaveLength(4);
   const copy = join(folder, 'copy');
   await cp(moved, copy, { recursive: true });
-  expect((await run(['stop'], copy)).stdout).toBe('Nothing was running.');
+  expect((await run(['stop'], copy)).stdout).toMatch(/^No(thing was| nodes were) running/);
   expect((await run(['verify', '--runtime', 'process', 'says-it-is-there'], copy)).exitCode).toBe(0);
   expect(processesBelow(moved)).toEqual(original);
   const env = (course: string) => readFile(join(course, 'compose/00-messages/.env'), 'utf8');
@@ -50,6 +51,27 @@ test('a renamed course folder keeps its nodes, a copy gets its own, and deleting
   await rm(moved, { recursive: true });
   await until(() => processesBelow(moved).length === 0, { withinMs: 20_000, what: 'the nodes to end' });
   expect(existsSync(moved)).toBe(false);
+});
+
+test('only dsc start and dsc stop delete data from another machine, and they say so', async () => {
+  const { workspace } = await startedCourse();
+  const record = join(workspace, '.dsc', 'stack.json');
+  const foreign = JSON.stringify({ ...JSON.parse(await readFile(record, 'utf8')), folder: 'elsewhere-1-0' });
+  const files = { 'stack.json': foreign, 'data/node1/mine': 'mine' };
+  await run(['stop'], workspace);
+  await writeTree(join(workspace, '.dsc'), files);
+
+  for (const words of [['status'], ['chaos', 'restart', 'all']])
+    expect((await run(words, workspace)).stderr).toContain('data is from another machine');
+  expect((await run(['doctor'], workspace)).stdout).toMatch(/from\s+another\s+machine/);
+  expect((await run(['verify', '--live', 'says-it-is-there'], workspace)).exitCode).toBe(0);
+  expect(await readTree(join(workspace, '.dsc'))).toMatchObject(files);
+
+  const notice = /Deleted the earlier nodes' data, which is from\s+another\s+machine/;
+  expect((await run(START, workspace)).stderr).toMatch(notice);
+  await run(['stop'], workspace);
+  await writeTree(join(workspace, '.dsc'), files);
+  expect((await run(['stop'], workspace)).stdout).toMatch(notice);
 });
 
 test("if all of dsc's records are damaged, its commands say so, and can still stop the nodes", async () => {
@@ -64,8 +86,10 @@ test("if all of dsc's records are damaged, its commands say so, and can still st
     exitCode: 3,
     stderr: expect.stringMatching(/stack\.json couldn't be read[\s\S]*dsc start/),
   });
+  await writeTree(workspace, { '.dsc/data/node1/mine': 'mine' });
   const doctor = await run(['doctor'], workspace);
   expect(doctor.stdout).toMatch(/stopped dsc-\w+-messaging, because .* damaged/);
+  expect(existsSync(join(workspace, '.dsc/data/node1/mine'))).toBe(true);
   expect(processesBelow(workspace)).toEqual([]);
 });
 
