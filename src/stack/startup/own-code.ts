@@ -102,11 +102,16 @@ export class OwnCode {
     return text.split(/\r?\n/);
   }
 
-  /** All files with this extension, sorted. Empty if the folder can't be read. */
+  /**
+   * All files with this extension, sorted. Those in `shared/` come last, because we provide them, so a mistake is
+   * rarely there. Empty if the folder can't be read.
+   */
   async files(ending: string): Promise<string[]> {
     const paths = await readdir(this.folder, { recursive: true }).catch(() => []);
     const own = paths.filter((path) => path.endsWith(ending) && !INSTALLED.test(path));
-    return own.sort().map((path) => join(this.folder, path));
+    const isShared = (path: string) => path.startsWith(`shared${sep}`);
+    const sharedLast = own.sort().sort((a, b) => Number(isShared(a)) - Number(isShared(b)));
+    return sharedLast.map((path) => join(this.folder, path));
   }
 
   /**
