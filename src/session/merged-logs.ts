@@ -1,6 +1,12 @@
 /** Turns the logs of several nodes into one, for `dsc logs`. */
 import { HEADINGS, isLogHeading, type LogLine, logHeading } from '../stack/runtime.ts';
+import { systemNamed } from '../systems/systems.ts';
 import { parseTrace } from '../systems/trace-line.ts';
+
+/** The headings that matter even if the checks' output is left out. */
+const SHOWN_HEADINGS = [HEADINGS.wiped, HEADINGS.newCode];
+
+const MESSAGE_EVENTS = ['send', 'recv', 'timeout'];
 
 /** The lines of all nodes, oldest first. Each node's lines stay in their order, whatever their times say. */
 export function mergeByTime(logs: readonly (readonly LogLine[])[]): LogLine[] {
@@ -26,8 +32,8 @@ export class CheckOutputFilter {
   readonly #isLentNow: () => boolean;
   /** The nodes whose output is being left out. */
   readonly #checked = new Set<string>();
-  /** The nodes whose heading about new code hasn't been shown yet. */
-  readonly #withNewCode = new Set<string>();
+  /** For each node, what its headings have said that's still to be shown. */
+  readonly #news = new Map<string, string[]>();
   #isFolding = false;
 
   /** @param isLentNow whether the checks have the nodes at this moment */
@@ -42,15 +48,51 @@ export class CheckOutputFilter {
     // A heading might have been among the lines that were skipped.
     if (says(HEADINGS.checksBegin) || (afterGap && this.#isLentNow())) this.#checked.add(node);
     else if (says(HEADINGS.checksEnd) || afterGap) this.#checked.delete(node);
-    if (says(HEADINGS.newCode)) this.#withNewCode.add(node);
+    const earlier = this.#news.get(node) ?? [];
+    const news = SHOWN_HEADINGS.filter((words) => says(words) || earlier.includes(words));
+    this.#news.set(node, news);
 
     if (this.#checked.has(node)) {
       if (this.#isFolding) return undefined;
       this.#isFolding = true;
       return 'folded';
     }
-    if (isLogHeading(text) && !this.#withNewCode.delete(node)) return undefined;
+    if (isLogHeading(text) && news.length === 0) return undefined;
     this.#isFolding = false;
-    return isLogHeading(text) ? { ...line, text: logHeading(HEADINGS.newCode) } : line;
+    if (!isLogHeading(text)) return line;
+    this.#news.delete(node);
+    return { ...line, text: logHeading(news.join('; ')) };
+  }
+}
+
+/** Counts the trace lines about messages that nodes keep sending each other, so that they can be left out. */
+export class IdleTraffic {
+  readonly #types: readonly string[];
+  #lines = 0;
+  #unanswered = 0;
+
+  /** @param system see `Lesson.system` */
+  constructor(system: string) {
+    this.#types = systemNamed(system).idleTraffic;
+  }
+
+  /** Counts the line if it's such a trace. @returns whether it is */
+  take({ text, afterGap }: LogLine): boolean {
+    const trace = parseTrace(text);
+    if (afterGap || !trace?.msg || !MESSAGE_EVENTS.includes(trace.event)) return false;
+    if (trace.msg.from === 'client' || !this.#types.includes(String(trace.msg.type))) return false;
+    this.#lines += 1;
+    if (trace.event === 'timeout') this.#unanswered += 1;
+    return true;
+  }
+
+  /** A heading for the lines that were counted since the last call; undefined if there are none. */
+  flush(): string | undefined {
+    if (this.#lines === 0) return undefined;
+    const lines = this.#lines === 1 ? '1 line' : `${this.#lines} lines`;
+    const unanswered = this.#unanswered > 0 ? ` (${this.#unanswered} unanswered)` : '';
+    this.#lines = 0;
+    this.#unanswered = 0;
+    return logHeading(`${lines} of routine traffic${unanswered}; see --verbose`);
   }
 }

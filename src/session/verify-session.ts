@@ -36,6 +36,7 @@ import { findViews } from '../verify/virtual/replay-views.ts';
 import { unlessAborted } from '../verify/virtual/virtual-phase.ts';
 import type { CheckedNodes, Reporter } from './checked-nodes.ts';
 import { prepareNodes, removeNodes, solutionNodes, usesOwnImage } from './checked-nodes.ts';
+import { hasNoClientData } from './client-data.ts';
 import { updateFailures } from './open-failures.ts';
 import { installPackages } from './packages.ts';
 import type { SessionPlan } from './plan.ts';
@@ -170,7 +171,11 @@ class SessionRun {
         const nodes = await this.#startNodes();
         const onWait = (notice: string) => onEvent({ type: 'preparing', text: `${notice} Waiting` });
         const lock = { notice: CHECKS_USE_NODES, onWait, signal };
-        return nodes.stack.undisturbed('verify', () => this.#onLiveNodes(nodes, judge), lock);
+        return nodes.stack.undisturbed(
+          'verify',
+          () => this.#onLiveNodes(nodes, judge, hasPassedInVirtualTime),
+          lock,
+        );
       },
     };
     const verified = await (this.#plan.verify?.(engine, this.#plan, client) ??
@@ -195,14 +200,16 @@ class SessionRun {
   async #onLiveNodes(
     nodes: CheckedNodes,
     judge: (stack: Stack) => Promise<VerifyResult>,
+    hasPassedInVirtualTime: boolean,
   ): Promise<VerifyResult> {
-    const { target, solution } = this.#plan;
+    const { target, solution, whole } = this.#plan;
     const { stack, afterward } = nodes;
     let result: VerifyResult | undefined;
     try {
       const faults = await stack.faults.inForce();
       const healed = [...new Set(faults.map(({ what }) => what))];
       await stack.lend(nodes.settings ?? {});
+      const isDisposable = whole && afterward === 'restore' && (await this.#hasOnlyLeftovers(stack));
       if (!solution) {
         // A full disk prevents the recording, but not the verdict.
         this.#recorder = await RunRecorder.begin(target.workspace, { ...target, stack }).catch(rethrowIfBug);
@@ -210,11 +217,27 @@ class SessionRun {
       result = await judge(stack).finally(() => this.#recorder?.end());
       // If live nodes have added nothing, the run to replay is the one in virtual time.
       if (result.unconfirmed) return result;
+      // This comes before the verdict, so that no screen warns about data that's about to go.
+      if (result.passed && isDisposable) await stack.wipeOwnData().catch(rethrowIfBug);
       await this.#deliver({ result, run: this.#recorder?.id, nodesRun: afterward === 'restore', healed });
       return result;
     } finally {
+      // An interruption is no reason to distrust code that has passed everything so far.
+      if (!result && whole && hasPassedInVirtualTime) stack.presumeCorrect(await this.#versions);
       await this.#cleanUp(nodes, result);
     }
+  }
+
+  /** Whether code that hasn't passed has run on the learner's data, and it's certain that no client wrote any of it. */
+  async #hasOnlyLeftovers(stack: Stack): Promise<boolean> {
+    const { home, lesson } = this.#plan.target;
+    const passed = await readPassedCode(home, lesson.number);
+    if (lesson.inMemory || stack.hasRunOnly([...passed, ...(await this.#versions)])) return false;
+    for (const node of stack.services) {
+      const files = await stack.readOwnData(node).catch(rethrowIfBug);
+      if (!files || !hasNoClientData(files, lesson.system)) return false;
+    }
+    return true;
   }
 
   /** @param result undefined if the run was interrupted */

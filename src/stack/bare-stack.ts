@@ -117,7 +117,7 @@ export class BareStack {
       const wanted = services.includes(name);
       if (wanted && !needsStart(name)) return;
       await this.runtime.kill(name);
-      if (options.fresh) await this.runtime.wipeData(name, this.disk);
+      if (options.fresh) await this.wipeData(name);
       if (wanted) await this.#start(name, settings);
       else delete this.started[name];
     });
@@ -153,7 +153,7 @@ export class BareStack {
     this.url(name);
     await this.runtime.kill(name);
     if (options.wipe) {
-      await this.runtime.wipeData(name, this.disk);
+      await this.wipeData(name);
       this.afterWipe([name]);
     }
     await this.start(name, options.settings);
@@ -235,6 +235,11 @@ export class BareStack {
 
   writeData(name: string, path: string, content: Buffer): Promise<void> {
     return this.runtime.writeData(name, path, content, this.disk);
+  }
+
+  /** Empties the DATA_DIR of a node that isn't running. */
+  protected wipeData(name: string): Promise<void> {
+    return this.runtime.wipeData(name, this.disk);
   }
 
   /** Called after the data of these nodes has been deleted in one step. */

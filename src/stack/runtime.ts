@@ -74,6 +74,7 @@ const HEADING = '--- dsc: ';
 export const HEADINGS = {
   checksBegin: 'the checks begin',
   checksEnd: 'the checks have ended',
+  wiped: "this node's data was deleted",
   newCode: 'new code from here on',
 };
 

@@ -74,6 +74,10 @@ export class Stack extends BareStack {
   /** See `StackOptions.home`. */
   readonly home: string;
   #state: State;
+  /** The nodes whose own data this command has deleted, and that it hasn't started since. */
+  readonly #wiped = new Set<string>();
+  /** See `presumeCorrect`. */
+  #presumedCorrect: readonly string[] = [];
 
   private constructor(
     home: string,
@@ -272,18 +276,34 @@ export class Stack extends BareStack {
     if (inMemory) return false;
     const passed = await readPassedCode(this.home, number);
     const hasPassed = (version: string) => passed.includes(version);
-    if (passed.length === 0 || this.#state.ranOnData.every(hasPassed)) return false;
+    if (passed.length === 0 || this.hasRunOnly(passed)) return false;
     return Object.values(await versionsOf(this.model.services)).every(hasPassed);
+  }
+
+  /** Whether no other code has run on the learner's data since that was last empty. @param versions see `codeVersion` */
+  hasRunOnly(versions: readonly string[]): boolean {
+    return this.#state.ranOnData.every((version) => versions.includes(version));
+  }
+
+  /** If this command starts nodes with one of these versions, that doesn't make their data suspect. */
+  presumeCorrect(versions: readonly string[]): void {
+    this.#presumedCorrect = versions;
   }
 
   /** Kills these nodes, and then deletes their data. */
   async wipe(names: readonly string[]): Promise<void> {
     await Promise.all(names.map((name) => this.runtime.kill(name)));
-    await Promise.all(names.map((name) => this.runtime.wipeData(name, this.disk)));
+    await Promise.all(names.map((name) => this.wipeData(name)));
     this.afterWipe(names);
     // A node that keeps its data can copy it back to the others.
     if (this.services.every((name) => names.includes(name))) this.#state.ranOnData = [];
     await this.save();
+  }
+
+  protected override async wipeData(name: string): Promise<void> {
+    await super.wipeData(name);
+    // A new stack's nodes have no earlier output that a heading could set apart.
+    if (this.disk === 'own' && name in this.#state.code) this.#wiped.add(name);
   }
 
   protected override afterWipe(names: readonly string[]): void {
@@ -391,6 +411,26 @@ export class Stack extends BareStack {
   }
 
   /**
+   * Everything that `wipeOwnData` would delete of a node's files, by path. Call this right after `lend`.
+   * @returns undefined if dsc can't read all of them
+   */
+  async readOwnData(name: string): Promise<Map<string, Buffer> | undefined> {
+    if (this.runtimeName === 'docker') {
+      // Files are read through the node's last container, and only those in its DATA_DIR.
+      const { volumes, environment } = this.model.services.find((service) => service.name === name)!;
+      if (volumes.some(({ target }) => target !== environment.DATA_DIR)) return undefined;
+      if (this.#state.onScratch[name] || (await this.state(name)).status === 'absent') return undefined;
+    }
+    return this.runtime.readData(name, 'own');
+  }
+
+  /** Deletes the learner's data on all nodes, as one wipe. Call this after the checks, and before `restore`. */
+  async wipeOwnData(): Promise<void> {
+    this.disk = 'own';
+    await this.wipe(this.services);
+  }
+
+  /**
    * Deletes the scratch disks, and starts all nodes with the learner's data and settings.
    * @param withinMs how long to wait for them to respond. By default, as long as any start may take.
    * @returns why they didn't start, if they didn't
@@ -457,9 +497,11 @@ export class Stack extends BareStack {
     const news: string[] = [];
     if (isChecked && !onScratch[name]) news.push(HEADINGS.checksBegin);
     if (!isChecked && onScratch[name]) news.push(HEADINGS.checksEnd);
+    if (!isChecked && this.#wiped.delete(name)) news.push(HEADINGS.wiped);
     if (name in code && code[name] !== version) news.push(HEADINGS.newCode);
     if (version) code[name] = version;
-    if (version && !isChecked && !ranOnData.includes(version)) ranOnData.push(version);
+    const isCounted = version && !isChecked && !this.#presumedCorrect.includes(version);
+    if (isCounted && !ranOnData.includes(version)) ranOnData.push(version);
     if (!isChecked) this.#state.startedAt[name] = Date.now();
     onScratch[name] = isChecked;
     return news.length > 0 ? logHeading(news.join('; ')) : undefined;

@@ -7,6 +7,11 @@ export type Message = Pick<ProxyMessage, 'method' | 'path' | 'body' | 'status' |
 
 export type Fields = Record<string, UncheckedJson>;
 
+/** Whether an object has exactly these fields, in any order. */
+export function hasExactly(fields: Fields, ...names: string[]): boolean {
+  return Object.keys(fields).length === names.length && names.every((name) => name in fields);
+}
+
 /** A message with the fields of its bodies. A body that's missing, cut off, or not a JSON object has none. */
 export interface ParsedMessage extends Pick<Message, 'method' | 'path' | 'status'> {
   request: Fields;

@@ -27,12 +27,21 @@ export interface System<View extends { kind: string }> {
   routineTopics(session: number): readonly string[];
   /** Whether nodes send such messages all the time, even if nothing is going on. `routineTopics` count, too. */
   isRoutine(message: ParsedMessage): boolean;
+  /** The traced types of the messages that nodes keep sending while idle. `dsc logs` only counts those lines. */
+  idleTraffic: readonly string[];
   /** Whether a picture puts words on this routine message. By default, it doesn't. */
   deservesWords?(message: ParsedMessage): boolean;
   /** May throw if a field has the wrong type. */
   summarize(message: ParsedMessage): Summary;
   /** A frame on a WebSocket, on one line. By default, that lists its fields, as for a request. */
   describeFrame?(frame: unknown): string;
+
+  // What its nodes store.
+
+  /** The files in which our nodes keep their data, with one JSON record a line. */
+  journals: readonly string[];
+  /** Whether nodes write this record without any client. If in doubt, it's false, because dsc might delete the record. */
+  isBookkeeping(record: Fields): boolean;
 
   // What its nodes know.
 

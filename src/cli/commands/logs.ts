@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import type { Writable } from 'node:stream';
 import type { ChalkInstance } from 'chalk';
 import { ExitCode, inOneLine } from '../../machine/user-error.ts';
-import { CheckOutputFilter, mergeByTime } from '../../session/merged-logs.ts';
+import { CheckOutputFilter, IdleTraffic, mergeByTime } from '../../session/merged-logs.ts';
 import { findStack, findTarget, requireStack } from '../../session/session-target.ts';
 import { type LogLine, logHeading } from '../../stack/runtime.ts';
 import { nodesStopped } from '../../stack/stack.ts';
@@ -17,7 +17,7 @@ const FOLDED = logHeading('the checks ran here; --verbose shows what the nodes p
 
 /**
  * `dsc logs`: shows the nodes' output in the order in which it was printed, with each node's name in front. Trace lines
- * become sentences.
+ * become sentences. Without `--verbose`, the checks' output and idle traffic are folded.
  */
 export async function run(options: OptionsOf<'logs'>, context: Context): Promise<ExitCode> {
   const { paint, verbose } = context;
@@ -28,10 +28,17 @@ export async function run(options: OptionsOf<'logs'>, context: Context): Promise
   const nodes = options.node === undefined ? stack.services : [options.node];
   const width = Math.max(...nodes.map((node) => node.length));
   const filter = new CheckOutputFilter(() => isLentNow(target.home));
+  const idle = new IdleTraffic(target.lesson.system);
+  const showCount = () => {
+    const count = idle.flush();
+    if (count) context.print(paint.dim(count));
+  };
   const show = async (line: LogLine) => {
     const shown = verbose ? line : filter.take(line);
+    if (!shown || (!verbose && shown !== 'folded' && idle.take(shown))) return;
+    showCount();
     if (shown === 'folded') context.print(paint.dim(FOLDED));
-    else if (shown) {
+    else {
       const name = nameColor(paint, nodes.indexOf(shown.node))(shown.node.padEnd(width));
       if (shown.afterGap) context.print(`${name} | ${paint.dim('... some output was left out ...')}`);
       context.print(`${name} | ${readable(shown.text)}`);
@@ -41,6 +48,7 @@ export async function run(options: OptionsOf<'logs'>, context: Context): Promise
 
   const earlier = await Promise.all(nodes.map((node) => collect(stack.logs(node))));
   for (const line of mergeByTime(earlier)) await show(line);
+  showCount();
   const follow = async (node: string, index: number) => {
     let alreadyShown = earlier[index]!.length;
     for await (const line of stack.logs(node, { follow: true, signal: context.signal })) {
@@ -49,6 +57,7 @@ export async function run(options: OptionsOf<'logs'>, context: Context): Promise
     }
   };
   if (options.follow) await Promise.all(nodes.map(follow));
+  showCount();
   return ExitCode.ok;
 }
 

@@ -108,12 +108,15 @@ async function useIt(target: SessionTarget, done: Done): Promise<Content> {
       enter: running('send the requests', commands, done, prepare),
     };
   }
-  if (nodes.state !== 'ready') {
+  if (nodes.state !== 'ready' && nodes.state !== 'suspect-data') {
     const enter = running('start your nodes', [], async () => {}, prepare);
     const needed = first.length > 0 ? first : ['Your nodes have to be running your latest code.'];
     return { title, lines: linesOf(...needed), enter };
   }
-  const lines = linesOf(text.replace(ADDRESS, (_, node) => nodes.stack.url(node)));
+  const lines = linesOf(
+    text.replace(ADDRESS, (_, node) => nodes.stack.url(node)),
+    ...first,
+  );
   return { title, lines, enter: running('join from here', commands, done, prepare) };
 }
 

@@ -21,9 +21,12 @@ export const chat = {
     ...(session < SERVERS_SINCE ? [] : COMPARING.map((path) => `POST ${path}`)),
   ],
   isRoutine: ({ path }) => COMPARING.includes(path),
+  idleTraffic: COMPARING.map((path) => `POST ${path}`),
   deservesWords: ({ path }) => path === '/_subscribe',
   summarize,
   describeFrame,
+  journals: ['chat.log'],
+  isBookkeeping: () => false,
   views: ['chat'],
   probe: () => new ChatProbe(),
   inspector: (inside) => ({

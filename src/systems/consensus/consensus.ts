@@ -1,4 +1,5 @@
 import { clientSummary } from '../key-value.ts';
+import { hasExactly } from '../message.ts';
 import { ROLES, roleWords } from '../probe.ts';
 import { electionsIn, isHeartbeat, isRefused, peerSummary } from '../replicated-log.ts';
 import type { System } from '../system.ts';
@@ -20,8 +21,14 @@ export const consensus = {
     ...(session === LOG_SESSION ? ['GET /log'] : []),
   ],
   isRoutine: isHeartbeat,
+  idleTraffic: ['POST /raft'],
   deservesWords: isRefused,
   summarize: (message) => peerSummary(message) ?? clientSummary(message),
+  journals: ['raft.log'],
+  isBookkeeping: (record) =>
+    hasExactly(record, 'currentTerm', 'votedFor') ||
+    hasExactly(record, 'cutFrom') ||
+    (hasExactly(record, 'entry') && record.entry?.command === null),
   views: ['raft'],
   probe: () => new RaftProbe(),
   inspector(inside) {

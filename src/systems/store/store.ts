@@ -1,5 +1,5 @@
 import { changeWords, clientSummary, type Held } from '../key-value.ts';
-import { lastSegment, type ParsedMessage, resultWords, type Summary, words } from '../message.ts';
+import { hasExactly, lastSegment, type ParsedMessage, resultWords, type Summary, words } from '../message.ts';
 import { ROLES, roleWords } from '../probe.ts';
 import { isHeartbeat, isRefused, peerSummary } from '../replicated-log.ts';
 import type { System } from '../system.ts';
@@ -23,12 +23,19 @@ export const store = {
   routineTopics: (session) =>
     session < REPLICATED_SINCE ? [] : ['GET /health', 'Heartbeat', 'timeout POST /_rpc'],
   isRoutine: (message) => isHeartbeat(message) || COMPARING.test(message.path),
+  idleTraffic: ['POST /_rpc', 'POST /_replica/sums', 'POST /_replica/stamps'],
   deservesWords: isRefused,
   summarize(message) {
     if (message.path.startsWith('/_replica/')) return replicaSummary(message);
     if (message.path === '/_ring') return ringSummary(message);
     return peerSummary(message) ?? clientSummary(message);
   },
+  journals: ['store.log', 'replication.log'],
+  isBookkeeping: (record) =>
+    hasExactly(record, 'term', 'votedFor') ||
+    hasExactly(record, 'commitIndex') ||
+    hasExactly(record, 'cutFrom') ||
+    (hasExactly(record, 'entry') && record.entry?.key === null),
   views: ['ring', 'replicas'],
   probe: (session) => (session < REPLICATED_SINCE ? new RingProbe() : replicasProbe(session)),
   inspector: (inside) =>

@@ -1,4 +1,5 @@
 import {
+  type Fields,
   lastSegment,
   type ParsedMessage,
   plainSummary,
@@ -13,13 +14,19 @@ import { BROKER, QueueProbe, type QueueView, queueTable, shortId } from './tasks
 /** What a worker reports about its lease: `/task/soup/complete`. */
 const REPORT = /^\/task\/[^/]+\/\w+$/;
 
+/** The id of a task that the stack's own producer has sent: its name and a UUID. */
+const PRODUCERS_ID = /^producer-[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/;
+
 /** Session 2: a broker that leases tasks to workers. */
 export const workqueue = {
   talks: (one, other) => one === BROKER || other === BROKER,
   roles: () => [],
   routineTopics: () => [],
   isRoutine: (message) => isEmptyLease(message) || isExtension(message),
+  idleTraffic: ['POST /lease'],
   summarize,
+  journals: ['broker.log'],
+  isBookkeeping: isProducersTask,
   views: ['queue'],
   probe: () => new QueueProbe(),
   inspector: (inside) => new BrokerInspector(inside),
@@ -29,6 +36,12 @@ export const workqueue = {
     status === 'exited' ? situation.state : [...situation.state, ...workWords(name, situation)],
   diagramMs: 6_000,
 } satisfies System<QueueView>;
+
+/** Whether a record is about one of the tasks that the producer sends whenever it starts. */
+function isProducersTask({ task, ...others }: Fields): boolean {
+  const isOurFormat = Object.keys(others).every((name) => name === 'leases' || name === 'completedBy');
+  return isOurFormat && PRODUCERS_ID.test(task?.id) && task.payload?.op === 'echo';
+}
 
 /** Whether a worker has asked for work and hasn't gotten any yet. */
 function isEmptyLease({ path, status }: ParsedMessage): boolean {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CheckOutputFilter, mergeByTime } from '../../../../src/session/merged-logs.ts';
+import { CheckOutputFilter, IdleTraffic, mergeByTime } from '../../../../src/session/merged-logs.ts';
 import { HEADINGS, type LogLine, logHeading } from '../../../../src/stack/runtime.ts';
 
 const line = (node: string, at: number | null, text: string): LogLine => ({ node, at, text });
@@ -36,6 +36,28 @@ test('a run of the checks is one line, and new code that arrived with it is stil
   expect(
     shown([log('a', 1, `${HEADINGS.checksBegin}; ${HEADINGS.newCode}`), log('b', 2, HEADINGS.checksBegin)]),
   ).toEqual(['a before', 'b before', 'folded', `a ${logHeading(HEADINGS.newCode)}`, 'a after', 'b after']);
+});
+
+test('a wipe is announced, even if it comes with the end of the checks', () => {
+  const headings = [HEADINGS.checksBegin, `${HEADINGS.checksEnd}; ${HEADINGS.wiped}`, HEADINGS.wiped];
+  const wiped = `a ${logHeading(HEADINGS.wiped)}`;
+  expect(shown([headings.map((words) => line('a', 1, logHeading(words)))])).toEqual(['folded', wiped, wiped]);
+});
+
+test("idle traffic is counted, but not a client's request, another message, or a printed line", () => {
+  const message = (event: string, from: string, type = 'POST /raft') =>
+    JSON.stringify({ ts: 1, event, msg: { type, from } });
+  const routine = ['send', 'recv', 'timeout'].map((event) => message(event, 'node1'));
+  const others = [
+    message('recv', 'client'),
+    message('send', 'node1', 'POST /kv'),
+    trace(1),
+    'send POST /raft',
+  ];
+  const idle = new IdleTraffic('consensus');
+  expect([...routine, ...others].filter((text) => !idle.take(line('a', 1, text)))).toEqual(others);
+  expect(idle.flush()).toContain('3 lines of routine traffic (1 unanswered)');
+  expect(idle.flush()).toBeUndefined();
 });
 
 test("after a gap, the stack's record says whether the checks have the node", () => {
