@@ -34,7 +34,8 @@ test("a pass warns only about a client's data, and invites the learner to chat e
   await undoEdit();
   const { type, shown, ended } = dscInTerminal([], course, 200);
   await shown('On live nodes, 1 of');
-  expect(await shown('Enter join from here')).toMatch(/userId=alice.*Enter first deletes your nodes' data/s);
+  const screen = await shown('Enter join from here');
+  expect(screen).toMatch(/hadn't passed.*userId=alice.*Enter first deletes your nodes' data/s);
   expect((await status()).code).toBe('suspect-data');
   type('q');
   await ended;
