@@ -313,7 +313,7 @@ export class Stack extends BareStack {
   }
 
   /**
-   * What the record says right now. `wipe` is in it before the nodes respond again.
+   * When the nodes were started and wiped, read from the record right now. A wipe is recorded before they respond again.
    * @returns undefined while the checks have the nodes, if they were started by hand, or if the stack has been replaced
    */
   async history(): Promise<NodeHistory | undefined> {

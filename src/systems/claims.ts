@@ -15,11 +15,11 @@ export interface Claim {
   rule: SafetyRule;
   /** The term, or the index. */
   subject: number;
-  /** All claims about one subject must have the same. */
+  /** All claims about one subject must have the same value. */
   value: string | number;
   /** The value for people: `node1`, or `roof=slate (term 1) on node1`. */
   words: string;
-  /** Who has said it, and what gets a mark. */
+  /** The node that said it, and what gets a mark. */
   place: Violation['places'][number];
 }
 
@@ -28,7 +28,7 @@ export interface CommittedEntry {
   index: number;
   /** Its change and its term, shortened: `roof=slate (term 1)`. */
   words: string;
-  /** Of its whole change and its term. */
+  /** A hash of its whole change and its term. */
   hash: number;
 }
 

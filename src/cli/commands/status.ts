@@ -1,4 +1,5 @@
 import { titleOf } from '../../course/workspace/track.ts';
+import { timeOfDay } from '../../machine/time-of-day.ts';
 import { ExitCode, inOneLine } from '../../machine/user-error.ts';
 import { codeNotes, runningCode } from '../../observe/live/running-code.ts';
 import { violationsNow } from '../../observe/live/stack-observer.ts';
@@ -152,5 +153,5 @@ function stateWord(state: NodeState): string {
 }
 
 function describe(fault: FaultInForce): string {
-  return `${fault.what} since ${new Date(fault.at).toTimeString().slice(0, 8)}`;
+  return `${fault.what} since ${timeOfDay(fault.at)}`;
 }

@@ -1,4 +1,5 @@
 import type { ChalkInstance } from 'chalk';
+import { timeOfDay } from '../../machine/time-of-day.ts';
 import {
   type ClusterModel,
   type Happening,
@@ -206,5 +207,5 @@ export function happeningWords(happening: Happening): string {
 /** `12:00:03.123`, local time, from epoch ms. */
 export function clock(at: number): string {
   const date = new Date(at);
-  return `${date.toTimeString().slice(0, 8)}.${String(date.getMilliseconds()).padStart(3, '0')}`;
+  return `${timeOfDay(at)}.${String(date.getMilliseconds()).padStart(3, '0')}`;
 }

@@ -10,6 +10,7 @@ import { orUndefined } from '../or-undefined.ts';
 import { identify, processState } from '../processes/processes.ts';
 import { isWindows } from '../system.ts';
 import { machineId } from '../this-machine.ts';
+import { timeOfDay } from '../time-of-day.ts';
 import { UserError } from '../user-error.ts';
 import { temporaryName } from './atomic-write.ts';
 import { inodeIdentity, nameFile, readText } from './files.ts';
@@ -269,7 +270,7 @@ function startOf(pid: number): string | undefined {
 }
 
 function busy(holder: Holder): UserError {
-  const since = new Date(holder.since).toTimeString().slice(0, 8);
+  const since = timeOfDay(Date.parse(holder.since));
   return new UserError(
     holder.notice ??
       `dsc ${holder.command} (process ${holder.pid}) has been working in this course folder since ${since}.`,

@@ -1,3 +1,4 @@
+import { timeOfDay } from '../../machine/time-of-day.ts';
 import { disputedAmong } from '../../systems/claims.ts';
 import { SIGNS, type Violation } from '../../systems/display.ts';
 import { systemNamed } from '../../systems/systems.ts';
@@ -10,8 +11,8 @@ export type Evidence = Pick<ClusterModel, 'nodes' | 'view' | 'safetyViolations'>
 };
 
 /**
- * The rules that are proved to be broken. Every screen asks this function. A safety violation outlasts its traces, so it
- * has places only while the nodes' latest answers disagree.
+ * The rules that are proved to be broken. Every screen asks this function. A safety violation keeps its sentence after
+ * the nodes agree again, but its places are marked only while their latest answers differ.
  */
 export function violationsIn({ cluster, nodes, view, safetyViolations }: Evidence): Violation[] {
   if (!cluster) return [];
@@ -31,9 +32,7 @@ export function violationsIn({ cluster, nodes, view, safetyViolations }: Evidenc
 /** Turns epoch ms into a time as a screen shows it: `12:00:03`, or `344 ms`. */
 export type TimeWords = (at: number) => string;
 
-const timeOfDay: TimeWords = (at) => new Date(at).toTimeString().slice(0, 8);
-
 /** `✖ Broken rule, seen at 12:00:03: node1 and node3 both led in term 4.` */
-export function violationWords({ text, at }: Violation, timeWords = timeOfDay): string {
+export function violationWords({ text, at }: Violation, timeWords: TimeWords = timeOfDay): string {
   return `${SIGNS.violation} Broken rule${at === undefined ? '' : `, seen at ${timeWords(at)}`}: ${text}`;
 }

@@ -19,7 +19,7 @@ interface Replica extends WithValues {
   commitIndex?: Reported;
   /** ms since it heard from the leader; null if it never did. */
   silentMs?: number | null;
-  /** The last entries that it has committed, oldest first, after the first one that differs from another node's. */
+  /** Its last committed entries, oldest first. If an earlier one differs from another node's, that one comes first. */
   applied?: AppliedEntry[];
   /** A hash of all its committed entries. Absent unless all have been read. */
   hash?: number;

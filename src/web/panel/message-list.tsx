@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { timeOfDay } from '../../machine/time-of-day.ts';
 import type { ClusterModel, Happening } from '../../observe/model/cluster-model.ts';
 import { fateWords } from '../../observe/model/fate-words.ts';
 import { isLost } from '../../systems/events.ts';
@@ -24,7 +25,7 @@ export function MessageList({ model, now }: { model: ClusterModel; now: number }
             <tbody>
               {latestOf(isOpen ? model.happenings : []).map(({ happening, message, count }) => (
                 <tr key={happening}>
-                  <td class="ui-whole">{new Date(happening.at).toTimeString().slice(0, 8)}</td>
+                  <td class="ui-whole">{timeOfDay(happening.at)}</td>
                   <td class="ui-whole">{message.from}</td>
                   <td class="ui-whole">{message.to}</td>
                   <td>{withCount(message.label, count)}</td>

@@ -1,6 +1,9 @@
 import { useLayoutEffect, useReducer, useRef, useState } from 'preact/hooks';
 
-/** Models change in place, so a view has to be told. @returns how often it was told, and the function that tells it */
+/**
+ * Models change in place, so Preact doesn't notice their changes.
+ * @returns a count of changes, and a function that reports one and redraws the component
+ */
 export function useChanges() {
   return useReducer<number, void>((count) => count + 1, 0);
 }
