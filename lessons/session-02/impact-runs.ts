@@ -19,17 +19,18 @@ export const impactRuns = {
     { id: 'crash-recovery', seed: 1 },
   ],
   fail: [
-    { id: 'dead-letters', seed: 1 },
     { id: 'growing-pauses', seed: 1 },
+    { id: 'dead-letters', seed: 1 },
     { id: 'work-is-shared', seed: 1 },
     { id: 'failed-task-steps-aside', seed: 1 },
     { id: 'only-the-holder', seed: 1 },
   ],
   expireLeases: [
     { id: 'silent-worker', seed: 1 },
-    { id: 'worker-dies', seed: 1 },
     { id: 'dead-letters', seed: 1 },
     { id: 'crash-recovery', seed: 1 },
+    { id: 'growing-pauses', seed: 1 },
+    { id: 'extend', seed: 1 },
   ],
   replay: [
     { id: 'crash-recovery', seed: 1 },

@@ -23,8 +23,8 @@ export const impactRuns = {
   ],
   write: [
     { id: 'unconfirmed-is-maybe', seed: 1 },
-    { id: 'acknowledged-is-readable', seed: 1 },
     { id: 'simultaneous-writes', seed: 1 },
+    { id: 'acknowledged-is-readable', seed: 1 },
     { id: 'versions-grow', seed: 1 },
     { id: 'bad-day', seed: 5, size: 3 },
   ],

@@ -18,10 +18,10 @@ export const impactRuns = {
   shouldGrantVote: [
     { id: 'votes-for-newer-logs', seed: 1 },
     { id: 'one-vote-a-term', seed: 1 },
-    { id: 'long-wrong-log', seed: 1 },
   ],
   observeTerm: [
     { id: 'written-anywhere', seed: 1 },
+    { id: 'one-vote-a-term', seed: 1 },
     { id: 'later-term-ends-a-leader', seed: 1 },
   ],
 };

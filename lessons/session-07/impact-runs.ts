@@ -1,8 +1,8 @@
 /** The runs that the search for impact tries first for each function. Written by `npm run accuracy -- impact-runs`. */
 export const impactRuns = {
   sequence: [
-    { id: 'server-dies', seed: 1 },
     { id: 'one-message-for-one-id', seed: 1 },
+    { id: 'server-dies', seed: 1 },
   ],
   catchUp: [
     { id: 'joins-in-the-middle', seed: 1 },

@@ -14,7 +14,6 @@ export const impactRuns = {
     { id: 'one-vote-a-term', seed: 1 },
     { id: 'votes-for-newer-logs', seed: 1 },
     { id: 'waits-for-a-leader-only', seed: 1 },
-    { id: 'says-who-leads', seed: 1 },
     { id: 'earlier-terms-are-refused', seed: 1 },
   ],
   onRequestVoteResponse: [

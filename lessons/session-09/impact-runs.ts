@@ -18,13 +18,14 @@ export const impactRuns = {
   ],
   onAppendEntriesResponse: [
     { id: 'entries-of-earlier-terms', seed: 1 },
-    { id: 'finds-where-logs-part', seed: 1 },
     { id: 'one-order', seed: 1 },
     { id: 'old-responses-count-for-nothing', seed: 1 },
     { id: 'leader-dies', seed: 1 },
+    { id: 'bad-day', seed: 2, size: 3 },
+    { id: 'finds-where-logs-part', seed: 1 },
   ],
   becomeLeader: [
-    { id: 'begins-with-its-own-entry', seed: 1 },
+    { id: 'promised-is-on-disk', seed: 1 },
     { id: 'power-failure', seed: 1 },
   ],
 };

@@ -4,9 +4,11 @@ export const impactRuns = {
     { id: 'compare-and-set', seed: 1 },
     { id: 'one-copy', seed: 1 },
     { id: 'state-follows-the-log', seed: 1 },
+    { id: 'bad-input', seed: 1 },
   ],
   apply: [
     { id: 'nothing-twice', seed: 1 },
+    { id: 'nothing-twice-over-leaders', seed: 1 },
     { id: 'state-follows-the-log', seed: 1 },
   ],
   linearizableRead: [
