@@ -45,6 +45,6 @@ test("a class gets points for its code, however it's packed", async () => {
   const code = await read('uploads/missing colon_111_assignsubmission_file/python/messaging/retry.py');
   const line = code.split('\n').findIndex((text) => text.trim() === 'try') + 1;
   const feedback = await read('grades/session-1/feedback/missing colon_111.txt');
-  expect(feedback).toContain('== backoffMs, sendWithRetry: 6 points lost');
+  expect(feedback).toContain('== backoffMs, sendWithRetry, whole-system: 9 points lost');
   expect(feedback).toContain(`retry.py:${line}:`);
 }, 1_800_000);
