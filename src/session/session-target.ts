@@ -28,7 +28,7 @@ import { reopenRuntime } from '../stack/choose-runtime.ts';
 import type { Placement, Report, Runtime } from '../stack/runtime.ts';
 import { runningLanguages } from '../stack/session-stack.ts';
 import { nodesStopped, Stack } from '../stack/stack.ts';
-import { throwLostRecord } from '../stack/stack-record.ts';
+import { recordOrigin, throwLostRecord } from '../stack/stack-record.ts';
 import { describeUnrecognizedData } from '../stack/unrecognized-data.ts';
 import type { Target } from '../verify/engine.ts';
 
@@ -136,7 +136,8 @@ export async function requireStack(cwd: string): Promise<{ target: SessionTarget
   if (!isChanging && Object.values(await runtime.states()).some(({ status }) => status !== 'exited')) {
     await throwLostRecord(target.home, `${start}   (starts them again)`);
   }
-  const why = isChanging ? undefined : await describeUnrecognizedData(target.home);
+  const isBetweenRecords = isChanging && (await recordOrigin(target.home)) === 'unknown';
+  const why = isBetweenRecords ? undefined : await describeUnrecognizedData(target.home);
   if (why) {
     const fix = `${start}   (starts empty nodes in its place)`;
     throw new UserError('No nodes are running here.', { code: 'no-stack', why, fix });

@@ -2,6 +2,7 @@ import { existsSync } from 'node:fs';
 import { cp, readFile, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, expect, test } from 'vitest';
+import { withLock } from '../../../src/machine/files/lock.ts';
 import { until } from '../../../src/machine/wait.ts';
 import { readTree, writeTree } from '../../support/course-fixture.ts';
 import { dsc, json } from '../../support/dsc.ts';
@@ -63,6 +64,8 @@ test('only dsc start and dsc stop delete data from another machine, and they say
 
   for (const words of [['status'], ['chaos', 'restart', 'all']])
     expect((await run(words, workspace)).stderr).toContain('data is from another machine');
+  const whileLocked = await withLock(workspace, 'verify', () => run(['status'], workspace));
+  expect(whileLocked.stderr).toContain('data is from another machine');
   expect((await run(['doctor'], workspace)).stdout).toMatch(/from\s+another\s+machine/);
   expect((await run(['verify', '--live', 'says-it-is-there'], workspace)).exitCode).toBe(0);
   expect(await readTree(join(workspace, '.dsc'))).toMatchObject(files);
