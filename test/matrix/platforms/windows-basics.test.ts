@@ -41,6 +41,7 @@ describe('on Windows, a course in TypeScript', () => {
 
   test('has nodes that can be paused, slowed down, killed, and healed', async () => {
     const broker = async () => json<StatusOutput>(await dsc('status', '--json')).nodes[0]!;
+    const health = async () => (await broker()).health;
     expect((await broker()).state, (await dsc('logs', 'broker')).stdout).toEqual({ status: 'running' });
     await dsc('chaos', 'pause', 'broker');
     expect((await broker()).state).toEqual({ status: 'paused' });
@@ -50,11 +51,11 @@ describe('on Windows, a course in TypeScript', () => {
     await dsc('chaos', 'slow', 'broker', '50%');
     expect((await broker()).state).toEqual({ status: 'running' });
     await dsc('chaos', 'heal');
-    expect((await broker()).health).toBeDefined();
+    await expect.poll(health).toBeDefined();
     await dsc('chaos', 'kill-leader');
     expect((await broker()).state.status).toBe('exited');
     await dsc('chaos', 'restart', 'broker');
-    expect((await broker()).health).toBeDefined();
+    await expect.poll(health).toBeDefined();
   });
 
   test('is shown the line of a syntax error', async () => {
