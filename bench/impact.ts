@@ -41,7 +41,7 @@ export async function measureImpact(): Promise<string[]> {
     ];
   });
   return [
-    'After a function fails, dsc searches for a cluster that the bug breaks. The median search should take no longer than the checks in the first row.',
+    'This is the full search for a cluster that a bug breaks, as in `dsc simulate`. The one after a verdict is shorter, because it has a budget. The median search should take no longer than the checks in the first row.',
     'Both languages have the same bugs, evenly spaced among the listed mutants. The search begins with runs that those break, so other bugs can take longer.',
     ...tables,
   ];
