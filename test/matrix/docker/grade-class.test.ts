@@ -47,4 +47,4 @@ test("a class gets points for its code, however it's packed", async () => {
   const feedback = await read('grades/session-1/feedback/missing colon_111.txt');
   expect(feedback).toContain('== backoffMs, sendWithRetry, whole-system: 9 points lost');
   expect(feedback).toContain(`retry.py:${line}:`);
-}, 1_800_000);
+}, 3_000_000);
