@@ -169,6 +169,6 @@ export function whereToRead(
   const note = (text: string) => paint.dim(paragraph('       ', text, width));
   if (!book) return [`Read:  ${chapter}   ${paint.dim('(--terminal: here)')}`];
   if (book.url)
-    return [`Read:  ${book.url}`, note('Running nodes are beside the text: watch them, and break them.')];
+    return [`Read:  ${book.url}`, note('While your nodes run, you can watch and break them in the book.')];
   return [`Read:  ${chapter} --terminal`, note(`The book can't be shown in a browser: ${book.why}`)];
 }
