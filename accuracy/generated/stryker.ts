@@ -21,7 +21,7 @@ export async function changeTypeScript(source: string, lines: ReadonlySet<number
     start: { line: line - 1, column: 0 },
     end: { line: line - 1, column: rows[line - 1]!.length },
   }));
-  const options = { plugins: null, ignorers: [], excludedMutations: [] };
+  const options = { plugins: null, ignorers: [], excludedMutations: [], legacyDecorators: false };
   const { mutants } = await new Instrumenter(silent).instrument(
     [{ name: 'file.ts', content: source, mutate }],
     options,

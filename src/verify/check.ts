@@ -174,8 +174,7 @@ export interface Subject {
 
 /** A check that states an impact has to name the steps that show it. */
 type Shown<Words, Named> =
-  | { impact?: undefined; shownBy?: Named | undefined }
-  | { impact: Words | undefined; shownBy: Named };
+  { impact?: undefined; shownBy?: Named | undefined } | { impact: Words | undefined; shownBy: Named };
 
 /**
  * How a failure is told and drawn.
@@ -232,8 +231,7 @@ export interface Invariant {
  * project doesn't have, the third takes its place there.
  */
 export type Hints =
-  | readonly [nudge: string, where: string]
-  | readonly [nudge: string, where: string, whereInProject: string];
+  readonly [nudge: string, where: string] | readonly [nudge: string, where: string, whereInProject: string];
 
 /**
  * How `eventually` waits. For `impact` and `shownBy`, see `Explanation`. Functions are called when the time is up, and

@@ -6,14 +6,7 @@ import type { Bar } from './linearizability/explain.ts';
 import type { Timeline } from './report/timeline.ts';
 
 export type Outcome =
-  | Passed
-  | ToWrite
-  | ToBuild
-  | NotStarted
-  | WrongFunction
-  | BrokenProperty
-  | Inconclusive
-  | NotJudged;
+  Passed | ToWrite | ToBuild | NotStarted | WrongFunction | BrokenProperty | Inconclusive | NotJudged;
 
 /** The outcomes that prove a bug in the learner's code. */
 export type Failure = NotStarted | WrongFunction | BrokenProperty;

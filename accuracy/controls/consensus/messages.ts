@@ -21,8 +21,7 @@ export type AppendEntries = {
   leaderCommit: number;
 };
 export type Payload =
-  | { type: 'RequestVote'; data: RequestVote }
-  | { type: 'AppendEntries'; data: AppendEntries };
+  { type: 'RequestVote'; data: RequestVote } | { type: 'AppendEntries'; data: AppendEntries };
 export type Message = Payload & { term: number; from: string; to: string };
 
 export function parseMessage(fields: Fields): Message {

@@ -124,7 +124,6 @@ test("every system's view is readable in every theme, on a screen and a phone", 
 
 describe('a link to a task', () => {
   const TASK = '#write-on-request-vote';
-  // biome-ignore lint/performance/useDomNodeTextContent: only visible text counts
   const shown = (part: Locator) => part.innerText();
 
   test.each([
