@@ -187,6 +187,8 @@ export function smallModulesOf(node: Node, moduleOf: ModuleOf): BuiltIns['module
     path: { resolve: (...parts: string[]) => resolve(node.folder, ...parts) },
     tty: { isatty: () => false },
     util: {
+      // It's deprecated, but old packages still call it.
+      _extend: Object.assign,
       debuglog,
       debug: debuglog,
       parseArgs: (config: object) => parseArgs({ args: moduleOf('process').argv.slice(2), ...config }),

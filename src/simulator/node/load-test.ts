@@ -7,8 +7,11 @@ import { searchPaths } from '../../machine/system.ts';
 /** Only code that hangs while it loads takes this long, ms. The simulation finds out where. */
 const WITHIN_MS = 30_000;
 
-/** The ReferenceErrors that no setting, and nothing in `main.ts`, could prevent. */
-const ALWAYS = /^(require|module|exports|__dirname|__filename) |before initialization/;
+/**
+ * The ReferenceErrors that no setting, and nothing in `main.ts`, could prevent. If any module has a top-level `await`,
+ * Node 22 reports the first kind as a doubt about the module format.
+ */
+const ALWAYS = /^(require|module|exports|__dirname|__filename) |before initialization|intended module format/;
 
 /**
  * Runs before the learner's modules. They run without their settings, and can't write files or start processes, so most

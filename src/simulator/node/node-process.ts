@@ -17,7 +17,7 @@ import type { Scheduled } from '../world/scheduler.ts';
 import { Server } from '../world/server.ts';
 import { Socket } from '../world/socket.ts';
 import type { Place, Unsimulated, World } from '../world/world.ts';
-import { completeClass, HARMLESS_MODULES, withinBounds } from './boundary.ts';
+import { BOUNDED_GLOBALS, completeClass, HARMLESS_MODULES, unsimulated, withinBounds } from './boundary.ts';
 import { nodeBuiltInsOf } from './built-ins.ts';
 import { directPackage, packageOf } from './direct-package.ts';
 import {
@@ -31,6 +31,7 @@ import {
   smallModulesOf,
 } from './everyday.ts';
 import { runningNode } from './host.ts';
+import { newCryptoOf, temporalOf } from './newer-node.ts';
 import type { Program } from './program.ts';
 import { currentPlaces, mapStackTraces } from './stack-traces.ts';
 
@@ -167,7 +168,12 @@ export class NodeProcess extends ProgramProcess {
     globals.Atomics = bounded('Atomics', atomicsOf(this));
     globals.console = consoleOf(this, own.stdout);
     modules.perf_hooks = { performance: globals.performance };
-    modules.crypto!.webcrypto = globals.crypto;
+    const { now } = globals.Date as DateConstructor;
+    modules.crypto = { ...modules.crypto, ...newCryptoOf(modules.crypto!, now), webcrypto: globals.crypto };
+    for (const [name, genuine] of Object.entries(BOUNDED_GLOBALS)) {
+      globals[name] = name === 'Temporal' ? temporalOf(genuine, now) : unsimulated(name, genuine, this);
+      NodeProcess.#declare(name);
+    }
     return { globals, moduleOf };
   }
 

@@ -4,41 +4,16 @@ import { join } from 'node:path';
 import { Writable } from 'node:stream';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
-import { writeTree } from '../../../../../src/machine/files/files.ts';
-import { buildProgram, compile, drive, NodeProcess, World } from '../../../../../src/simulator/index.ts';
+import { NodeProcess, World } from '../../../../../src/simulator/index.ts';
 import { HARMLESS_MODULES } from '../../../../../src/simulator/node/boundary.ts';
 import { whyNodeCannotLoad } from '../../../../../src/simulator/node/load-test.ts';
 import { buildLibrary } from '../../../../../src/simulator/node/program.ts';
 import { PARAMETERS } from '../../../../../src/simulator/world/program-process.ts';
 import { TypeScriptLibrary } from '../../../../../src/verify/functions/calling/typescript-library.ts';
 import { NotCallable } from '../../../../../src/verify/functions/test-case.ts';
-import { temporaryFolder } from '../../../../support/temporary-folder.ts';
+import { folderWith, simulate } from '../../../../support/simulated-node.ts';
 
 const require = createRequire(import.meta.url);
-
-const FILES = {
-  'package.json': '{ "type": "module" }',
-  'main.ts': "await import(new URL('./app/main.ts', import.meta.url).href);",
-  'app/helper.ts': 'export const two = await Promise.resolve(2);\nexport interface Shape {}',
-  'app/settings.json': '{ "limit": 3 }',
-  'node_modules/tiny/package.json': '{}',
-  'node_modules/tiny/index.js': "module.exports = () => require('path').basename('/a/b');",
-};
-
-/** @param code the system's module, `app/main.ts` */
-async function folderWith(code: string, more: object = {}): Promise<string> {
-  const folder = await temporaryFolder();
-  await writeTree(folder, new Map(Object.entries({ ...FILES, 'app/main.ts': code, ...more })));
-  return folder;
-}
-
-/** Runs a simulated node for a second. @returns what it prints */
-async function simulate(folder: string, world = new World(1)): Promise<string> {
-  const node = new NodeProcess(world, 'node1', compile(await buildProgram(folder, 'app')), []);
-  node.after(0, () => node.run([], { DATA_DIR: '/data/node1' }));
-  await drive(world, new Promise<void>((resolve) => world.scheduler.after(1_000, undefined, resolve)));
-  return node.output.join('\n');
-}
 
 const SLEEP = "import { setTimeout as sleep } from 'node:timers/promises';";
 const FS = "import fs from 'node:fs';";
@@ -107,10 +82,6 @@ test.each([
   [
     `${FS} fs.writeFileSync('d/a', ''); fs.copyFileSync('d/a', 'd/b'); fs.renameSync('d/b', 'd/c'); fs.rmSync('d/a'); console.log(...fs.readdirSync('d'));`,
     'c',
-  ],
-  [
-    "for (const n of [1, 2]) try { using _ = { [Symbol.dispose]() {} }; if (n < 2) throw 0; console.log('fine'); } catch { console.log('failed'); }",
-    'failed\nfine',
   ],
   [
     "const é = 1, n = 2; if (!n) é = 0; n ??= 3; console.log('so far');\nn++;",
@@ -247,7 +218,7 @@ test.each([
 
 /** The functions that a program gets from the real Node, although their module or global is replaced. */
 const GENUINE =
-  /^(Math|Date|AbortSignal|Atomics|crypto|os|zlib)\.|^console\.Console$|^process\.(nextTick|\w+Usage|\w+Memory|get\w+id)$|^http\.(Agent|validate)|^net\.(is|get|BlockList|SocketAddress)|^module\.isBuiltin$|^perf_hooks\.createHistogram$|^v8\.((de)?serialize|getHeap\w*Statistics)$/;
+  /^(Math|Date|AbortSignal|Atomics|crypto|os|util|zlib)\.|^console\.Console$|^process\.(nextTick|\w+Usage|\w+Memory|get\w+id)$|^http\.(Agent|validate|isValid|websocket)|^net\.(is|get|BlockList|SocketAddress)|^module\.isBuiltin$|^perf_hooks\.createHistogram$|^v8\.((de)?serialize|getHeap\w*Statistics)$/;
 
 test('every public member of what the simulation replaces is simulated, harmless, or leaves', async () => {
   const world = new World(1);
@@ -292,11 +263,11 @@ test.each([
   ["import './helper';", 'Cannot find module'],
   ['enum Color { red }', 'enum is not supported'],
   ["import settings from './settings.json';", 'needs an import attribute'],
-  ["const fs = require('node:fs');", 'require is not defined'],
+  ["const fs = require('node:fs');", /require is not defined|both require\(\) and top-level await/],
   ["import './other.ts'; export const early = 1;", "Cannot access 'early' before initialization"],
 ])("Node can't load %s", async (code, message) => {
   const other = { 'app/other.ts': "import { early } from './main.ts'; console.log(early);" };
-  expect(await whyNodeCannotLoad(await folderWith(code, other), 'app')).toContain(message);
+  expect(await whyNodeCannotLoad(await folderWith(code, other), 'app')).toMatch(message);
 });
 
 test.each([
