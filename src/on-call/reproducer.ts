@@ -16,6 +16,7 @@ import { SCENARIO_SEEDS, scenarioTargetOf } from '../verify/scenario/scenario-ch
 import type { ScenarioPlan } from '../verify/scenario/scenario-plan.ts';
 import { trySeeds } from '../verify/seeds.ts';
 import { showsImpact } from '../verify/virtual/impact.ts';
+import { unlessOurGap } from '../verify/virtual/our-gap.ts';
 import { unlessAborted } from '../verify/virtual/virtual-phase.ts';
 
 /** The first seed of every on-call run. It's fixed, so that a scenario gets the same verdict after every save. */
@@ -110,13 +111,11 @@ export class Reproducer {
     const scenario = { ...plan, settings: deployment.settings };
     const seeds = { first, count, atOnce: this.#workers.count };
     const { worst } = await trySeeds(seeds, async (seed) => {
-      const result = await unlessAborted(
-        this.#workers.judge({ id: plan.id, seed, scenario }, signal),
-        signal,
-      );
-      return { result, verdict: verdictOf(result.outcome) };
+      const job = { id: plan.id, seed, scenario };
+      const result = await unlessAborted(this.#workers.judge(job, signal), signal);
+      return { job, result, verdict: verdictOf(result.outcome) };
     });
-    return worst.result;
+    return unlessOurGap(worst, setup);
   }
 
   async close(): Promise<void> {

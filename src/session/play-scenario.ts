@@ -14,6 +14,7 @@ import { Workers } from '../verify/pool/workers.ts';
 import { findToWrite } from '../verify/report/to-write.ts';
 import { scenarioCheck, scenarioTargetOf, usualNodes } from '../verify/scenario/scenario-check.ts';
 import type { PlayedStep, ScenarioPlan } from '../verify/scenario/scenario-plan.ts';
+import { unlessOurGap } from '../verify/virtual/our-gap.ts';
 import { unlessAborted } from '../verify/virtual/virtual-phase.ts';
 import { installPackages } from './packages.ts';
 import { requireStack, type SessionTarget } from './session-target.ts';
@@ -47,10 +48,9 @@ export async function playSimulated({
   const workers = new Workers(1);
   try {
     workers.setUp(await prepare({ ...target, languages: courseLanguages(target.languages) }, signal));
-    return await withStubs(
-      await unlessAborted(workers.judge({ id: scenario.id, seed, scenario }), signal),
-      target,
-    );
+    const job = { id: scenario.id, seed, scenario };
+    const result = await unlessAborted(workers.judge(job), signal);
+    return await withStubs(await unlessOurGap({ job, result }, target), target);
   } finally {
     await workers.close();
   }

@@ -1,7 +1,7 @@
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import type { Code, Swap } from '../pool/code.ts';
 import { Copies } from '../pool/copies.ts';
-import type { Job } from '../pool/jobs.ts';
+import type { Job, JobResult } from '../pool/jobs.ts';
 import { prepare } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
 
@@ -17,13 +17,18 @@ export class Reference {
   #isClosed = false;
 
   async passes(job: Job, { lesson }: Pick<Code, 'lesson'>): Promise<boolean> {
+    return (await this.judge(job, lesson)).outcome.kind === 'passed';
+  }
+
+  /** @param job a check, not a function */
+  async judge(job: Job, lesson: Code['lesson']): Promise<JobResult> {
     if (this.#session !== lesson.number) {
       const code = await this.#openCopies().ofSolution(lesson);
       const setup = await prepare(code);
       this.#open().setUp(setup);
       this.#session = lesson.number;
     }
-    return (await this.#open().judge(job)).outcome.kind === 'passed';
+    return this.#open().judge(job);
   }
 
   /** Whether a copy of the learner's code passes, with one file swapped. A copy that doesn't start doesn't pass. */

@@ -10,6 +10,7 @@ import type { CheckResult, VerifyResult } from '../result.ts';
 import type { RunOptions } from '../run.ts';
 import { type Judge, judgeInOrder } from '../run.ts';
 import { type Batch, dispatchJobs, isReview, judgeDeepSeeds } from './dispatch-jobs.ts';
+import { unlessOurGap } from './our-gap.ts';
 import type { Reference } from './reference.ts';
 import { shrink } from './shrink.ts';
 
@@ -126,6 +127,7 @@ async function confirmed(
   isFirst: boolean,
   options: SimulatedOptions,
 ): Promise<JobResult> {
+  if (failed.result.unsimulated) return unlessOurGap(failed, options);
   const { reference, workers, track, signal, checks } = options;
   const { randomRuns } = checks.find(({ id }) => id === failed.job.id) ?? {};
   if (randomRuns && failed.result.outcome.kind === 'broken') {
