@@ -9,11 +9,12 @@ import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { dsc, TEST_ENVIRONMENT } from '../../support/dsc.ts';
 import { filesBelow } from '../../support/files-below.ts';
+import { installNode, installNpm, OLDEST_NODE } from '../../support/other-node.ts';
 import { packedTarball } from '../../support/tarball.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** The one that comes with Node 22.19. */
-const NPM_OF_OLDEST_NODE = 'npm@10.9.3';
+const NPM_OF_OLDEST_NODE = '10.9.3';
 
 let tarball: string;
 beforeAll(async () => {
@@ -54,13 +55,10 @@ test('the tarball satisfies publint, and has no sources', async () => {
 });
 
 test("on the oldest Node, the instructors' page installs it without a warning, and it works offline", async () => {
-  const tools = await temporaryFolder();
-  const oldest = `${(await readJson(packagePath('package.json'))).engines.node.replace('>=', '')}.0`;
-  const node = `node-${process.platform}-${process.arch}@${oldest}`;
-  await execa`npm install --prefix ${tools} --ignore-scripts ${node} ${NPM_OF_OLDEST_NODE}`;
+  const tools = [await installNode(OLDEST_NODE), await installNpm(NPM_OF_OLDEST_NODE)];
   const folder = await temporaryFolder();
   const course = join(folder, 'dsc-course');
-  const PATH = [join(tools, 'node_modules/.bin'), process.env.PATH].join(delimiter);
+  const PATH = [...tools, process.env.PATH].join(delimiter);
   // The checkout's own .npmrc hides warnings.
   const env = { ...TEST_ENVIRONMENT, PATH, npm_config_loglevel: 'warn' };
   const teaching = await readFile(packagePath('book/src/reference/teaching.md'), 'utf8');
@@ -71,7 +69,7 @@ test("on the oldest Node, the instructors' page installs it without a warning, a
 
   const run = (cwd: string) => execa({ cwd, env: { ...env, npm_config_offline: 'true' } });
   onTestFinished(async () => void (await dsc(['stop'], course)));
-  expect((await run(folder)`npx dsc doctor`).stdout).toContain(`v${oldest} at`);
+  expect((await run(folder)`npx dsc doctor`).stdout).toContain(`v${OLDEST_NODE} at`);
   await run(folder)`npx dsc start session-3 --yes --runtime process --no-book`;
   await writeSolution(course, 3);
   expect((await run(course)`npx dsc verify`).stderr).not.toMatch(/warning/i);

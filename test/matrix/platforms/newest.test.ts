@@ -4,7 +4,7 @@ import { appendFile, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
-import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { readText } from '../../../src/machine/files/files.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
@@ -12,6 +12,7 @@ import { ExitCode } from '../../../src/machine/user-error.ts';
 import type { VerifyResult } from '../../../src/verify/result.ts';
 import { checksPassed, checksPassedHere, VERIFY } from '../../support/checks-passed.ts';
 import { json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
+import { everySessionIsSimulated } from '../../support/every-session.ts';
 import { readStart } from '../../support/readme.ts';
 
 const folder = await mkdtemp(join(tmpdir(), 'dsc-newest-'));
@@ -108,6 +109,10 @@ test('as many checks pass in virtual time and on live nodes as with the usual ve
     const verified = await succeed(`npx dsc ${VERIFY.join(' ')} --solution --lang ${lang}`);
     expect(checksPassed(verified), lang).toEqual(usual);
   }
+});
+
+describe('in Python', () => {
+  everySessionIsSimulated('py', (words) => run(`npx dsc ${words.join(' ')}`));
 });
 
 test('the simulator works without event loop policies, which Python has deprecated', async () => {
