@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
-import { mkdir, realpath } from 'node:fs/promises';
+import { mkdir, readdir, realpath } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { folderIdentity } from '../../machine/files/files.ts';
 import { readCache } from '../../machine/files/json-file.ts';
@@ -20,8 +20,11 @@ export const FROM_SCRATCH_FOLDER = 'from-scratch';
 /** The folder that has a course folder for each incident. */
 export const ON_CALL_FOLDER = 'on-call';
 
-/** Files that dsc would write but that might belong to another project. */
-const OWN_NAMES = ['package.json', 'tsconfig.json', 'pyproject.toml', 'typescript', 'python', 'compose'];
+/** What a new repository, an editor, or a file manager puts in a folder that has no project yet. */
+const NOT_A_PROJECT = /^(\..*|(README|LICENSE)(\.md|\.txt)?|Thumbs\.db|desktop\.ini|lost\+found)$/i;
+
+/** What dsc itself can have put in a folder before that becomes a workspace. */
+const OWN_NAMES = [FROM_SCRATCH_FOLDER, ON_CALL_FOLDER, 'AGENTS.md'];
 
 /**
  * The workspace that contains `from`, or else the one in its default subfolder.
@@ -101,11 +104,8 @@ export async function createWorkspace(
   { fromScratch = false, incident = '' } = {},
 ): Promise<string> {
   const isNew = !isWorkspace(directory);
-  if (isNew) {
-    const taken = OWN_NAMES.filter((name) => existsSync(join(directory, name)));
-    if (taken.length > 0) throw folderInUse(directory, taken);
-  }
   await mkdir(directory, { recursive: true });
+  if (isNew) await refuseOtherProject(directory);
   refuseRoot(directory);
   const workspace = await realpath(directory);
   if (isNew) await writeAssistantFiles(workspace, workspaceAround(dirname(workspace)));
@@ -148,10 +148,16 @@ export function projectName(workspace: string, system: string): string {
   return `dsc-${createHash('sha256').update(key).digest('hex').slice(0, 8)}-${system}`;
 }
 
-function folderInUse(directory: string, taken: readonly string[]): UserError {
-  return new UserError(`${resolve(directory)} belongs to another project.`, {
+/** @throws UserError `folder-in-use` if the folder has anything that might be another project's */
+async function refuseOtherProject(directory: string): Promise<void> {
+  const names = await readdir(directory);
+  const [first, ...others] = names.filter((name) => !NOT_A_PROJECT.test(name) && !OWN_NAMES.includes(name));
+  // Another dsc might have made it a workspace just now.
+  if (first === undefined || isWorkspace(directory)) return;
+  const found = others.length > 0 ? `${first} and ${others.length} more` : first;
+  throw new UserError(`${resolve(directory)} belongs to another project.`, {
     code: 'folder-in-use',
-    why: `It has ${taken.join(', ')} but no ${MANIFEST_FILE}.`,
+    why: `It has ${found}, but no ${MANIFEST_FILE}.`,
     fix: `Give the course a folder of its own: --dir ${shellWord(join(directory, DEFAULT_FOLDER))}`,
     exitCode: ExitCode.usage,
   });

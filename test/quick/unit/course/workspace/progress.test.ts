@@ -129,11 +129,21 @@ test('without a workspace, the error says how to create one', async () => {
   });
 });
 
-test("another project's folder isn't turned into a workspace", async () => {
+test.each(['package.json', 'go.mod', 'src', 'thesis.tex'])(
+  "a folder with %s is another project's, and isn't turned into a workspace",
+  async (name) => {
+    const folder = await temporaryFolder();
+    await writeTree(folder, { [name]: '' });
+    await expect(createWorkspace(folder, ['python'])).rejects.toMatchObject({ code: 'folder-in-use' });
+    expect(await readdir(folder)).toEqual([name]);
+  },
+);
+
+test("a new repository can become a workspace, and so can the folder around a learner's own program", async () => {
   const folder = await temporaryFolder();
-  await writeTree(folder, { 'package.json': '{}' });
-  await expect(createWorkspace(folder, ['python'])).rejects.toMatchObject({ code: 'folder-in-use' });
-  expect(await readdir(folder)).toEqual(['package.json']);
+  await writeTree(folder, { '.git/HEAD': '', '.DS_Store': '', 'README.md': '', LICENSE: '' });
+  await createWorkspace(join(folder, 'from-scratch'), ['python'], { fromScratch: true });
+  expect(await findWorkspace(await createWorkspace(folder, ['python']))).toBe(folder);
 });
 
 test('a workspace that lost its dsc.json is still found, with no progress yet', async () => {
