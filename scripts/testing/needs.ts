@@ -40,6 +40,7 @@ const NEEDS: readonly Need[] = [
   },
   programs(/\/browser\/other-browsers\./, 'firefox', 'geckodriver', 'WebKitWebDriver', 'xvfb-run'),
   programs(/\/live\/other-frameworks\./, 'mvn', 'cargo'),
+  programs(/\/live\/hostile-packages\./, 'mvn', 'javac', 'jar', 'cargo', 'go', 'openssl'),
   programs(/\/(docker\/grade-class|virtual\/grade-roster)\./, 'zip', 'tar'),
   programs(/\/virtual\/(formatters|steady-blame)\./, 'ruff'),
   programs(/\/live\/python-tools\./, 'uv'),

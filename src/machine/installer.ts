@@ -7,6 +7,8 @@ const SHOWN_LINES = 6;
 interface InstallOptions {
   env?: NodeJS.ProcessEnv;
   signal?: AbortSignal | undefined;
+  /** The id of the user and the group to run it as. Only root can choose one. */
+  user?: number | undefined;
 }
 
 /**
@@ -17,7 +19,7 @@ interface InstallOptions {
 export async function runInstaller(
   [program = '', ...args]: readonly string[],
   manifest: string,
-  { env = {}, signal }: InstallOptions,
+  { env = {}, signal, user }: InstallOptions,
 ): Promise<void> {
   const { execa } = await import('execa');
   const cwd = dirname(manifest);
@@ -29,6 +31,7 @@ export async function runInstaller(
     reject: false,
     killDescendants: true,
     ...(signal && { cancelSignal: signal }),
+    ...(user !== undefined && { uid: user, gid: user }),
   });
   signal?.throwIfAborted();
   if (!failed) return;

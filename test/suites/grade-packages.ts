@@ -1,6 +1,5 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { dsc, json } from '../support/dsc.ts';
 import { listPackages, writeProgram } from '../support/frameworks.ts';
@@ -9,14 +8,12 @@ import { temporaryFolder } from '../support/temporary-folder.ts';
 
 /** Tests that a program from scratch, on a framework, gets all points in Docker. */
 export function gradeWithPackages(name: 'express' | 'fastapi'): void {
-  test(`grading installs the packages for ${name}, but runs none of the submission's scripts`, async () => {
+  test(`grading installs the packages for ${name}`, async () => {
     const cwd = await temporaryFolder();
     const course = join(cwd, 'ann');
     await mkdir(course);
     await writeProgram(name, course);
     await listPackages(name, course);
-    if (name === 'express')
-      await execa({ cwd: join(course, 'messaging') })`npm pkg set scripts.preinstall=false`;
     const { submissions, rubric } = json<GradeOutput>(
       await dsc(['grade', '1', 'ann', '--from-scratch', '--json'], cwd),
     );

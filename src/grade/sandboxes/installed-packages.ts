@@ -1,9 +1,11 @@
 /** Installs submissions' packages, and keeps them while a class is graded. Identical lists share an installation. */
 import { hash, randomUUID } from 'node:crypto';
-import { chmod, realpath } from 'node:fs/promises';
+import { chmod, chown, realpath } from 'node:fs/promises';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { createTemporaryFolder, removeFolder, writeTree } from '../../machine/files/files.ts';
 import { runInstaller } from '../../machine/installer.ts';
+import { canSwitchUser, INSTALLING_USER } from '../../machine/processes/other-user.ts';
 import { inEnvironment, isolatingVariables } from '../../machine/python.ts';
 import { buildSharedImage } from '../../stack/docker/build.ts';
 import type { DockerEngine } from '../../stack/docker/engine.ts';
@@ -98,12 +100,16 @@ export class PackageFolders {
     if (this.#complete.has(folder)) return variables;
     // Phases can run as other users, who have to read all of this.
     await chmod(this.#parent, 0o755);
-    const env = { ...isolatingVariables(), ...variables };
+    const user = canSwitchUser ? INSTALLING_USER : undefined;
+    const env = { ...isolatingVariables(), ...(user && homeIn(folder)), ...variables };
     const umask = process.umask(0o022);
     try {
       await removeFolder(folder);
       await writeTree(folder, new Map(Object.entries(files)));
-      for (const command of commands) await runInstaller(command, join(folder, manifest), { env, signal });
+      // An installer adds to the folder, and can update a lock file.
+      if (user) for (const path of ['.', ...Object.keys(files)]) await chown(join(folder, path), user, user);
+      for (const command of commands)
+        await runInstaller(command, join(folder, manifest), { env, signal, user });
     } finally {
       process.umask(umask);
     }
@@ -114,4 +120,14 @@ export class PackageFolders {
   close(): Promise<void> {
     return removeFolder(this.#parent);
   }
+}
+
+/** Variables for a user who can't get into root's home folder, or write to root's caches. */
+function homeIn(folder: string): NodeJS.ProcessEnv {
+  return {
+    HOME: folder,
+    XDG_CACHE_HOME: folder,
+    npm_config_cache: join(folder, '.npm'),
+    RUSTUP_HOME: process.env.RUSTUP_HOME ?? join(homedir(), '.rustup'),
+  };
 }

@@ -8,7 +8,7 @@ import { COMMANDS_FILE, CommandsSchema, DEFAULT_COMMANDS } from '../../course/wo
 import { MANIFESTS, pomWith } from '../../course/workspace/program-templates.ts';
 import { parseJson } from '../../machine/json.ts';
 import { packagePath } from '../../machine/package-root.ts';
-import { addedRequirements, PIP_INSTALL } from '../../machine/python.ts';
+import { addedRequirements } from '../../machine/python.ts';
 import type { Program } from './protocol.ts';
 
 /** How to fill a folder with packages. */
@@ -32,9 +32,37 @@ export interface PackagePlace {
   pythonInside: string;
 }
 
+/** The first npm with `--allow-git`. */
+export const OLDEST_NPM = '11.9';
+
+const UPDATE_NPM =
+  'Run npm install --global npm@11. For containers, put that after RUN in a file for --extend.';
+
+const PIP_INSTALL_WHEELS = [
+  'install',
+  '--only-binary=:all:',
+  '--quiet',
+  '--disable-pip-version-check',
+  '--no-cache-dir',
+];
+
 /** These match a package from a registry, but no URL, path, or option. */
 const NPM_VERSION = /^(?!\.|.*\.(tgz|tar|gz)$)[\w.^~<>=*|+ -]*$/;
 const PIP_REQUIREMENT = /^(?!.*\s-)\w[\w.,;<>=!~*"'()[\] +-]*$/;
+
+/**
+ * An older npm can't refuse a dependency on a commit at GitHub, and runs its code even with `--ignore-scripts`. It also
+ * ignores options that it doesn't know. Which npm installs is known only where it runs, so this script asks there.
+ */
+const REQUIRE_SAFE_NPM = `
+const version = String(child_process.execSync('npm --version')).trim();
+const isSafe = version.localeCompare('${OLDEST_NPM}', 'en', { numeric: true }) >= 0;
+if (!isSafe) console.error('npm ' + version + " could run a package's code, so dsc grade needs npm ${OLDEST_NPM} or newer.");
+if (!isSafe) console.error('${UPDATE_NPM}');
+process.exitCode = isSafe ? 0 : 1;`;
+
+/** A package can depend on a Git repository, which npm would prepare by running its code. */
+const NPM_WITHOUT_CODE = ['--ignore-scripts', '--allow-git=none'];
 
 /** @returns undefined if the program needs only the course's packages */
 export function installationOf(
@@ -54,18 +82,25 @@ export function installationOf(
     return {
       manifest: MANIFESTS.typescript,
       files: { 'package.json': JSON.stringify({ dependencies: Object.fromEntries(dependencies) }) },
-      // A package can depend on a Git repository, whose scripts npm would run anyway.
-      commands: [[...NPM_INSTALL, '--ignore-scripts', '--git=no-git-while-grading']],
+      commands: [
+        ['node', '--eval', REQUIRE_SAFE_NPM],
+        [...NPM_INSTALL, ...NPM_WITHOUT_CODE],
+      ],
       variables: { DSC_READY_NODE_MODULES: `${folder}/node_modules` },
     };
   }
   const requirements = addedRequirements(read(MANIFESTS.python)).filter((line) => PIP_REQUIREMENT.test(line));
   if (requirements.length > 0) {
     const course = readFileSync(packagePath('python/solutions/requirements.txt'), 'utf8');
-    const pip = [pythonInside, ...PIP_INSTALL, '--only-binary=:all:', '--no-cache-dir', '-r'];
+    const guardedPip = readFileSync(packagePath('python/grading/guarded_pip.py'), 'utf8');
+    const pip = [pythonInside, 'guarded_pip.py', ...PIP_INSTALL_WHEELS, '-r'];
     return {
       manifest: MANIFESTS.python,
-      files: { 'course.txt': course, 'requirements.txt': requirements.join('\n') },
+      files: {
+        'guarded_pip.py': guardedPip,
+        'course.txt': course,
+        'requirements.txt': requirements.join('\n'),
+      },
       // The submission's packages come last, because once they're installed, starting that Python can run their code.
       commands: [
         [...createVenv, 'venv'],

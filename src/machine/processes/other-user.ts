@@ -9,7 +9,10 @@ import { until } from '../wait.ts';
 export const canSwitchUser = isLinux && process.getuid!() === 0;
 
 /** Neither useradd nor systemd hands out these ids, and user namespaces still have them. */
-const SPARE_IDS = [60_706, 61_184] as const;
+const SPARE_IDS = [60_707, 61_184] as const;
+
+/** Another such id, which `spareUser` never returns. So what this user installs, the others can only read. */
+export const INSTALLING_USER = 60_706;
 
 /** An id, for a user and a group, that no process has. */
 export function spareUser(): number {

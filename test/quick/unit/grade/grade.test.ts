@@ -13,7 +13,6 @@ import type { PhaseRunner } from '../../../../src/grade/judging/judge.ts';
 import { idsWith } from '../../../../src/grade/judging/judge.ts';
 import { outOf, pointsOf, withoutPoints } from '../../../../src/grade/points.ts';
 import { rubricOf, weigh } from '../../../../src/grade/rubric.ts';
-import { installationOf } from '../../../../src/grade/sandboxes/packages.ts';
 import type { Credit, PhaseReport, Program } from '../../../../src/grade/sandboxes/protocol.ts';
 import { parseReport } from '../../../../src/grade/sandboxes/protocol.ts';
 import { toProgram } from '../../../../src/grade/uploads/copy.ts';
@@ -295,24 +294,4 @@ test('without an engine, dsc refuses, and its reports have no points', async () 
   expect(run).toMatchObject({ exitCode: 3, stderr: expect.stringContaining('--no-container') });
   const { submissions } = JSON.parse(await readFile(join(cwd, 'out/grades.json'), 'utf8'));
   expect(submissions).toMatchObject(['ann-work', 'bob-work'].map((name) => ({ name, points: null })));
-});
-
-test.for([
-  [
-    'requirements.txt',
-    'flask\nevil --no-binary evil\n-e evil\n./evil\nevil @ https://example.com/a.zip\nevil\r--no-binary=:all:',
-  ],
-  [
-    'package.json',
-    '{"dependencies": {"a": "^1", "b": "evil/b", "c": "file:evil", "d": "evil.tgz"}, "scripts": {"install": "evil"}}',
-  ],
-  [
-    'pom.xml',
-    '<parent>evil</parent><plugin>evil</plugin><dependency><systemPath>evil</systemPath></dependency>',
-  ],
-] as const)('only names and versions are taken from %s', ([manifest, text]) => {
-  const place = { folder: '', createVenv: [], pythonInside: '' };
-  const installation = installationOf({ language: undefined, files: [[manifest, btoa(text)]] }, place);
-  expect(installation?.files[manifest]).toEqual(expect.not.stringContaining('evil'));
-  expect(installation?.manifest).toBe(manifest);
 });
