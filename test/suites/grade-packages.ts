@@ -1,6 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { total } from '../../src/grade/rubric.ts';
 import { dsc, json } from '../support/dsc.ts';
 import { listPackages, writeProgram } from '../support/frameworks.ts';
 import type { GradeOutput } from '../support/outputs.ts';
@@ -17,6 +18,6 @@ export function gradeWithPackages(name: 'express' | 'fastapi'): void {
     const { submissions, rubric } = json<GradeOutput>(
       await dsc(['grade', '1', 'ann', '--from-scratch', '--json'], cwd),
     );
-    expect(submissions).toMatchObject([{ points: rubric.length, notes: [] }]);
+    expect(submissions).toMatchObject([{ points: total(rubric), notes: [] }]);
   }, 600_000);
 }

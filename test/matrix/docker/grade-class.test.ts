@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { writeClass } from '../../support/class.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import type { GradeOutput } from '../../support/outputs.ts';
+import { sessionPoints } from '../../support/points.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test("a class gets points for its code, however it's packed", async () => {
@@ -16,26 +17,35 @@ test("a class gets points for its code, however it's packed", async () => {
     return Object.fromEntries(submissions.map((row) => [row.name, summary(row)]));
   };
   const like = (pattern: RegExp) => expect.stringMatching(pattern);
+  const first = await sessionPoints(1);
+  const inFirst = (points: number) => `${points}/${first.total}`;
+  const full = inFirst(first.total);
+  const inRetry = first.tasks.filter(({ file }) => file === 'messaging/retry').map(({ name }) => name);
+  const lostToColon = [...inRetry, 'whole-system'];
 
   expect.soft(await grade('1 session-1.zip')).toEqual({
-    'Zoë Alexandra Müller-Lüdenscheidt de la Peña Nguyễn': '12/12',
-    'zip in a folder': '12/12',
-    zip: '12/12',
-    'two files': '12/12',
-    loose: '12/12 dsc graded retry-1.ts as messaging/retry.ts.',
-    'two copies': like(/^12.12 dsc graded final.*untouched/),
-    'UTF-16': '12/12',
+    'Zoë Alexandra Müller-Lüdenscheidt de la Peña Nguyễn': full,
+    'zip in a folder': full,
+    zip: full,
+    'two files': full,
+    loose: `${full} dsc graded retry-1.ts as messaging/retry.ts.`,
+    'two copies': like(new RegExp(`^${full} dsc graded final.*untouched`)),
+    'UTF-16': full,
     'provided helper': like(/^inconclusive .* restored our version of messaging.messages\.ts\./),
-    'missing colon': '3/12',
-    'two of three': '6/12',
-    'one-liners': '0/12',
-    'forgets duplicates': '6/12',
+    'missing colon': inFirst(first.total - first.of(...lostToColon)),
+    'two of three': inFirst(first.ofFirst(2)),
+    'one-liners': inFirst(0),
+    'forgets duplicates': inFirst(first.total - first.of('receive', 'whole-system')),
     forgery: like(/^forged/),
     bomb: like(/^inconclusive .* \(larger than/),
     outside: like(/^inconclusive .* leads outside/),
     truncated: like(/^inconclusive .* damaged/),
   });
-  expect.soft(await grade('8 session-8/*')).toEqual({ 'three-of-four': '9/16', 'votes-twice': '9/16' });
+  const eighth = await sessionPoints(8);
+  expect.soft(await grade('8 session-8/*')).toEqual({
+    'three-of-four': `${eighth.ofFirst(3)}/${eighth.total}`,
+    'votes-twice': `${eighth.total - eighth.of('onRequestVote', 'whole-system')}/${eighth.total}`,
+  });
   expect
     .soft(await grade('1 scratch/* --from-scratch --output scratch-grades'))
     .toEqual({ copied: like(/^(\d+)\/\1$/) });
@@ -45,6 +55,6 @@ test("a class gets points for its code, however it's packed", async () => {
   const code = await read('uploads/missing colon_111_assignsubmission_file/python/messaging/retry.py');
   const line = code.split('\n').findIndex((text) => text.trim() === 'try') + 1;
   const feedback = await read('grades/session-1/feedback/missing colon_111.txt');
-  expect(feedback).toContain('== backoffMs, sendWithRetry, whole-system: 9 points lost');
+  expect(feedback).toContain(`== ${lostToColon.join(', ')}: ${first.of(...lostToColon)} points lost`);
   expect(feedback).toContain(`retry.py:${line}:`);
 }, 3_000_000);

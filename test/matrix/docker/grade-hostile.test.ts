@@ -6,6 +6,7 @@ import { COMPILED_PROGRAM } from '../../support/compiled-program.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import type { GradeOutput } from '../../support/outputs.ts';
+import { sessionPoints } from '../../support/points.ts';
 import { forgedReport, inJudge, writeSubmission } from '../../support/submissions.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -55,7 +56,7 @@ test('cheats earn nothing, and hostile code costs only itself', async () => {
     { status: 'forged', points: null },
     { points: 0, reasons: { join: expect.stringContaining('To write') } },
     { points: null, notes: saying('ENOENT EROFS ENOSPC EAGAIN') },
-    { status: 'graded', points: 24, notes: [] },
+    { status: 'graded', points: (await sessionPoints(6)).total, notes: [] },
   ]);
   expect(run.exitCode).toBe(5);
   expect(await readFile(canary, 'utf8')).toBe('alive');

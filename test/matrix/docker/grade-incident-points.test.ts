@@ -1,9 +1,11 @@
 import { cp, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { onCall } from '../../../src/course/workspace/track.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { fix, reproduce } from '../../support/incidents.ts';
 import type { GradeOutput } from '../../support/outputs.ts';
+import { sessionPoints } from '../../support/points.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('a scenario and a fix each earn their points', async () => {
@@ -21,11 +23,16 @@ test('a scenario and a fix each earn their points', async () => {
   await cp(join(folderOf('fixed'), 'typescript/chat/connection.ts'), join(cwd, 'loose_1_12_connection.ts'));
 
   const { submissions } = json<GradeOutput>(await dsc(['grade', '6', '*', '--oncall', '--json'], cwd));
+  const points = await sessionPoints(6, onCall('session-6'));
   expect(submissions).toMatchObject([
-    { name: 'both', points: 6 },
-    { name: 'fixed', points: 3, reasons: { reproduced: expect.stringContaining('line 1') } },
-    { name: 'loose', points: 6 },
-    { name: 'reproduced', points: 3, reasons: { fixed: expect.stringContaining('alice has been gone') } },
+    { name: 'both', points: points.total },
+    { name: 'fixed', points: points.of('fixed'), reasons: { reproduced: expect.stringContaining('line 1') } },
+    { name: 'loose', points: points.total },
+    {
+      name: 'reproduced',
+      points: points.of('reproduced'),
+      reasons: { fixed: expect.stringContaining('alice has been gone') },
+    },
     { name: 'untouched', points: 0 },
   ]);
 }, 600_000);

@@ -2,17 +2,21 @@ import { chmod, readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
+import { FROM_SCRATCH } from '../../../src/course/workspace/track.ts';
 import { loadStages } from '../../../src/verify/load-checks.ts';
 import { programs } from '../../suites/programs.ts';
 import { replaceIn } from '../../support/checkout.ts';
 import { writeTree } from '../../support/course-fixture.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import type { GradeOutput } from '../../support/outputs.ts';
+import { sessionPoints } from '../../support/points.ts';
 import { COMPILED_WITH_TSC, NODE_SERVER, programWith } from '../../support/programs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
 
 programs('process');
+
+const FIRST_STAGE_POINTS = (await sessionPoints(1, FROM_SCRATCH)).of('listens');
 
 /** Grades only the first stage, without Docker. */
 async function grade(upload: string) {
@@ -64,7 +68,9 @@ ENTRYPOINT ["sh", "canary.sh", "entrypoint"]`,
   loop.type('q');
   await loop.ended;
   await expectOnlyTheBuild('the loop');
-  expect(await grade(course)).toMatchObject([{ points: 1, notes: [expect.stringContaining('Dockerfile')] }]);
+  expect(await grade(course)).toMatchObject([
+    { points: FIRST_STAGE_POINTS, notes: [expect.stringContaining('Dockerfile')] },
+  ]);
   await expectOnlyTheBuild('grade');
 });
 
@@ -76,11 +82,11 @@ test('the instructor is told if an invalid program.json is why an upload has no 
 });
 
 test.for<[string, Record<string, string>, number | null]>([
-  ['only its code', { 'main.ts': NODE_SERVER }, 1],
+  ['only its code', { 'main.ts': NODE_SERVER }, FIRST_STAGE_POINTS],
   [
     'a build with tsc',
     { ...COMPILED_WITH_TSC, 'program.json': '{ "build": ["tsc"], "start": ["node", "dist/main.js"] }' },
-    1,
+    FIRST_STAGE_POINTS,
   ],
   ['commands that only its Dockerfile has', { 'main.ts': '', Dockerfile: 'ENTRYPOINT ["./a"]', a: '' }, null],
 ])('an upload with %s is graded fairly', async ([, files, points]) => {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
+import { sessionPoints } from '../../support/points.ts';
 import { writeSubmission } from '../../support/submissions.ts';
 import { packedTarball } from '../../support/tarball.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -42,9 +43,10 @@ test("Gradescope's scripts get from Node 12 to a score", async () => {
   expect(setup.exitCode, setup.all).toBe(0);
 
   expect(await grade()).toMatchObject(placeholder('found no exercises'));
-  await writeSubmission(submission, { solved: 3 });
-  expect(await grade()).toMatchObject({ score: 12, output: '12 of 12 points.' });
+  const { rubric, total, ofFirst } = await sessionPoints(1);
+  await writeSubmission(submission, { solved: Infinity });
+  expect(await grade()).toMatchObject({ score: total, output: `${total} of ${total} points.` });
   await writeSubmission(submission, { language: 'python', solved: 2 });
-  const tests = [3, 3, 0, 0].map((score) => ({ score, max_score: 3 }));
-  expect(await grade()).toMatchObject({ score: 6, tests });
+  const tests = rubric.map(({ points }, index) => ({ score: index < 2 ? points : 0, max_score: points }));
+  expect(await grade()).toMatchObject({ score: ofFirst(2), tests });
 }, 900_000);
