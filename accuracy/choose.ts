@@ -20,6 +20,11 @@ interface Choice {
   every: string;
 }
 
+/** The options that choose this session and this language again, for a command in a message. */
+export function choiceWords({ session, lang }: Choice): string[] {
+  return [...(session ? ['--session', session] : []), ...(lang ? ['--lang', lang] : [])];
+}
+
 /** The mutants or variants that the command line asks for. If there are none, this process exits with code 2. */
 export async function choose<Kind extends Alteration>(
   alterationsOf: (session: number) => Promise<Of<Kind>[]>,

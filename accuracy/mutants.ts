@@ -1,21 +1,22 @@
 /**
  * Verifies every mutant and says which function or check catches it.
  *   npm run accuracy -- mutants [--session n] [--lang ts|py] [--only id] [--every n]
- *     [--runtime simulated|process|docker] [--by function|check] [--write]
+ *     [--runtime simulated|process|docker] [--by function|check] [--check | --write]
  *   npm run accuracy -- mutants --from-scratch [--session n] [--lang ts|py] [--only id] [--every n] [--runtime ...]
  *   npm run accuracy -- mutants --show [--session n] [--lang ts|py] [--only id] [--every n] [--by function|check]
  *   npm run accuracy -- mutants --other-seeds [--session n] [--lang ts|py] [--only id] [--every n]
  *   npm run accuracy -- mutants --hints [--session n] [--lang ts|py]
  *   npm run accuracy -- mutants --generate [--session n] [--lang ts|py] [--every n] [--write]
- * It begins with whatever caught the mutant last time. If that's no longer enough, it goes on like `dsc verify`,
- * and calls the functions first. With `--write`, every mutant goes through the functions and the checks, and the
- * results are written to results/mutants.json. Survivors go on to the deeper search, and then to local processes.
+ * It begins with whatever caught the mutant last time, and stops if that still does, with the same hint. Otherwise, the
+ * mutant goes through the functions and the checks. Survivors go on to the deeper search, and then to local processes.
+ * `--check` and `--write` skip that first step, so they also notice a check that now catches a mutant first.
+ * `--write` records the results in results/mutants.json. Without it, they're compared with that file.
  * `--every 3` takes a third of the mutants (shard.ts says which). `--generate` verifies mutants that nobody chose
  * (generated/). `--show` prints each failure as a learner sees it, and `--by` chooses mutants by what catches them.
  * `--hints` prints each hint with the mistakes that get it. Read them: a hint has to be true of every one.
  * `--from-scratch` counts what the cluster checks catch alone, with the deeper search. Some mistakes never show there.
  * `--other-seeds` lists the mutants that get by in virtual time with a seed that the commit chooses, instead of seed 1.
- * Otherwise, exits with 1 if a mutant survives.
+ * Otherwise, exits with 1 if a mutant survives, or if a recorded result is stale.
  */
 import { parseArgs } from 'node:util';
 import { parseLanguages } from '../src/course/lessons/languages.ts';
@@ -27,11 +28,11 @@ import { firstHintOf, firstToExplain } from '../src/verify/result.ts';
 import { FIRST_DEEP_SEED } from '../src/verify/seeds.ts';
 import { type Mutant, mutantsOf, nameOf, type Of } from './alteration.ts';
 import { sideBySide } from './batch.ts';
-import type { Catch } from './catches.ts';
-import { CHOICE, choose } from './choose.ts';
+import type { Catch, Catches } from './catches.ts';
+import { CHOICE, choiceWords, choose } from './choose.ts';
 import { generateMutants } from './generated/generate.ts';
 import { verifyGenerated } from './generated/verify.ts';
-import { readCatches, writeCatches } from './results.ts';
+import { describeStale, readCatches, readFates, updateFates, writeCatches } from './results.ts';
 import { reportOf } from './screen.ts';
 import { shard } from './shard.ts';
 import { endSimulations, type VerifySolutionOptions, verifySolution } from './verify-solution.ts';
@@ -39,6 +40,7 @@ import { endSimulations, type VerifySolutionOptions, verifySolution } from './ve
 const { values: args } = parseArgs({
   options: {
     ...CHOICE,
+    check: { type: 'boolean', default: false },
     write: { type: 'boolean', default: false },
     show: { type: 'boolean', default: false },
     hints: { type: 'boolean', default: false },
@@ -50,9 +52,16 @@ const { values: args } = parseArgs({
 if (args.generate) {
   const languages = parseLanguages(args.lang ?? 'mixed');
   const mutants = await choose((session) => generateMutants(session, languages), args);
-  const survivors = await verifyGenerated(mutants, args.write);
+  const fates = await verifyGenerated(mutants);
+  if (args.write) await updateFates(fates);
+  // The recorded numbers are those of whole sessions.
+  const isCompared = !args.write && args.every === '1' && !args.only;
+  const words = ['mutants', '--generate', ...choiceWords(args)];
+  const stale = isCompared ? describeStale(await readFates(), fates, words) : undefined;
+  if (stale) console.log(stale);
   await endSimulations();
-  process.exit(survivors > 0 ? 1 : 0);
+  const hasSurvivors = [...fates.values()].some(({ survived }) => survived > 0);
+  process.exit(hasSurvivors || stale ? 1 : 0);
 }
 const catches = await readCatches();
 const catcherOf = (mutant: Of<Mutant>) => (catches.get(nameOf(mutant))?.function ? 'function' : 'check');
@@ -67,19 +76,34 @@ if (args['other-seeds']) {
   await endSimulations();
   process.exit(0);
 }
-let survived = 0;
+const found: Catches = new Map();
 await sideBySide(chosen, async (mutant) => {
   const caught = await catchMutant(mutant);
   const by = [caught.function, caught.check].filter((what) => what !== undefined);
-  if (by.length > 0) catches.set(nameOf(mutant), caught);
-  else catches.delete(nameOf(mutant));
-  if (by.length === 0) survived += 1;
+  if (by.length > 0) found.set(nameOf(mutant), caught);
   console.log(`session ${nameOf(mutant)}: ${by.length > 0 ? `caught by ${by.join(' and ')}` : 'SURVIVED'}`);
 });
-if (args.write && !args['from-scratch']) await writeCatches(catches);
-console.log(`${chosen.length - survived} of ${chosen.length} mutants caught`);
+console.log(`${found.size} of ${chosen.length} mutants caught`);
 await endSimulations();
-process.exitCode = survived > 0 && !args['from-scratch'] ? 1 : 0;
+if (!args['from-scratch']) {
+  if (found.size < chosen.length) process.exitCode = 1;
+  if (args.write) await record();
+  else if (args.runtime === 'simulated') failIfStale();
+}
+
+async function record(): Promise<void> {
+  for (const mutant of chosen) catches.delete(nameOf(mutant));
+  await writeCatches(new Map([...catches, ...found]));
+}
+
+function failIfStale(): void {
+  // On live nodes, timing decides which check fails first.
+  const repeatable = [...found].filter(([name, { isLive }]) => !(isLive && catches.get(name)?.isLive));
+  const stale = describeStale(catches, new Map(repeatable), ['mutants', ...choiceWords(args)]);
+  if (!stale) return;
+  console.log(stale);
+  process.exitCode = 1;
+}
 
 async function catchMutant(mutant: Of<Mutant>): Promise<Catch> {
   const fromScratch = args['from-scratch'];
@@ -92,11 +116,11 @@ async function catchMutant(mutant: Of<Mutant>): Promise<Catch> {
     };
   }
   const before = catches.get(nameOf(mutant));
-  if (!args.write && before && (await isStillCaught(mutant, before))) return before;
+  const isThorough = args.check || args.write;
+  if (!isThorough && before && (await isStillCaught(mutant, before))) return before;
   const failure = await failureOf(mutant, { runtime: 'simulated', checks: [] });
   const byFunction = failure?.id;
   const hint = failure && hintOf(failure);
-  if (byFunction && !args.write) return { function: byFunction };
   // If a function has failed, don't stop at the first check that doesn't pass: it might be one that can only
   // be judged live, and a later one might fail.
   const check = await firstFailure(mutant, {
@@ -109,7 +133,7 @@ async function catchMutant(mutant: Of<Mutant>): Promise<Catch> {
   if (deep) return { check: deep, isDeep: true };
   // Some bugs show up only on live nodes, and races don't show up every time. Learners run `dsc verify` more
   // than once, too.
-  for (let tries = 0; tries < 2; tries++) {
+  for (let tries = 0; tries < 3; tries++) {
     const check = await firstFailure(mutant, { runtime: 'process' });
     if (check) return { check, isLive: true };
   }
@@ -169,9 +193,7 @@ async function isStillCaught(mutant: Of<Mutant>, caught: Catch): Promise<boolean
     only: id ?? check,
     track: isDeep ? FROM_SCRATCH : GUIDED,
   });
-  if (failure && hintOf(failure) !== caught.hint)
-    console.log(`session ${nameOf(mutant)}: its hint isn't the recorded one. Run it again with --write.`);
-  return failure !== undefined;
+  return failure !== undefined && hintOf(failure) === caught.hint;
 }
 
 function hintOf({ outcome }: CheckResult): string | undefined {

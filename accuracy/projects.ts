@@ -4,7 +4,8 @@
  * Every `wrong-*` patch has to fail, and everything else has to pass. A wrong one begins with the stage that caught it
  * last time, and `--write` records that stage in results/projects.json. `--only` takes the programs whose name has
  * that text, `--stage` runs only these stages, and `--show` prints each failure as a learner sees it.
- * `--every 3` takes a third of them (shard.ts says which). Exits with 1 if a verdict is wrong.
+ * `--every 3` takes a third of them (shard.ts says which). Exits with 1 if a verdict is wrong, or if a recorded stage
+ * no longer catches its patch.
  */
 import { parseArgs } from 'node:util';
 import { FROM_SCRATCH } from '../src/course/workspace/track.ts';
@@ -14,7 +15,7 @@ import { outcomeWords } from '../src/verify/report/wording.ts';
 import type { VerifyResult } from '../src/verify/result.ts';
 import { sideBySide } from './batch.ts';
 import { type FinishedProject, finishedProjects } from './finished-projects.ts';
-import { readProjectCatches, writeProjectCatches } from './results.ts';
+import { describeStale, readProjectCatches, writeProjectCatches } from './results.ts';
 import { reportOf } from './screen.ts';
 import { shareOf } from './shard.ts';
 import { endSimulations, verifySolution } from './verify-solution.ts';
@@ -32,7 +33,8 @@ const { values: args } = parseArgs({
 const all = await finishedProjects();
 const wanted = all.filter(({ name }) => name.includes(args.only));
 const chosen = shareOf(wanted, Number(args.every));
-const catches = await readProjectCatches();
+const recorded = await readProjectCatches();
+const catches = new Map(recorded);
 let misjudged = 0;
 await sideBySide(chosen, async (project) => {
   const isRight = project.kind === 'wrong' ? await isCaught(project) : await passes(project);
@@ -40,8 +42,12 @@ await sideBySide(chosen, async (project) => {
 });
 if (args.write) await writeProjectCatches(catches, all);
 console.log(`${chosen.length - misjudged} of ${chosen.length} projects get the right verdict`);
+// With another seed, or only some stages, a different stage can catch a patch.
+const isCompared = !args.write && !args.stage && args.seed === '1';
+const stale = isCompared ? describeStale(recorded, catches, ['projects']) : undefined;
+if (stale) console.log(stale);
 await endSimulations();
-process.exitCode = misjudged > 0 || chosen.length === 0 ? 1 : 0;
+process.exitCode = misjudged > 0 || stale || chosen.length === 0 ? 1 : 0;
 
 async function isCaught(project: FinishedProject): Promise<boolean> {
   const before = args.stage ? undefined : catches.get(project.name);

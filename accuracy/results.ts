@@ -48,6 +48,31 @@ export async function updateFates(fates: ReadonlyMap<string, Fates>): Promise<vo
   await write('generated', new Map([...(await readFates()), ...fates]));
 }
 
+/**
+ * Compares what a run has found with what's recorded. Results that the run hasn't looked at don't count.
+ * @param words what follows `npm run accuracy --` to record these results again, without `--write`
+ * @returns a message that lists the differences; undefined if there are none
+ */
+export function describeStale<Result>(
+  recorded: ReadonlyMap<string, Result>,
+  found: ReadonlyMap<string, Result>,
+  words: readonly string[],
+): string | undefined {
+  const differences = [...found].flatMap(([name, result]) => {
+    const before = JSON.stringify(recorded.get(name)) ?? 'nothing';
+    const now = JSON.stringify(result);
+    return before === now ? [] : `  ${name}: recorded ${before}, found ${now}`;
+  });
+  if (differences.length === 0) return undefined;
+  return [
+    'These results in accuracy/results are stale:',
+    ...differences.sort(),
+    'If you expected these changes, record them, and commit the files:',
+    `  npm run accuracy -- ${words.join(' ')} --write`,
+    '  npm run derive',
+  ].join('\n');
+}
+
 async function read<Result>(name: string): Promise<Map<string, Result>> {
   return new Map(Object.entries(JSON.parse(await readFile(fileOf(name), 'utf8'))));
 }

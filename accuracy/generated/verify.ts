@@ -3,7 +3,7 @@ import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
 import { isFailure } from '../../src/verify/outcome.ts';
 import type { Mutant, Of } from '../alteration.ts';
 import { sideBySide } from '../batch.ts';
-import { type Fates, updateFates } from '../results.ts';
+import type { Fates } from '../results.ts';
 import { verifySolution } from '../verify-solution.ts';
 import { EQUIVALENT } from './equivalent.ts';
 
@@ -11,10 +11,9 @@ type Fate = keyof Fates;
 
 /**
  * Verifies generated mutants in virtual time, and prints those that survive.
- * @param write whether to update results/generated.json. Then `mutants` has to contain all those of a session.
- * @returns how many survive
+ * @returns their fates, by session and language
  */
-export async function verifyGenerated(mutants: readonly Of<Mutant>[], write: boolean): Promise<number> {
+export async function verifyGenerated(mutants: readonly Of<Mutant>[]): Promise<Map<string, Fates>> {
   const fates = new Map<Of<Mutant>, Fate>();
   await sideBySide(mutants, async (mutant) => {
     const fate = await fateOf(mutant);
@@ -22,12 +21,11 @@ export async function verifyGenerated(mutants: readonly Of<Mutant>[], write: boo
     const { session, language, id, mistake } = mutant;
     if (fate === 'survived') console.log(`session ${session} ${language} ${id} SURVIVED: ${mistake}`);
   });
-  if (write) await updateFates(countFates(fates));
   const survivors = [...fates.values()].filter((fate) => fate === 'survived').length;
   console.log(
     `${mutants.length - survivors} of ${mutants.length} generated mutants are caught or make no difference`,
   );
-  return survivors;
+  return countFates(fates);
 }
 
 /** Counts the fates by session and language. */
