@@ -43,10 +43,15 @@ export interface CheckedNodes {
 }
 
 /**
- * The session's running nodes, with the current code and Compose file. If none are running, starts nodes just
- * for this run. Nodes of another session, in other languages, on another runtime, or with data that a restart would
- * lose keep running alongside them, and data that dsc doesn't recognize stays as it is. If dsc can't start the learner's
- * Compose file, the nodes come from the course's.
+ * Chooses the nodes for a live phase, so that the learner's data is kept. There are three cases.
+ *
+ * - The learner's nodes fit this run. They get the current code and Compose file, and keep their data and settings.
+ * - The learner has no nodes and no data. The run gets temporary nodes, in the usual home folder.
+ * - Otherwise, temporary nodes run alongside whatever is there, with their own home folder, project, and ports
+ *   (`aside`). That's the case if the learner's nodes were started by hand, are of another session, language, or
+ *   runtime, or have data in memory that a restart would lose. It's also the case if dsc finds data without a record,
+ *   or if Docker can't reach or rebuild their nodes. If dsc can't start the learner's Compose file, these nodes come
+ *   from the course's.
  * @param runtime undefined for the running nodes' runtime, or the last one requested
  * @returns the nodes, and the lines of the learner's Compose file that the checks ignore
  */
@@ -112,9 +117,11 @@ async function findNodes(
   if (await whyNotStartable(target.composeFile)) return startAside(composeFile(packagePath(), target.lesson));
   try {
     const own = await findStack(target);
-    if (own && (own.isByHand || !fits(own, target, runtime) || (await hasDataInMemory(own, target))))
-      return startAside();
-    if (own) return { stack: await bringUpToDate(own, target, progress, signal), afterward: 'restore' };
+    if (own) {
+      if (own.isByHand || !fits(own, target, runtime)) return startAside();
+      if (await hasDataInMemory(own, target)) return startAside();
+      return { stack: await bringUpToDate(own, target, progress, signal), afterward: 'restore' };
+    }
     // New nodes in the same home folder would delete data whose record dsc doesn't recognize.
     if (hasStackFiles(target.home)) return startAside();
     // `docker compose down` leaves the learner's volumes, which new nodes in the same project would delete.

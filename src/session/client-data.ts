@@ -1,4 +1,9 @@
-/** Finds out from the nodes' disks whether a client has written anything. */
+/**
+ * Finds out from the nodes' disks whether a client has written anything. Nodes also write records without any client,
+ * such as a vote in an election, and a bug can leave wrong ones behind. After a pass, `SessionRun` may delete disks
+ * that hold nothing else. A wrong answer would lose a learner's data, so anything that dsc doesn't recognize counts as
+ * a client's.
+ */
 import { parseBody } from '../machine/parse-body.ts';
 import type { Fields } from '../systems/message.ts';
 import { systemNamed } from '../systems/systems.ts';
@@ -23,6 +28,7 @@ export function hasNoClientData(files: ReadonlyMap<string, Buffer>, system: stri
   return [...files].every(([path, content]) => {
     if (path === PLACEHOLDER) return content.length === 0;
     if (!journals.includes(path) || content.length > LONGEST_JOURNAL) return false;
-    return content.toString('utf8').split('\n').filter(Boolean).every(isKnown);
+    const lines = content.toString('utf8').split('\n').filter(Boolean);
+    return lines.every(isKnown);
   });
 }

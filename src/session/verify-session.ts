@@ -143,6 +143,28 @@ function withoutNeedlessNodes(plan: SessionPlan): SessionPlan {
   return isSimulated && track.isEmpty(workspace, lesson) ? { ...plan, phases: 'virtual' } : plan;
 }
 
+/**
+ * One run of the engine, and what it does to the learner's nodes and their data. In virtual time, it uses neither, so a
+ * run that ends there leaves them as they are. For a live phase, `prepareNodes` chooses the learner's nodes or
+ * temporary ones. Temporary nodes are removed afterward, except that the loop keeps those that don't run alongside
+ * others. The learner's nodes are lent to the checks, which use scratch disks (see `Stack`). Afterward, they restart on
+ * their own disks, with the current code, and without the faults that the learner had injected. Data in memory wouldn't
+ * survive that, so nodes that list any aren't lent.
+ *
+ * - After a pass, the data is kept, with one exception. It's deleted if the whole session has passed, other code that
+ *   hadn't passed has run on the data, and it's certain that no client wrote any of it (`hasNoClientData`). If a client
+ *   might have, the data stays, and later commands warn about it (`Stack.hasSuspectData`).
+ * - After a failure or an inconclusive run, the data is kept. The code that didn't pass now runs on it, which makes it
+ *   suspect once other code passes.
+ * - After Ctrl-C before the verdict, the data is kept, and no result is saved. dsc restarts the nodes, but waits only
+ *   briefly for them. If the whole session had passed in virtual time, this start doesn't make the data suspect.
+ * - If dsc is killed, or gets a second Ctrl-C, the data is kept, but the nodes stay lent. The next command that needs
+ *   them restores them (`Stack.recover`).
+ *
+ * The data is read right after `lend`, when no node can write to it, and before the checks replace the containers
+ * through which Docker reads it. It's deleted before the verdict is delivered, so that no screen warns about data
+ * that's about to go. The nodes are restored last, so that the learner doesn't wait for them to see the verdict.
+ */
 class SessionRun {
   readonly #plan: SessionPlan;
   readonly #client: SessionClient;
@@ -209,7 +231,8 @@ class SessionRun {
       const faults = await stack.faults.inForce();
       const healed = [...new Set(faults.map(({ what }) => what))];
       await stack.lend(nodes.settings ?? {});
-      const isDisposable = whole && afterward === 'restore' && (await this.#hasOnlyLeftovers(stack));
+      const keepsNodes = afterward === 'restore';
+      const wipesAfterPass = whole && keepsNodes && (await this.#hasDisposableData(stack));
       if (!solution) {
         // A full disk prevents the recording, but not the verdict.
         this.#recorder = await RunRecorder.begin(target.workspace, { ...target, stack }).catch(rethrowIfBug);
@@ -217,9 +240,8 @@ class SessionRun {
       result = await judge(stack).finally(() => this.#recorder?.end());
       // If live nodes have added nothing, the run to replay is the one in virtual time.
       if (result.unconfirmed) return result;
-      // This comes before the verdict, so that no screen warns about data that's about to go.
-      if (result.passed && isDisposable) await stack.wipeOwnData().catch(rethrowIfBug);
-      await this.#deliver({ result, run: this.#recorder?.id, nodesRun: afterward === 'restore', healed });
+      if (result.passed && wipesAfterPass) await stack.wipeOwnData().catch(rethrowIfBug);
+      await this.#deliver({ result, run: this.#recorder?.id, nodesRun: keepsNodes, healed });
       return result;
     } finally {
       // An interruption is no reason to distrust code that has passed everything so far.
@@ -229,10 +251,12 @@ class SessionRun {
   }
 
   /** Whether code that hasn't passed has run on the learner's data, and it's certain that no client wrote any of it. */
-  async #hasOnlyLeftovers(stack: Stack): Promise<boolean> {
+  async #hasDisposableData(stack: Stack): Promise<boolean> {
     const { home, lesson } = this.#plan.target;
     const passed = await readPassedCode(home, lesson.number);
-    if (lesson.inMemory || stack.hasRunOnly([...passed, ...(await this.#versions)])) return false;
+    if (lesson.inMemory) return false;
+    const trusted = [...passed, ...(await this.#versions)];
+    if (stack.hasRunOnly(trusted)) return false;
     for (const node of stack.services) {
       const files = await stack.readOwnData(node).catch(rethrowIfBug);
       if (!files || !hasNoClientData(files, lesson.system)) return false;

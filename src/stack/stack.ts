@@ -69,7 +69,25 @@ type State = Required<
 > &
   NodeHistory;
 
-/** The live cluster described by a Compose file. It has a home folder, where later commands find it. */
+/**
+ * The live cluster described by a Compose file. It outlives the command that started it, and later commands find its
+ * record in its home folder.
+ *
+ * Each node has two disks: its own, with the learner's data, and a scratch disk for the checks. Normally, the nodes run
+ * on their own disks, with the learner's settings. From `lend` until `restore`, the stack is lent to the checks, and
+ * the nodes start on scratch disks, with the checks' settings. So a check never reads or changes the learner's data,
+ * and `restore` deletes only the scratch disks. Both methods first stop every node and undo every fault, because a
+ * running node or a delayed message could carry data from one disk to the other.
+ *
+ * The record says `isLent` from before `lend` stops a node until the end of `restore`, and the command holds the lock
+ * of `undisturbed` for all that time. If the record says so while the lock is free, that command was killed or couldn't
+ * finish. The learner's disks are intact, and the next call of `recover` or `undisturbed` restores the nodes.
+ *
+ * What a bug has written can make correct code look broken. The record therefore lists each version of the code that
+ * has started on the learner's disks since they were last wiped together (`ranOnData`), except as `presumeCorrect`
+ * allows. `hasSuspectData` compares that list with the versions that have passed. The stack never deletes data for that
+ * reason by itself; `SessionRun` decides whether a pass does.
+ */
 export class Stack extends BareStack {
   /** See `StackOptions.home`. */
   readonly home: string;
@@ -106,7 +124,8 @@ export class Stack extends BareStack {
     const runtime = await options.runtime(model.project);
     const built = await versionsOf(model.services);
     const earlier = await readStackRecord(home);
-    const { nodeSettings, ranOnData, wipedAt } = stateOf((keepData && earlier) || {});
+    const inherited = keepData ? earlier : undefined;
+    const { nodeSettings, ranOnData, wipedAt } = stateOf(inherited ?? {});
     for (const [node, own] of Object.entries(nodeSettings))
       await fillIn(model, node, { ...settings, ...own });
     try {
@@ -454,7 +473,6 @@ export class Stack extends BareStack {
     return problem;
   }
 
-  /** No node and no delayed message may be left when the disks change, or it would copy data from one to the other. */
   async #stopAll(): Promise<void> {
     await this.run([]);
     for (const name of this.services) await this.faults.forget(name);
@@ -486,24 +504,26 @@ export class Stack extends BareStack {
   }
 
   protected override async beforeStart(service: Service): Promise<string | undefined> {
-    const isChecked = this.disk === 'scratch';
+    const usesScratch = this.disk === 'scratch';
     // A process reads its files when it starts, but a container gets those of the last build.
     // The checks begin with a build, and their restarts shouldn't have to wait for a hash of every file.
-    const isAsBuilt = isChecked || this.runtimeName !== 'process';
+    const isAsBuilt = usesScratch || this.runtimeName !== 'process';
     const versions = isAsBuilt ? this.#state.built : await versionsOf([service]);
     const { name } = service;
     const { code, ranOnData, onScratch } = this.#state;
     const version = versions[name];
     const news: string[] = [];
-    if (isChecked && !onScratch[name]) news.push(HEADINGS.checksBegin);
-    if (!isChecked && onScratch[name]) news.push(HEADINGS.checksEnd);
-    if (!isChecked && this.#wiped.delete(name)) news.push(HEADINGS.wiped);
+    if (usesScratch && !onScratch[name]) news.push(HEADINGS.checksBegin);
+    if (!usesScratch && onScratch[name]) news.push(HEADINGS.checksEnd);
+    if (!usesScratch && this.#wiped.delete(name)) news.push(HEADINGS.wiped);
     if (name in code && code[name] !== version) news.push(HEADINGS.newCode);
     if (version) code[name] = version;
-    const isCounted = version && !isChecked && !this.#presumedCorrect.includes(version);
-    if (isCounted && !ranOnData.includes(version)) ranOnData.push(version);
-    if (!isChecked) this.#state.startedAt[name] = Date.now();
-    onScratch[name] = isChecked;
+    if (version && !usesScratch) {
+      const isPresumedCorrect = this.#presumedCorrect.includes(version);
+      if (!isPresumedCorrect && !ranOnData.includes(version)) ranOnData.push(version);
+    }
+    if (!usesScratch) this.#state.startedAt[name] = Date.now();
+    onScratch[name] = usesScratch;
     return news.length > 0 ? logHeading(news.join('; ')) : undefined;
   }
 
