@@ -1,4 +1,20 @@
-/** The main decision of `dsc verify`: which checks go to live nodes, and which result counts. */
+/**
+ * The main decision of `dsc verify`: which checks go to live nodes, and which result counts. These functions only
+ * compute, and the `Engine` runs what they choose.
+ *
+ * Live nodes are slow, so they get only what virtual time has left open (`decideLivePhase`). After a failure, an
+ * unwritten function, or an inconclusive check, that's nothing. If every check has passed, it's those that are marked
+ * `live`, and also all of this session's if the nodes' image might differ from what was simulated. If some checks
+ * couldn't be simulated, or virtual time was left out, it's every check that can run live. From scratch, there's one
+ * exception: a failure without faults might be the simulation's bug, so live nodes repeat that check first
+ * (`checkToConfirm`).
+ *
+ * `conclude` then gives each check one result. The live one counts, unless that phase never reached a check that had
+ * passed, or saw only a part of a property on a track that requires a simulation. On such a track, a check that
+ * couldn't be simulated makes the run inconclusive. From scratch, it's left out of the verdict once live nodes have
+ * run. The verdict is the worst of the results. A session is passed only if that's a pass, all of its checks were asked
+ * for, and both phases have a result.
+ */
 import type { AnyLanguage } from '../course/lessons/languages.ts';
 import type { Track } from '../course/workspace/track.ts';
 import type { Check, CheckInfo } from './check.ts';
@@ -51,7 +67,6 @@ export function decideLivePhase(
   const possible = wanted.checks.filter(canBeLive);
   if (!virtual) return { checks: possible, hasPassedInVirtualTime: false };
   if (wanted.phases === 'virtual' || hasProblem(virtual)) return undefined;
-  // If what the live nodes run was simulated, they get only the checks that need them. Otherwise, all they can judge.
   const hasPassedInVirtualTime = wanted.checks.every(
     (check) => check.randomRuns || hasPassed(virtual, check),
   );
@@ -114,19 +129,20 @@ export function conclude(
   const results = [...wanted.functions, ...wanted.checks].map((check) => {
     const result = decidingResult(resultIn(virtual, check), resultIn(live, check), track);
     if (!result) return resultOf(check, virtual ? NOT_REACHED : LEFT_OUT, languages);
-    const isExcused = live && track.simulation === 'optional' && isNotJudged(result.outcome, 'not-simulated');
-    if (!isExcused) return track.simulation === 'optional' ? withPackagesAllowed(result) : result;
+    if (track.simulation === 'required') return result;
+    if (!live || !isNotJudged(result.outcome, 'not-simulated')) return withPackagesAllowed(result);
     // While the learner is stuck at a stage, the limits of later stages would only distract.
     const isStuck = hasProblem(live) && !wanted.all;
     return { ...result, outcome: isStuck ? NOT_REACHED : notShownLive(check) };
   });
   const verdict = overallVerdict(results);
+  const hasBothPhases = virtual !== undefined && live !== undefined;
   const phases = [virtual, live].flatMap((phase) => phase?.phases ?? []);
   const needLive = live ? [] : wanted.checks.filter((check) => check.live && hasPassed(virtual, check));
   return {
     ...lastPhase,
     verdict,
-    passed: wanted.whole && verdict === 'pass' && virtual !== undefined && live !== undefined,
+    passed: wanted.whole && verdict === 'pass' && hasBothPhases,
     ms: phases.reduce((sum, { ms }) => sum + ms, 0),
     results,
     phases,

@@ -49,7 +49,16 @@ export interface Verified {
 
 type PhaseOptions = RunOptions & Target & Plan;
 
-/** Runs one plan at a time, and keeps its threads for the next. */
+/**
+ * Runs one plan at a time, and keeps its threads for the next. A run has up to two phases. Virtual time comes first,
+ * because it's fast, repeatable, and needs no nodes, and decide.ts says what's left for live nodes. The engine doesn't
+ * own those. It asks its client for them at most once in a run, and the client cleans them up.
+ *
+ * If a failure in virtual time needs confirming (`checkToConfirm`), the live phase begins with only that check. If it
+ * fails there, too, the live failure counts. If it passes, the simulation was wrong about this program, so only its
+ * passes are kept, and every check that can run live does so, on the same nodes. If there's no live verdict, the
+ * failure in virtual time counts, and the result is marked `unconfirmed`.
+ */
 export class Engine {
   #workers: Workers | undefined;
   #reference = new Reference();
@@ -71,13 +80,13 @@ export class Engine {
       onEvent({ type: 'finished', result });
       return result;
     };
-    const doubted = virtual && checkToConfirm(plan, virtual, failed);
-    const phase = doubted
-      ? { checks: [doubted], hasPassedInVirtualTime: false }
+    const toConfirm = virtual && checkToConfirm(plan, virtual, failed);
+    const phase = toConfirm
+      ? { checks: [toConfirm], hasPassedInVirtualTime: false }
       : decideLivePhase(plan, virtual);
     const inVirtualTimeOnly = () => {
       const result = conclude(plan, virtual, undefined);
-      if (doubted) result.unconfirmed = doubted.id;
+      if (toConfirm) result.unconfirmed = toConfirm.id;
       return finish(result);
     };
     if (!phase || !withNodes || plan.phases === 'virtual') return { result: inVirtualTimeOnly(), failed };
@@ -87,10 +96,10 @@ export class Engine {
     const { notBuilt, verifyLive } = await import('./live-phase.ts');
     const judge = async (stack: Stack) => {
       const live = await verifyLive({ ...options, ...phase, stack });
-      if (!virtual || !doubted || live.verdict === 'fail') return finish(conclude(plan, virtual, live));
+      if (!virtual || !toConfirm || live.verdict === 'fail') return finish(conclude(plan, virtual, live));
       // Live nodes without a verdict, as on a busy machine, say nothing against the failure.
       if (live.verdict !== 'pass') return inVirtualTimeOnly();
-      const gap = simulationGap(doubted);
+      const gap = simulationGap(toConfirm);
       onEvent({ type: 'warning', text: gap.why });
       const trusted = withoutFailures(virtual, gap);
       const { checks } = decideLivePhase(plan, trusted) ?? phase;

@@ -55,9 +55,21 @@ function reconcileProvided({ present, wanted, original, versions, language }: Te
   return merged(base, present, wanted, language) ?? install('replaced', wanted);
 }
 
+/**
+ * Decides what becomes of a file in which the learner writes functions. Nothing that they wrote is ever lost, because
+ * `writeFiles` backs up a file before it's `merged` or `replaced`.
+ *
+ * The first question is whether the file holds any of their work. It doesn't if it has the same words of code as the
+ * starter, or as what dsc wrote last (`original`), in any order. It then becomes `wanted`, unless it already has that
+ * code. It might still have their comments, so it counts as `replaced`, unless it's an exact copy of the starter.
+ *
+ * A file with their work stays as it is, unless a new version of the course has changed the text that they began with.
+ * That change is merged into their file. If merging isn't safe, the file is kept if the course changed only comments or
+ * formatting, and replaced otherwise, because the provided code might rely on the change. Without `original`, there's
+ * nothing to merge from, so the file is kept as long as it has the name of every function to write.
+ */
 function reconcileExercise({ functions, starter }: Role & { kind: 'exercise' }, texts: Texts): Reconciled {
   const { present, wanted, original, versions, language } = texts;
-  // A formatter or a comment makes no difference.
   const isSameCode = (one: string, other: string) =>
     distance(wordsOf(one, language), wordsOf(other, language)) === 0;
   if (present === starter) return install('updated', wanted);
@@ -65,16 +77,16 @@ function reconcileExercise({ functions, starter }: Role & { kind: 'exercise' }, 
   if (untouched === wanted) return { action: 'kept', base: wanted };
   if (untouched !== undefined) return install('replaced', wanted);
 
-  // It's the learner's work. Only a new version of the course can be a reason to change it.
   if (original === undefined) {
     const words = wordsOf(present, language);
-    return functions.every((name) => words.includes(name)) ? { action: 'kept' } : install('replaced', wanted);
+    const hasEveryFunction = functions.every((name) => words.includes(name));
+    return hasEveryFunction ? { action: 'kept' } : install('replaced', wanted);
   }
   const current = nearest(original, versions, language);
   const kept: Reconciled = { action: 'kept', base: original };
   if (current === original) return kept;
-  const otherwise = isSameCode(original, current) ? kept : install('replaced', wanted);
-  return merged(original, present, current, language) ?? otherwise;
+  const withoutMerge = isSameCode(original, current) ? kept : install('replaced', wanted);
+  return merged(original, present, current, language) ?? withoutMerge;
 }
 
 /** The outcome in which the file is exactly the course's text. */

@@ -32,8 +32,19 @@ export interface Diagnosing extends Judging {
 }
 
 /**
- * Finds the function or line that has the bug. If it's in another function, the result is that function's own failure,
- * so that a bug gets the same explanation no matter which function ran into it first.
+ * Finds the function or line that has the bug, and the hints for it. The function that failed isn't always the wrong
+ * one, because it can call others. To find out, this replaces parts of the learner's code with ours, and runs the
+ * counterexample again.
+ *
+ * It chooses the function first. If a single other function is to blame (`findCulprit`), the result is that function's
+ * own failure, so that a bug gets the same explanation no matter which function ran into it first. If that function
+ * passes on its own, the caller's failure is shown instead. If the bug is elsewhere, but in no single function, the
+ * first function that differs from ours and fails is explained. In all other cases, it's the function that failed.
+ *
+ * A function's own failure then gets the most specific explanation that fits. If undoing a change to provided code
+ * repairs it, that change is blamed, without any hints, because those are about the function. Next comes a common
+ * mistake, such as a missing `await`, and then the hint that the function's description chose. The general hint is
+ * last, and isn't given for a crash or an endless loop.
  */
 export async function diagnose(
   check: FunctionCheck,
@@ -44,20 +55,20 @@ export async function diagnose(
   const { functions, language } = diagnosing;
   const ours = await solutionOf(language, setup.lesson.number);
   const versions = new TwoVersions(setup.texts[language], ours, functions, language);
-  const inquiry = { ...diagnosing, versions, setup };
-  const other = await findCulprit(check, versions, (changed) => verdictWith(changed, check, found, inquiry));
+  const context = { ...diagnosing, versions, setup };
+  const other = await findCulprit(check, versions, (changed) => verdictWith(changed, check, found, context));
   const culprit = functions.find((each) => each === other);
   if (!culprit) {
-    const isElsewhere = other === 'others' || (await failsWithOurVersion(check, found, inquiry));
-    const first = isElsewhere ? await firstToFail(check, found, inquiry) : undefined;
-    return explainOwnMistake(first?.check ?? check, first?.found ?? found, inquiry);
+    const isElsewhere = other === 'others' || (await failsWithOurVersion(check, found, context));
+    const first = isElsewhere ? await firstToFail(check, found, context) : undefined;
+    return explainOwnMistake(first?.check ?? check, first?.found ?? found, context);
   }
 
   const proof = `The mistake is in \`${nameIn(culprit.id, language)}\`. With our version of it, \`${check.id}\` works.`;
-  const own = await ownFailure(culprit, inquiry);
+  const own = await ownFailure(culprit, context);
   const explained = own
-    ? await explainOwnMistake(culprit, own, inquiry)
-    : await explainThroughCaller(culprit, check, found, inquiry);
+    ? await explainOwnMistake(culprit, own, context)
+    : await explainThroughCaller(culprit, check, found, context);
   explained.outcome.blame.proof ??= proof;
   return explained;
 }
@@ -70,11 +81,11 @@ interface DiagnosisContext extends Diagnosing {
 /** Judges a function with all inputs. @returns undefined if it passes, isn't written yet, or can't be judged */
 async function ownFailure(
   check: FunctionCheck,
-  inquiry: DiagnosisContext,
+  context: DiagnosisContext,
 ): Promise<Counterexample | undefined> {
-  const found = await findCounterexample(check, { ...inquiry, inputs: INPUTS, half: undefined })
+  const found = await findCounterexample(check, { ...context, inputs: INPUTS, half: undefined })
     .catch(ignoreIfNotCallable)
-    .finally(() => inquiry.library.reset());
+    .finally(() => context.library.reset());
   return found && !found.unwritten && !found.outcome.leftover ? found : undefined;
 }
 
@@ -85,22 +96,22 @@ async function ownFailure(
 async function failsWithOurVersion(
   check: FunctionCheck,
   found: Counterexample,
-  inquiry: DiagnosisContext,
+  context: DiagnosisContext,
 ): Promise<boolean> {
-  const { functions, language, setup, versions } = inquiry;
+  const { functions, language, setup, versions } = context;
   if (!(await hasChangedProvidedCode({ ...setup, languages: [language] }, functions))) return false;
   const swapped = versions.withOurs([check]);
-  return swapped.ok && (await verdictWith(swapped.changed, check, found, inquiry)) === 'fail';
+  return swapped.ok && (await verdictWith(swapped.changed, check, found, context)) === 'fail';
 }
 
 /**
  * For a mistake that's spread over several places, so that no single swap repairs it. Of the functions that differ
  * from ours in more than their prints, finds the first one that fails, in the session's order.
  */
-async function firstToFail(failed: FunctionCheck, found: Counterexample, inquiry: DiagnosisContext) {
-  const differing = inquiry.versions.differing('print');
-  for (const check of inquiry.functions.filter((each) => differing.includes(each))) {
-    const own = check === failed ? found : await ownFailure(check, inquiry);
+async function firstToFail(failed: FunctionCheck, found: Counterexample, context: DiagnosisContext) {
+  const differing = context.versions.differing('print');
+  for (const check of context.functions.filter((each) => differing.includes(each))) {
+    const own = check === failed ? found : await ownFailure(check, context);
     if (own) return { check, found: own };
   }
   return undefined;
@@ -126,23 +137,23 @@ async function traceCrash(
 async function explainOwnMistake(
   check: FunctionCheck,
   found: Counterexample,
-  inquiry: DiagnosisContext,
+  context: DiagnosisContext,
 ): Promise<Explained> {
-  const { functions, language, setup } = inquiry;
-  const traced = await traceCrash(found, inquiry);
+  const { functions, language, setup } = context;
+  const traced = await traceCrash(found, context);
   const { outcome, call } = explainCounterexample(check, traced, language, setup);
   // One of our lines can hide the symptom in one input, so the others have to pass, too.
   const passesWith = async ({ file, text }: Swap) => {
     const changed = new Map([[file, text]]);
-    if ((await verdictWith(changed, check, found, inquiry)) !== 'pass') return false;
-    return (await judgeChanged(changed, check, INPUTS, inquiry)) === 'pass';
+    if ((await verdictWith(changed, check, found, context)) !== 'pass') return false;
+    return (await judgeChanged(changed, check, INPUTS, context)) === 'pass';
   };
   const provided = await blameProvidedCode({ ...setup, languages: [language] }, functions, passesWith);
   if (provided)
     return { outcome: { ...outcome, blame: provided, hints: undefined, hintKey: undefined }, call };
 
-  const commonMistake = await commonMistakeIn(check, check, traced, inquiry);
-  const blame = blameFunction(check, commonMistake?.line, inquiry);
+  const commonMistake = await commonMistakeIn(check, check, traced, context);
+  const blame = blameFunction(check, commonMistake?.line, context);
   if (traced.place && !commonMistake?.line) blame.place = outcome.blame.place;
   // The general hint is about the task, so it would lead away from a crash or an endless loop.
   const hasEnded = found.complaint !== undefined && found.complaint.kind !== 'crash';
@@ -160,19 +171,21 @@ async function explainThroughCaller(
   culprit: FunctionCheck,
   caller: FunctionCheck,
   found: Counterexample,
-  inquiry: DiagnosisContext,
+  context: DiagnosisContext,
 ): Promise<Explained> {
-  const { language, setup, versions } = inquiry;
-  const traced = await traceCrash(found, inquiry);
+  const { language, setup, versions } = context;
+  const traced = await traceCrash(found, context);
   const { outcome, call } = explainCounterexample(caller, traced, language, setup);
   const crash = traced.place?.file === exerciseFile(culprit.file, language) ? traced.place.line : 0;
   const crashed = versions.fileOf(culprit, 'theirs').findLast(({ line }) => line <= crash);
-  const commonMistake = await commonMistakeIn(culprit, caller, traced, inquiry);
-  const line = commonMistake?.line ?? (crashed && isPartOf(crashed, culprit, language) ? crash : undefined);
-  const blame = blameFunction(culprit, line, inquiry);
+  const commonMistake = await commonMistakeIn(culprit, caller, traced, context);
+  const crashInCulprit = crashed && isPartOf(crashed, culprit, language) ? crash : undefined;
+  const line = commonMistake?.line ?? crashInCulprit;
+  const blame = blameFunction(culprit, line, context);
   const hints = line === undefined ? undefined : commonMistake?.hints;
-  const breaker = found.complaint?.kind === 'rule' ? found.testCase.calls[Number(found.about)] : undefined;
-  if (!hints && breaker && sameName(breaker.name, culprit.id))
+  const violatingCall =
+    found.complaint?.kind === 'rule' ? found.testCase.calls[Number(found.about)] : undefined;
+  if (!hints && violatingCall && sameName(violatingCall.name, culprit.id))
     return { outcome: { ...outcome, blame }, call };
   return { outcome: { ...outcome, blame, hints, hintKey: undefined }, call };
 }
@@ -202,9 +215,9 @@ async function commonMistakeIn(
   culprit: FunctionCheck,
   called: FunctionCheck,
   found: Traced,
-  inquiry: DiagnosisContext,
+  context: DiagnosisContext,
 ) {
-  const { reference, versions, language } = inquiry;
+  const { reference, versions, language } = context;
   const { testCase, outcome: seen, place, providedCrash } = found;
   const [expected] = await reference.perform([testCase]);
   if (!expected) return undefined;
@@ -215,7 +228,7 @@ async function commonMistakeIn(
       new Map([[exerciseFile(culprit.file, language), text]]),
       called,
       found,
-      inquiry,
+      context,
     );
     if (typeof again !== 'object') return again === 'pass';
     return again.complaint !== undefined && isResolved(found.complaint, again.complaint);
@@ -244,11 +257,11 @@ async function tryAgain(
   changed: Sources,
   { largest: _, ...check }: FunctionCheck,
   { testCase, outcome }: Counterexample,
-  inquiry: DiagnosisContext,
+  context: DiagnosisContext,
 ): Promise<'pass' | Counterexample | undefined> {
   // Each try of an endless loop would take seconds, and the failure already has its line.
   if (outcome.calls.some(({ endless }) => endless)) return undefined;
-  return judgeChanged(changed, { ...check, testCases: fc.constant(testCase) }, 1, inquiry);
+  return judgeChanged(changed, { ...check, testCases: fc.constant(testCase) }, 1, context);
 }
 
 async function judgeChanged(
