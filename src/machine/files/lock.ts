@@ -1,3 +1,18 @@
+/**
+ * A lock between dsc processes, which can be on different machines that share a folder. It's a file that names its
+ * holder. Creating the file takes the lock, and fails if it exists. The holder removes it when its work ends or its
+ * process exits, but a killed process leaves it behind.
+ *
+ * A command that finds the file has to decide whether the lock is stale. It is if the file is damaged, if it came with
+ * a copy of the folder, or if its process is gone. Another machine's processes can't be looked up, so every holder
+ * keeps touching the file, and a lock from elsewhere is stale only once that has stopped. A stale lock is removed under
+ * a second lock (`removeDead`), and then all commands compete for it again. A suspended holder stops touching the file,
+ * so it can lose its lock to another machine, but never to a process on the same one.
+ *
+ * If the holder is alive, the command waits for `waitMs`, and then fails with an error that names the holder or its
+ * work. If the holder has a `notice` and the command has `onWait`, it waits until that work ends, unless the holder is
+ * suspended or on another machine.
+ */
 import { readFileSync, rmSync } from 'node:fs';
 import { link, mkdir, rm, writeFile } from 'node:fs/promises';
 import { hostname } from 'node:os';

@@ -14,7 +14,17 @@ export type FaultReference = Pick<InjectedFault, 'id' | 'kind'> & { cuts?: [from
 /** The part of the proxy that breaks links. */
 export type LinkFaults = Pick<ProxyClient, 'setRule' | 'undo' | 'heal' | 'armedInterceptors'>;
 
-/** Injects faults and keeps a ledger of them, so that no node stays paused or cut off unnoticed. */
+/**
+ * Injects faults and keeps a ledger of them, so that no node stays paused or cut off unnoticed. A fault on a node goes
+ * to the runtime, and a fault on links becomes rules in the proxy. Both outlive this command, and so does the ledger of
+ * a `Stack`.
+ *
+ * A fault is added to the ledger before it takes effect, and removed only after it has ended. If dsc is killed between
+ * two steps, the ledger might list a fault that has no effect, but it never lacks one that does, so the next command
+ * can undo them all. An entry can also lose its effect, as when a paused node is killed, or a newer delay overrides it.
+ * So undoing works from `ledger`, while screens show `inForce`, which leaves such entries out. A fault also ends when
+ * its node or the proxy starts again, which callers report with the `forget` methods.
+ */
 export class Faults {
   readonly #runtime: Runtime;
   readonly #proxy: LinkFaults | undefined;
@@ -75,7 +85,7 @@ export class Faults {
       return injected;
     } catch (error) {
       const hadNoEffect = error instanceof UserError && error.code === 'proxy-outdated';
-      if (hadNoEffect) await this.#strike((other) => other.id === id);
+      if (hadNoEffect) await this.#removeEntries((other) => other.id === id);
       else await this.undo(injected).catch(rethrowIfBug);
       throw error;
     }
@@ -84,7 +94,7 @@ export class Faults {
   /** Lets a node continue, no matter how many times it was paused. */
   async resume(node: string): Promise<void> {
     await this.#runtime.resume(node);
-    await this.#strike((fault) => fault.kind === 'pause' && fault.node === node);
+    await this.#removeEntries((fault) => fault.kind === 'pause' && fault.node === node);
   }
 
   /**
@@ -107,7 +117,7 @@ export class Faults {
       if (stillInForce) await definition.inject(stillInForce, this.#runtime);
       else await definition.undo(fault, this.#runtime, this.#start);
     }
-    await this.#strike((other) => other.id === id);
+    await this.#removeEntries((other) => other.id === id);
   }
 
   /** Heals every link, and lets every paused or slowed node run at full speed again. Killed nodes stay dead. */
@@ -119,18 +129,18 @@ export class Faults {
     }
     await this.#proxy?.heal();
     // A fault that was injected in the meantime stays in the ledger.
-    await this.#strike(({ id }) => undone.some((fault) => fault.id === id));
+    await this.#removeEntries(({ id }) => undone.some((fault) => fault.id === id));
     return undone;
   }
 
   /** Call this when a node has just started: it's no longer dead, paused, or slow. */
   async forget(node: string): Promise<void> {
-    await this.#strike((fault) => nodeOf(fault) === node);
+    await this.#removeEntries((fault) => nodeOf(fault) === node);
   }
 
   /** Call this when the proxy has just started: it has no rules. */
   async forgetLinks(): Promise<void> {
-    await this.#strike(isOnLinks);
+    await this.#removeEntries(isOnLinks);
   }
 
   /** Call this for a stack that was started by hand. Faults on links have ended, as have those from before a node's start. */
@@ -139,10 +149,10 @@ export class Faults {
     if ((await this.ledger()).some(isOnLinks)) await this.#proxy?.heal().catch(rethrowIfBug);
     const isInForce = (fault: InjectedFault) =>
       nodes.some(({ name, since }) => name === nodeOf(fault) && fault.at >= since);
-    await this.#strike((fault) => !isInForce(fault));
+    await this.#removeEntries((fault) => !isInForce(fault));
   }
 
-  #strike(which: (fault: InjectedFault) => boolean): Promise<void> {
+  #removeEntries(which: (fault: InjectedFault) => boolean): Promise<void> {
     return this.#change((ledger) => ledger.filter((fault) => !which(fault)));
   }
 
