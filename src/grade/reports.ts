@@ -17,9 +17,9 @@ const WIDTH = 80;
 /** Each report's text, by its path. Gradescope's `results.json` has none unless there's exactly one submission. */
 export function reportsOf(grades: Grades): [path: string, text: string | undefined][] {
   const { rubric, submissions } = grades;
-  const only = submissions.length === 1 ? submissions[0] : undefined;
+  const soleSubmission = submissions.length === 1 ? submissions[0] : undefined;
   return [
-    ['results.json', only && JSON.stringify(gradescope(only, rubric))],
+    ['results.json', soleSubmission && JSON.stringify(gradescope(soleSubmission, rubric))],
     [GRADES_FILE, printable(JSON.stringify(withTotals(grades), null, 2), false)],
     ['grades.csv', csv(grades)],
     ['junit.xml', junit(grades)],

@@ -38,7 +38,7 @@ export class Runner {
   /** The faults that are still active, each with the time at which it began, ms. */
   #faults: { fault: Fault; at: number }[] = [];
   /** The nodes whose next reply to the client gets lost, each with the beginning of that request's path. */
-  readonly #unheard = new Map<string, string>();
+  readonly #repliesToLose = new Map<string, string>();
   #token: string | undefined;
 
   constructor(driver: Driver) {
@@ -57,7 +57,7 @@ export class Runner {
         break;
       case 'heal':
         this.#endFaults(({ kind }) => kind !== 'kill');
-        this.#unheard.clear();
+        this.#repliesToLose.clear();
         await driver.heal();
         break;
       case 'resume':
@@ -75,7 +75,7 @@ export class Runner {
         driver.fireElectionTimer(action.node);
         break;
       case 'lose-reply':
-        if (action.to === CLIENT) this.#unheard.set(action.from, action.path);
+        if (action.to === CLIENT) this.#repliesToLose.set(action.from, action.path);
         else await driver.intercept(interceptorFor(action));
         break;
       case 'say':
@@ -104,7 +104,7 @@ export class Runner {
 
   /** Whether a reply of this node's to the client is still waiting to be lost. */
   willLoseReplyOf(node: string): boolean {
-    return this.#unheard.has(node);
+    return this.#repliesToLose.has(node);
   }
 
   #endFaults(hasEnded: (fault: Fault) => boolean): void {
@@ -131,8 +131,9 @@ export class Runner {
       isDuringOutage: this.#faults.some(({ fault }) => fault.kind === 'partition' || silencedBy(fault)),
     };
     this.#calls.push(call);
-    const isLost = this.#unheard.has(node) && path.startsWith(this.#unheard.get(node)!);
-    if (isLost) this.#unheard.delete(node);
+    const pathToLose = this.#repliesToLose.get(node);
+    const isLost = pathToLose !== undefined && path.startsWith(pathToLose);
+    if (isLost) this.#repliesToLose.delete(node);
     const response = await this.#driver.send(node, { ...request, headers });
     if (!response || isLost) return call;
     call.response = { status: response.status, body: response.body, at: this.#driver.now() };

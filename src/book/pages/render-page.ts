@@ -34,8 +34,8 @@ export function isDiagram(piece: Piece): piece is Fence & { info: 'mermaid' } {
 
 function fenceHtml(fence: Fence): string {
   const { info: language, code } = fence;
-  const only = fragmentLanguage(fence);
-  if (only) return languagePane(only, codeBlock(only, code));
+  const paneLanguage = fragmentLanguage(fence);
+  if (paneLanguage) return languagePane(paneLanguage, codeBlock(paneLanguage, code));
   if (language === 'console') return terminalBlock(code);
   // The pages in promises/ show requests and responses in `exchange` blocks, a language that the highlighter lacks.
   return codeBlock(language === 'exchange' ? 'text' : language, code);

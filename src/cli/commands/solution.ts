@@ -40,7 +40,7 @@ export async function run(options: OptionsOf<'solution'>, context: Context): Pro
     : stateFolder(workspace, 'solution', sessionFolder(lesson.number));
   const onlyCompares = options.diff && !options.out;
   const backup = new Backup(workspace);
-  const compared: string[] = [];
+  const diffs: string[] = [];
   for (const language of languages) {
     const tree = await solutionOf(language, lesson.number);
     if (!onlyCompares) {
@@ -48,9 +48,9 @@ export async function run(options: OptionsOf<'solution'>, context: Context): Pro
         await backup.copy(relative(workspace, file));
       await writeTree(join(folder, language), tree);
     }
-    if (options.diff) compared.push(...(await differences(workspace, language, lesson, tree, context)));
+    if (options.diff) diffs.push(...(await differences(workspace, language, lesson, tree, context)));
   }
-  if (options.diff) await printInPages(compared.join('\n'), context);
+  if (options.diff) await printInPages(diffs.join('\n'), context);
   if (onlyCompares) return ExitCode.ok;
   if (backup.folder)
     context.say(

@@ -17,7 +17,7 @@ export async function mentionOtherVersion(context: Context): Promise<void> {
   // `npx dsc` might be the old one.
   const dsc = `node ${shellWord(packagePath('bin', 'dsc.js'))}`;
   const next = versions.folderIsOlder ? `To upgrade it: ${unbroken(`${dsc} start`)}` : USE_ITS_OWN;
-  context.stderr.write(`${paragraph('', `${compared(versions)} ${next}`, context.widthOfErrors)}\n`);
+  context.stderr.write(`${paragraph('', `${describeVersions(versions)} ${next}`, context.widthOfErrors)}\n`);
 }
 
 /** The course folder that a command was typed in, if any. */
@@ -46,14 +46,19 @@ export async function mayWriteFiles(
   const exitCode = ExitCode.usage;
   if (!versions.folderIsOlder) {
     const why = 'This dsc would replace its files with older ones.';
-    throw new UserError(compared(versions), { code: 'folder-newer', why, fix: USE_ITS_OWN, exitCode });
+    throw new UserError(describeVersions(versions), {
+      code: 'folder-newer',
+      why,
+      fix: USE_ITS_OWN,
+      exitCode,
+    });
   }
   if (!context.isTTY) {
     const why = "dsc asks before it upgrades a folder, but it can't ask without a terminal.";
     const fix = `Add --yes. ${WHAT_CHANGES}`;
-    throw new UserError(compared(versions), { code: 'needs-yes', why, fix, exitCode });
+    throw new UserError(describeVersions(versions), { code: 'needs-yes', why, fix, exitCode });
   }
-  context.say(`${compared(versions)} ${WHAT_CHANGES}`);
+  context.say(`${describeVersions(versions)} ${WHAT_CHANGES}`);
   const { default: inquirer } = await import('inquirer');
   const { agreed } = await inquirer.prompt([
     { type: 'confirm', name: 'agreed', message: 'Upgrade it?', default: true },
@@ -62,6 +67,6 @@ export async function mayWriteFiles(
   return agreed;
 }
 
-function compared({ folder, running, folderIsOlder }: Versions): string {
+function describeVersions({ folder, running, folderIsOlder }: Versions): string {
   return `This course folder is from dsc ${folder}, which is ${folderIsOlder ? 'older' : 'newer'} than this one (${running}).`;
 }

@@ -15,8 +15,8 @@ export function variablesIn(text: string): string[] {
  * @throws Error with a readable message if a required variable is missing or the text has any other `$`
  */
 export function interpolate(text: string, variables: Variables): string {
-  const strange = text.replace(VARIABLE, '').indexOf('$');
-  if (strange >= 0) {
+  const hasStrayDollar = text.replace(VARIABLE, '').includes('$');
+  if (hasStrayDollar) {
     throw new Error(`dsc doesn't understand the $ in "${text}" (for a dollar sign, write $$)`);
   }
   return text.replace(VARIABLE, (_, dollar, plain, braced, operator: string | undefined, operand) => {

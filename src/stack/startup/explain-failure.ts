@@ -39,14 +39,16 @@ export async function explainExit(
   if (error) return { node: name, what: "didn't start", error };
   const how = `exited right after it started${describeExit(state)}`;
   const printed = lines.slice(-MAX_PRINTED);
-  const isClean = state.status === 'exited' && state.exitCode === 0 && { isMissing: true as const };
+  const hasExitedCleanly = state.status === 'exited' && state.exitCode === 0;
+  const exited: StartFailure = { node: name, what: how };
+  if (hasExitedCleanly) exited.isMissing = true;
   if (printed.length === 0) {
     const place = code && (await exitIn(code));
     const call = place && { error: { message: 'This might have made it exit.', place } };
-    return { node: name, what: `${how}, and printed nothing`, ...call, ...isClean };
+    return { ...exited, what: `${how}, and printed nothing`, ...call };
   }
   const { fix } = code ? await knownCause(printed.at(-1)!, code, undefined) : {};
-  return { node: name, what: how, printed, ...(fix && { fix }), ...isClean };
+  return { ...exited, printed, ...(fix && { fix }) };
 }
 
 /** Explains why a running node isn't ready. @param trouble undefined if it's just taking too long */

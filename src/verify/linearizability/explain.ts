@@ -79,10 +79,10 @@ export async function explain(
   );
   const last = latestFirst.find((operation) => needed.includes(operation))!;
   const contradiction = { operations: needed, last, all: operations };
-  const told = explainContradiction(contradiction);
+  const explanation = explainContradiction(contradiction);
   return {
-    sentence: told ?? listResponses(contradiction),
-    isSpecific: told !== undefined,
+    sentence: explanation ?? listResponses(contradiction),
+    isSpecific: explanation !== undefined,
     bars: barsOf(contradiction),
   };
 }
