@@ -37,6 +37,7 @@ import { unlessAborted } from '../verify/virtual/virtual-phase.ts';
 import type { CheckedNodes, Reporter } from './checked-nodes.ts';
 import { prepareNodes, removeNodes, solutionNodes, usesOwnImage } from './checked-nodes.ts';
 import { hasNoClientData } from './client-data.ts';
+import { warningAboutExposure } from './exposed-nodes.ts';
 import { updateFailures } from './open-failures.ts';
 import { installPackages } from './packages.ts';
 import type { SessionPlan } from './plan.ts';
@@ -240,6 +241,8 @@ class SessionRun {
       result = await judge(stack).finally(() => this.#recorder?.end());
       // If live nodes have added nothing, the run to replay is the one in virtual time.
       if (result.unconfirmed) return result;
+      const exposure = await warningAboutExposure(stack);
+      if (exposure) this.#client.onEvent({ type: 'warning', text: exposure });
       if (result.passed && wipesAfterPass) await stack.wipeOwnData().catch(rethrowIfBug);
       await this.#deliver({ result, run: this.#recorder?.id, nodesRun: keepsNodes, healed });
       return result;
