@@ -233,7 +233,7 @@ export function moreFilesOf(
   moduleOf: ModuleOf,
 ): BuiltIns['modules'] {
   const [fs, promises] = [modules.fs, modules['fs/promises']] as [Operations, Operations];
-  const only = (name: string, members: unknown) =>
+  const leavingIfMissing = (name: string, members: unknown) =>
     new Proxy(members as object, {
       get: (target, key) => {
         const isProbe = typeof key === 'symbol' || key === 'then' || key === 'toJSON';
@@ -317,8 +317,8 @@ export function moreFilesOf(
     readdir: namesOnly(fs.readdir!),
     readdirSync: namesOnly(fs.readdirSync!),
     statSync: (path: unknown, { throwIfNoEntry = true } = {}) =>
-      throwIfNoEntry || fs.existsSync!(path) ? only('fs.Stats', fs.statSync!(path)) : undefined,
-    fstatSync: (fd: number) => only('fs.Stats', fs.fstatSync!(fd)),
+      throwIfNoEntry || fs.existsSync!(path) ? leavingIfMissing('fs.Stats', fs.statSync!(path)) : undefined,
+    fstatSync: (fd: number) => leavingIfMissing('fs.Stats', fs.fstatSync!(fd)),
     constants: { ...constants, ...FLAGS },
     createWriteStream,
     createReadStream,
@@ -338,14 +338,14 @@ export function moreFilesOf(
           : promises.writeFile!(path, data, options),
       open: async (...args: unknown[]) => {
         const { fd, ...handle } = (await promises.open!(...args)) as Pick<FileHandle, 'fd' | 'stat'>;
-        return only('FileHandle', {
+        return leavingIfMissing('FileHandle', {
           ...handle,
           fd,
-          stat: async () => only('fs.Stats', await handle.stat()),
+          stat: async () => leavingIfMissing('fs.Stats', await handle.stat()),
           createWriteStream: (options?: object) => createWriteStream(null, { ...options, fd }),
         });
       },
-      stat: async (path: unknown) => only('fs.Stats', await promises.stat!(path)),
+      stat: async (path: unknown) => leavingIfMissing('fs.Stats', await promises.stat!(path)),
       readdir: namesOnly(promises.readdir!),
     },
   };
