@@ -10,7 +10,7 @@ import type { Environments } from '../stack/bare-stack.ts';
 import { describeUnusedChange, imageMightDiffer } from '../stack/changed-image.ts';
 import { isCurrent, whyNotStartable } from '../stack/compose/read-compose.ts';
 import { DockerProblem, unlessDockerFails } from '../stack/docker/errors.ts';
-import { FROM_DSC, httpRequest } from '../stack/http.ts';
+import { FROM_DSC, httpRequest, NoResponse } from '../stack/http.ts';
 import type { Report, RuntimeName } from '../stack/runtime.ts';
 import { createSessionStack, type SessionStackOptions } from '../stack/session-stack.ts';
 import type { Stack } from '../stack/stack.ts';
@@ -165,7 +165,11 @@ async function hasDataInMemory(stack: Stack, { lesson: { inMemory } }: SessionTa
       headers: FROM_DSC,
       timeoutMs: LIST_WITHIN_MS,
     });
-    const response = await asking.catch(rethrowIfBug);
+    const response = await asking.catch((error: unknown) =>
+      error instanceof NoResponse ? error : rethrowIfBug(error),
+    );
+    // Nor can one that's busy.
+    if (response instanceof NoResponse) return response.kind === 'timeout';
     const list = parseBody(response?.body.toString('utf8') ?? '');
     return Array.isArray(list) && list.length > 0;
   };
