@@ -24,6 +24,7 @@ export interface StartOutput {
   project: string;
   /** Their addresses, by name. */
   nodes: Record<string, string>;
+  warnings: string[];
   book?: string;
 }
 
