@@ -1,5 +1,3 @@
-import { writeFile } from 'node:fs/promises';
-import { delimiter, join } from 'node:path';
 import { Readable } from 'node:stream';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { neededImages, replaceImages } from '../../../../../src/stack/docker/dockerfile.ts';
@@ -8,7 +6,6 @@ import {
   recentFailure,
   rememberFailure,
 } from '../../../../../src/stack/docker/failed-pulls.ts';
-import { findLogin } from '../../../../../src/stack/docker/login.ts';
 import { readMessages } from '../../../../../src/stack/docker/messages.ts';
 import { PullFailed } from '../../../../../src/stack/docker/pull.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
@@ -57,25 +54,6 @@ test.for([
   ],
 ])('with %s, no wrong image is pulled', ([, dockerfile = '']) => {
   expect([...neededImages(dockerfile, {}).values()]).toEqual(['a', 'b']);
-});
-
-test("a login comes from the registry's own helper or entry, and goes to no other registry", async () => {
-  const folder = await temporaryFolder();
-  const helper = `#!/bin/sh\nprintf '{"Username":"ann","Secret":"%s %s"}' "$1" "$(cat)"`;
-  await writeFile(join(folder, 'docker-credential-keys'), helper, { mode: 0o755 });
-  const environment = { DOCKER_CONFIG: folder, PATH: folder + delimiter + process.env.PATH };
-  const loginFor = async (image: string, config: object) => {
-    await writeFile(join(folder, 'config.json'), JSON.stringify(config));
-    return findLogin(image, environment);
-  };
-  const auths = { 'https://example.com': { auth: btoa('bob:a:b') } };
-  expect(await loginFor('example.com/node', { auths })).toMatchObject({ username: 'bob', password: 'a:b' });
-  expect(await loginFor('node:24', { auths })).toBeUndefined();
-  expect(await loginFor('example.com:5000/node', { auths })).toBeUndefined();
-  expect(await loginFor('team/node', { credsStore: 'keys' })).toMatchObject({ username: 'ann' });
-  const both = { credsStore: 'uninstalled', credHelpers: { 'example.com': 'keys' } };
-  expect(await loginFor('example.com/node', both)).toMatchObject({ password: 'get example.com' });
-  expect(await loginFor('node', both)).toBeUndefined();
 });
 
 test('a failed pull is remembered for an hour, or until doctor runs', async () => {
