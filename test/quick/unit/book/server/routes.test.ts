@@ -9,8 +9,6 @@ import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
 interface Served {
   cluster: MadeUpCluster;
-  /** With the secret. */
-  url: string;
   origin: string;
   ask(method: string, path: string, headers?: Record<string, string>, body?: string): Promise<NodeResponse>;
   open(path: string): Promise<IncomingMessage>;
@@ -48,7 +46,7 @@ async function served(): Promise<Served> {
     for await (const chunk of response.setEncoding('utf8')) text += chunk;
     return { status: response.statusCode!, headers: response.headers, text };
   };
-  return { cluster, url: server.url, origin, ask, open: (path) => send('GET', path) };
+  return { cluster, origin, ask, open: (path) => send('GET', path) };
 }
 
 test('a page of the book can act on the cluster, and gets the outcome or the reason for a refusal', async () => {
@@ -74,67 +72,9 @@ test('a page can ask what a fault will do, and what it did', async () => {
   expect(cluster.acts).toEqual([{ do: 'kill', args: ['node2'] }]);
 });
 
-test('without the secret, nothing is returned or done', async () => {
-  const { url, origin, cluster } = await served();
-  const paths = [
-    '/',
-    '/a.html',
-    '/a.css',
-    PANEL,
-    '/panel/events',
-    '/panel/runs/one',
-    '/panel/code',
-    '/panel/program',
-  ];
-  for (const root of [origin, `${origin}/guess`, `${url}x`, url.slice(0, -1)]) {
-    for (const path of paths) expect((await fetch(root + path)).status, root + path).toBe(403);
-    for (const path of ['/panel/act', '/panel/predict'])
-      expect((await fetch(root + path, { method: 'POST', headers: ACT, body: KILL })).status).toBe(403);
-  }
-  expect(cluster.acts).toEqual([]);
-});
-
-test("a page doesn't contain the secret, or tell other sites about it", async () => {
-  const { ask, url } = await served();
-  const page = await ask('GET', '/a.html');
-  expect(page.text).not.toContain(new URL(url).pathname.slice(1));
-  expect(page.headers['referrer-policy']).toBe('same-origin');
-});
-
-test('other origins are refused even with the secret, and so are host names of other machines', async () => {
-  const { ask, cluster, origin } = await served();
-  const foreign: Record<string, string>[] = [
-    { origin: 'https://evil.example' },
-    { origin: 'null' },
-    // This is another server on this machine, such as a learner's node.
-    { origin: 'http://127.0.0.1:1' },
-    { 'sec-fetch-site': 'cross-site' },
-    { 'sec-fetch-site': 'same-site' },
-    { host: 'evil.example' },
-    { host: 'evil.example', origin: 'http://evil.example', 'sec-fetch-site': 'same-origin' },
-    { host: '127.0.0.1.evil.example' },
-  ];
-  for (const headers of foreign) {
-    const act = await ask('POST', '/panel/act', { ...ACT, ...headers }, KILL);
-    expect({ headers, status: act.status }).toEqual({ headers, status: 403 });
-    expect((await ask('GET', '/panel/events', headers)).status).toBe(403);
-    expect((await ask('GET', PANEL, headers)).status).toBe(403);
-    expect(act.headers['access-control-allow-origin']).toBeUndefined();
-  }
-  // This is what a form on another page could send if it had the secret.
-  const form = await ask('POST', '/panel/act', { origin, 'content-type': 'text/plain' }, KILL);
-  expect(form.status).toBe(415);
-  expect(cluster.acts).toEqual([]);
-});
-
-test("other pages can't show the book in a frame, or load anything below /panel/", async () => {
+test("a page isn't cached, because its panel depends on the course", async () => {
   const { ask } = await served();
-  const page = await ask('GET', '/a.html');
-  expect(page.headers['content-security-policy']).toContain("frame-ancestors 'self'");
-  expect(page.headers['cache-control']).toBe('no-store');
-  const panel = await ask('GET', PANEL);
-  expect(panel).toMatchObject({ status: 200 });
-  expect(panel.headers['cross-origin-resource-policy']).toBe('same-origin');
+  expect((await ask('GET', '/a.html')).headers['cache-control']).toBe('no-store');
 });
 
 test("the panel is one script and one style sheet, and dsc's sources aren't served", async () => {

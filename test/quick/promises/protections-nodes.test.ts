@@ -1,0 +1,211 @@
+/** SECURITY.md, "What dsc protects": the provided nodes and the proxy, on both runtimes. */
+import { once } from 'node:events';
+import { globSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { type IncomingMessage, request } from 'node:http';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
+import { parse } from 'yaml';
+import { loadLesson } from '../../../src/course/lessons/sessions.ts';
+import { stateFolder } from '../../../src/course/workspace/workspace.ts';
+import { createTemporaryFolder, removeFolder } from '../../../src/machine/files/files.ts';
+import { packagePath } from '../../../src/machine/package-root.ts';
+import { isLinux, isWindows } from '../../../src/machine/system.ts';
+import { openStack, sessionTarget } from '../../../src/session/session-target.ts';
+import { readProcessRecords } from '../../../src/stack/process/records.ts';
+import { ProcessRuntime } from '../../../src/stack/process/runtime.ts';
+import { CALL_PATH, PROCEDURES } from '../../../src/stack/proxy/procedures.ts';
+import { createSessionStack } from '../../../src/stack/session-stack.ts';
+import type { Stack } from '../../../src/stack/stack.ts';
+import { writeTree } from '../../support/course-fixture.ts';
+import { dsc, type Run, spawnDsc } from '../../support/dsc.ts';
+import { MadeUpEngine } from '../../support/made-up-engine.ts';
+import { call } from '../../support/proxy.ts';
+import { filesWith } from '../../support/secrets.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const OTHER_SITES = [
+  'https://evil.example',
+  'http://evil.example:8080',
+  'null',
+  'http://localhost.evil.example',
+  'http://127.0.0.1.evil.example',
+  'http://evil.localhost.example',
+  'http://localhost:80.evil.example',
+  'https://evil.example/http://localhost',
+  'http://203.0.113.7',
+  'http://[2001:db8::1]',
+  'http://intranet',
+  // These begin like the node's own host.
+  'http://127.0.0',
+  'http://localhos',
+  'chrome-extension://localhost',
+];
+const OWN_PAGES = ['http://localhost:5173', 'http://127.0.0.1', 'https://[::1]:8443'];
+
+/** @returns the status of a request for a WebSocket */
+async function upgrade(node: string, more: Record<string, string>): Promise<number | undefined> {
+  const handshake = { connection: 'Upgrade', upgrade: 'websocket', 'sec-websocket-version': '13' };
+  const headers = { ...handshake, 'sec-websocket-key': btoa('x'.repeat(16)), ...more };
+  const outgoing = request(`${node}/ws?userId=ann`, { headers, agent: false }).end();
+  const [response]: IncomingMessage[] = await Promise.race([
+    once(outgoing, 'response'),
+    once(outgoing, 'upgrade'),
+  ]);
+  response!.socket.destroy();
+  return response!.statusCode;
+}
+
+// In Python, the chat has a server of its own. The other systems share theirs with session 1.
+describe.for([1, 7])('session %i, with processes in both languages', (session) => {
+  const VALUE = '31337';
+  let course: string;
+  let started: Run;
+  let stack: Stack;
+  let nodes: string[];
+
+  beforeAll(async () => {
+    course = createTemporaryFolder('test');
+    const words = `start ${session} --solution --lang ts,py --runtime process --yes`.split(' ');
+    const umask = process.umask(0);
+    started = await spawnDsc(words, course, { NODE_DEBUG: 'dsc*', CLOCK_SKEW_MS: VALUE }).finally(() =>
+      process.umask(umask),
+    );
+    expect(started.exitCode, started.stderr).toBe(0);
+    stack = (await openStack(stateFolder(course)))!;
+    nodes = stack.services.slice(0, 2).map((name) => stack.url(name));
+  });
+
+  afterAll(async () => {
+    await dsc(['stop'], course);
+    await removeFolder(course);
+  });
+
+  test.runIf(isLinux)('the nodes and the proxy listen only on loopback', async () => {
+    const runtime = new ProcessRuntime(stack.home);
+    for (const name of [...stack.services, 'dsc-proxy']) {
+      const hosts = (await runtime.listening(name))!.map((address) => address.replace(/:\d+$/, ''));
+      expect(new Set(hosts), name).toEqual(new Set(['127.0.0.1']));
+    }
+  });
+
+  test("the nodes refuse another site's requests, with any method and path, and through the proxy", async () => {
+    for (const node of [...nodes, ...stack.placement.links.slice(0, 1).map(({ url }) => url)]) {
+      const status = async (method: string, path: string, headers: Record<string, string>) =>
+        (await call(node + path, { method, headers }).response).status;
+      for (const origin of OTHER_SITES) expect(await status('GET', '/health', { origin }), origin).toBe(403);
+      const origin = OTHER_SITES[0]!;
+      for (const method of ['HEAD', 'POST', 'PUT', 'DELETE', 'OPTIONS']) {
+        for (const path of ['/health', '/message', '/'])
+          expect(await status(method, path, { origin }), method + path).toBe(403);
+      }
+      // A site can't pass for a peer, or for the node's own page after DNS rebinding.
+      expect(await status('GET', '/health', { origin, 'x-message-from': 'dsc' })).toBe(403);
+      expect(
+        await status('GET', '/health', { origin: 'http://evil.example:80', host: 'evil.example:80' }),
+      ).toBe(403);
+      for (const origin of OWN_PAGES) expect(await status('GET', '/health', { origin }), origin).toBe(200);
+    }
+  });
+
+  if (session === 7) {
+    test("the nodes refuse another site's WebSockets", async () => {
+      for (const node of nodes) {
+        for (const origin of OTHER_SITES) expect(await upgrade(node, { origin }), origin).toBe(403);
+        expect(await upgrade(node, { origin: 'http://evil.example:80', host: 'evil.example:80' })).toBe(403);
+        for (const origin of OWN_PAGES) expect(await upgrade(node, { origin }), origin).toBe(101);
+      }
+    });
+  }
+
+  test("each of the proxy's controls needs the token", async () => {
+    const { url, token } = stack.placement.control!;
+    const status = async (method: string, name: string, headers: Record<string, string>) =>
+      (
+        await call(url + CALL_PATH + name, { method, headers, ...(method === 'POST' && { body: '[]' }) })
+          .response
+      ).status;
+    const wrong = ['', 'Bearer', 'Bearer undefined', `Bearer ${token.slice(0, -1)}`, `Bearer ${token}0`];
+    for (const name of Object.keys(PROCEDURES)) {
+      for (const method of ['POST', 'GET', 'OPTIONS']) expect(await status(method, name, {}), name).toBe(401);
+      for (const authorization of wrong)
+        expect(await status('POST', name, { authorization }), name).toBe(401);
+    }
+    expect(await status('POST', 'rules', { authorization: `Bearer ${token}` })).toBe(200);
+  });
+
+  test.runIf(!isWindows)('the token is long, and only in a private file', async () => {
+    const { token } = stack.placement.control!;
+    expect(token).toMatch(/^[\da-f]{32}$/);
+    expect(await filesWith(token, course)).toEqual({ '.dsc/stack.json': '600' });
+  });
+
+  test.runIf(isLinux)("the token isn't on any command line", async () => {
+    const records = await readProcessRecords(stack.home);
+    expect(records.map(({ service }) => service)).toContain('dsc-proxy');
+    for (const { pid } of records)
+      expect(await readFile(`/proc/${pid}/cmdline`, 'utf8')).not.toContain(stack.placement.control!.token);
+  });
+
+  test("neither the token nor a variable's value is in the debug log", () => {
+    expect(started.stderr).toContain('DSC-PROGRAM');
+    expect(started.stdout + started.stderr).not.toContain(stack.placement.control!.token);
+    expect(started.stderr).not.toMatch(new RegExp(`CLOCK_SKEW_MS\\W+${VALUE}`));
+  });
+});
+
+test('each stack of processes gets its own token', async () => {
+  const runtime = new ProcessRuntime(await temporaryFolder());
+  const model = { project: 'a', file: '', hash: '', services: [], volumes: [] };
+  const [one, other] = [await runtime.place(model, []), await runtime.place(model, [])];
+  expect(one.control!.token).not.toBe(other.control!.token);
+});
+
+describe('in Docker', () => {
+  async function start(): Promise<Stack> {
+    const workspace = await temporaryFolder();
+    await writeTree(workspace, { 'typescript/Dockerfile': 'FROM scratch' });
+    const { composeFile, ...target } = sessionTarget(workspace, await loadLesson(7), ['typescript']);
+    const stack = await createSessionStack({ ...target, runtime: 'docker', ownPorts: true, report() {} });
+    onTestFinished(() => stack.remove());
+    await stack.run(stack.services);
+    return stack;
+  }
+
+  test.for(['127.0.0.1', 'localhost', ...(isWindows ? [] : ['a socket'])])(
+    'with an engine at %s, the nodes and the proxy are published only on loopback',
+    async (host) => {
+      const engine = await MadeUpEngine.start(
+        host === 'a socket' ? join(await temporaryFolder(), 's') : host,
+      );
+      const { project } = await start();
+      expect(engine.created).toHaveLength(3);
+      for (const { HostConfig } of engine.created) {
+        const published = Object.values(HostConfig!.PortBindings).flat();
+        expect(published).toEqual([{ HostIp: '127.0.0.1', HostPort: expect.any(String) }]);
+        expect(HostConfig!.NetworkMode).toBe(`${project}-proxy`);
+        expect(HostConfig).not.toHaveProperty('PublishAllPorts');
+      }
+    },
+  );
+
+  test("each stack gets its own long token, which is only in the proxy's environment", async () => {
+    const engine = await MadeUpEngine.start();
+    const [token, other] = [await start(), await start()].map(({ placement }) => placement.control!.token);
+    expect(token).toMatch(/^[\da-f]{32}$/);
+    expect(token).not.toBe(other);
+    const [{ Env, ...proxy } = {}, ...others] = engine.created;
+    expect(String(Env)).toContain(token);
+    expect(JSON.stringify([proxy, others])).not.toContain(token);
+  });
+
+  test("the course's Compose files publish only on loopback, for docker compose up", async () => {
+    const files = globSync('compose/*/docker-compose.yml', { cwd: packagePath() });
+    expect(files).not.toEqual([]);
+    for (const file of files) {
+      const { services } = parse(await readFile(packagePath(file), 'utf8'), { merge: true });
+      for (const port of Object.values<{ ports?: string[] }>(services).flatMap(({ ports = [] }) => ports))
+        expect(port, file).toMatch(/^127\.0\.0\.1:/);
+    }
+  });
+});
