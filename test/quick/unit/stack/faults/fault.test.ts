@@ -102,12 +102,28 @@ test('faults on links affect exactly the links that they name', () => {
 });
 
 test('a check injects every kind of fault by its name', async () => {
-  const { partition, loss } = faultFunctions(async (fault) => fault);
-  expect(await partition([['node1'], ['node2']])).toEqual({
-    kind: 'partition',
-    groups: [['node1'], ['node2']],
-  });
-  expect(await loss(0.5, 'node1')).toEqual({ kind: 'loss', share: 0.5, node: 'node1' });
+  const inject = faultFunctions(async (fault) => fault);
+  const injected = await Promise.all([
+    inject.kill('node1'),
+    inject.pause('node1'),
+    inject.slow('node1', 0.2),
+    inject.isolate('node1'),
+    inject.partition([['node1'], ['node2']]),
+    inject.cut('node1', 'node2'),
+    inject.loss(0.5, 'node1', 'node2'),
+    inject.delay(300, 'node1', 'node2'),
+  ]);
+  expect(injected).toEqual([
+    { kind: 'kill', node: 'node1' },
+    { kind: 'pause', node: 'node1' },
+    { kind: 'slow', node: 'node1', share: 0.2 },
+    { kind: 'isolate', node: 'node1' },
+    { kind: 'partition', groups: [['node1'], ['node2']] },
+    { kind: 'cut', from: 'node1', to: 'node2' },
+    { kind: 'loss', share: 0.5, node: 'node1', other: 'node2' },
+    { kind: 'delay', ms: 300, node: 'node1', other: 'node2' },
+  ]);
+  expect(injected.map(({ kind }) => kind).sort()).toEqual(Object.keys(FAULTS).sort());
 });
 
 test('a ledger of an older version does no harm', async () => {

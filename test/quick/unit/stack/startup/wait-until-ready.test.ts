@@ -2,7 +2,9 @@ import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { timeoutScaleFactor } from '../../../../../src/machine/load.ts';
+import type { DockerEngine } from '../../../../../src/stack/docker/engine.ts';
+import { DockerRuntime } from '../../../../../src/stack/docker/runtime.ts';
+import { ProcessRuntime } from '../../../../../src/stack/process/runtime.ts';
 import type { StartingNode } from '../../../../../src/stack/startup/explain-failure.ts';
 import { waitUntilReady } from '../../../../../src/stack/startup/wait-until-ready.ts';
 
@@ -57,8 +59,14 @@ test('a node can respond with 503 for longer on a busy machine', async () => {
   expect(await start(10, refuse, () => 5)).toBe('ready');
 });
 
-test('DSC_TIMEOUT_SCALE counts for a start, too', () => {
-  vi.stubEnv('DSC_TIMEOUT_SCALE', '11');
-  onTestFinished(() => void vi.unstubAllEnvs());
-  expect(timeoutScaleFactor()).toBeGreaterThanOrEqual(11);
-});
+test.for([new ProcessRuntime('home'), new DockerRuntime({} as DockerEngine, 'project', 'home')])(
+  'DSC_TIMEOUT_SCALE counts for a start, too, with the runtime $name',
+  async (runtime) => {
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const onIdleMachine = () => runtime.slowness(1);
+    vi.stubEnv('DSC_TIMEOUT_SCALE', undefined);
+    expect(await start(30, hangUp, onIdleMachine)).toBe('failed');
+    vi.stubEnv('DSC_TIMEOUT_SCALE', '2');
+    expect(await start(30, hangUp, onIdleMachine)).toBe('ready');
+  },
+);
