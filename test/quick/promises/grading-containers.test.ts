@@ -141,7 +141,7 @@ test.for([
   [MiB + 1, ['It printed too much.']],
 ] as const)('a phase can print 1 MiB on both streams together: %i bytes', async ([bytes, notes]) => {
   const engine = await MadeUpEngine.start();
-  const { row } = await grade(engine, WORK.guided, (request, container) => {
+  const { row } = await grade(engine, { ...WORK.guided, flags: ['--timeout=60'] }, (request, container) => {
     const report = reportOn(request);
     container.print('x'.repeat(MiB / 2), 'stderr');
     container.print('x'.repeat(bytes - MiB / 2 - report.length));

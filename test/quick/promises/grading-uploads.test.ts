@@ -165,6 +165,11 @@ describe('archives', () => {
     }
   });
 
+  test.for(['directory', 'symlink'] as const)('so is a tar file with a %s outside', async (type) => {
+    const content = await tar({ 'retry.ts': '' }, { name: '../outside', type, linkname: '/' });
+    await expect(read(await folderWith({ 'work.tar': content }))).rejects.toThrow('leads outside');
+  });
+
   test("so is a class's download with such a path", async () => {
     const tree = { 'ann_1_2_retry.ts': '', 'Bo_2_assignsubmission_file/../../retry.ts': '' };
     const folder = await folderWith({ 'class.zip': zip(tree) });

@@ -28,10 +28,13 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 vi.mock('open');
 vi.mock('../../../src/book/mdbook/mdbook.ts', () => ({ renderedBook: vi.fn() }));
 
-const PAGES = ['/', '/a.html', '/a.css', '/introduction.html', '/look/plain.html', '/missing.html'];
+const PAGES = ['/', '/a.html', '/a.css', '/look/plain.html', '/missing.html'];
 const BUTTONS = ['/panel/act', '/panel/predict'];
 const PANEL = [...BUTTONS, '/panel/events', '/panel/runs/one', '/panel/panel.js', '/panel/panel.css'];
 const METHODS = ['GET', 'HEAD', 'POST', 'PUT', 'DELETE', 'OPTIONS'];
+
+const inOtherCase = (text: string) =>
+  text.replace(/[a-z]/gi, (letter) => (letter < 'a' ? letter.toLowerCase() : letter.toUpperCase()));
 
 type Headers = Record<string, string>;
 
@@ -98,7 +101,7 @@ describe('other users', () => {
   test("without it, they can't read anything or press a button, with any method", async () => {
     const { send, statuses, secret, cluster } = await serve();
     // A wrong secret of the right length leaves a valid path behind it.
-    const guesses = ['x'.repeat(16), `${secret.slice(0, -1)}~`, `~${secret.slice(1)}`, secret.toUpperCase()];
+    const guesses = ['x'.repeat(16), `${secret.slice(0, -1)}~`, `~${secret.slice(1)}`, inOtherCase(secret)];
     const roots = [...guesses, secret.slice(0, -1), `${secret}x`, 'proof', 'proof/'.padEnd(16, 'x')];
     for (const root of ['', ...roots.map((each) => `/${each}`)]) {
       for (const path of [...PAGES, ...PANEL]) {
