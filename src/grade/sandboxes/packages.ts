@@ -61,9 +61,6 @@ if (!isSafe) console.error('npm ' + version + " could run a package's code, so d
 if (!isSafe) console.error('${UPDATE_NPM}');
 process.exitCode = isSafe ? 0 : 1;`;
 
-/** A package can depend on a Git repository, which npm would prepare by running its code. */
-const NPM_WITHOUT_CODE = ['--ignore-scripts', '--allow-git=none'];
-
 /** @returns undefined if the program needs only the course's packages */
 export function installationOf(
   { files }: Program,
@@ -84,7 +81,8 @@ export function installationOf(
       files: { 'package.json': JSON.stringify({ dependencies: Object.fromEntries(dependencies) }) },
       commands: [
         ['node', '--eval', REQUIRE_SAFE_NPM],
-        [...NPM_INSTALL, ...NPM_WITHOUT_CODE],
+        // A package can depend on a Git repository, which npm would prepare by running its code.
+        [...NPM_INSTALL, '--ignore-scripts', '--allow-git=none'],
       ],
       variables: { DSC_READY_NODE_MODULES: `${folder}/node_modules` },
     };
