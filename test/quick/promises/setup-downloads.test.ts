@@ -19,6 +19,15 @@ test('setup installs what the lock file lists', async () => {
   expect(scripts.setup).toBe('npm ci && npm run build && npx dsc start --yes');
 });
 
+test('the lock file pins each package by its hash', async () => {
+  const { packages } = await readJson('package-lock.json');
+  const downloaded = Object.keys(packages).filter(
+    (path) => path.includes('node_modules/') && !packages[path].link,
+  );
+  expect(downloaded.length).toBeGreaterThan(100);
+  expect(downloaded.filter((path) => !/^sha512-[\w+/]{86}==$/.test(packages[path].integrity))).toEqual([]);
+});
+
 test("the clone's Node.js 24 is pinned by version and hash, for each platform", async () => {
   const { optionalDependencies } = await readJson('scripts/own-node/package.json');
   const { packages } = await readJson('package-lock.json');
