@@ -20,11 +20,11 @@ export const FROM_SCRATCH_FOLDER = 'from-scratch';
 /** The folder that has a course folder for each incident. */
 export const ON_CALL_FOLDER = 'on-call';
 
-/** What a new repository, an editor, or a file manager puts in a folder that has no project yet. */
-const NOT_A_PROJECT = /^(\..*|(README|LICENSE)(\.md|\.txt)?|Thumbs\.db|desktop\.ini|lost\+found)$/i;
+/** Notes, and what a new repository, an editor, or a file manager puts in a folder that has no project yet. */
+const NOT_A_PROJECT = /^(\..*|.*\.(md|txt|pdf)|README|LICENSE|Thumbs\.db|desktop\.ini|lost\+found)$/i;
 
 /** What dsc itself can have put in a folder before that becomes a workspace. */
-const OWN_NAMES = [FROM_SCRATCH_FOLDER, ON_CALL_FOLDER, 'AGENTS.md'];
+const OWN_NAMES = [FROM_SCRATCH_FOLDER, ON_CALL_FOLDER];
 
 /**
  * The workspace that contains `from`, or else the one in its default subfolder.
