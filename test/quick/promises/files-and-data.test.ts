@@ -30,6 +30,7 @@ const { NODE_ID: id, CLUSTER_ID: cluster, HOST, PORT, VNODES } = process.env;
 const inbox = [];
 require('node:http').createServer(({ method, url }, response) => {
   if (method === 'POST') inbox.push(url);
+  if (url === '/inbox' && inbox.includes('/hang')) return;
   response.end(JSON.stringify(url === '/inbox' ? inbox : { id, cluster, vnodes: VNODES }));
 }).listen(PORT, HOST);
 `;
@@ -193,6 +194,13 @@ describe('with processes', () => {
     await fetch(`${node}/message`, { method: 'POST' });
     await verify(workspace, 'fail');
     expect(await (await fetch(`${node}/inbox`)).json()).toEqual(['/message']);
+  });
+
+  test("so they do if one of yours doesn't say in time whether it has any", async () => {
+    const { workspace, start } = await courseWithProgram(1);
+    const own = await start();
+    await fetch(`${own.url('node3')}/hang`, { method: 'POST' });
+    await verify(workspace, 'fail', async (checked) => expect(checked.project).not.toBe(own.project));
   });
 });
 

@@ -58,7 +58,8 @@ function programOf(tree: Tree): Program {
 
 async function inImage(tree: Tree): Promise<Installed> {
   await new PackageImages({} as DockerEngine, 'grader').imageFor(programOf(tree), signal);
-  const [, , context, { dockerfile = '' }] = vi.mocked(buildSharedImage).mock.lastCall!;
+  const [, , context, { dockerfile = '', signal: limit }] = vi.mocked(buildSharedImage).mock.lastCall!;
+  expect(limit).toBe(signal);
   const lines = dockerfile.split('\n');
   const after = (word: string) =>
     lines.flatMap((line) => (line.startsWith(`${word} `) ? line.slice(word.length + 1) : []));
@@ -85,6 +86,7 @@ async function inFolder(tree: Tree): Promise<Installed> {
   ) => {
     const { cwd, env, uid, gid } = options;
     expect([uid, gid]).toEqual([user, user]);
+    expect(Reflect.get(options, 'cancelSignal')).toBe(signal);
     installed.commands.push([program, ...args]);
     installed.variables = env;
     for (const name of readdirSync(cwd, { recursive: true, encoding: 'utf8' })) {
@@ -104,7 +106,7 @@ async function inFolder(tree: Tree): Promise<Installed> {
 describe.for([
   ['in a container', inImage],
   ['with --no-container', inFolder],
-] as const)("%s, a user who isn't root installs", ([, install]) => {
+] as const)("%s, within the time limit, a user who isn't root installs", ([, install]) => {
   test('npm packages, without scripts or repositories', async () => {
     const elsewhere = ['evil/b', 'file:evil', 'evil.tgz', './evil', '..', 'git+https://evil', 'npm:evil@1'];
     const dependencies = { a: '^1', ...Object.fromEntries(elsewhere.entries()) };

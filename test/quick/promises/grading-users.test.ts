@@ -158,10 +158,10 @@ describe.runIf(isLinux)('with --no-container', () => {
     await writeFile(program, judge);
     const sandboxes = await processes(program, false, () => {});
     onTestFinished(() => sandboxes.close());
-    const run = (phase: PhaseRequest['phase'], timeIsUp = NEVER) =>
+    const run = (phase: PhaseRequest['phase'], timeIsUp = NEVER, program: Partial<Program> = {}) =>
       runPhase(
         sandboxes,
-        { phase, language: 'typescript', files: [], session: 1, ids: [], seed: 1 },
+        { phase, language: 'typescript', files: [], session: 1, ids: [], seed: 1, ...program },
         timeIsUp,
         NEVER,
       );
@@ -190,6 +190,14 @@ describe.runIf(isLinux)('with --no-container', () => {
     expect(endProcessesOf.mock.calls.flat()).toEqual(users);
     expect(judges().filter(({ home }) => existsSync(home!))).toEqual([]);
   });
+
+  test.for<Partial<Program>>([{ language: 'python' }, { language: undefined }, { incident: 'session-1' }])(
+    "as root, %o doesn't run as root in virtual time, either",
+    async (program) => {
+      await (await sandboxesOf(0, '')).run('virtual', NEVER, program);
+      expect(judges()[0]!.uid).toBeGreaterThan(60_000);
+    },
+  );
 
   test("otherwise, the code runs in your cache, and dsc says that it isn't separated", async () => {
     const { sandboxes, run } = await sandboxesOf(1000, '');

@@ -118,6 +118,7 @@ describe('each way to the terminal', () => {
       'src/cli/top/keys.ts': 2,
       'src/cli/verify/checklist.ts': 1,
       'src/cli/verify/debug.ts': 1,
+      'src/grade/sandboxes/packages.ts': 2,
       'src/stack/proxy/main.ts': 1,
     });
   });

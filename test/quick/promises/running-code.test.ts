@@ -131,6 +131,8 @@ describe('what runs outside of a container', () => {
       'npm install',
     ]);
     expect(await commandsWith({ 'node_modules/a/package.json': '{ "version": "1.2.0" }' })).toEqual([]);
+    for (const a of ['latest', 'https://example.com/a.tgz'])
+      expect(await commandsWith({ 'package.json': JSON.stringify({ dependencies: { a } }) })).toEqual([]);
   });
 
   test("pip doesn't run if no listed package is missing", async () => {
