@@ -1,3 +1,4 @@
+import { constants } from 'node:os';
 import { howToReinstall } from './installation.ts';
 import { UserError } from './user-error.ts';
 
@@ -8,10 +9,20 @@ import { UserError } from './user-error.ts';
 const REFUSALS: Readonly<Record<string, readonly [why: string, fix: string]>> = {
   ENOSPC: ['The disk is full.', 'Free some space, and then run the command again.'],
   EDQUOT: ['Your disk quota is used up.', 'Delete something, and then run the command again.'],
+  EFBIG: [
+    'This machine limits the size of files.',
+    'Raise the limit, and then run the command again: ulimit -f unlimited',
+  ],
   EROFS: ['The disk is read-only.', 'Use a folder that you can write to.'],
   EACCES: ['Permission denied.', 'Change the permissions, or use another folder.'],
   EPERM: ['Permission denied.', 'Change the permissions, or use another folder.'],
   EIO: ['The disk reported an error.', 'Use a folder on another disk.'],
+  ESTALE: [
+    'The connection to a network drive was lost.',
+    'Open a new terminal, and then run the command again.',
+  ],
+  EBUSY: ['Another program is using it.', 'Close that program, and then run the command again.'],
+  ENOTSUP: ["This kind of disk can't do that.", 'Use a folder on another disk.'],
   ENOTDIR: [
     "There's a file where a folder should be.",
     'Move that file away, and then run the command again.',
@@ -58,7 +69,8 @@ const ATTEMPTS: Readonly<Record<string, string>> = {
 export function asUserError(error: unknown): UserError | undefined {
   if (error instanceof UserError) return error;
   if (!(error instanceof Error)) return undefined;
-  const { code = '', syscall = '', path, dest } = error as NodeJS.ErrnoException & { dest?: string };
+  const { syscall = '', path, dest } = error as NodeJS.ErrnoException & { dest?: string };
+  const code = codeOf(error);
   if (syscall === 'uv_cwd') {
     return new UserError('The current folder no longer exists.', {
       code: 'folder-gone',
@@ -82,4 +94,11 @@ export function asUserError(error: unknown): UserError | undefined {
   if (file === undefined) return new UserError(why, { ...options, why: `The system says: ${error.message}` });
   const attempt = syscall.startsWith('spawn') ? 'start' : (ATTEMPTS[syscall] ?? 'write');
   return new UserError(`dsc couldn't ${attempt} ${file}.`, { ...options, why });
+}
+
+/** Node has no name for some errors, such as a used-up quota, so their code is `Unknown system error -122`. */
+function codeOf({ code = '', errno }: NodeJS.ErrnoException): string {
+  if (!/^unknown/i.test(code)) return code;
+  const named = Object.entries(constants.errno).find(([, number]) => -number === errno);
+  return named?.[0] ?? code;
 }

@@ -3,9 +3,15 @@ import { UserError } from '../../machine/user-error.ts';
 /** What programs print when the machine runs out of something. */
 const REFUSALS = [
   {
-    pattern: /\b(ENOSPC|EDQUOT)\b|no space left on device|disk quota exceeded/i,
+    pattern: /\bENOSPC\b|no space left on device/i,
     why: 'The disk is full.',
     fix: 'Free some space, and then run the command again.',
+  },
+  {
+    // Node has no name for this error. Its number is 122 on Linux, and 69 on macOS.
+    pattern: /\bEDQUOT\b|dis[ck] quota exceeded|Unknown system error -(122|69)\b/i,
+    why: 'Your disk quota is used up.',
+    fix: 'Delete something, and then run the command again.',
   },
   {
     pattern: /\bENOMEM\b|Cannot allocate memory|uv_thread_create/,

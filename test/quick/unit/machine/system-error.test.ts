@@ -1,11 +1,15 @@
 import { mkdir, writeFile } from 'node:fs/promises';
+import { constants } from 'node:os';
 import { join } from 'node:path';
+import { getSystemErrorName } from 'node:util';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { atomicWrite } from '../../../../src/machine/files/atomic-write.ts';
 import { withLock } from '../../../../src/machine/files/lock.ts';
+import { isWindows } from '../../../../src/machine/system.ts';
 import { asUserError } from '../../../../src/machine/system-error.ts';
 import { UserError } from '../../../../src/machine/user-error.ts';
+import { refusedByMachine } from '../../../../src/stack/startup/refused-by-machine.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 const caught = (work: Promise<unknown>) =>
@@ -47,4 +51,21 @@ test('an error caused by a system error is explained by it, and others are bugs'
   expect(asUserError(known)).toBe(known);
   expect(asUserError(new TypeError('x is not a function'))).toBeUndefined();
   expect(asUserError(await caught(writeFile('/nowhere/x', '')))).toBeUndefined();
+});
+
+test.runIf(!isWindows)('a used-up quota is explained, although Node has no name for that error', () => {
+  const errno = -constants.errno.EDQUOT;
+  const code = getSystemErrorName(errno);
+  const error = Object.assign(new Error(`${code}: ${code}, open 'a'`), {
+    errno,
+    code,
+    syscall: 'open',
+    path: 'a',
+  });
+  const explained = { why: 'Your disk quota is used up.', exitCode: 3 };
+  expect(asUserError(error)).toMatchObject(explained);
+  expect(refusedByMachine('node1', [String(error)])).toMatchObject(explained);
+  expect(refusedByMachine('node1', ["OSError: [Errno 122] Disk quota exceeded: 'a'"])).toMatchObject(
+    explained,
+  );
 });
