@@ -2,12 +2,13 @@
  * Builds the bundle and the book, and packs them with the other `files` in package.json.
  *   npm run tarball -- [the folder for it; by default, the clone]
  */
-import { cp, readFile, writeFile } from 'node:fs/promises';
+import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { execa } from 'execa';
 import { bookSource, buildBook } from '../src/book/mdbook/mdbook.ts';
 import { UNBUNDLED_PACKAGES } from '../src/machine/bundle/programs.ts';
 import { createTemporaryFolder, removeFolder } from '../src/machine/files/files.ts';
+import { INVENTORY, writeInventory } from '../src/machine/files/inventory.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 import { buildBundleIfOutdated } from './bundle/build.ts';
 
@@ -19,6 +20,9 @@ const staging = createTemporaryFolder('tarball');
 try {
   const { files } = await npmPack(packagePath(), '--dry-run');
   for (const { path } of files) await cp(packagePath(path), join(staging, path));
+  // Some package managers rewrite package.json while they install, so the inventory doesn't list it.
+  await rm(join(staging, 'package.json'));
+  await writeInventory(staging);
   await writeFile(join(staging, 'package.json'), `${JSON.stringify(await shippedManifest(), null, 2)}\n`);
   const { filename } = await npmPack(staging, '--pack-destination', destination);
   console.log(join(destination, filename));
@@ -50,6 +54,7 @@ async function shippedManifest(): Promise<object> {
   const inlined = all.filter((each) => !unbundled.includes(each));
   return {
     ...manifest,
+    files: [...manifest.files, INVENTORY],
     dependencies: Object.fromEntries(unbundled),
     inlinedDependencies: Object.fromEntries(inlined),
   };

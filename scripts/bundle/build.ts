@@ -18,6 +18,7 @@ import {
 } from '../../src/machine/bundle/programs.ts';
 import { atomicWrite } from '../../src/machine/files/atomic-write.ts';
 import { readText } from '../../src/machine/files/files.ts';
+import { writeInventory } from '../../src/machine/files/inventory.ts';
 import { withLock } from '../../src/machine/files/lock.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { licensesOf } from './licenses.ts';
@@ -79,6 +80,7 @@ async function writeBundle(files: ReadonlyMap<string, string>, sources: string):
     await atomicWrite(packagePath(BUNDLE_FOLDER, name), text, text.startsWith('#!') ? 0o777 : 0o666);
   for (const name of await readdir(packagePath(BUNDLE_FOLDER)))
     if (!files.has(name)) await rm(packagePath(BUNDLE_FOLDER, name), { recursive: true });
+  await writeInventory(packagePath(BUNDLE_FOLDER));
   await atomicWrite(SOURCES_FILE, sources);
 }
 

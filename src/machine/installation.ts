@@ -8,15 +8,20 @@ import { packagePath } from './package-root.ts';
 export function missingPackages(): string[] {
   const manifest = packagePath('package.json');
   const { resolve } = createRequire(manifest);
-  const isInstalled = (name: string) => resolve.paths(name)?.some((folder) => existsSync(join(folder, name)));
+  const isInstalled = (name: string) =>
+    resolve.paths(name)?.some((folder) => existsSync(join(folder, name, 'package.json')));
   const { dependencies } = JSON.parse(readFileSync(manifest, 'utf8'));
   return Object.keys(dependencies).filter((name) => !isInstalled(name));
 }
 
-/** One sentence about how to get them. */
+/** Whether dsc runs in a clone, rather than from its tarball. */
+export function isClone(): boolean {
+  return existsSync(packagePath('src', 'cli'));
+}
+
+/** One sentence about how to get missing packages. */
 export function howToReinstall(): string {
-  const isClone = existsSync(packagePath('src', 'cli'));
-  return isClone
+  return isClone()
     ? `Run npm ci in dsc's clone, ${packagePath()}`
     : 'Install dsc again, as you did the first time.';
 }

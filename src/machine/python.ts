@@ -350,7 +350,7 @@ export function backgroundPython(python: string): string {
 /** Finds an environment that still has all its files, and whose Python is still installed. */
 async function findIntact(name: string): Promise<string | undefined> {
   for (const directory of cacheFolders(name)) {
-    if (!existsSync(interpreter(directory)) || !(await matchesInventory(directory))) continue;
+    if (!existsSync(interpreter(directory)) || !matchesInventory(directory)) continue;
     // After an upgrade in place, as conda makes, the packages are for another version.
     const python = working.get(directory) ?? (await askPython(interpreter(directory)));
     const madeWith = /^version = (\d+\.\d+\.)/m.exec(

@@ -1,11 +1,11 @@
-import { readFile, statfs } from 'node:fs/promises';
+import { access, constants, readFile, statfs } from 'node:fs/promises';
 import { freemem, machine, release, type } from 'node:os';
 import { relative } from 'node:path';
 import { findWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { withLock } from '../../machine/files/lock.ts';
-import { howToReinstall, missingPackages } from '../../machine/installation.ts';
 import { isBundled, packagePath } from '../../machine/package-root.ts';
 import { hasPackages, nodesPython } from '../../machine/python.ts';
+import { selfTest } from '../../machine/self-test.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
@@ -44,7 +44,7 @@ export async function run(options: OptionsOf<'doctor'>, context: Context): Promi
   const findings = [
     good('Version', `${version} on ${type()} ${release()} (${machine()})`),
     good('Node', `${process.version} at ${process.execPath}`),
-    ...installation(),
+    ...selfTest(await workFolder(context.cwd)).map(broken),
     ...(isBundled ? [] : [UNBUNDLED]),
     ...(await docker(options, context)),
     await python(context.cwd),
@@ -70,11 +70,17 @@ async function prepare({ json }: OptionsOf<'doctor'>, context: Context): Promise
   return prepareMachine(context.cwd, progress.step, context.signal).finally(() => progress.stop());
 }
 
-function installation(): Finding[] {
-  const missing = missingPackages();
-  if (missing.length === 0) return [];
-  const text = `dsc needs packages that aren't installed: ${missing.join(', ')}`;
-  return [{ subject: 'Packages', state: 'bad', text, fix: howToReinstall() }];
+/** The course folder, or else the current one, unless nobody would expect to write there. */
+async function workFolder(cwd: string): Promise<string | undefined> {
+  const mayWrite = await access(cwd, constants.W_OK).then(
+    () => true,
+    () => false,
+  );
+  return (await findWorkspace(cwd)) ?? (mayWrite ? cwd : undefined);
+}
+
+function broken({ message, why, fix }: UserError): Finding {
+  return { subject: 'Problem', state: 'bad', text: `${message} ${why ?? ''}`.trim(), ...(fix && { fix }) };
 }
 
 async function docker({ json }: OptionsOf<'doctor'>, context: Context): Promise<Finding[]> {

@@ -1,4 +1,5 @@
 import { withSourcePlaces } from '../../machine/bundle/stack-traces.ts';
+import { selfTest } from '../../machine/self-test.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
@@ -16,11 +17,11 @@ export interface ErrorStyle extends Page {
 
 /**
  * Renders an error for a person: what happened, why, and what to do. With `json`, it's one line for programs.
- * Unexpected errors are reported as bugs in dsc.
+ * An unexpected error is reported as a bug in dsc, unless the machine or the installation is broken.
  */
 export function renderError(thrown: unknown, style: ErrorStyle): string {
   const { paint, verbose } = style;
-  const error = asUserError(thrown) ?? unforeseen(thrown);
+  const error = explain(thrown);
   if (style.json) return JSON.stringify({ error: fields(error) });
   const shown = (path: string) => shownPath(style.cwd, path);
   const lines =
@@ -54,7 +55,18 @@ export function showError(thrown: unknown, context: Context, json = false): void
 }
 
 export function exitCodeOf(thrown: unknown): ExitCode {
-  return asUserError(thrown)?.exitCode ?? ExitCode.internal;
+  return explain(thrown).exitCode;
+}
+
+/** The loop draws the same error many times, and a self-test takes a while. */
+const explained = new Map<unknown, UserError>();
+
+function explain(thrown: unknown): UserError {
+  const known = asUserError(thrown) ?? explained.get(thrown);
+  if (known) return known;
+  const [error = unforeseen(thrown)] = selfTest();
+  explained.set(thrown, error);
+  return error;
 }
 
 function fields(error: UserError): Record<string, string> {

@@ -1,11 +1,11 @@
 /** Finds out in a few ms whether an installation is still as it was installed. */
-import { readdirSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import * as v from 'valibot';
+import { withSlashes } from '../system.ts';
 import { atomicWrite } from './atomic-write.ts';
-import { readCache } from './json-file.ts';
 
-const INVENTORY = 'inventory.json';
+export const INVENTORY = 'inventory.json';
 
 /** Each file's path in the folder, and its size in bytes. */
 const InventorySchema = v.array(v.tuple([v.string(), v.number()]));
@@ -13,7 +13,7 @@ const InventorySchema = v.array(v.tuple([v.string(), v.number()]));
 /** Lists a folder's files in a file of its own. Python's bytecode is left out, because it comes and goes. */
 export async function writeInventory(folder: string): Promise<void> {
   const files = filesIn(folder).filter((file) => !file.endsWith('.pyc'));
-  const inventory = files.map((file) => [relative(folder, file), statSync(file).size]);
+  const inventory = files.map((file) => [withSlashes(relative(folder, file)), statSync(file).size]);
   await atomicWrite(join(folder, INVENTORY), JSON.stringify(inventory));
 }
 
@@ -27,12 +27,12 @@ export function filesIn(folder: string): string[] {
 }
 
 /** Whether the folder has an inventory, and each file in it still has its size. New files don't matter. */
-export async function matchesInventory(folder: string): Promise<boolean> {
-  const inventory = await readCache(join(folder, INVENTORY), InventorySchema);
+export function matchesInventory(folder: string): boolean {
   try {
-    return inventory?.every(([path, size]) => statSync(join(folder, path)).size === size) ?? false;
+    const inventory = v.parse(InventorySchema, JSON.parse(readFileSync(join(folder, INVENTORY), 'utf8')));
+    return inventory.every(([path, size]) => statSync(join(folder, path)).size === size);
   } catch {
-    // A file is gone, or can't be reached.
+    // The inventory is damaged, or a file is gone, or can't be reached.
     return false;
   }
 }

@@ -17,5 +17,5 @@ test.each<[string, (at: (path: string) => string) => Promise<void>, boolean]>([
   await writeTree(folder, { 'lib/web.py': 'import idna', 'lib/__pycache__/web.pyc': 'compiled' });
   await writeInventory(folder);
   await change((path) => join(folder, path));
-  expect(await matchesInventory(folder)).toBe(isIntact);
+  expect(matchesInventory(folder)).toBe(isIntact);
 });
