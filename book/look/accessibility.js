@@ -44,3 +44,6 @@
   link.textContent = 'Skip to the text';
   document.body.prepend(link);
 })();
+
+// A browser that translates the page leaves code and transcripts as they are.
+for (const code of document.querySelectorAll('code')) code.translate = false;

@@ -2,6 +2,7 @@ import { render } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { withNpx } from '../../observe/model/with-npx.ts';
 import type { MeasuredAnswer, PredictionQuestion } from '../../verify/predictions/prediction.ts';
+import { newRoot } from '../widgets/new-root.ts';
 import type { PredictedAction } from './backend.ts';
 import { predict } from './connection.ts';
 
@@ -17,7 +18,7 @@ export function enablePredictions(): void {
     for (const code of box.querySelectorAll('code')) {
       const action = predictedIn(code.textContent);
       if (!action) continue;
-      const root = document.createElement('div');
+      const root = newRoot();
       code.parentElement!.after(root);
       render(<PredictionForm action={action} />, root);
     }

@@ -2,6 +2,7 @@ import { render } from 'preact';
 import { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 import { Announcer } from '../widgets/announcer.ts';
+import { newRoot } from '../widgets/new-root.ts';
 import { ClusterFigure } from './cluster-figure.tsx';
 import type { FigureSetup } from './figure-setup.ts';
 import type { PageIncident } from './incident-form.tsx';
@@ -32,7 +33,7 @@ export async function bringToLife(
   const found = moment && (await runOf(atMoment(setup, moment)).catch(() => undefined));
   const isSame = found !== undefined && lastMessage(found.model) === moment?.after;
   const run = isSame ? found : await runOf(setup);
-  const root = document.createElement('div');
+  const root = newRoot();
   script.before(root);
   figure.classList.add('alive');
   const props = { figure, setup, run, announcer, incident: program.incident };

@@ -2,19 +2,21 @@ import { cp, mkdtemp, realpath, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { WorkspaceBackend } from '../../../src/book/server/panel-backend.ts';
 import { type BookServer, serveBook } from '../../../src/book/server/serve.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import type { BrokenProperty } from '../../../src/verify/outcome.ts';
 import { seriousViolations } from '../../support/accessibility.ts';
 import { launchChromium } from '../../support/chromium.ts';
+import { ELECTION, figure, press, states } from '../../support/cluster-page.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { visit } from '../../support/live-page.ts';
 import { sendWithNewIds } from '../../support/new-ids.ts';
 import type { ReplayOutput, StatusOutput } from '../../support/outputs.ts';
 import { builtBook } from '../../support/rendered-book.ts';
+import { translate } from '../../support/translate.ts';
 
 const CHAPTER = 'fundamentals/02-message-passing.html';
 
@@ -141,5 +143,61 @@ describe('a real cluster beside the chapter', () => {
     await verdict.locator('summary').click();
     expect(await verdict.getByRole('link').getAttribute('href')).toContain(`check=${check.id}`);
     expect(complaints).toEqual([]);
+  });
+
+  test("on a phone, a replay's labels are on the screen", async () => {
+    const viewport = { width: 390, height: 844 };
+    const { page: phone } = await visit(browser, await replayAddress(), { viewport });
+    const timeline = phone.locator('.ui-scroll', { has: phone.locator('.ui-timeline') });
+    expect(await timeline.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+    expect((await phone.locator('.ui-label').first().boundingBox())!.width).toBeGreaterThan(250);
+    await phone.context().close();
+  });
+});
+
+/** Of the check that has failed above. */
+function replayAddress(): Promise<string> {
+  return page.locator('.ui-verdict a').evaluate((link: HTMLAnchorElement) => link.href);
+}
+
+describe('a page that the browser translates', () => {
+  async function translated(url: string): Promise<Page> {
+    const { page } = await visit(browser, url);
+    onTestFinished(async () => {
+      await page.unrouteAll({ behavior: 'ignoreErrors' });
+      await page.context().close();
+    });
+    await translate(page);
+    return page;
+  }
+
+  test('has a translated text, but its code and the panel stay true', async () => {
+    const page = await translated(`${server.url}/${CHAPTER}`);
+    expect(await page.locator('main p > font').count()).toBeGreaterThan(0);
+    expect(await page.locator('code font').count()).toBe(0);
+    await page.getByRole('button', { name: 'Kill node2' }).click();
+    await page.getByText('2 of 3 nodes running').waitFor();
+    await page.getByRole('button', { name: 'Restart node2' }).click();
+    await page.getByText('3 of 3 nodes running').waitFor();
+  });
+
+  test('steps through a replay', async () => {
+    const page = await translated(await replayAddress());
+    await page.getByRole('button', { name: 'First' }).click();
+    await page.getByRole('button', { name: 'Forward' }).click();
+    await page.getByText(/^Step 2 of/).waitFor();
+  });
+
+  test('asks for a prediction', async () => {
+    const page = await translated(`${server.url}/${CHAPTER}`);
+    await page.getByRole('button', { name: 'Predict it here' }).click();
+    await page.getByRole('button', { name: 'Break it, and measure' }).waitFor();
+  });
+
+  test('runs a figure', async () => {
+    const page = await translated(`${server.url}/${ELECTION}`);
+    await figure(page).scrollIntoViewIfNeeded();
+    await press(page, 'Run');
+    await expect.poll(() => states(page)).toContain('leader · term 1');
   });
 });
