@@ -41,16 +41,22 @@ const MAX_SLOW_MESSAGES = 12;
  */
 export function slowLegsAt(messages: readonly MessageEvent[], now: number): Leg[] {
   const legs = messages.flatMap((message) => {
-    const { sentAt, deliveredAt, respondedAt, returnedAt, dueAt, routine } = message;
+    const { sentAt, routine } = message;
     if (routine || now < sentAt) return [];
-    const end = returnedAt ?? respondedAt ?? deliveredAt ?? dueAt ?? sentAt + LOST_AFTER_MS + CROSS_MS;
-    const slowness = Math.max(1, SEEN_FOR_MS / (end - sentAt));
+    const slowness = Math.max(1, SEEN_FOR_MS / (drawnUntil(message) - sentAt));
     const moment = sentAt + (now - sentAt) / slowness;
     return legAt(asOf(message, moment), moment) ?? [];
   });
   return legs
     .slice(-MAX_SLOW_MESSAGES)
     .map((leg) => ({ ...leg, text: shorten(String(leg.text), LONGEST_TEXT) }));
+}
+
+/** When `legAt` stops drawing a message, epoch ms. */
+function drawnUntil({ sentAt, deliveredAt, respondedAt, returnedAt, dueAt, outcome }: MessageEvent): number {
+  const isLost = outcome === 'request-lost' || outcome === 'response-lost';
+  if (isLost) return (respondedAt ?? sentAt) + LOST_AFTER_MS + CROSS_MS;
+  return returnedAt ?? Math.max(respondedAt ?? deliveredAt ?? sentAt, dueAt ?? sentAt);
 }
 
 /** A message as it was at a moment, epoch ms. */

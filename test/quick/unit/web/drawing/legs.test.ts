@@ -77,3 +77,12 @@ test('a long message leaves the nodes that it passes between readable', () => {
   expect(sides[1]![1]).toBeLessThanOrEqual(270 - NODE_RADIUS);
   expect(sides[1]![0]).toBeGreaterThan(sides[0]![0]!);
 });
+
+test.each<[string, Partial<MessageEvent>]>([
+  ['lost its response', { returnedAt: null, outcome: 'response-lost' }],
+  ['was cut off on its way', { ...lost, dueAt: 1 }],
+  ['has a delayed response', { returnedAt: null, outcome: 'waiting', dueAt: 500 }],
+])('a message that %s is drawn, but not for long after its end', (_, fate) => {
+  expect(slowLegsAt([{ ...message, ...fate }], 1_000)).toHaveLength(1);
+  expect(slowLegsAt([{ ...message, ...fate }], 1_300)).toEqual([]);
+});
