@@ -1,5 +1,6 @@
 import {
   type Fields,
+  hasExactly,
   lastSegment,
   type ParsedMessage,
   plainSummary,
@@ -16,6 +17,9 @@ const REPORT = /^\/task\/[^/]+\/\w+$/;
 
 /** The id of a task that the stack's own producer has sent: its name and a UUID. */
 const PRODUCERS_ID = /^producer-[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/;
+
+/** The names of the stack's own workers. */
+const WORKER = /^worker[1-3]$/;
 
 /** Session 2: a broker that leases tasks to workers. */
 export const workqueue = {
@@ -37,10 +41,20 @@ export const workqueue = {
   diagramMs: 6_000,
 } satisfies System<QueueView>;
 
-/** Whether a record is about one of the tasks that the producer sends whenever it starts. */
+/**
+ * Whether a record is about one of the tasks that the producer sends whenever it starts, and has only what the stack's
+ * workers do to it. Their result is its payload, and any error might be a person's.
+ */
 function isProducersTask({ task, ...others }: Fields): boolean {
   const isOurFormat = Object.keys(others).every((name) => name === 'leases' || name === 'completedBy');
-  return isOurFormat && PRODUCERS_ID.test(task?.id) && task.payload?.op === 'echo';
+  if (!isOurFormat || !PRODUCERS_ID.test(task?.id) || !isEcho(task.payload) || 'error' in task) return false;
+  if ('worker' in task && !WORKER.test(task.worker)) return false;
+  const isDone = task.status === 'completed' || 'result' in task;
+  return !isDone || (isEcho(task.result) && task.result.number === task.payload.number);
+}
+
+function isEcho(value: Fields | undefined): boolean {
+  return value?.op === 'echo' && Number.isInteger(value.number) && hasExactly(value, 'op', 'number');
 }
 
 /** Whether a worker has asked for work and hasn't gotten any yet. */

@@ -3,6 +3,8 @@ import { hasNoClientData } from '../../../../src/session/client-data.ts';
 
 const PRODUCERS = { id: 'producer-3f2b8c1e-9a4d-4c6e-8b1f-0d5e7a9c2b41', payload: { op: 'echo', number: 1 } };
 
+const DONE = { ...PRODUCERS, status: 'completed', worker: 'worker1', result: PRODUCERS.payload };
+
 const lines = (records: unknown[]) => records.map((record) => `${JSON.stringify(record)}\n`).join('');
 
 test.each([
@@ -30,10 +32,19 @@ test.each([
   {
     system: 'workqueue',
     file: 'broker.log',
-    own: [{ task: PRODUCERS, leases: 1, completedBy: 'worker1' }],
+    own: [
+      { task: PRODUCERS, leases: 0 },
+      { task: DONE, leases: 1, completedBy: `${DONE.id}:1` },
+    ],
     others: [
       { task: { ...PRODUCERS, id: 'producer-mine' }, leases: 0 },
       { task: PRODUCERS, more: [1] },
+      { task: { ...PRODUCERS, payload: { ...PRODUCERS.payload, note: 'mine' } } },
+      { task: { ...PRODUCERS, worker: 'me' } },
+      { task: { ...PRODUCERS, worker: 'worker1', error: 'mine' } },
+      { task: { ...DONE, result: 'mine' } },
+      { task: { ...DONE, result: { op: 'echo', number: 2 } } },
+      { task: { ...DONE, result: undefined } },
     ],
   },
 ])("in $file, only the nodes' own records can't be from a client", ({ system, file, own, others }) => {
