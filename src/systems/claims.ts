@@ -1,12 +1,12 @@
 /**
- * Two safety properties of Raft and the replicated store (figure 3 of the Raft paper). Both hold over all time, so any
+ * Safety properties of Raft and the replicated store (see figure 3 of the Raft paper). They hold over all time, so any
  * two statements of the nodes can be compared, as long as they're about the same data.
  */
 import { shorten, type Violation } from './display.ts';
-import type { NodeState } from './probe.ts';
+import type { NodeState, Reported } from './probe.ts';
 
-/** Election Safety, and State Machine Safety. */
-export const SAFETY_RULES = ['one-leader', 'one-entry'] as const;
+/** Election Safety, State Machine Safety, and that a node has every entry that it has committed. */
+export const SAFETY_RULES = ['one-leader', 'one-entry', 'commit-in-log'] as const;
 
 export type SafetyRule = (typeof SAFETY_RULES)[number];
 
@@ -17,7 +17,7 @@ export interface Claim {
   subject: number;
   /** All claims about one subject must have the same value. */
   value: string | number;
-  /** The value for people: `node1`, or `roof=slate (term 1) on node1`. */
+  /** The value for people: `node1`, or `roof=slate (term 1)`. */
   words: string;
   /** The node that said it, and what gets a mark. */
   place: Violation['places'][number];
@@ -32,11 +32,14 @@ export interface CommittedEntry {
   hash: number;
 }
 
+/** What screens call a new leader's first entry. */
+export const NO_CHANGE = 'new leader';
+
 /** How many characters of an entry's change a sentence shows. */
 const CHANGE_LENGTH = 28;
 
 /** @param change in words; undefined for a new leader's first entry */
-export function committedEntry(index: number, term: unknown, change = 'no-op'): CommittedEntry {
+export function committedEntry(index: number, term: unknown, change = `"${NO_CHANGE}"`): CommittedEntry {
   return {
     index,
     words: `${shorten(change, CHANGE_LENGTH)} (term ${term})`,
@@ -52,7 +55,20 @@ export function hashOf(text: string): number {
 }
 
 export function commitClaim({ index, words, hash }: CommittedEntry, place: Claim['place']): Claim {
-  return { rule: 'one-entry', subject: index, value: hash, words: `${words} on ${place.node}`, place };
+  return { rule: 'one-entry', subject: index, value: hash, words, place };
+}
+
+/** A node contradicts itself if, in one response, its commit index is beyond the end of its log. */
+export function logEndClaims(node: {
+  name: string;
+  commitIndex?: Reported;
+  lastLogIndex?: Reported;
+}): Claim[] {
+  const { name, commitIndex, lastLogIndex } = node;
+  if (typeof commitIndex !== 'number' || typeof lastLogIndex !== 'number') return [];
+  const claim = { rule: 'commit-in-log', subject: commitIndex, place: { node: name } } as const;
+  const ends = commitIndex > lastLogIndex ? [commitIndex, lastLogIndex] : [];
+  return ends.map((value) => ({ ...claim, value, words: `index ${value}` }));
 }
 
 /** What a node's `GET /health` or its trace says about its role. */
@@ -68,9 +84,13 @@ export function leaderClaims(nodes: readonly NodeRole[]): Claim[] {
 
 /** The sentence for two claims that contradict each other. */
 export function conflictWords(earlier: Claim, later: Claim): string {
-  const { rule, subject } = later;
+  const { rule, subject, place } = later;
   if (rule === 'one-leader') return `${earlier.words} and ${later.words} both led in term ${subject}.`;
-  return `Two entries were committed at index ${subject}: ${earlier.words}, and ${later.words}.`;
+  if (rule === 'commit-in-log')
+    return `${place.node} had committed up to ${earlier.words}, but its log ended at ${later.words}.`;
+  if (earlier.place.node === place.node)
+    return `${place.node} committed two entries at index ${subject}: first ${earlier.words}, and later ${later.words}.`;
+  return `Two entries were committed at index ${subject}: ${earlier.words} on ${earlier.place.node}, and ${later.words} on ${place.node}.`;
 }
 
 /** The claims that another one contradicts. */

@@ -11,7 +11,7 @@ export function violationText(violation: Violation): string {
 }
 
 function textOf(violation: Violation, timeWords?: TimeWords): string {
-  return `${violationWords(violation, timeWords)} ${unbroken(`Read: ${asTyped(bookCommand(violation.chapter))}`)}`;
+  return `${asTyped(violationWords(violation, timeWords))} ${unbroken(`Read: ${asTyped(bookCommand(violation.chapter))}`)}`;
 }
 
 /** Broken rules in lines of at most `width` columns. Nothing else has a red background. */

@@ -32,7 +32,12 @@ export function violationsIn({ cluster, nodes, view, safetyViolations }: Evidenc
 /** Turns epoch ms into a time as a screen shows it: `12:00:03`, or `344 ms`. */
 export type TimeWords = (at: number) => string;
 
-/** `✖ Broken rule, seen at 12:00:03: node1 and node3 both led in term 4.` */
-export function violationWords({ text, at }: Violation, timeWords: TimeWords = timeOfDay): string {
-  return `${SIGNS.violation} Broken rule${at === undefined ? '' : `, seen at ${timeWords(at)}`}: ${text}`;
+/**
+ * `✖ Broken rule, seen at 12:00:03: node1 and node3 both led in term 4.`
+ * @param timeWords the clock of a replay or a figure. Without it, the mark is about live nodes, and says how to clear it.
+ */
+export function violationWords({ text, at }: Violation, timeWords?: TimeWords): string {
+  const when = at === undefined ? '' : `, seen at ${(timeWords ?? timeOfDay)(at)}`;
+  const remedy = timeWords ? '' : ' To clear it, run dsc chaos restart all --wipe.';
+  return `${SIGNS.violation} Broken rule${when}: ${text}${remedy}`;
 }

@@ -1,3 +1,4 @@
+import { logEndClaims } from '../claims.ts';
 import { clientSummary } from '../key-value.ts';
 import { hasExactly } from '../message.ts';
 import { ROLES, roleWords } from '../probe.ts';
@@ -39,8 +40,9 @@ export const consensus = {
     chapters: {
       'one-leader': 'consensus/13-raft-leader-election.md#one-vote-a-term',
       'one-entry': 'consensus/14-log-replication.md#when-is-an-entry-committed',
+      'commit-in-log': 'consensus/14-log-replication.md#when-is-an-entry-committed',
     },
-    commits: commitClaims,
+    commits: (view) => [...commitClaims(view), ...view.nodes.flatMap(logEndClaims)],
   },
   violations: indexesOutOfOrder,
   table: raftTable,

@@ -1,3 +1,4 @@
+import { NO_CHANGE } from '../claims.ts';
 import {
   type EntryMark,
   isViolatedAt,
@@ -100,9 +101,9 @@ function entryWords({ position, index = UNKNOWN, term = UNKNOWN, command }: Raft
   const isInPlace = index === position;
   const misplaced = isInPlace ? '' : `, index ${index}`;
   return {
-    text: command ?? 'new leader',
+    text: command ?? NO_CHANGE,
     about: isInPlace ? `term ${term}` : `index ${index}`,
-    brief: `${shorten(command ?? 'no-op', BRIEF_LENGTH)} (${term}${misplaced})`,
+    brief: `${shorten(command ?? NO_CHANGE, BRIEF_LENGTH)} (${term}${misplaced})`,
     title: `Entry ${index}, term ${term}: ${command ?? 'no command'}${isFinal ? ', committed' : ''}`,
   };
 }

@@ -1,4 +1,11 @@
-import { type Claim, type CommittedEntry, commitClaim, committedEntry, hashOf } from '../claims.ts';
+import {
+  type Claim,
+  type CommittedEntry,
+  commitClaim,
+  committedEntry,
+  hashOf,
+  logEndClaims,
+} from '../claims.ts';
 import { SIGNS, type SystemTable, UNKNOWN, type Violation } from '../display.ts';
 import { changeWords, type Held } from '../key-value.ts';
 import type { Fields } from '../message.ts';
@@ -153,9 +160,10 @@ function certainPartOf(journal: readonly Fields[], term: unknown): Fields[] {
 
 /** Committed entries never change, so it doesn't matter when each was read. */
 export function commitClaims({ nodes }: ReplicasView): Claim[] {
-  return nodes.flatMap(({ name, applied = [] }) =>
+  const entries = nodes.flatMap(({ name, applied = [] }) =>
     applied.map((entry) => commitClaim(entry, { node: name, at: entry.key })),
   );
+  return [...entries, ...nodes.flatMap(logEndClaims)];
 }
 
 /** How far along each copy is, and what a read from it can miss. The list of nodes already has their roles. */

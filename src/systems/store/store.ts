@@ -46,6 +46,7 @@ export const store = {
     chapters: {
       'one-leader': 'data-store/06-replication.md#who-next',
       'one-entry': 'data-store/06-replication.md#when-may-i-say-done',
+      'commit-in-log': 'data-store/06-replication.md#when-may-i-say-done',
     },
     // On a ring, a copy may be behind, or in conflict with another.
     commits: (view) => (view.kind === 'replicas' ? commitClaims(view) : []),

@@ -1,4 +1,5 @@
 import { type TimeWords, violationWords } from '../../observe/model/violations.ts';
+import { withNpx } from '../../observe/model/with-npx.ts';
 import type { Violation } from '../../systems/display.ts';
 import { pageOf } from './page-of.ts';
 
@@ -14,7 +15,8 @@ export function BrokenRules({
     <div class="ui-violations" aria-live="polite">
       {violations.map((violation) => (
         <p key={violation.text}>
-          {violationWords(violation, timeWords)} <a href={pageOf(violation.chapter)}>Read about the rule</a>
+          {withNpx(violationWords(violation, timeWords))}{' '}
+          <a href={pageOf(violation.chapter)}>Read about the rule</a>
         </p>
       ))}
     </div>

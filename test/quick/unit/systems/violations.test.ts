@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { systemLines } from '../../../../src/cli/top/system-lines.ts';
 import type { NodeView } from '../../../../src/observe/model/node-view.ts';
 import { SafetyRecord } from '../../../../src/observe/model/safety-record.ts';
-import { violationsIn } from '../../../../src/observe/model/violations.ts';
+import { violationsIn, violationWords } from '../../../../src/observe/model/violations.ts';
+import { commitClaim, committedEntry, conflictWords } from '../../../../src/systems/claims.ts';
 import type { Asker, NodeState } from '../../../../src/systems/probe.ts';
 import { systemNamed } from '../../../../src/systems/systems.ts';
 
@@ -206,4 +207,28 @@ test('the queue: a task that the broker lists twice is shown twice, but one that
     'pending 2 a a',
     'processing 1 b',
   ]);
+});
+
+test.each([
+  ['store', 4, (commitIndex: number) => replica(commitIndex, ['a', 1])],
+  ['consensus', 9, (commitIndex: number) => raftNode(commitIndex, [[1, 1]])],
+])('%s: a commit index beyond the end of a log is a proof by itself', async (system, session, node) => {
+  expect((await screenOf(system, session, { node1: node(1) })).sentences).toEqual([]);
+  expect((await screenOf(system, session, { node1: node(26) })).sentences).toEqual([
+    'node1 had committed up to index 26, but its log ended at index 1.',
+  ]);
+});
+
+test('a node that replaces a committed entry is named once, and its entries as the screens name them', () => {
+  const claim = (term: number, change?: string) =>
+    commitClaim(committedEntry(2, term, change), { node: 'node1' });
+  expect(conflictWords(claim(3, 'x=1'), claim(6))).toBe(
+    'node1 committed two entries at index 2: first x=1 (term 3), and later "new leader" (term 6).',
+  );
+});
+
+test('a mark says how to clear it, except in a replay or a figure', () => {
+  const violation = { text: 'Oops.', chapter: '', places: [] };
+  expect(violationWords(violation)).toContain('dsc chaos restart all --wipe');
+  expect(violationWords(violation, String)).toBe('✖ Broken rule: Oops.');
 });
