@@ -18,7 +18,7 @@ export interface UserErrorOptions {
   /** Stable kebab-case name for programs that read `--json`. */
   code: string;
   /** Why it happened, in one sentence. */
-  why?: string;
+  why?: string | undefined;
   /** What to do next: a command to copy, or one sentence. */
   fix?: string;
   exitCode?: ExitCode;

@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import {
   type AnyLanguage,
   LANGUAGE_NAMES,
@@ -14,17 +14,20 @@ import { sessionLanguages } from '../course/workspace/session-languages.ts';
 import { GUIDED, trackOf } from '../course/workspace/track.ts';
 import {
   codeFolder,
+  courseFolderOf,
   findWorkspace,
   projectName,
   requireWorkspace,
   stateFolder,
 } from '../course/workspace/workspace.ts';
+import { rethrowIfBug } from '../machine/bugs.ts';
 import { createCodeFolder } from '../machine/files/cache-folder.ts';
 import { isLocked } from '../machine/files/lock.ts';
 import { packagePath } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import type { Observed } from '../observe/live/stack-observer.ts';
 import { reopenRuntime } from '../stack/choose-runtime.ts';
+import { registeredStacks } from '../stack/registry.ts';
 import type { Placement, Report, Runtime } from '../stack/runtime.ts';
 import { runningLanguages } from '../stack/session-stack.ts';
 import { nodesStopped, Stack } from '../stack/stack.ts';
@@ -123,6 +126,20 @@ export async function findObserved(workspace: string): Promise<Observed | undefi
   return stack && { ...target, stack, languages: runningLanguages(stack, target.languages) };
 }
 
+/** Sentences about the nodes that run in the course's other folders, such as a project's. Undefined if there are none. */
+export async function nodesElsewhere(workspace: string): Promise<string | undefined> {
+  const sentences: string[] = [];
+  for (const { home } of await registeredStacks()) {
+    const folder = dirname(home);
+    if (folder === workspace || courseFolderOf(folder) !== courseFolderOf(workspace)) continue;
+    const isGone = openStack(home).then((stack) => stack?.isGone() ?? true);
+    // Another folder's problems mustn't stop this command.
+    if ((await isGone.catch(rethrowIfBug)) !== false) continue;
+    sentences.push(`Nodes are still running in ${folder}. To stop them, run dsc stop in that folder.`);
+  }
+  return sentences.join(' ') || undefined;
+}
+
 /** @throws UserError if no stack is running */
 export async function requireStack(cwd: string): Promise<{ target: SessionTarget; stack: Stack }> {
   const target = await findTarget(cwd);
@@ -146,7 +163,8 @@ export async function requireStack(cwd: string): Promise<{ target: SessionTarget
   const fix = isEmpty
     ? `Your program is empty. Run npx dsc to begin, or try ours: ${start} --solution`
     : start;
-  throw new UserError('No nodes are running here.', { code: 'no-stack', fix });
+  const elsewhere = await nodesElsewhere(target.workspace);
+  throw new UserError('No nodes are running here.', { code: 'no-stack', why: elsewhere, fix });
 }
 
 /**

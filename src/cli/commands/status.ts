@@ -6,7 +6,7 @@ import { violationsNow } from '../../observe/live/stack-observer.ts';
 import { roleIn } from '../../observe/model/known-nodes.ts';
 import { leaderWords, moreIn } from '../../observe/model/node-view.ts';
 import { checkDeployment, type Deployment } from '../../session/deployment.ts';
-import { requireStack, type SessionTarget } from '../../session/session-target.ts';
+import { nodesElsewhere, requireStack, type SessionTarget } from '../../session/session-target.ts';
 import { changedSettings } from '../../session/settings.ts';
 import type { Environments, NodeStatus } from '../../stack/bare-stack.ts';
 import type { FaultInForce } from '../../stack/faults/in-force.ts';
@@ -83,6 +83,8 @@ export async function run(options: OptionsOf<'status'>, context: Context): Promi
   if (remedies.length > 0) context.say('', ...remedies);
   const notes = [...(outdated ? [inOneLine(outdated)] : []), ...codeNotes(code)];
   for (const note of notes) context.print('', paint.yellow(paragraph('', note, context.width)));
+  const elsewhere = await nodesElsewhere(target.workspace);
+  if (elsewhere) context.say('', elsewhere);
   if (deployment) context.print(...wrapProse(deploymentTexts(deployment, target), context.width));
   return ExitCode.ok;
 }

@@ -5,7 +5,7 @@ import { findWorkspace, requireWorkspace, stateFolder } from '../../course/works
 import { removeFolder } from '../../machine/files/files.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode } from '../../machine/user-error.ts';
-import { findDockerProject, findTarget, openStack } from '../../session/session-target.ts';
+import { findDockerProject, findTarget, nodesElsewhere, openStack } from '../../session/session-target.ts';
 import { registeredStacks } from '../../stack/registry.ts';
 import { removeAllStacks, removeRemains } from '../../stack/remove-stacks.ts';
 import { deletionNotice } from '../../stack/unrecognized-data.ts';
@@ -25,12 +25,15 @@ export async function run(options: OptionsOf<'stop'>, context: Context): Promise
   const progress = await ProgressLine.create(context, options.json);
   const stopping = options.all ? stopAll(progress) : stopHere(context, progress);
   const stopped = await stopping.finally(() => progress.stop());
-  if (options.json) context.print(JSON.stringify({ stopped, warning: deleted }));
-  else if (stopped.length === 0 && deleted) context.say(`No nodes were running here. ${deleted}`);
+  const elsewhere = workspace && (await nodesElsewhere(workspace));
+  const warning = [deleted, elsewhere].filter(Boolean).join(' ') || undefined;
+  if (options.json) context.print(JSON.stringify({ stopped, warning }));
+  else if (stopped.length === 0 && warning) context.say(`No nodes were running here. ${warning}`);
   else if (stopped.length === 0)
     context.print(book ? 'Stopped the book. No nodes were running.' : 'Nothing was running.');
   else if (options.all) context.say(`Stopped ${stopped.join(', ')}, and deleted the nodes' data.`);
   else context.say('Stopped your nodes, and deleted their data. Your code is still there.');
+  if (!options.json && stopped.length > 0 && elsewhere) context.say(elsewhere);
   return ExitCode.ok;
 }
 

@@ -54,6 +54,21 @@ test('a renamed course folder keeps its nodes, a copy gets its own, and deleting
   expect(existsSync(moved)).toBe(false);
 });
 
+test("start, status, and stop name the nodes that run in the course's other folders", async () => {
+  const { workspace } = await startedCourse();
+  const project = join(workspace, 'from-scratch');
+  const said = async (words: string[], cwd: string) => {
+    const { stdout, stderr } = await run(words, cwd);
+    return (stdout + stderr).replace(/\s+/g, ' ');
+  };
+  const runningIn = (folder: string) => `Nodes are still running in ${folder}. To stop them`;
+  expect(await said([...START, '--from-scratch', '--solution'], workspace)).toContain(runningIn(workspace));
+  for (const command of ['status', 'stop', 'stop', 'status'])
+    expect(await said([command], workspace)).toContain(runningIn(project));
+  expect(await said(['stop'], project)).not.toContain('still running');
+  expect(await said(['stop'], workspace)).toBe('Nothing was running.');
+});
+
 test('only dsc start and dsc stop delete data from another machine, and they say so', async () => {
   const { workspace } = await startedCourse();
   const record = join(workspace, '.dsc', 'stack.json');
