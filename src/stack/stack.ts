@@ -3,6 +3,7 @@ import { basename, dirname } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import { serviceNames } from '../course/workspace/compose-folder.ts';
+import { rethrowIfBug } from '../machine/bugs.ts';
 import { cacheFolder } from '../machine/files/cache-folder.ts';
 import { ifMissing } from '../machine/files/if-missing.ts';
 import { isLocked, type LockOptions, type Waiting, waitForHolder, withLock } from '../machine/files/lock.ts';
@@ -315,7 +316,11 @@ export class Stack extends BareStack {
     await Promise.all(names.map((name) => this.wipeData(name)));
     this.afterWipe(names);
     // A node that keeps its data can copy it back to the others.
-    if (this.services.every((name) => names.includes(name))) this.#state.ranOnData = [];
+    if (this.services.every((name) => names.includes(name))) {
+      this.#state.ranOnData = [];
+      // So can a delayed message. The wipe works even if the proxy is gone, or from another version.
+      await this.proxy.dropDelayed().catch(rethrowIfBug);
+    }
     await this.save();
   }
 

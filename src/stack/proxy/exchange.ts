@@ -58,7 +58,8 @@ export class Exchange {
       return this.#breakCaller('reset');
     }
     if (action === 'hold-request') await this.#hold('held');
-    await this.#travel(effect, this.#draws.request, 'delayed', from, to);
+    const end = await this.#travel(effect, this.#draws.request, 'delayed', from, to);
+    if (end === 'dropped') return this.#lose('request', 'lost');
     if (faults.isCut(from, to)) return this.#lose('request', 'cut');
     if (action === 'fake-peer') return this.#askFakePeer();
     await this.#askCallee(action === 'duplicate');
@@ -161,9 +162,9 @@ export class Exchange {
     this.#message.faults[index] = `${what} for ${Math.round(now() - began)} ms`;
   }
 
-  async #travel({ delayMs }: Effect, draws: Draws, what: string, from: string, to: string): Promise<void> {
+  async #travel({ delayMs }: Effect, draws: Draws, what: string, from: string, to: string) {
     const ms = this.#network.travelMs(draws.travel) + delayMs;
-    if (ms <= 0) return;
+    if (ms <= 0) return 'elapsed';
     const began = now();
     const index = this.#message.faults.length;
     this.#message.dueAt = began + ms;
@@ -171,9 +172,11 @@ export class Exchange {
       this.#message.faults.push(`${what} ${Math.round(delayMs)} ms`);
       this.#message.delayMs = Math.max(this.#message.delayMs, Math.round(delayMs));
     }
-    if ((await this.#network.pauses.delay(ms, from, to)) === 'elapsed') return;
+    const end = await this.#network.pauses.delay(ms, from, to);
+    if (end === 'elapsed') return end;
     this.#message.dueAt = now();
     if (delayMs > 0) this.#message.faults[index] = `${what} ${Math.round(this.#message.dueAt - began)} ms`;
+    return end;
   }
 
   /** Loses the request or the response, so that the caller waits in vain. */

@@ -33,6 +33,9 @@ export const PROCEDURES = {
   /** Removes a fault's rules. Other faults on the same links stay active. */
   undo: ({ network }, fault: string) => network.undo(fault),
 
+  /** Loses the delayed requests that are on their way. All faults stay active. */
+  dropDelayed: ({ network }) => network.pauses.dropDelayed(),
+
   addInterceptor: ({ network }, added: Interceptor) => ({ id: network.faults.setInterceptor(added).id }),
 
   /** The interceptors that can still catch a message, oldest first. */
