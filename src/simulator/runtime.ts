@@ -5,6 +5,7 @@ import { Network } from '../stack/proxy/network.ts';
 import type { ProxyMessage } from '../stack/proxy/protocol.ts';
 import { createProxy } from '../stack/proxy/proxy.ts';
 import type { ListenAddress, LogLine, LogOptions, NodeState, Placement, Runtime } from '../stack/runtime.ts';
+import { splitOffTrace } from '../stack/split-trace.ts';
 import { EPOCH } from './world/clock.ts';
 import type { SimulatedProcess } from './world/process.ts';
 import type { World } from './world/world.ts';
@@ -109,7 +110,8 @@ export class SimulatedRuntime implements Runtime {
   /** What has happened in the run so far. */
   recording(): Recording {
     const messages = this.#network?.record.after(0) ?? [];
-    return { messages, output: Object.fromEntries(this.outputs), states: this.changes };
+    const output = [...this.outputs].map(([node, lines]) => [node, lines.flatMap(splitOffTrace)]);
+    return { messages, output: Object.fromEntries(output), states: this.changes };
   }
 
   async start(_model: unknown, service: SimulatedService, placement: Placement): Promise<void> {

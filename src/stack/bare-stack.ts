@@ -7,6 +7,7 @@ import { instrumented } from './links.ts';
 import { type ProxyClient, ProxyOutdated, proxyClient } from './proxy/client.ts';
 import type { Disk, LogLine, LogOptions, NodeState, Placement, Runtime, RuntimeName } from './runtime.ts';
 import { NO_PORT, type Output, outputFromNow } from './runtime.ts';
+import { splitOffTrace } from './split-trace.ts';
 import { type CodeError, findCodeError } from './startup/code-error.ts';
 import type { StartingNode } from './startup/explain-failure.ts';
 import { floodOf } from './startup/flood.ts';
@@ -192,9 +193,10 @@ export class BareStack {
     );
   }
 
-  logs(name: string, options: LogOptions = {}): AsyncIterable<LogLine> {
+  async *logs(name: string, options: LogOptions = {}): AsyncIterable<LogLine> {
     this.url(name);
-    return this.runtime.logs(name, options);
+    for await (const line of this.runtime.logs(name, options))
+      yield* splitOffTrace(line.text).map((text) => ({ ...line, text }));
   }
 
   /** What a node prints from now on, across restarts. */

@@ -1,5 +1,6 @@
 import * as v from 'valibot';
 import type { ComposeModel, Service } from './compose/model.ts';
+import { splitOffTrace } from './split-trace.ts';
 import type { ImageProblem } from './startup/image-problem.ts';
 
 /** dsc itself uses `simulated`, for verdicts in virtual time. Users choose between the others. */
@@ -230,5 +231,5 @@ export async function outputFromNow(
   service: string,
 ): Promise<Output> {
   const mark = await runtime.markLog(service);
-  return () => runtime.printedSince(service, mark);
+  return async () => (await runtime.printedSince(service, mark)).flatMap(splitOffTrace);
 }

@@ -1,6 +1,6 @@
 /** Compares what the panel and `dsc top` say with what the nodes say: with data, faults, and bugs. */
 import { randomInt } from 'node:crypto';
-import { readFile, writeFile } from 'node:fs/promises';
+import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Chalk } from 'chalk';
 import { expect, onTestFinished, test } from 'vitest';
@@ -20,6 +20,7 @@ import { leaderAmong } from '../../../src/session/faults/choose-victim.ts';
 import { requireStack } from '../../../src/session/session-target.ts';
 import type { NodeStatus } from '../../../src/stack/bare-stack.ts';
 import { FROM_DSC, httpRequest } from '../../../src/stack/http.ts';
+import { HEADINGS, type LogOptions } from '../../../src/stack/runtime.ts';
 import type { Stack } from '../../../src/stack/stack.ts';
 import { chatClient } from '../../../src/systems/chat/client.ts';
 import { CLIENT } from '../../../src/systems/events.ts';
@@ -121,7 +122,7 @@ const raft: Case = {
     const entries = [...columns].flatMap(([, position]) => {
       if (Number(position) > log.length) return [];
       const { index, term, command } = log[Number(position) - 1];
-      const words = command ? `${command.key}=${command.value}` : 'no-op';
+      const words = command ? `${command.key}=${command.value}` : 'new leader';
       const misplaced = index === Number(position) ? '' : `, index ${index}`;
       return ` [≠✖]?${words} \\(${term}${misplaced}\\)${Number(position) === commitIndex ? '\\|' : ''}`;
     });
@@ -335,6 +336,34 @@ test('a commit that a wipe has lost stays marked, also in dsc status, until all 
   await run(`chaos restart ${behind}`);
   expect(await inStatus()).toEqual([]);
   await expect.poll(() => violationsIn(model)).toEqual([]);
+});
+
+test('a wipe of all nodes loses the delayed messages, and a screen that opens later dates it correctly', async () => {
+  const { run, stack } = await watch(1);
+  await run('chaos delay 60s');
+  await run('call node1 POST /send to=node2 type=add data.n:=1 deadlineMs:=100');
+  await run('chaos restart all --wipe');
+  const outcomes = async () => (await stack.proxy.messages(0)).map(({ outcome }) => outcome);
+  await expect.poll(async () => new Set(await outcomes())).toEqual(new Set(['request-lost']));
+  expect(await stack.faults.inForce()).toHaveLength(1);
+
+  const timeOfWipe = async (options: LogOptions) => {
+    for await (const { text, at } of stack.logs('node1', options))
+      if (text.includes(HEADINGS.wiped)) return at;
+    return null;
+  };
+  await expect.poll(() => timeOfWipe({})).not.toBeNull();
+  expect(await timeOfWipe({ follow: true })).toBe(await timeOfWipe({}));
+});
+
+test("a trace isn't lost if the node has printed something without a newline", async () => {
+  const { run, stack, model } = await watch(1);
+  const trace = JSON.stringify({ ts: 1.5, node: 'node1', event: 'state', status: 'fine' });
+  const output = await stack.outputFromNow('node1');
+  await appendFile(join(stack.home, 'logs', 'node1.log'), `half a line${trace}\n`);
+  expect(await output()).toEqual(['half a line', trace]);
+  expect((await run('logs node1')).stdout).toMatch(/half a line\n.* state status="fine"/);
+  await expect.poll(() => model.lines.at(-1)).toMatchObject({ trace: 'state', at: 1.5 });
 });
 
 /** Long enough for two or three faults. It's done before and after a wipe. */
