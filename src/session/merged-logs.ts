@@ -70,6 +70,7 @@ export class IdleTraffic {
   readonly #types: readonly string[];
   #lines = 0;
   #unanswered = 0;
+  #last: LogLine | undefined;
 
   /** @param system see `Lesson.system` */
   constructor(system: string) {
@@ -77,22 +78,26 @@ export class IdleTraffic {
   }
 
   /** Counts the line if it's such a trace. @returns whether it is */
-  take({ text, afterGap }: LogLine): boolean {
+  take(line: LogLine): boolean {
+    const { text, afterGap } = line;
     const trace = parseTrace(text);
     if (afterGap || !trace?.msg || !MESSAGE_EVENTS.includes(trace.event)) return false;
     if (trace.msg.from === 'client' || !this.#types.includes(String(trace.msg.type))) return false;
     this.#lines += 1;
+    this.#last = line;
     if (trace.event === 'timeout') this.#unanswered += 1;
     return true;
   }
 
-  /** A heading for the lines that were counted since the last call; undefined if there are none. */
-  flush(): string | undefined {
+  /** A heading for the lines that were counted since the last call, or the line itself if there's only one. */
+  flush(): string | LogLine | undefined {
     if (this.#lines === 0) return undefined;
-    const lines = this.#lines === 1 ? '1 line' : `${this.#lines} lines`;
+    const lines = this.#lines;
     const unanswered = this.#unanswered > 0 ? ` (${this.#unanswered} unanswered)` : '';
     this.#lines = 0;
     this.#unanswered = 0;
-    return logHeading(`${lines} of routine traffic${unanswered}; see --verbose`);
+    return lines === 1
+      ? this.#last
+      : logHeading(`${lines} lines of routine traffic${unanswered}; see --verbose`);
   }
 }

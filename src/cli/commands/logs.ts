@@ -29,26 +29,28 @@ export async function run(options: OptionsOf<'logs'>, context: Context): Promise
   const width = Math.max(...nodes.map((node) => node.length));
   const filter = new CheckOutputFilter(() => isLentNow(target.home));
   const idle = new IdleTraffic(target.lesson.system);
-  const showCount = () => {
-    const count = idle.flush();
-    if (count) context.print(paint.dim(count));
+  const print = ({ node, text, afterGap }: LogLine) => {
+    const name = nameColor(paint, nodes.indexOf(node))(node.padEnd(width));
+    if (afterGap) context.print(`${name} | ${paint.dim('... some output was left out ...')}`);
+    context.print(`${name} | ${readable(text)}`);
+  };
+  const showIdle = () => {
+    const counted = idle.flush();
+    if (typeof counted === 'string') context.print(paint.dim(counted));
+    else if (counted) print(counted);
   };
   const show = async (line: LogLine) => {
     const shown = verbose ? line : filter.take(line);
     if (!shown || (!verbose && shown !== 'folded' && idle.take(shown))) return;
-    showCount();
+    showIdle();
     if (shown === 'folded') context.print(paint.dim(FOLDED));
-    else {
-      const name = nameColor(paint, nodes.indexOf(shown.node))(shown.node.padEnd(width));
-      if (shown.afterGap) context.print(`${name} | ${paint.dim('... some output was left out ...')}`);
-      context.print(`${name} | ${readable(shown.text)}`);
-    }
+    else print(shown);
     if ((context.stdout as Writable).writableNeedDrain) await once(context.stdout, 'drain');
   };
 
   const earlier = await Promise.all(nodes.map((node) => collect(stack.logs(node))));
   for (const line of mergeByTime(earlier)) await show(line);
-  showCount();
+  showIdle();
   const follow = async (node: string, index: number) => {
     let alreadyShown = earlier[index]!.length;
     for await (const line of stack.logs(node, { follow: true, signal: context.signal })) {
@@ -57,7 +59,7 @@ export async function run(options: OptionsOf<'logs'>, context: Context): Promise
     }
   };
   if (options.follow) await Promise.all(nodes.map(follow));
-  showCount();
+  showIdle();
   return ExitCode.ok;
 }
 

@@ -58,6 +58,9 @@ test("idle traffic is counted, but not a client's request, another message, or a
   expect([...routine, ...others].filter((text) => !idle.take(line('a', 1, text)))).toEqual(others);
   expect(idle.flush()).toContain('3 lines of routine traffic (1 unanswered)');
   expect(idle.flush()).toBeUndefined();
+  // A count would be no shorter than a single line.
+  idle.take(line('a', 1, routine[0]!));
+  expect(idle.flush()).toEqual(line('a', 1, routine[0]!));
 });
 
 test("after a gap, the stack's record says whether the checks have the node", () => {
