@@ -188,7 +188,9 @@ export class ClusterModel {
     }
     for (const fault of before) {
       if (showsInState(fault) || isIn(faults, fault)) continue;
-      this.#mark(at, undefined, 'healed', `Healed: ${fault.what}`, fault);
+      // A planned loss also ends when it happens.
+      const ending = fault.kind === 'lose-reply' ? 'No longer in force' : 'Healed';
+      this.#mark(at, undefined, 'healed', `${ending}: ${fault.what}`, fault);
     }
   }
 

@@ -18,6 +18,7 @@ const CONNECTION = {
 export class LiveCluster {
   readonly announcer = new Announcer();
   readonly model = new WorkspaceModel((text, at, subject) => {
+    if (this.#healing.delete(subject)) return;
     const isAsked = this.model.faults.some(({ id, kind }) => id === subject && kind === this.#asked);
     if (isAsked) this.#asked = undefined;
     // When a page opens, earlier events aren't news anymore.
@@ -31,6 +32,8 @@ export class LiveCluster {
   lagMs = 0;
   /** The kind of fault that the reader has just asked for. The server's response announces it. */
   #asked: string | undefined;
+  /** The ids of the faults that the reader has asked to heal. The response announces that, too. */
+  #healing = new Set<string | undefined>();
   /** Epoch ms; infinite until the first events arrive. */
   #newsSince = Number.POSITIVE_INFINITY;
   /** How far the server's clock is behind ours, ms. The server might be on another machine, behind a tunnel. */
@@ -49,6 +52,7 @@ export class LiveCluster {
       (state) => {
         this.problem = CONNECTION[state];
         this.isCutOff = state !== 'open';
+        if (this.isCutOff) this.announcer.clear();
       },
     );
   }
@@ -56,11 +60,13 @@ export class LiveCluster {
   readonly act: OnFault = async (what, args = []) => {
     this.problem = undefined;
     this.#asked = what;
+    if (what === 'heal') this.#healing = new Set(this.model.faults.map(({ id }) => id));
     try {
       const did = await act({ do: what, args });
       if (did) this.announcer.say(did, 'action');
     } catch (error) {
       this.#asked = undefined;
+      this.#healing.clear();
       this.problem = error instanceof Refused ? error : new Refused((error as Error).message);
     }
   };
@@ -71,7 +77,10 @@ export class LiveCluster {
       this.#skewMs = Date.now() - sentAt;
     }
     this.model.leftOut += dropped;
-    for (const event of events) this.model.handle(event);
+    for (const event of events) {
+      if (event.type === 'cluster' && !event.cluster) this.announcer.clear();
+      this.model.handle(event);
+    }
     this.lagMs = this.now - sentAt;
   }
 }

@@ -22,7 +22,14 @@ export class Announcer {
     this.#timer ??= setTimeout(() => this.#speak(), this.region.current?.textContent ? PAUSE_MS : 50);
   }
 
+  /** Takes back what it has said, or was about to say. */
+  clear(): void {
+    this.#waiting.clear();
+    this.#speak();
+  }
+
   #speak(): void {
+    clearTimeout(this.#timer);
     this.#timer = undefined;
     this.region.current!.textContent = [...this.#waiting.values()].slice(-MAX_AT_ONCE).join(' ');
     this.#waiting.clear();

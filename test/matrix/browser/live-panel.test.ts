@@ -12,7 +12,7 @@ import type { NodesEvent } from '../../../src/observe/model/events.ts';
 import { contrastViolations, seriousViolations } from '../../support/accessibility.ts';
 import { PANEL_PARTS, type Visit, visit } from '../../support/live-page.ts';
 import { MadeUpCluster } from '../../support/made-up-cluster.ts';
-import { madeUpEvents, madeUpMessage, type SystemKind } from '../../support/made-up-events.ts';
+import { madeUpEvents, madeUpFault, madeUpMessage, type SystemKind } from '../../support/made-up-events.ts';
 import { drawn } from '../../support/read-book.ts';
 import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 
@@ -264,6 +264,23 @@ describe('the panel', () => {
     });
     cluster.emit(nodes('node3', 'node2'));
     await expect.poll(() => news.textContent()).toContain('node2 is dead. node3 leads in term 7');
+  });
+
+  test('announces a healed fault once, and nothing about nodes that have stopped', async () => {
+    const faults = [madeUpFault({ kind: 'isolate', node: 'node3' }, 1)];
+    cluster.begin([...madeUpEvents('raft', 1), { type: 'faults', at: 1, faults }]);
+    const page = await read();
+    const news = () => page.locator('.ui-news').textContent();
+    await page.getByRole('button', { name: 'Heal' }).click();
+    await expect.poll(() => cluster.acts).toHaveLength(1);
+    const note = (text: string) => ({ type: 'note', at: Date.now(), kind: 'note', text }) as const;
+    cluster.emit({ type: 'faults', at: Date.now(), faults: [] });
+    cluster.emit(note('The end'));
+    await expect.poll(news).toContain('The end');
+    expect(await news()).not.toContain('Healed');
+    cluster.emit(note('node1 leads'));
+    cluster.emit({ type: 'cluster', at: Date.now(), cluster: null });
+    await expect.poll(news).toBe('The nodes have stopped.');
   });
 
   test('sends faults with the arguments of dsc chaos, and can pause the diagram', async () => {

@@ -78,6 +78,12 @@ test('a fault that a check reports is announced once, and so is its end', () => 
   expect(said.slice(1)).toEqual(['node3 isolated', 'Healed: node3 isolated']);
 });
 
+test("a planned loss isn't called healed, because it also ends when it happens", () => {
+  const planned = { id: '1', at: 1, kind: 'lose-reply', nodes: [], what: 'the next reply set to get lost' };
+  const { said } = told(cluster(1), ...[[planned], []].map((faults) => ({ type: 'faults', at: 1, faults })));
+  expect(said.at(-1)).toBe('No longer in force: the next reply set to get lost');
+});
+
 test("a message that's reported again is the same message", () => {
   const message = madeUpMessage(NAMES, 1, 10);
   const { model } = told({ ...message, outcome: 'waiting' }, madeUpMessage(NAMES, 2, 11), message);
