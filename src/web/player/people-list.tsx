@@ -26,7 +26,12 @@ export function PeopleList({ model, act, servers }: Props) {
     const { name } = person;
     const { isPaused, isCut } = personSign(name, model.faults);
     const fault = (what: string, label: string, isPossible: boolean) => (
-      <Button aria-label={`${label} ${name}`} hidden={!isPossible} onClick={() => act(what, [name])}>
+      <Button
+        data-fault={what}
+        aria-label={`${label} ${name}`}
+        hidden={!isPossible}
+        onClick={() => act(what, [name])}
+      >
         {label}
       </Button>
     );

@@ -17,6 +17,9 @@ interface Props {
   children?: ComponentChildren;
 }
 
+/** Only these get the focus by themselves, so that a second Enter never injects another fault. */
+const UNDO_BUTTON = ':is([data-fault=restart], [data-fault=resume]):not([hidden])';
+
 /** A node or a person in a list, with its symbol, its state in words, and buttons for what can be done to it. */
 export function Card({ name, sign, state, details, wire = '', buttons, children }: Props) {
   const row = useRef<HTMLDivElement>(null);
@@ -24,7 +27,7 @@ export function Card({ name, sign, state, details, wire = '', buttons, children 
   const focused = document.activeElement;
   useLayoutEffect(() => {
     const hasLostFocus = row.current!.contains(focused) && focused?.hasAttribute('hidden');
-    if (hasLostFocus) row.current!.querySelector<HTMLElement>('button:not([hidden])')?.focus();
+    if (hasLostFocus) (row.current!.querySelector<HTMLElement>(UNDO_BUTTON) ?? row.current!).focus();
   });
   return (
     <li class={`ui-node ${wire}`}>
@@ -33,7 +36,7 @@ export function Card({ name, sign, state, details, wire = '', buttons, children 
         <span class="ui-state">{state}</span>
         {details !== undefined && <div class="ui-faint ui-details">{details}</div>}
       </div>
-      <div class="ui-row" ref={row}>
+      <div class="ui-row" ref={row} role="group" aria-label={name} tabIndex={-1}>
         {buttons}
       </div>
       {children}

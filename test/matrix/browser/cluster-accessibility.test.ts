@@ -48,7 +48,7 @@ test("the focus stays with a node when a fault hides the node's button", async (
   const page = await open(OLD_LEADER);
   const focused = () => page.evaluate(() => document.activeElement?.getAttribute('aria-label'));
   for (const [pressed, next] of [
-    ['Isolate node3', 'Kill node3'],
+    ['Isolate node3', 'node3'],
     ['Kill node3', 'Restart node3'],
   ] as const) {
     await figure(page).getByRole('button', { name: pressed }).press('Enter');
