@@ -7,6 +7,8 @@ import { ScrollBox } from '../widgets/scroll-box.tsx';
 
 /** The maximum width of all lanes together, which leaves room for the text. */
 const LANES_PX = { panel: 210, replay: 380 };
+/** What the times and the page's margins take. */
+const MARGINS_PX = 120;
 const WIDEST_LANE_PX = 62;
 const ROW_PX = 20;
 
@@ -29,7 +31,8 @@ interface Props {
  */
 export function TimelineView({ timeline, replay }: Props) {
   const { began, participants: names, rows } = timeline;
-  const width = Math.min(WIDEST_LANE_PX, LANES_PX[replay ? 'replay' : 'panel'] / names.length);
+  const room = Math.min(LANES_PX[replay ? 'replay' : 'panel'], innerWidth - MARGINS_PX);
+  const width = Math.min(WIDEST_LANE_PX, room / names.length);
   const columns = { names, width };
   const note = timelineNote(timeline);
   const box = useRef<HTMLDivElement>(null);

@@ -81,6 +81,13 @@ describe('a cluster in a page', () => {
     await page.close();
   });
 
+  test("has room for a new leader's entry", async () => {
+    const page = await open(OLD_LEADER);
+    const entry = figure(page).locator('.ui-nodes b', { hasText: 'new leader' }).first();
+    expect(await entry.evaluate((words) => words.scrollWidth - words.clientWidth)).toBe(0);
+    await page.context().close();
+  });
+
   test('runs, stops, steps, and goes back, without a server', async () => {
     const page = await open(ELECTION);
     expect(await states(page)).toEqual(Array(3).fill('follower · term 0'));
