@@ -56,7 +56,7 @@ export interface WrongFunction extends Mismatch {
   /** What `expected` and `seen` are about: `Wrong result from majorityIndex([3, 1, 2])`. */
   title: string;
   account: CallReport;
-  /** Set if the call crashed, never ended, or stopped at a breakpoint. */
+  /** Set if the call crashed, never ended, stopped at a breakpoint, or fails only after others. */
   hasCrashed?: true;
   blame: Blame;
   /** Help for this particular mistake. */

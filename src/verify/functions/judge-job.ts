@@ -5,7 +5,7 @@ import { INPUTS, type Job, type JobResult, leftSimulation, type Setup } from '..
 import { rebuild } from './calling/prepare-functions.ts';
 import { PythonLibrary } from './calling/python-library.ts';
 import { TypeScriptLibrary } from './calling/typescript-library.ts';
-import { findCounterexample } from './explaining/counterexample.ts';
+import { findCounterexample, hasExample } from './explaining/counterexample.ts';
 import { explainCounterexample } from './explaining/explain-counterexample.ts';
 import type { FunctionCheck } from './function-check.ts';
 import { type Library, NotCallable } from './test-case.ts';
@@ -13,7 +13,7 @@ import { type Library, NotCallable } from './test-case.ts';
 /**
  * Judges one of the learner's functions, in each language that the nodes run.
  * @param functions all of the session's functions; `job.id` names the one to judge
- * @param counter gets the number of each simulated event, so that the main thread knows which one hangs
+ * @param counter gets the progress of the test cases, so that the main thread knows which call hangs
  */
 export async function judgeFunctionJob(
   functions: readonly FunctionCheck[],
@@ -25,7 +25,7 @@ export async function judgeFunctionJob(
   const began = realNow();
   const check = functions.find(({ id }) => id === job.id)!;
   counter[0] = 0;
-  const hanging = new Map(job.endless?.map(({ event, place }) => [event, place]));
+  const hanging = new Map(job.endless?.map((hang) => [hang.event, hang]));
   const { own, reference } = setup.functions!;
   const judged = (how: Pick<JobResult, 'outcome' | 'unwritten' | 'unsimulated' | 'call'>): JobResult => {
     return { ...how, ms: realNow() - began, virtualMs: 0, events: [] };
@@ -45,7 +45,7 @@ export async function judgeFunctionJob(
       };
       const found = await findCounterexample(check, judging).finally(() => library.reset());
       if (!found) continue;
-      if (found.unwritten || found.outcome.leftover) {
+      if (!hasExample(found)) {
         const unwritten = found.unwritten ? [found.unwritten] : undefined;
         return judged({ ...explainCounterexample(check, found, language, setup), unwritten });
       }

@@ -51,6 +51,8 @@ export interface FunctionPrograms {
 export interface Hang {
   /** The event's number. */
   event: number;
+  /** In a function's job, `event` is the number of a test case, and this is how many of its calls had begun. */
+  callsBegun: number;
   /** Where the node's program hangs, if it's in the learner's code. */
   place?: Place;
 }
@@ -166,7 +168,7 @@ export interface JobResult extends Attempt {
   /** The result of each step of a scenario. */
   played?: PlayedStep[];
   /** The test case that a function failed. */
-  call?: { testCase: TestCase; language: Language };
+  call?: { testCase: TestCase; language: Language } | undefined;
   /** Set if a program did something that can't be simulated, so this run says nothing about it. */
   unsimulated?: Unsimulated;
 }

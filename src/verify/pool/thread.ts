@@ -20,13 +20,13 @@ let running = 0;
 
 /** A worker thread that runs `serveJobs`. It takes `ToWorker` messages, and emits `FromWorker` messages. */
 export class Thread extends Worker {
-  /** Holds the number of the thread's current simulated event, which identifies that event if it hangs. */
+  /** The thread keeps `event` and `callsBegun` of a `Hang` here, where they can be read if it hangs. */
   readonly #counter: Int32Array;
 
   /** @param entry the module that calls `serveJobs` */
   constructor(entry: string | URL = programFile('worker')) {
     inspector ??= new Inspector();
-    const counter = new Int32Array(new SharedArrayBuffer(4));
+    const counter = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
     // Node doesn't tell threads where it caches compiled code.
     const cache = compileCache();
     const env = { ...process.env, ...(cache && { NODE_COMPILE_CACHE: cache }) };
@@ -64,6 +64,10 @@ export class Thread extends Worker {
   /** Where it hangs. @param program the learner's code that it runs */
   async findEndless(program: Program | undefined): Promise<Hang> {
     const place = program && (await inspector!.findPlace(this, program));
-    return { event: Atomics.load(this.#counter, 0), ...(place && { place }) };
+    return {
+      event: Atomics.load(this.#counter, 0),
+      callsBegun: Atomics.load(this.#counter, 1),
+      ...(place && { place }),
+    };
   }
 }

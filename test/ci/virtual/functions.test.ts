@@ -1,6 +1,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import type { ChatMessage } from '../../../solutions/chat/message.ts';
+import { OrderingBuffer } from '../../../solutions/chat/ordering-buffer.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import type { Language } from '../../../src/course/lessons/languages.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
@@ -67,10 +69,10 @@ test.each([
   expect(place).toMatch(new RegExp(`${change.file}:\\d+$`));
 });
 
-/** The report on one of our TypeScript functions, with a change. */
-async function failureOf(session: number, id: string, change: Change) {
-  const code = await writtenSolution(session, { change });
-  const functions = (await loadFunctions(session, 'typescript')).filter((each) => each.id === id);
+/** The report on one of our functions, with a change. */
+async function failureOf(session: number, id: string, change: Change, language: Language = 'typescript') {
+  const code = await writtenSolution(session, { languages: [language], change });
+  const functions = (await loadFunctions(session, language)).filter((each) => each.id === id);
   const { results } = await judgeFunctions(code, functions, workers);
   return outcomeAs('wrong-function', results[0]);
 }
@@ -119,6 +121,47 @@ test.each([
     /^is stuck in a loop \(messaging\/inbox\.(ts|py):\d+\)$/,
   );
 });
+
+test.each([
+  [
+    'typescript',
+    replace('chat/ordering-buffer.ts', 'const due:', 'while (this.#held.size === 2);\n const due:'),
+  ],
+  [
+    'python',
+    replace('chat/ordering_buffer.py', 'due: list', 'while len(self._held) == 2: pass\n        due: list'),
+  ],
+] as const)('an endless loop in %s is shown with its call, and those before it', async (language, change) => {
+  const { title, account } = await failureOf(7, 'accept', change, language);
+  expect(title).toBe('Stuck after calling accept(message)');
+  const fact = (wanted: string) => account.facts.find(({ label }) => label === wanted)?.text;
+  const numbersIn = (text = '') =>
+    [...text.matchAll(/umber[:=] ?(\d+)/g)].map(([, number]) => Number(number));
+  const before = numbersIn(fact('Before it') ?? account.story.map(({ text }) => text).join());
+  const last = Number(/\d+/.exec(fact('buffer')!));
+  // The shown calls are enough to make two messages wait, and the last one is needed for that.
+  const buffer = new OrderingBuffer(last);
+  for (const sequenceNumber of before) buffer.accept({ sequenceNumber } as ChatMessage);
+  expect(buffer.hasGap).toBe(true);
+  expect(numbersIn(fact('message'))[0]).toBeGreaterThan(buffer.last);
+  expect(before).not.toContain(numbersIn(fact('message'))[0]);
+});
+
+test.each([
+  ['typescript', 'messaging/inbox.ts', 'this.#replies', 'const seen = new Map();'],
+  ['python', 'messaging/inbox.py', 'self._replies', 'seen = {}'],
+] as const)(
+  "state at the top of a file in %s isn't shown with an input that passes",
+  async (language, file, field, line) => {
+    const by = (source: string) =>
+      `${source.replace(/self._replies:.*/, '').replaceAll(field, 'seen')}\n${line}\n`;
+    expect(await failureOf(1, 'receive', { file, by }, language)).toMatchObject({
+      title: 'receive remembers something from an earlier input',
+      account: { facts: [], story: [] },
+      hints: [expect.stringContaining('belongs in the object'), expect.stringContaining('top of a file')],
+    });
+  },
+);
 
 test("if Node can't parse a function's file, the verdict names the line", async () => {
   const { results } = await judge('typescript', replace('messaging/retry.ts', 'const deadline', 'const = ;'));

@@ -53,8 +53,8 @@ export class TestCaseRun {
     this.#inputs = new Inputs(testCase, this.#results, load, (fake) => this.#makeFake(fake));
   }
 
-  /** Never settles if a call waits forever. @throws NotCallable */
-  async makeCalls(): Promise<void> {
+  /** Never settles if a call waits forever. @param onCall called before each one @throws NotCallable */
+  async makeCalls(onCall: () => void): Promise<void> {
     const { calls, setBackMs = 0 } = this.#testCase;
     this.#process.onTimer = this.#noteTimer;
     this.#process.onPrintedError = this.#noteCaught;
@@ -68,9 +68,11 @@ export class TestCaseRun {
     for (const [index, call] of calls.entries()) {
       if (call.at === undefined) {
         if (running.length > 0) await Promise.all(running.splice(0));
+        onCall();
         await this.#call(call, index);
       } else {
         if (call.at > this.#now) await this.#passUntil(call.at);
+        onCall();
         running.push(this.#call(call, index));
       }
     }

@@ -4,11 +4,11 @@ import {
   drive,
   LeftSimulation,
   NodeProcess,
-  type Place,
   type Program,
   World,
 } from '../../../simulator/index.ts';
 import { seededRandom } from '../../../stack/proxy/random.ts';
+import type { Hang } from '../../pool/jobs.ts';
 import { type CallResults, type Library, NotCallable, type TestCase } from '../test-case.ts';
 import type { Load } from './inputs.ts';
 import { FOREVER_MS, TestCaseRun } from './test-case-run.ts';
@@ -21,10 +21,10 @@ const SEED = 1;
 /** Several test cases share a simulation's limit of events. A call is to blame for reaching it if it has used this many. */
 const ENDLESS_EVENTS = 250_000;
 
-/** Test cases that never end, by their number, with the place where they hung in an earlier try. */
-export type Hanging = ReadonlyMap<number, Place | undefined>;
+/** Test cases that never end, by their number, with where they hung in an earlier try. */
+export type Hanging = ReadonlyMap<number, Hang>;
 
-/** Its first element is the number of the test case that began last, so that another thread can see which one hangs. */
+/** For another thread to read: the number of the test case that began last, and how many of its calls have begun. */
 type Counter = Int32Array<ArrayBufferLike>;
 
 /** The TypeScript functions in a folder. They run in a simulated world, where waiting takes no time. */
@@ -36,7 +36,7 @@ export class TypeScriptLibrary implements Library {
 
   constructor(
     program: Program | CompiledProgram,
-    counter: Counter = new Int32Array(1),
+    counter: Counter = new Int32Array(2),
     hanging: Hanging = new Map(),
   ) {
     this.#program = typeof program === 'function' ? program : compile(program);
@@ -50,8 +50,8 @@ export class TypeScriptLibrary implements Library {
     if (hangs < 0) return this.#performAll(testCases);
     const before = await this.#performAll(testCases.slice(0, hangs));
     if (before.some(hasLoop)) return before;
-    const endless = this.#hanging.get(firstNumber + hangs) ?? true;
-    return [...before, { calls: [{ endless, args: [] }], fakes: [] }];
+    const { place, callsBegun } = this.#hanging.get(firstNumber + hangs)!;
+    return [...before, { calls: [{ endless: place ?? true, args: [] }], fakes: [], callsBegun }];
   }
 
   reset(): void {
@@ -109,7 +109,8 @@ class LibraryProcess {
     const performEach = async () => {
       for (const testCase of testCases) {
         Atomics.add(counter, 0, 1);
-        results.push(await this.#performOne(testCase));
+        Atomics.store(counter, 1, 0);
+        results.push(await this.#performOne(testCase, () => Atomics.add(counter, 1, 1)));
         if (!this.isAlive || hasLoop(results.at(-1)!)) return;
       }
     };
@@ -128,12 +129,12 @@ class LibraryProcess {
     return results;
   }
 
-  async #performOne(testCase: TestCase): Promise<CallResults> {
+  async #performOne(testCase: TestCase, onCall: () => void): Promise<CallResults> {
     this.#startOver(testCase);
     const run = new TestCaseRun(testCase, (file) => this.#load(file), this.#process);
     this.#latest = run;
     const lastBeginsAt = testCase.calls.findLast(({ at }) => at !== undefined)?.at ?? 0;
-    await this.#runWithin(lastBeginsAt + FOREVER_MS, () => run.makeCalls());
+    await this.#runWithin(lastBeginsAt + FOREVER_MS, () => run.makeCalls(onCall));
     return run.finish();
   }
 

@@ -40,6 +40,8 @@ export interface Judging {
   half?: Half | undefined;
   /** Whether to ignore a leftover `breakpoint()`, rather than report it. */
   allowsBreakpoints?: boolean | undefined;
+  /** Set if each test case gets a new process, which is slow. */
+  isolates?: true;
 }
 
 /** A test case, with what's needed to make it smaller. */
@@ -65,9 +67,20 @@ export async function findFailingInput(
   check: FunctionDescription,
   judging: Judging,
 ): Promise<FailingInput | undefined> {
+  const failing = await search(check, judging);
+  if (!failing || isUnfinished(failing.symptom)) return failing;
+  // Earlier test cases can leave state in the learner's modules, and an example has to fail on its own.
+  const isolated = { ...judging, isolates: true, half: undefined, inputs: AT_ONCE } as const;
+  const { largest: _, ...withoutLargest } = check;
+  const alone =
+    (await firstFailing(check, [failing.input], isolated)) ?? (await search(withoutLargest, isolated));
+  return alone ?? { ...failing, symptom: { kind: 'remembers' } };
+}
+
+async function search(check: FunctionDescription, judging: Judging): Promise<FailingInput | undefined> {
   for await (const inputs of generateInputs(check, judging)) {
     const failing = await firstFailing(check, inputs, judging);
-    if (failing) return shrinkSafely(check, failing, judging);
+    if (failing) return shrink(check, failing, judging);
   }
   return undefined;
 }
@@ -103,8 +116,13 @@ async function firstFailing(
   judging: Judging,
   budget: Budget = { events: 0 },
 ): Promise<FailingInput | undefined> {
-  const { library, reference, language, allowsBreakpoints } = judging;
-  const testCases = inputs.map(({ value }) => value);
+  const { library, reference, language, allowsBreakpoints, isolates } = judging;
+  const testCases = inputs.slice(0, isolates ? 1 : undefined).map(({ value }) => value);
+  if (isolates) {
+    library.reset();
+    reference.reset();
+    budget.events += EVENTS_PER_PROCESS;
+  }
   const theirs = await library.perform(testCases);
   const ours = await reference.perform(testCases.slice(0, theirs.length));
   for (const { events = [] } of theirs) budget.events += EVENTS_PER_TEST_CASE + events.length;
@@ -119,45 +137,19 @@ async function firstFailing(
   return skipped.length > 0 ? firstFailing(check, skipped, judging, budget) : undefined;
 }
 
-/**
- * State that earlier test cases left in the learner's modules must not affect the example. That's rare, and new
- * processes are slow. So this shrinks in one process, and starts over only if the result doesn't fail in a new one.
- */
-async function shrinkSafely(
-  check: FunctionDescription,
-  first: FailingInput,
-  judging: Judging,
-): Promise<FailingInput> {
-  const smallest = await shrink(check, first, judging, 'same-process');
-  if (isUnfinished(smallest.symptom)) return smallest;
-  restart(judging);
-  const confirmed = await firstFailing(check, [smallest.input], judging).catch(ignoreIfNotCallable);
-  return confirmed ?? shrink(check, first, judging, 'new-processes');
-}
-
 async function shrink(
   check: FunctionDescription,
   first: FailingInput,
   judging: Judging,
-  where: 'same-process' | 'new-processes',
 ): Promise<FailingInput> {
   const budget = { events: 0 };
   let smallest = first;
   while (!isUnfinished(smallest.symptom)) {
-    if (where === 'new-processes') {
-      restart(judging);
-      budget.events += EVENTS_PER_PROCESS;
-    }
     const smaller = await firstSmaller(check, smallest.input, judging, budget).catch(ignoreIfNotCallable);
     if (!smaller) break;
     smallest = smaller;
   }
   return smallest;
-}
-
-function restart({ library, reference }: Judging): void {
-  library.reset();
-  reference.reset();
 }
 
 async function firstSmaller(

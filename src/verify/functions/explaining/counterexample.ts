@@ -10,6 +10,7 @@ import { describeSymptom, type Finding } from './describe-symptom.ts';
 
 /** An input for which a function does something wrong, and what that is. */
 export interface Counterexample extends Omit<Finding, 'rows'> {
+  kind: Symptom['kind'];
   testCase: TestCase;
   outcome: CallResults;
   account: CallReport;
@@ -55,14 +56,20 @@ export async function findCounterexample(
   if (thrownAt) rows.push(thrownAtRow(thrownAt, context));
   return {
     ...finding,
+    kind: symptom.kind,
     testCase,
     outcome: seen,
     thrown,
-    account: symptom.kind === 'leftover' ? { facts: [], story: [] } : { facts: [...rows, ...facts], story },
+    account: hasExample(symptom) ? { facts: [...rows, ...facts], story } : { facts: [], story: [] },
     context,
     ...(place && { place }),
     ...(symptom.kind === 'unwritten' && { unwritten: symptom.exercise }),
   };
+}
+
+/** Whether the test case shows what's wrong. Otherwise, it's only where the problem was noticed. */
+export function hasExample({ kind }: Pick<Symptom, 'kind'>): boolean {
+  return kind !== 'unwritten' && kind !== 'leftover' && kind !== 'remembers';
 }
 
 async function watchBoth(

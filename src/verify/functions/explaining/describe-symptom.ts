@@ -19,6 +19,7 @@ import {
   inFull,
   throwVerb,
 } from './format-value.ts';
+import { focusOf } from './story.ts';
 
 /** If a call ends this much too early, the explanation says so, ms. */
 const NOTICEABLE_MS = 20;
@@ -26,7 +27,7 @@ const NOTICEABLE_MS = 20;
 /** Two results with up to this many characters each are shown whole, even if only a part of them differs. */
 const WHOLE = 64;
 
-/** How many calls are listed if it isn't known which one hangs. */
+/** How many of the calls before an endless loop are listed. */
 const MAX_CALLS = 5;
 
 type Context = Comparison & CallContext;
@@ -67,6 +68,12 @@ export function describeSymptom(symptom: Symptom, context: Context): Finding {
     }
     case 'unwritten':
       return { expected: `${check.id} is written`, seen: `throws "not implemented: ${symptom.exercise}"` };
+    case 'remembers':
+      return {
+        title: `${check.id} remembers something from an earlier input`,
+        expected: "separate inputs don't affect each other",
+        seen: 'gets an input right on its own, but wrong after others',
+      };
     case 'endless': {
       const what = testCase === check.largest ? 'takes too long' : 'is stuck in a loop';
       const where = symptom.place ? ` (${symptom.place.file}:${symptom.place.line})` : '';
@@ -114,18 +121,24 @@ export function describeSymptom(symptom: Symptom, context: Context): Finding {
   }
 }
 
-/** Names the call that never ended. A thread that hangs records no events, so it can be any of the test case's. */
-function describeUnfinishedCall(context: Context): Pick<Finding, 'title' | 'rows'> {
+/** Names the call that keeps waking up, or else the last one that began. Without a story, a row lists those before it. */
+function describeUnfinishedCall(context: Context): Pick<Finding, 'about' | 'title' | 'rows'> {
   const { testCase, seen } = context;
+  const spinning = seen.calls.findIndex(({ spins }) => spins);
+  if (spinning >= 0) return { about: spinning, title: `No result from ${titleOf(spinning, context)}` };
+  const begun = seen.callsBegun ?? seen.events!.filter(([kind]) => kind === 'begin').length;
+  const about = focusOf(begun - 1, context).call;
+  if (about < 0) return {};
+  // The loop can also be in a timer, or in an earlier call that was waiting.
+  const title = `Stuck after calling ${formatCall(about, context).text}`;
   const own = new Set(ownCalls(testCase));
-  const open = testCase.calls.flatMap((call, index) =>
-    own.has(call) && !call.probe && seen.calls[index]?.at === undefined ? index : [],
-  );
-  if (open.length === 0) return {};
-  if (seen.events || open.length === 1) return { title: `No result from ${titleOf(open[0]!, context)}` };
-  const calls = open.slice(0, MAX_CALLS).map((index) => formatCall(index, context).text);
-  if (open.length > MAX_CALLS) calls.push(`... ${open.length - MAX_CALLS} more`);
-  return { rows: [{ label: 'In one of', text: calls.join(', ') }] };
+  const earlier = testCase.calls
+    .slice(0, about)
+    .flatMap((call, index) => (own.has(call) && !call.probe ? index : []));
+  if (seen.events || earlier.length === 0) return { about, title };
+  const calls = earlier.slice(-MAX_CALLS).map((index) => formatCall(index, context, []).text);
+  if (earlier.length > MAX_CALLS) calls.unshift(`... ${earlier.length - MAX_CALLS} more`);
+  return { about, title, rows: [{ label: 'Before it', text: calls.join(', ') }] };
 }
 
 function describeCrash({ threw, frames }: Thrown, context: Context): Finding {

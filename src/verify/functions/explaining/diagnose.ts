@@ -17,7 +17,7 @@ import { lookUpHint, parseHints } from '../hints.ts';
 import { sameName } from '../names.ts';
 import type { Library } from '../test-case.ts';
 import { findCommonMistake } from './common-mistakes.ts';
-import { type Counterexample, findCounterexample } from './counterexample.ts';
+import { type Counterexample, findCounterexample, hasExample } from './counterexample.ts';
 import { findCulprit } from './culprit.ts';
 import { isResolved } from './describe-symptom.ts';
 import { type Explained, explainCounterexample } from './explain-counterexample.ts';
@@ -78,7 +78,7 @@ interface DiagnosisContext extends Diagnosing {
   setup: Setup;
 }
 
-/** Judges a function with all inputs. @returns undefined if it passes, isn't written yet, or can't be judged */
+/** Judges a function with all inputs. @returns undefined if it passes, fails without an example, or can't be judged */
 async function ownFailure(
   check: FunctionCheck,
   context: DiagnosisContext,
@@ -86,7 +86,7 @@ async function ownFailure(
   const found = await findCounterexample(check, { ...context, inputs: INPUTS, half: undefined })
     .catch(ignoreIfNotCallable)
     .finally(() => context.library.reset());
-  return found && !found.unwritten && !found.outcome.leftover ? found : undefined;
+  return found && hasExample(found) ? found : undefined;
 }
 
 /**
