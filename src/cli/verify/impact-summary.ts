@@ -9,19 +9,17 @@ import type { Context } from '../context.ts';
 import { cut } from '../output/cut.ts';
 import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
-import { heightOf } from '../output/rows.ts';
+import { TALL } from '../output/rows.ts';
 import { renderEnding } from '../output/timeline.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
-import { compilerRows } from './compiler-rows.ts';
-import { plainPage } from './verdict-text.ts';
 
 export type BrokenRun = Pick<Impact, 'sentence' | 'check'>;
 
-/** The lines that a function's failure usually needs from its title on, with the shell's prompt. */
-const FAILURE_LINES = 15;
+/** The most lines for the diagram and the sentence together. */
+const MAX_LINES = 14;
 
-/** With less room than a diagram needs, there's only the sentence. */
-const IMPACT_LINES = { least: 3, withDiagram: 7, most: 14 };
+/** How many lines a report leaves for the sentence, in a terminal of this height. */
+export const sentenceLines = (height: number): number => (height < TALL ? 2 : 3);
 
 export function impactSentence({ sentence }: BrokenRun, { paint }: Page): string {
   return `${paint.bold(TITLES.impact)} ${sentence}.`;
@@ -47,20 +45,14 @@ export function impactCulprit(
   return first && impactCulpritOf(first.outcome);
 }
 
-/** The most lines that `printImpact` prints. */
-export function impactHeight({ typeErrors }: VerifyResult, context: Context): number {
-  const height = (context.stdout as NodeJS.WriteStream).rows || Infinity;
-  const compiler = compilerRows(typeErrors, Infinity, plainPage(context));
-  const room = height - FAILURE_LINES - heightOf(compiler, context.width);
-  return room < IMPACT_LINES.withDiagram ? IMPACT_LINES.least : Math.min(IMPACT_LINES.most, room);
-}
-
 /**
  * If a function has failed, runs the short search, and prints what it finds.
+ * @param reportHeight how many of the lines above have to stay on the screen
  * @throws the signal's reason if it aborts
  */
 export async function printImpact(
   result: VerifyResult,
+  reportHeight: number,
   plan: SessionPlan,
   options: OptionsOf<'verify'>,
   context: Context,
@@ -88,7 +80,9 @@ export async function printImpact(
       paragraph('', `To search longer for a cluster that your function breaks: ${simulate}`, width),
     );
   }
-  const room = impactHeight(result, context);
+  const height = (context.stdout as NodeJS.WriteStream).rows || Infinity;
+  // The shell's prompt takes a line, too.
+  const room = Math.max(sentenceLines(height), Math.min(MAX_LINES, height - reportHeight - 1));
   context.print(...impactLines(impact, impact.run !== undefined, room, context));
 }
 

@@ -4,7 +4,7 @@ import { withLock } from '../../machine/files/lock.ts';
 import type { ExitCode } from '../../machine/user-error.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import { findTarget, openStack } from '../../session/session-target.ts';
-import { type SessionEvent, verifySession } from '../../session/verify-session.ts';
+import { type SessionEvent, type SessionResult, verifySession } from '../../session/verify-session.ts';
 import { unlessDockerFails } from '../../stack/docker/errors.ts';
 import type { Engine } from '../../verify/engine.ts';
 import { junit } from '../../verify/report/reporters.ts';
@@ -34,7 +34,13 @@ export async function verifyInMode(
   const plan = await planCommand(options, context.cwd);
   const { workspace, lesson } = plan.target;
   const seeds = { first: plan.seed, count: options.repeat ?? 1, all: true };
-  const once = (seed: number) => verifyAndPrint(engine, { ...plan, seed }, options, context);
+  let reportHeight = 0;
+  const once = (seed: number) => {
+    const seeded = { ...plan, seed };
+    return verifyAndPrint(engine, seeded, options, context, async (delivered) => {
+      reportHeight = await present(delivered, seeded, options, context);
+    });
+  };
   const command = `verify session-${lesson.number}`;
   const tried = await withLock(
     workspace,
@@ -43,7 +49,7 @@ export async function verifyInMode(
     waiting(context, context.signal),
   );
   if (tried.runs > 1) printPassRate(tried, plan, typedCommand(options, lesson.number), context);
-  await printImpact(tried.worst, plan, options, context);
+  await printImpact(tried.worst, reportHeight, plan, options, context);
   if (tried.worst.passed && !plan.solution && isForPeople(options))
     await warnAboutOtherCode(workspace, context);
   await context.written(); // A verdict that no one could read isn't a success.
@@ -64,6 +70,7 @@ async function verifyAndPrint(
   plan: SessionPlan,
   options: OptionsOf<'verify'>,
   context: Context,
+  onResult: (delivered: SessionResult) => Promise<void>,
 ): Promise<VerifyResult> {
   const progress = await ProgressLine.create(context, options.json);
   const checklist =
@@ -89,11 +96,7 @@ async function verifyAndPrint(
     }
   };
   try {
-    const result = await verifySession(engine, plan, {
-      signal: context.signal,
-      onEvent,
-      onResult: (delivered) => present(delivered, plan, options, context),
-    });
+    const result = await verifySession(engine, plan, { signal: context.signal, onEvent, onResult });
     if (options.reporter && options.output)
       await writeReport(resolve(context.cwd, options.output), junit(result));
     return result;

@@ -14,7 +14,7 @@ import { junit, toJson } from '../../verify/report/reporters.ts';
 import type { VerifyResult } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
-import { row } from '../output/rows.ts';
+import { heightOf, row } from '../output/rows.ts';
 import type { OptionsOf } from '../program/program.ts';
 import {
   beginningOf,
@@ -24,7 +24,7 @@ import {
   wayToGuided,
 } from '../session/course-entries.ts';
 import { offerSolution } from '../session/offer-solution.ts';
-import { impactCulprit, impactHeight } from './impact-summary.ts';
+import { impactCulprit, sentenceLines } from './impact-summary.ts';
 import { loadTaskDetails } from './task-details.ts';
 import { typedCommand } from './typed-command.ts';
 import { plainPage, verifySummary } from './verdict-text.ts';
@@ -37,19 +37,22 @@ export const EXIT_CODES: Readonly<Record<Verdict, ExitCode>> = {
   environment: ExitCode.environment,
 };
 
-/** Prints the verdict, in the formats that the options ask for. */
+/**
+ * Prints the verdict, in the formats that the options ask for.
+ * @returns the height of the explanation for people, and of what follows it, in lines
+ */
 export async function present(
   delivered: SessionResult,
   plan: SessionPlan,
   options: OptionsOf<'verify'>,
   context: Context,
-): Promise<void> {
+): Promise<number> {
   const { result } = delivered;
   // The search for the bug's impact comes next, and records the same result again.
   if (!plan.solution) result.typeErrors = await findTypeErrors(delivered, plan.target, context.signal);
   if (options.reporter && !options.output) context.print(junit(result).trimEnd());
   if (options.json) context.print(JSON.stringify(toJson(result)));
-  if (isForPeople(options)) await summarize(delivered, plan, options, context);
+  return isForPeople(options) ? summarize(delivered, plan, options, context) : 0;
 }
 
 /** Whether the standard output is read by a person, rather than by a program. */
@@ -62,14 +65,16 @@ async function summarize(
   plan: SessionPlan,
   options: OptionsOf<'verify'>,
   context: Context,
-): Promise<void> {
+): Promise<number> {
   const { target, solution, whole } = plan;
   const offer = solution || result.verdict === 'pass' ? [] : await offerSolution(target);
   const height = (context.stdout as NodeJS.WriteStream).rows || Infinity;
+  const note = healedNote(healed, context);
+  const heightBelow = heightOf([...note, ...offer], context.width);
+  const forImpact = impactCulprit(result, plan, options) ? sentenceLines(height) : 0;
   const lines = verifySummary(result, target.lesson, {
     ...plainPage(context),
-    height: height - offer.length,
-    linesBelow: impactCulprit(result, plan, options) ? impactHeight(result, context) : 0,
+    height: height - heightBelow - forImpact,
     ...typedCommand(options, result.session),
     own: !solution,
     whole,
@@ -80,8 +85,10 @@ async function summarize(
     run,
     book: (await findServer(target.workspace))?.url,
   });
-  context.print(...lines, ...healedNote(healed, context));
+  context.print(...lines, ...note);
   context.say(...offer);
+  // The checklist ends with the first empty line.
+  return heightOf(lines.slice(lines.indexOf('') + 1), context.width) + heightBelow;
 }
 
 /** Says that dsc has healed the faults that the learner had injected. Empty if there were none. */

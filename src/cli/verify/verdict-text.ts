@@ -38,17 +38,15 @@ import type { TaskDetails } from './task-details.ts';
 import { taskToWrite } from './task-text.ts';
 import { wrongFunction } from './wrong-function.ts';
 
-/** The lines reserved below a failure: an empty line, the summary, and the shell's prompt. */
-const LAST_LINES = 3;
+/** The lines reserved below a failure and the gap after it: the summary, and the shell's prompt. */
+const LAST_LINES = 2;
 
-/** The lines that type errors leave for what follows a failure: the other failures, and the sentences on its impact. */
+/** The lines that type errors leave for a function's input, and for the other failures. */
 const BESIDE_COMPILER = 4;
 
 export interface SummaryOptions extends StartFailuresPage {
   /** The terminal's height in lines; Infinity if there's no terminal. */
   height: number;
-  /** How many lines may follow the report. */
-  linesBelow?: number;
   /** The command that was typed, without its checks: `dsc verify 3 --runtime process`. */
   command: string;
   /** The command with the flags that choose the same phase. By default, there are none. */
@@ -99,8 +97,16 @@ export function verifySummary(result: VerifyResult, lesson: Lesson, options: Sum
   const explanation = explainResult(result, lesson, options);
   if (result.verdict === 'pass' || result.incident) return ['', ...explanation];
   const count = `${countWords(result)} · ${seconds(result.ms)} · seed ${result.seed}`;
-  return [...endOfChecklist(result, options), ...explanation, '', paint.dim(paragraph('', count, width))];
+  return [
+    ...endOfChecklist(result, options),
+    ...explanation,
+    ...gapOf(options),
+    paint.dim(paragraph('', count, width)),
+  ];
 }
+
+/** The empty line above the summary, if the terminal has one to spare. */
+const gapOf = ({ height }: SummaryOptions) => (height < TALL ? [] : ['']);
 
 /** Explains the first check that didn't pass, or says what comes next. */
 export function explainResult(result: VerifyResult, lesson: Lesson, options: SummaryOptions): string[] {
@@ -135,7 +141,7 @@ function unconfirmedNote(
 
 function explainOutcome(check: CheckResult, result: VerifyResult, options: SummaryOptions): string[] {
   const { outcome, stage } = check;
-  const room = options.height - (options.hasKeys ? 0 : LAST_LINES);
+  const room = options.height - (options.hasKeys ? 0 : gapOf(options).length + LAST_LINES);
   const roomAboveNodes = room - heightOf(nodesToStart(outcome, result, options), options.width);
   const compiler = (lines: number) => compilerRows(result.typeErrors, lines, options);
   const essentials = [
@@ -233,7 +239,7 @@ function footerOf(
   const lines: string[] = [];
   if (blame) lines.push(row('Look at', unbroken(options.shownPath(blame.place)), options));
   if (blame?.proof) lines.push(row('', inline(blame.proof, options.paint), options));
-  lines.push(...compiler);
+  if (compiler.length > 0) lines.push(compiler.join('\n'));
   // An incident gets no hint here, because a check's hints are about the session's exercises.
   if (result.incident)
     lines.push(row('Note', "A fix has to pass several scenarios, and the session's checks.", options));
@@ -358,7 +364,8 @@ function nodesToStart(
   options: SummaryOptions,
 ): string[] {
   // Live nodes are no help with a function that's missing or wrong.
-  if (outcome.kind === 'to-write' || blameOf(outcome)?.culprit) return [];
+  if (outcome.kind === 'to-write' || outcome.kind === 'wrong-function' || blameOf(outcome)?.culprit)
+    return [];
   if (options.nodesRun || !options.own || incident) return [];
   const note = options.paint.dim("(your code isn't running now)");
   const start = commandLine('start', { session: `session-${session}`, ...options.flags });

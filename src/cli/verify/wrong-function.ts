@@ -1,4 +1,4 @@
-/** Lays out a function's failure, so that its title is still on the screen when the report ends. */
+/** Lays out a function's failure, so that its title and its input are still on the screen when the report ends. */
 import widthOf from 'fast-string-width';
 import type { CallReport, Fact, StoryEvent, WrongFunction } from '../../verify/outcome.ts';
 import { storyTimes, TITLES } from '../../verify/report/wording.ts';
@@ -9,12 +9,12 @@ import { FOLD, heightOf, row, stacked, withDots } from '../output/rows.ts';
 const LABEL = { least: 9, most: 16 };
 
 /** The list of events gets at least this many lines, however small the terminal is. */
-const LEAST_LINES = 4;
+const LEAST_LINES = 3;
 
 /** Where the details scroll, they get at least this many, so that what the learner has printed is among them. */
 const SCROLLING_LINES = 14;
 
-type ReportPage = Page & { hasKeys?: boolean; linesBelow?: number };
+type ReportPage = Page & { hasKeys?: boolean };
 
 /**
  * What's wrong, the values involved, and as many of the events that led to it as fit.
@@ -33,21 +33,24 @@ export function wrongFunction(
     row('Yours', seen.replaceAll(': ', unbroken), page),
   ];
   const left = room - heightOf([...top, '', ...help], page.width);
-  if (page.hasKeys)
-    return [...top, ...help, FOLD, ...detailLines(account, Math.max(left, SCROLLING_LINES), page)];
-  const details = detailLines(account, left, page);
-  // In a low terminal, the beginning scrolls away.
-  const inOrder = stacked([...top, ...details], help);
-  const fits = heightOf(inOrder, page.width) + (page.linesBelow ?? 0) <= room;
-  return fits ? inOrder : stacked(details, [...top, ...help]);
+  if (page.hasKeys) return [...top, ...help, FOLD, ...detailLines(account, left, page)];
+  const failure = [...top, ...detailLines(account, left, page)];
+  const inOrder = stacked(failure, help);
+  if (heightOf(inOrder, page.width) <= room) return inOrder;
+  // In a low terminal, the beginning scrolls away, so the help that doesn't fit goes there.
+  const kept = help.filter(
+    (_, last) => heightOf([...failure, ...help.slice(0, last + 1)], page.width) <= room,
+  );
+  return stacked(help.slice(kept.length), [...failure, ...kept]);
 }
 
 function detailLines({ facts, story }: CallReport, room: number, page: ReportPage): string[] {
-  const forStory = story.length === 0 ? 0 : LEAST_LINES + 1;
+  const whole = storyLines(story, new Set(story), new Set(story), page);
+  const forStory = story.length === 0 ? 0 : Math.min(LEAST_LINES, whole.length) + 1;
   const top = rows(facts, room - forStory, page);
   if (story.length === 0) return top;
-  const left = Math.max(LEAST_LINES, room - heightOf(top, page.width) - 1);
-  const whole = storyLines(story, new Set(story), new Set(story), page);
+  const most = page.hasKeys ? Math.max(room, SCROLLING_LINES) : room;
+  const left = Math.max(LEAST_LINES, most - heightOf(top, page.width) - 1);
   const title = `  ${page.paint.bold(TITLES.story)}`;
   if (whole.length <= left) return [...top, title, ...whole];
   const how = page.hasKeys ? 'press m' : 'add "| more" to the command';
