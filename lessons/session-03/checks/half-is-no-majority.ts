@@ -23,10 +23,11 @@ export const check: Check = {
     const store = new Store(context);
     const key = context.unique('pair');
     await store.write('node1', key, 'before');
-    const [one, other, ...more] = await store.owners('node1', key);
-    context.expect(one !== undefined && other !== undefined && more.length === 0, {
+    const owners = await store.owners('node1', key);
+    const [one, other] = owners;
+    context.expect(one !== undefined && other !== undefined && owners.length === 2, {
       expected: `with REPLICAS=2 the key ${key} has two owners`,
-      seen: brief([one, other, ...more]),
+      seen: brief(owners),
     });
     await context.faults.partition([[one], NODES.filter((node) => node !== one)]);
     for (const node of [one, other]) await expectRefused(context, store, node, key);

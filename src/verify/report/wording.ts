@@ -43,24 +43,12 @@ export function searchWords(hasFailed: boolean, progress?: { run: number; of: nu
   return `Looking for ${goal}${progress ? `: run ${progress.run} of at most ${progress.of}` : ''}`;
 }
 
-/** Matches a field's name, a whole string, or else the punctuation between values. Nothing in a string is changed. */
-const JSON_PART = /(?<=[{,])"(\w+)":|"(?:[^"\\]|\\.)*"|\{\}|[{}]|,(?=["{[]|null|true|false)/g;
-
-/** Rewrites the JSON in a text for reading: `200 {"key":"a","version":3}` becomes `200 (key "a", version 3)`. */
-function withoutJson(text: string): string {
-  const replacements: Record<string, string> = { '{': '(', '}': ')', ',': ', ' };
-  return text.replace(JSON_PART, (part, field?: string) =>
-    field ? `${field} ` : (replacements[part] ?? part),
-  );
-}
-
 /**
  * What a bug does to a cluster, without a capital or a final period. A check also fails for things that its title
  * doesn't mention, so only the words of the failed expectation are sure to be true.
  */
-export function impactWords({ impact, inWords, expected, seen }: BrokenProperty): string {
-  const words = impact ?? inWords ?? withoutJson(`a check fails. Expected: ${expected}. Seen: ${seen}`);
-  return words.replace(/(?<!\.)\.$/, '');
+export function impactWords({ impact, inWords }: BrokenProperty): string {
+  return (impact ?? inWords ?? 'a check fails').replace(/(?<!\.)\.$/, '');
 }
 
 /** Code can work despite a type error, and dsc doesn't know whether one caused the failure. */

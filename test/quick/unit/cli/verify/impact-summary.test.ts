@@ -13,16 +13,14 @@ function linesOf(failure: Partial<BrokenProperty>, room = 14): string[] {
   return impactLines(run, false, room, page);
 }
 
-test('without a written impact, the sentence is Expected and Seen, with its JSON in words', () => {
-  const seen = `200 ${JSON.stringify({ key: 'a_*b*', value: '{"x":"\\"}', more: {}, list: [1, null] })}`;
-  expect(linesOf({ expected: 'a read is refused', seen }).join(' ')).toBe(
-    'In a cluster with your function, a check fails. Expected: a read is refused. ' +
-      String.raw`Seen: 200 (key "a_*b*", value "{\"x\":\"\\\"}", more {}, list [1, null]).`,
-  );
+test('without words of its own, the sentence says only that a check fails', () => {
+  expect(linesOf({ expected: 'two owners', seen: '["node3"]' })).toEqual([
+    'In a cluster with your function, a check fails.',
+  ]);
 });
 
 test("a long sentence doesn't push the function's failure off a small screen", () => {
-  const lines = linesOf({ expected: 'many words '.repeat(40), seen: 'others' }, 3);
+  const lines = linesOf({ impact: 'many words '.repeat(40) }, 3);
   expect(lines).toHaveLength(3);
   expect(lines[2]).toMatch(/\.\.\.$/);
 });
