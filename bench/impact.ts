@@ -37,11 +37,11 @@ export async function measureImpact(): Promise<string[]> {
     return [
       ['all checks of a correct solution, in virtual time', seconds(phaseMs)],
       ...summary('searches that found a broken cluster', found, phaseMs),
-      ...summary('searches that tried all of their runs in vain', notFound, phaseMs),
+      ...summary('searches that gave up', notFound, phaseMs),
     ];
   });
   return [
-    'This is the full search for a cluster that a bug breaks, as in `dsc simulate`. The one after a verdict is shorter, because it has a budget. The median search should take no longer than the checks in the first row.',
+    'This is the full search for a cluster that a bug breaks, as in `dsc simulate`. The one after a verdict has a smaller budget. The median search should take no longer than the checks in the first row.',
     'Both languages have the same bugs, evenly spaced among the listed mutants. The search begins with runs that those break, so other bugs can take longer.',
     ...tables,
   ];

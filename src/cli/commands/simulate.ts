@@ -15,6 +15,7 @@ import { recordVirtual } from '../../session/verify-session.ts';
 import { sameName } from '../../verify/functions/names.ts';
 import { Workers } from '../../verify/pool/workers.ts';
 import { toJson } from '../../verify/report/reporters.ts';
+import { NO_IMPACT_FOUND } from '../../verify/report/wording.ts';
 import { factsOf, type VerifyResult } from '../../verify/result.ts';
 import { FIRST_DEEP_SEED } from '../../verify/seeds.ts';
 import { type Simulation, simulate } from '../../verify/virtual/bad-days.ts';
@@ -35,8 +36,7 @@ const REPORT_EVERY = 250;
 const NO_IMPACT: Record<NoImpact, (name: string) => string> = {
   passes: (name) => `${name} passes when dsc calls it, so there's no bug to show.`,
   unclear: (name) => `dsc can't judge ${name} on its own yet, so there's no bug to show.`,
-  'not-found': (name) =>
-    `${name} is wrong, but it didn't break any cluster that dsc tried. Some bugs take rare timing to do harm.`,
+  'not-found': () => NO_IMPACT_FOUND,
 };
 
 /**

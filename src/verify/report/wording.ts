@@ -59,7 +59,7 @@ export function typeErrorsTitle({ first, count }: TypeErrors): string {
 
 /** Shown if no run reveals what a function's bug does to a cluster. */
 export const NO_IMPACT_FOUND =
-  "Your function didn't break any cluster that dsc tried. Some bugs take rare timing to do harm.";
+  "dsc gave up: your function is wrong, but it didn't break a cluster within the search's budget. Some bugs take rare timing to do harm.";
 
 /** Shown if the search for a bug's impact couldn't run. */
 export const NO_IMPACT_SEARCH =

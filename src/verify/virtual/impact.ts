@@ -38,6 +38,9 @@ const SHRINK_MS = 40_000;
  */
 export const SHORT_SEARCH = { maxWork: 30_000, totalWork: 20_000 };
 
+/** The same for the full search. In Python, it lasts for about half a minute. */
+export const FULL_SEARCH = { maxWork: 40_000, totalWork: 120_000 };
+
 /** How many inputs the other functions get. If a rare bug in one of them breaks a run, the control run shows that. */
 const OTHERS_INPUTS = 25;
 
@@ -82,7 +85,7 @@ export type NoImpact = 'passes' | 'unclear' | 'not-found';
 
 /**
  * Looks for a cluster that the bug in this function breaks, in virtual time. Other functions that are wrong or
- * unwritten are replaced with ours, in a copy. It has its own threads, and tries a fixed number of runs.
+ * unwritten are replaced with ours, in a copy. It has its own threads, and a budget.
  * @throws the signal's reason if it aborts, which ends the threads at once
  */
 export async function findImpact(options: ImpactOptions): Promise<Impact | NoImpact> {
@@ -162,9 +165,9 @@ async function impactOf(
   const badDay = checks.at(-1)!;
   const smallDay = { id: badDay.id, seed, ...(badDay.sizes && { size: Math.min(...badDay.sizes) }) };
   const isShort = search.runs === 'recorded';
-  const all: Job[] = isShort
-    ? [...recorded, smallDay].map((job) => ({ ...job, maxWork: SHORT_SEARCH.maxWork }))
-    : [...recorded, ...jobsFor(own, checks, seed)];
+  const { maxWork, totalWork } = isShort ? SHORT_SEARCH : FULL_SEARCH;
+  const jobs = [...recorded, ...(isShort ? [smallDay] : jobsFor(own, checks, seed))];
+  const all = jobs.map((job): Job => ({ ...job, maxWork }));
   const days = all.filter(({ id }) => id === badDay.id);
   const scripted = all.filter(({ id }) => id !== badDay.id);
   const blame = {
@@ -187,8 +190,8 @@ async function impactOf(
   const onFirst = async (first: FinishedJob) => search.onBroken?.(await describe(first));
   let tried = 0;
   const onRun = () => search.onProgress?.(++tried, all.length);
-  const budget = { work: isShort ? SHORT_SEARCH.totalWork : Infinity };
-  const bestOf = (jobs: Job[]) => unlessAborted(bestRun(jobs, search, budget, onRun, onFirst), signal);
+  const budget = { work: totalWork };
+  const bestOf = (some: Job[]) => unlessAborted(bestRun(some, search, budget, onRun, onFirst), signal);
   // A scripted check has a shorter timeline than a bad day.
   const inScripted = await bestOf(scripted);
   const found = typeof inScripted === 'string' ? await bestOf(days) : inScripted;

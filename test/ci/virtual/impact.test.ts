@@ -11,7 +11,7 @@ import { recordImpact } from '../../../src/session/record-impact.ts';
 import { findTarget } from '../../../src/session/session-target.ts';
 import type { BrokenProperty } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
-import { type Impact, SHORT_SEARCH } from '../../../src/verify/virtual/impact.ts';
+import { FULL_SEARCH, type Impact, SHORT_SEARCH } from '../../../src/verify/virtual/impact.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import type { ReplayOutput, RunsOutput, SimulateOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -100,18 +100,24 @@ test('a crash has no damage to offer', async () => {
   expect(stdout).not.toContain('In a cluster');
 });
 
-test('the short search gives up on a run that takes too much work, with any speed of the machine', async () => {
-  const { workspace } = await learner('const isFree = true;');
-  const judge = vi.spyOn(Workers.prototype, 'judge');
-  const budget = { ...SHORT_SEARCH };
-  onTestFinished(() => void Object.assign(SHORT_SEARCH, budget));
-  Object.assign(SHORT_SEARCH, { maxWork: 10, totalWork: 10 });
-  const options = { name: VOTE.id, seed: 1, runs: 'recorded', signal: new AbortController().signal } as const;
-  expect(await recordImpact(await findTarget(workspace, '8'), options)).toBe('not-found');
-  // One run uses up the budget, while the other thread has begun the next.
-  expect(judge.mock.calls.filter(([job]) => !job.isFunction)).toHaveLength(2);
-  judge.mockRestore();
-});
+test.each([
+  ['recorded', SHORT_SEARCH],
+  ['all', FULL_SEARCH],
+] as const)(
+  'a search of %s runs gives up after too much work, with any speed of the machine',
+  async (runs, limits) => {
+    const { workspace } = await learner('const isFree = true;');
+    const judge = vi.spyOn(Workers.prototype, 'judge');
+    const budget = { ...limits };
+    onTestFinished(() => void Object.assign(limits, budget));
+    Object.assign(limits, { maxWork: 10, totalWork: 10 });
+    const options = { name: VOTE.id, seed: 1, runs, signal: new AbortController().signal };
+    expect(await recordImpact(await findTarget(workspace, '8'), options)).toBe('not-found');
+    // One run uses up the budget, while the other thread has begun the next.
+    expect(judge.mock.calls.filter(([job]) => !job.isFunction)).toHaveLength(2);
+    judge.mockRestore();
+  },
+);
 
 test('a correct function and an unwritten one have no damage', async () => {
   const { workspace } = await learner('const isFree = [null, from].includes(node.votedFor);');
