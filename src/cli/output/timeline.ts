@@ -90,7 +90,8 @@ export function isCrucial({ isProof, isKept }: TimelineRow): boolean {
 }
 
 /**
- * Draws the steps that prove the failure, and as much of what led to them as fits.
+ * Draws the steps that prove the failure, and as much of what came before as fits. A fault would look like their cause,
+ * so it's left out unless the check has named it.
  * @param room the most lines that it may take
  * @returns nothing if the check has named no steps, or if they don't all fit
  */
@@ -104,8 +105,9 @@ export function renderEnding(
   const past = timeline.rows.slice(0, end + 1).filter(({ kind }) => kind !== 'print');
   const least = past.filter(({ isProof }) => isProof).length;
   if (least === 0) return [];
+  const candidates = byImportance(past.filter(({ kind, isProof }) => isProof || kind !== 'fault'));
   const draw = (count: number, head: typeof renderHead, isWhole: (row: TimelineRow) => boolean) => {
-    const { rows } = withGaps(byImportance(past).slice(-count), past);
+    const { rows } = withGaps(candidates.slice(-count), past);
     const participants = timeline.participants.filter((name) =>
       rows.some(({ from, to }) => [from, to].includes(name)),
     );
@@ -113,16 +115,11 @@ export function renderEnding(
     return [...head(ending, paint, columns), ...renderRows(ending, paint, columns, isWhole).flat()];
   };
   const isProof = (row: TimelineRow) => row.isProof === true;
-  // The last fault usually explains the rest, so it's worth more than the note below the names, or the ends of labels.
-  const withFault = least + Number(past.some(({ kind }) => kind === 'fault'));
-  for (let count = Math.max(withFault, ENDING_ROWS); count >= withFault; count--) {
+  for (let count = Math.max(least, ENDING_ROWS); count >= least; count--) {
     const lines = draw(count, renderHead, isProof);
     if (lines.length <= room) return lines;
   }
-  const smaller = [withFault, least].flatMap((count) => [
-    draw(count, laneNames, isProof),
-    draw(count, laneNames, () => false),
-  ]);
+  const smaller = [draw(least, laneNames, isProof), draw(least, laneNames, () => false)];
   return smaller.find(({ length }) => length <= room) ?? [];
 }
 

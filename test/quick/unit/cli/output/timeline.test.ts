@@ -91,9 +91,18 @@ test('faults are shown whichever nodes they hit, and gaps are marked, in any roo
     { shownBy: [others.at(-1)] },
   );
   const paint = new Chalk({ level: 0 });
-  for (const lines of [renderTimeline(timeline, paint, 80, 6), renderEnding(timeline, paint, 80, 6)]) {
-    expect(lines.join('\n')).toMatch(/⋮ after a gap\n.*partition\n.*killed\n +\d+ ⋮/);
-  }
+  expect(renderTimeline(timeline, paint, 80, 6).join('\n')).toMatch(
+    /⋮ after a gap\n.*partition\n.*killed\n +\d+ ⋮/,
+  );
+});
+
+test('a diagram has only the faults that the check names', () => {
+  const [named, other] = [fault(1, 'node1 paused'), fault(2, 'node1 killed')];
+  const read = call(5, 'GET', '/tasks');
+  const timeline = timelineOf([named, other, read], undefined, { shownBy: [named, read] });
+  const diagram = renderEnding(timeline, new Chalk({ level: 0 }), 80, Infinity).join('\n');
+  expect(diagram).toMatch(/paused\n +5 ⋮/);
+  expect(diagram).not.toContain('killed');
 });
 
 test('the key that a failure is about gets the room before newer events do', () => {
@@ -146,7 +155,6 @@ test('a diagram has all of the steps that the check names, or there is none', ()
   const drawn = (room: number) => renderEnding(timeline, new Chalk({ level: 0 }), 80, room).join('\n');
   for (const room of [5, 6, 9, Infinity])
     expect(drawn(room)).toMatch(/POST \/task\/task-7f31.*GET \/tasks\n.*200 \(without task-7f31\)$/s);
-  expect(drawn(6)).toContain('node1 killed');
   expect(drawn(4)).toBe('');
 });
 
