@@ -104,17 +104,19 @@ export function keyRing({ points, nodes }: RingView): KeyRing {
   return { names: nodes.map(({ name }) => name), points: isPartitioned ? points : [], keys: [...keys] };
 }
 
+/** Empty unless the points are in clockwise order, because what a node does with other ones is unknown. */
 function pointsOf(ring: Ring | undefined): RingPoint[] {
   if (!Array.isArray(ring?.points)) return [];
-  return ring.points.map(({ hash, node }) => ({ hash: Number(hash), node: String(node) }));
+  const points = ring.points.map(({ hash, node }) => ({ hash: Number(hash), node: String(node) }));
+  return points.every(({ hash }, at) => hash >= (points[at - 1]?.hash ?? 0) && hash < WHOLE) ? points : [];
 }
 
 /** A point owns the range between the point before it and itself. */
 function shareOf(name: string, points: RingPoint[]): number {
   let owned = 0;
   for (const [at, { hash, node }] of points.entries()) {
-    // A single point owns the whole ring.
-    if (node === name) owned += (hash - points.at(at - 1)!.hash + WHOLE) % WHOLE || WHOLE;
+    const before = points[at - 1]?.hash ?? points.at(-1)!.hash - WHOLE;
+    if (node === name) owned += hash - before;
   }
   return owned / WHOLE;
 }

@@ -161,6 +161,10 @@ test('the views of messages, ring, replicas, and chat come from what nodes say, 
     { name: 'node1', share: 1 },
     { name: 'node2' },
   ]);
+  const shareIn = async (points: typeof ring.points) =>
+    (await new RingProbe().poll(clusterWith({ 'node1 /_ring': { points } }))).nodes[0]!.share;
+  expect(await shareIn(ring.points.toReversed())).toBeUndefined();
+  expect(await shareIn([...alone.points, ...alone.points])).toBe(1);
   const replicas = clusterWith({ 'node1 /_lag': { silentMs: null } });
   replicas.health.set('node1', { lastLogIndex: 4, commitIndex: 3 });
   replicas.health.set('node2', { lastLogIndex: 9, commitIndex: 8 });
