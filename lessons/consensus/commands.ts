@@ -49,9 +49,10 @@ export async function command(
         const what = `POST /command at ${node}, which leads,`;
         return { ...readAcknowledged(context, response, key, value, what), node, ms: response.ms };
       }
-      if (!failed || response?.status !== 421)
+      if (!failed || response?.status !== 421) {
         failed = context.lastRequest(node, 'POST /command', JSON.stringify(key));
-      seen = `${node} responded with ${response ? `${response.status} ${brief(response.body)}` : 'nothing'}`;
+        seen = `${node} responded with ${response ? `${response.status} ${brief(response.body)}` : 'nothing'}`;
+      }
       const leaderHint = response?.status === 421 ? response.body?.leader : undefined;
       node = among.includes(leaderHint) ? leaderHint : among[(among.indexOf(node) + 1) % among.length]!;
       return undefined;

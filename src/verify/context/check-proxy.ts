@@ -10,18 +10,22 @@ const POLL_MS = 200;
 export class CheckProxy implements ProxyView {
   isIncomplete = false;
   hasInterceptors = false;
+  /** The nodes whose place the check has taken. A running node isn't one, even if the check responds to some of its messages. */
+  readonly played = new Set<string>();
   readonly #stack: BareStack;
   readonly #fakePeers: Promise<void>[] = [];
   #firstMessage = 0;
   #isOver = false;
   readonly #signal: AbortSignal;
+  readonly #isStopped: (node: string) => boolean;
   /** The mistakes in fake peers' code, in order. */
   readonly #bugs: unknown[] = [];
 
   /** @param signal aborts whatever the check is waiting for, once it ends */
-  constructor(stack: BareStack, signal: AbortSignal) {
+  constructor(stack: BareStack, signal: AbortSignal, isStopped = (_node: string) => false) {
     this.#stack = stack;
     this.#signal = signal;
+    this.#isStopped = isStopped;
   }
 
   /** Leaves out all messages sent before now. */
@@ -66,6 +70,7 @@ export class CheckProxy implements ProxyView {
   }
 
   respondAs(to: string, handler: FakePeerHandler): void {
+    if (this.#isStopped(to)) this.played.add(to);
     this.#fakePeers.push(this.#playFakePeer(to, handler).catch(this.#noteIfBug));
   }
 

@@ -77,7 +77,8 @@ export class StackContext implements CheckContext {
     this.#seed = seed;
     this.#simulation = simulation;
     this.#signal = AbortSignal.any([signal, this.#ended.signal]);
-    this.proxy = new CheckProxy(stack, this.#signal);
+    const isStopped = (node: string) => !this.services.includes(node) || this.record.stopped.has(node);
+    this.proxy = new CheckProxy(stack, this.#signal, isStopped);
   }
 
   /**

@@ -38,7 +38,7 @@ export async function explain(
   context: StackContext,
   { lesson, simulation }: Pick<Run, 'lesson' | 'simulation'>,
 ): Promise<Attempt> {
-  const { record, stack } = context;
+  const { record, stack, proxy } = context;
   if (error instanceof NodeDidNotStart && context.begunAt === undefined) return explainStart(error);
   const how: FailureDetails =
     error instanceof NodeDidNotStart
@@ -70,7 +70,8 @@ export async function explain(
         ...(simulation ? await printsOf(context) : []),
       ],
       hiddenTopics: messageReader.routineTopics,
-      stopped: stack.services.filter((node) => !context.services.includes(node)),
+      stopped: stack.services.filter((node) => !context.services.includes(node) || proxy.played.has(node)),
+      fakePeers: proxy.played,
       history: how.history,
       about: how.about,
       shownBy,

@@ -62,8 +62,10 @@ export interface TimelineSources {
   nodes: readonly string[];
   /** Everything that happened. Events of the same moment stay in this order. */
   events: readonly NodeEvent[];
-  /** The nodes that the check didn't start. If one of them sends or responds, dsc played it. */
+  /** The nodes that the check didn't start, or killed to take their place. If one sends or responds, dsc played it. */
   stopped?: readonly string[];
+  /** Those of them that dsc played, even if no row shows that. */
+  fakePeers?: ReadonlySet<string>;
   /** The topics of messages that appear only if they're among the steps. */
   hiddenTopics?: readonly string[];
   about?: Subject | undefined;
@@ -120,9 +122,9 @@ export function buildTimeline(sources: TimelineSources): Timeline {
   // Named clients, as in a chat, go side by side before the nodes.
   const clients = [...seen].filter((name) => name !== CLIENT && !nodes.includes(name)).sort();
   const participants = [CLIENT, ...clients, ...nodes].filter((name) => seen.has(name));
-  const played = stopped.filter((node) =>
-    rows.some(({ from, kind }) => from === node && (kind === 'message' || kind === 'response')),
-  );
+  const isHeard = (node: string) =>
+    rows.some(({ from, kind }) => from === node && (kind === 'message' || kind === 'response'));
+  const played = stopped.filter((node) => sources.fakePeers?.has(node) || isHeard(node));
   return { began, participants, ...(played.length > 0 && { played }), rows, earlier: gapped.earlier };
 }
 

@@ -69,6 +69,17 @@ test('peers that dsc plays are labeled, and not shown as stopped', async () => {
   expect(text).not.toMatch(/node[23] (killed|stopped)/);
 });
 
+test('nodes that a check kills to take their place count as played, too', async () => {
+  const text = await report(10, 'leader-does-not-ask', 'read-asks-a-majority');
+  expect(text).toContain('dsc plays node2, node3, node4, and node5');
+});
+
+test("a follower's 421 isn't what a client has seen of a write that the leader never acknowledges", async () => {
+  expect(await report(9, 'waits-for-everybody', 'majority-is-enough')).toMatch(
+    /Seen +node\d responded with (?!421)/,
+  );
+});
+
 test.for([
   [
     'cuts-behind-the-message',

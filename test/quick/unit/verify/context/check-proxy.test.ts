@@ -95,3 +95,11 @@ test('a played peer responds to GET /health and to a Sync, whatever the check do
     playPeer({ proxy } as unknown as CheckContext, 'node2', '/raft', async () => undefined);
   expect(await deliver([HEALTH, HEARTBEAT, { ...HEARTBEAT, type: 'Sync' }], play)).toEqual([0, 2]);
 });
+
+test("a running node isn't played, although the check responds to some of its messages", async () => {
+  const stack = { proxy: { nextFakePeerCall: () => setImmediate() } } as unknown as BareStack;
+  const proxy = new CheckProxy(stack, new AbortController().signal, (node) => node === 'node3');
+  for (const node of ['node2', 'node3']) proxy.respondAs(node, () => undefined);
+  await proxy.end();
+  expect([...proxy.played]).toEqual(['node3']);
+});
