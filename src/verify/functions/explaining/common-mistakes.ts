@@ -335,17 +335,17 @@ function inValues(
     const isDue = sameName(testCase.calls[index]!.name, named.id) && expected.calls[index]!.returned != null;
     return isDue && at !== undefined && !threw && returned == null;
   });
-  const [signature, ...body] = versions.statementsOf(named, 'theirs');
-  const returns = body.filter(({ key }) => / return\b/.test(key));
-  const isEmpty = ({ key }: Statement) => / return( None| undefined| null)?$/.test(key);
-  const isUnconditional = ({ depth, code }: Statement) =>
-    depth - 1 === signature?.depth && code.startsWith('return');
-  const endsWithOne = returns.some((each) => isUnconditional(each) && !isEmpty(each));
-  // An explicit empty `return` next to other returns is deliberate, so it isn't a forgotten return value.
-  const isOnPurpose = returns.some(isEmpty) && returns.length > 1;
-  if (isEmptyHanded && !endsWithOne && !isOnPurpose) return '#no-return';
+  if (isEmptyHanded && !mayReturnNothing(named, versions)) return '#no-return';
   const general = found.complaint?.kind === 'type' ? '#wrong-type' : undefined;
   return inValue([expected.calls, expected.fakes], [seen.calls, seen.fakes]) ?? general;
+}
+
+/** Whether nothing is one of the function's proper results, and the learner's code doesn't just lack a `return`. */
+function mayReturnNothing(named: Named, versions: TwoVersions): boolean {
+  const [signature] = versions.statementsOf(named, 'ours');
+  const isOptional = /\| (None|undefined|null)\W*$/.test(signature?.code ?? '');
+  const last = versions.statementsOf(named, 'theirs').findLast(({ code }) => /\w/.test(code));
+  return isOptional && /^(return|throw|raise)\b/.test(last?.code ?? '');
 }
 
 /** Compares one of our values with the learner's value in the same place. */
