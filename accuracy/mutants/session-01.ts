@@ -144,6 +144,12 @@ export const typescript: Mutant[] = [
     replace: [['if (known !== undefined) return known;', 'if (known !== undefined) return null;']],
   },
   {
+    id: 'failure-becomes-a-reply',
+    mistake: "returns a failure's message as the reply, instead of passing the error on",
+    file: INBOX,
+    replace: [['throw error;', 'return { error: String(error) };']],
+  },
+  {
     id: 'copy-is-refused',
     mistake: 'refuses a copy with an error',
     file: INBOX,

@@ -1066,4 +1066,10 @@ export const python: Mutant[] = [
     file: 'store/partitioned/ring_change.py',
     replace: [['raise unavailable(f"{owner} didn\'t accept the keys that it would own.") from None', 'pass']],
   },
+  {
+    id: 'returns-what-sort-returns',
+    mistake: 'returns the result of `sort`, which is None',
+    file: 'store/partitioned/ring.py',
+    replace: [['return sorted(points, key=', 'return points.sort(key=']],
+  },
 ];

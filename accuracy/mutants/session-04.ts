@@ -967,4 +967,10 @@ from collections.abc`,
     file: 'store/replicated/election.py',
     replace: [['        await self._state.sync()\n        return {"granted', '        return {"granted']],
   },
+  {
+    id: 'refuses-the-first-candidate',
+    mistake: "refuses every candidate that doesn't have its vote yet, even if no one has it",
+    file: 'store/replicated/vote.py',
+    replace: [['voter.voted_for is not None and ', '']],
+  },
 ];

@@ -676,4 +676,16 @@ export const python: Mutant[] = [
       ],
     ],
   },
+  {
+    id: 'counts-itself-twice',
+    mistake: 'adds 1 for its own vote, which is already in `votes`, and counts after a refusal, too',
+    file: PY_ELECTION,
+    replace: [
+      [
+        '    if not message.data.vote_granted:\n        return\n    node.votes.add(',
+        '    if message.data.vote_granted:\n        node.votes.add(',
+      ],
+      ['len(node.votes)', 'len(node.votes) + 1'],
+    ],
+  },
 ];
