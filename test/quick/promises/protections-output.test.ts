@@ -119,6 +119,7 @@ describe('each way to the terminal', () => {
       'src/cli/verify/checklist.ts': 1,
       'src/cli/verify/debug.ts': 1,
       'src/grade/sandboxes/packages.ts': 2,
+      'src/machine/self-test.ts': 1,
       'src/stack/proxy/main.ts': 1,
     });
   });
