@@ -5,7 +5,7 @@ import { type Alteration, alter } from '../../accuracy/alteration.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 
 export const SESSION = 8;
-export const TERMINAL = { columns: 80, rows: 24 };
+export const TERMINAL = { columns: 80, rows: 30 };
 
 const FILE = 'consensus/election.ts';
 const README = packagePath('README.md');
