@@ -15,6 +15,7 @@ export const check: Check = {
     'A candidate sends `log.lastTerm`, which can be earlier than `state.term`. And `gather` returns refusals, too, so look at "granted" in each response.',
   ],
   chapter: 'data-store/06-replication.md#who-may-not',
+  worthKeeping: 'It shows in a whole election what votes-for-newer-logs checks with single requests.',
   services: NODES,
   ...withElections,
   async run(context: CheckContext) {

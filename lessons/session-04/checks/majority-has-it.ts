@@ -19,6 +19,8 @@ export const check: Check = {
     '`write` may return only once its own entry is committed. Count a follower only up to the last entry of a `Replicate` that it has accepted.',
   ],
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
+  worthKeeping:
+    'It shows the rule of the majority on its own. The bugs behind a failure are caught earlier, by far-behind.',
   services: NODES,
   ...withElections,
   async run(context: CheckContext) {

@@ -18,6 +18,8 @@ export const check: Check = {
   ],
   chapter: 'data-store/06-replication.md#when-may-i-say-done',
   live: 'real processes are killed, and their disks are real',
+  worthKeeping:
+    'It shows with real processes and disks that acknowledged writes survive when every node is killed.',
   services: NODES,
   ...withElections,
   async run(context: CheckContext) {
