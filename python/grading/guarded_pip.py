@@ -25,7 +25,9 @@ class RefuseNewModules:
     """A finder that refuses each module whose file has changed since pip started, and leaves the rest to Python."""
 
     @staticmethod
-    def find_spec(name: str, path: Sequence[str] | None, _target: ModuleType | None = None) -> ModuleSpec | None:
+    def find_spec(
+        name: str, path: Sequence[str] | None, _target: ModuleType | None = None
+    ) -> ModuleSpec | None:
         spec = PathFinder.find_spec(name, path)
         files = [spec.origin, spec.cached] if spec else []
         if any(file and os.path.exists(file) and os.stat(file).st_ctime >= BEGAN for file in files):

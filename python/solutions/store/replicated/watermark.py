@@ -23,10 +23,11 @@ class Watermark:
         """Whether the number reaches this level within `timeout_ms`."""
         if level <= self._value:
             return True
-        waiter = (level, asyncio.get_running_loop().create_future())
+        reached: asyncio.Future[bool] = asyncio.get_running_loop().create_future()
+        waiter = (level, reached)
         self._waiters.append(waiter)
         try:
-            return await asyncio.wait_for(waiter[1], timeout_ms / 1000)
+            return await asyncio.wait_for(reached, timeout_ms / 1000)
         except TimeoutError:
             return False
         finally:
