@@ -32,12 +32,12 @@ const FIX_LOOPBACK = 'Turn on the loopback interface, or let your firewall allow
 
 /**
  * Takes a few tenths of a second.
- * @param folder where the learner works, or would
+ * @param folders more that dsc has to write in
  * @returns the first problem of the machine, and the first of the installation
  */
-export function selfTest(folder?: string): UserError[] {
+export function selfTest(folders: readonly string[] = []): UserError[] {
   const machine = [
-    () => folder && tryWriting(folder),
+    () => folders.forEach(tryWriting),
     () => tryWriting(cacheFolder()),
     () => tryWriting(tmpdir()),
     () => tryInNode(THREADS_AND_FILES, "This machine's limits are too low for dsc.", RAISE_LIMITS),

@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { access, constants, readFile, statfs } from 'node:fs/promises';
 import { freemem, machine, release, type } from 'node:os';
 import { relative } from 'node:path';
@@ -44,7 +45,7 @@ export async function run(options: OptionsOf<'doctor'>, context: Context): Promi
   const findings = [
     good('Version', `${version} on ${type()} ${release()} (${machine()})`),
     good('Node', `${process.version} at ${process.execPath}`),
-    ...selfTest(await workFolder(context.cwd)).map(broken),
+    ...selfTest(await workFolders(context.cwd)).map(broken),
     ...(isBundled ? [] : [UNBUNDLED]),
     ...(await docker(options, context)),
     await python(context.cwd),
@@ -70,13 +71,14 @@ async function prepare({ json }: OptionsOf<'doctor'>, context: Context): Promise
   return prepareMachine(context.cwd, progress.step, context.signal).finally(() => progress.stop());
 }
 
-/** The course folder, or else the current one, unless nobody would expect to write there. */
-async function workFolder(cwd: string): Promise<string | undefined> {
-  const mayWrite = await access(cwd, constants.W_OK).then(
-    () => true,
-    () => false,
+/** The course folder and its state folder. Without a course, the current folder, if its permissions allow writing. */
+async function workFolders(cwd: string): Promise<string[]> {
+  const course = await findWorkspace(cwd);
+  if (course) return [course, stateFolder(course)].filter(existsSync);
+  return access(cwd, constants.W_OK).then(
+    () => [cwd],
+    () => [],
   );
-  return (await findWorkspace(cwd)) ?? (mayWrite ? cwd : undefined);
 }
 
 function broken({ message, why, fix }: UserError): Finding {

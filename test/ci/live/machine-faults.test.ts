@@ -71,3 +71,10 @@ testOnDisk('in a read-only folder a report is refused before the work for it beg
   expect(runs.map(({ code }) => code)).toEqual([3, 3, 3, 0]);
   expect(runs[0]!.text).toMatch(/^✖ dsc couldn't \w+ \S+\/reports\.\n {2}Why: [^\n]*read-only/);
 });
+
+testOnDisk("doctor notices if only the course's state folder can't be written", async () => {
+  const [doctor] = await onDisk('mkdir -p course/.dsc; mount -t tmpfs -o ro tmpfs course/.dsc; cd course', [
+    'doctor',
+  ]);
+  expect(doctor).toMatchObject({ code: 3, text: expect.stringMatching(/couldn't write\s+\S+\.dsc\./) });
+});
