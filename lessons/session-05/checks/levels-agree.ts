@@ -17,6 +17,8 @@ export const check: Check = {
     "If this node can't serve a read, return undefined: the read then goes to the leader. Only the leader can serve strong.",
   ],
   chapter: 'data-store/07-consistency.md#the-ladder',
+  worthKeeping:
+    'It shows all levels side by side without faults. The bugs behind a failure are caught earlier, by session-follows-its-client.',
   services: NODES,
   ...withElections,
   async run(context: CheckContext) {

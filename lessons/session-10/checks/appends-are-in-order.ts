@@ -30,6 +30,8 @@ export const check: Check = {
     'Add exactly the new text to what the key holds when the command is applied. If there is no such key, start with an empty string.',
   ],
   chapter: 'consensus/15-consensus-system.md#a-log-becomes-a-store',
+  worthKeeping:
+    'It has many clients at once. The bugs behind a failure are caught earlier, by state-follows-the-log.',
   services: NODES,
   ...withElections,
   async run(context: CheckContext) {

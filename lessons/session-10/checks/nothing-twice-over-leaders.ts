@@ -19,6 +19,8 @@ export const check: Check = {
     'The table of clients is part of what apply builds from the log. So every node has it, and has it again after a restart.',
   ],
   chapter: 'consensus/15-consensus-system.md#did-it-count',
+  worthKeeping:
+    'It repeats a request after a change of leaders, and after a restart. The bugs behind a failure are caught earlier, by state-follows-the-log.',
   services: NODES,
   ...withElections,
   async run(context: CheckContext) {
