@@ -1,6 +1,6 @@
 /**
  * Tries what every command needs from this machine and from dsc's installation. `dsc doctor` shows what fails. After an
- * unexpected error, it decides whether the error is a bug in dsc, because a damaged file can cause any error at all.
+ * unexpected error, a failure here is reported instead of a bug in dsc, because a damaged file can cause any error at all.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -31,8 +31,8 @@ const RAISE_LIMITS = 'Close some programs, or raise the limits on files, process
 const FIX_LOOPBACK = 'Turn on the loopback interface, or let your firewall allow such connections.';
 
 /**
- * Takes a few tenths of a second.
- * @param folders more that dsc has to write in
+ * Tests this machine and dsc's installation, which takes a few tenths of a second.
+ * @param folders where dsc has to be able to write, besides its cache and the temporary folder
  * @returns the first problem of the machine, and the first of the installation
  */
 export function selfTest(folders: readonly string[] = []): UserError[] {

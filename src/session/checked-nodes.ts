@@ -168,7 +168,7 @@ async function hasDataInMemory(stack: Stack, { lesson: { inMemory } }: SessionTa
     const response = await asking.catch((error: unknown) =>
       error instanceof NoResponse ? error : rethrowIfBug(error),
     );
-    // Nor can one that's busy.
+    // A node that's too busy to respond might have data, too.
     if (response instanceof NoResponse) return response.kind === 'timeout';
     const list = parseBody(response?.body.toString('utf8') ?? '');
     return Array.isArray(list) && list.length > 0;

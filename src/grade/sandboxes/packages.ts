@@ -52,14 +52,15 @@ const PIP_REQUIREMENT = /^(?!.*\s-)\w[\w.,;<>=!~*"'()[\] +-]*$/;
 
 /**
  * An older npm can't refuse a dependency on a commit at GitHub, and runs its code even with `--ignore-scripts`. It also
- * ignores options that it doesn't know. Which npm installs is known only where it runs, so this script asks there.
+ * ignores options that it doesn't know. A container's npm can differ from this machine's, so this script runs there.
  */
 const REQUIRE_SAFE_NPM = `
 const version = String(child_process.execSync('npm --version')).trim();
-const isSafe = version.localeCompare('${OLDEST_NPM}', 'en', { numeric: true }) >= 0;
-if (!isSafe) console.error('npm ' + version + " could run a package's code, so dsc grade needs npm ${OLDEST_NPM} or newer.");
-if (!isSafe) console.error('${UPDATE_NPM}');
-process.exitCode = isSafe ? 0 : 1;`;
+if (version.localeCompare('${OLDEST_NPM}', 'en', { numeric: true }) < 0) {
+  console.error('npm ' + version + " could run a package's code, so dsc grade needs npm ${OLDEST_NPM} or newer.");
+  console.error('${UPDATE_NPM}');
+  process.exitCode = 1;
+}`;
 
 /** @returns undefined if the program needs only the course's packages */
 export function installationOf(
