@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { simulatorForPages, solutionForPages } from '../src/book/clusters/page-scripts.ts';
-import { clusterBytes } from '../test/support/cluster-bytes.ts';
+import { clusterBytes, MAX_CLUSTER_BYTES } from '../test/support/cluster-bytes.ts';
 import { readSetup, type WithSimulator } from '../test/support/page-cluster.ts';
 import { type RenderedBook, renderBook } from '../test/support/rendered-book.ts';
 import { median } from './median.ts';
@@ -20,7 +20,7 @@ export async function measureClusters(): Promise<string[]> {
   const book = await renderBook();
   try {
     const bytes = [...(await clusterBytes(book)).values()];
-    const most = withLimit(Math.max(...bytes), kilobytes, { atMost: 60_000 });
+    const most = withLimit(Math.max(...bytes), kilobytes, { atMost: MAX_CLUSTER_BYTES });
     return figures([
       ['the most that a page gains with its clusters, gzip', most],
       ...(await measureVisits(book)),

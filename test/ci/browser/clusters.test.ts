@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { simulatorForPages, solutionForPages } from '../../../src/book/clusters/page-scripts.ts';
 import { incidentIds, loadIncident } from '../../../src/course/incidents/incidents.ts';
 import { parseDuration } from '../../../src/stack/faults/duration.ts';
-import { clusterBytes } from '../../support/cluster-bytes.ts';
+import { clusterBytes, MAX_CLUSTER_BYTES } from '../../support/cluster-bytes.ts';
 import {
   CHAT,
   ELECTION,
@@ -19,9 +19,6 @@ import {
 import { everythingIn, readSetup, runTo, type WithSimulator } from '../../support/page-cluster.ts';
 import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 import { repeats } from '../../support/repeats.ts';
-
-/** The most that a page's clusters can add to it, bytes with gzip. */
-const MAX_BYTES = 77_000;
 
 const INCIDENTS = await incidentIds();
 
@@ -207,7 +204,7 @@ test('nothing is loaded until a cluster is near the view, and nothing runs while
 test('clusters add about 75 kB to a page', async () => {
   const bytes = await clusterBytes(book);
   expect(bytes.size).toBeGreaterThanOrEqual(7);
-  expect([...bytes].filter(([, added]) => added > MAX_BYTES)).toEqual([]);
+  expect([...bytes].filter(([, added]) => added > MAX_CLUSTER_BYTES)).toEqual([]);
 });
 
 describe('an incident in a page', () => {
