@@ -97,5 +97,5 @@ function questionMarkdown({ ask, options }: Question, number: number): string {
 
 /** Says whether the option with this index is the right one, and names it by its letter. */
 function verdictOf(isRight: boolean, index: number): string {
-  return `${optionLetter(index)}) ${isRight ? 'is right.' : 'is not.'}`;
+  return `${optionLetter(index)}) ${isRight ? 'is the right answer.' : 'is a wrong answer.'}`;
 }

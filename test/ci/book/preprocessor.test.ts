@@ -32,7 +32,7 @@ test('other renderers get plain Markdown, with both languages, the quiz, and the
   const input = given(page('fundamentals/02-message-passing.md', source)).replace('"html"', '"epub"');
   const { content } = JSON.parse((await mdbook([], input)).stdout).items[0].Chapter;
   expect(content).toMatch(/```typescript\n[\s\S]*backoffMs[\s\S]*```python\n[\s\S]*def backoff_ms/);
-  expect(content).toMatch(/\*\*8\.\*\* [\s\S]*\) is right\.[\s\S]*```yaml\n[\s\S]*services:/);
+  expect(content).toMatch(/\*\*8\.\*\* [\s\S]*\) is the right answer\.[\s\S]*```yaml\n[\s\S]*services:/);
   expect(content).not.toMatch(/\{\{#|\{ #|<(pre|form|div)/);
 });
 

@@ -52,7 +52,7 @@ test('the cache is not used after a change to anything that a page depends on', 
     ['book/transcripts/one-send.console', /\n$/, '\nIt was changed.\n'],
     ['compose/01-queue/docker-compose.yml', /\n$/, '\n# It was changed.\n'],
     ['lessons/session-01/lesson.ts', "title: '", "title: 'It was changed: "],
-    ['src/book/directives/quiz.ts', 'is right.', 'is correct.'],
+    ['src/book/directives/quiz.ts', 'is the right answer.', 'is correct.'],
   ];
   let before = await build();
   for (const [file, from, to] of changes) {
