@@ -1,10 +1,10 @@
 import { escapeHtml } from '../../web/drawing/escape-html.ts';
 import { CAPTION } from './transcript.ts';
 
-/** Roles in a node's output: `"state":"leader"`, but not the key `"leader":` or `kill-leader`. */
-const ROLES = /(?<![\w-])(leader|candidate|follower|killed|isolated)(?![\w-]|&quot;:)/g;
-/** CSS classes of roles, where they differ from the role's name. */
-const SIGNS: Readonly<Record<string, string>> = { killed: 'dead', isolated: 'cut' };
+/** A role that a node reports, as in `"state": "leader"`. The same word in a sentence or as a key isn't one. */
+const ROLE = /(?<=&quot;)(leader|candidate|follower)(?=&quot;(?!:))/g;
+/** The status of a request that failed, as `dsc call` prints it: `-> 504 in 12 ms`. */
+const ERROR_STATUS = /(?<=-&gt; )[45]\d\d\b/;
 
 /**
  * Code as HTML. Each line is a separate element, so that a long one keeps its indentation when it wraps.
@@ -32,7 +32,7 @@ export function terminalBlock(record: string): string {
       const html = escapeHtml(text);
       if (text.startsWith('$ ')) return `<span class="line typed"><i>$ </i>${html.slice(2)}\n</span>`;
       if (CAPTION.test(text)) return `<span class="line typed told">${html}\n</span>`;
-      return lineHtml(html.replace(ROLES, roleHtml).replace(/,(?=&quot;|\{)/g, ',<wbr>'));
+      return lineHtml(outputHtml(html));
     });
   return `<pre class="terminal"><code class="nohighlight">${lines.join('')}</code></pre>`;
 }
@@ -45,6 +45,10 @@ function numberHtml(comment: string, number: string): string {
   return `<span class="at" data-n="${number}">${comment}</span>`;
 }
 
-function roleHtml(word: string): string {
-  return `<span class="role ${SIGNS[word] ?? word}">${word}</span>`;
+/** Marks roles and failed requests in a line of output, and lets JSON wrap between its fields. */
+function outputHtml(html: string): string {
+  return html
+    .replace(ROLE, '<span class="role $&">$&</span>')
+    .replace(ERROR_STATUS, '<b class="error-status">$&</b>')
+    .replace(/,(?=&quot;|\{)/g, ',<wbr>');
 }

@@ -43,10 +43,20 @@ test('a line of code knows its indentation, and its number stays a comment', () 
   expect(html).toContain('style="--in:4">    go()  <span class="at" data-n="2"># (2)</span>\n</span>');
 });
 
-test('a record shows the roles that nodes say they have, but not the names of fields or commands', () => {
+test('a record shows the roles that nodes say they have, but not the same words in fields, commands, or sentences', () => {
   const html = terminalBlock(
-    '$ dsc chaos kill-leader\n{"state":"leader","leader":null}\nUndo: dsc chaos kill-leader',
+    [
+      '$ dsc chaos kill-leader',
+      '{"state":"leader","leader":null}',
+      'Undo: dsc chaos kill-leader',
+      '{ "error": "no_leader", "message": "node1 has no leader right now." }',
+    ].join('\n'),
   );
   expect(html.match(/class="role leader"/g)).toHaveLength(1);
   expect(html).toContain('<span class="line typed"><i>$ </i>dsc chaos kill-leader\n</span>');
+});
+
+test('a record marks the status of a request that failed', () => {
+  const html = terminalBlock('PUT /roof -> 200 in 504 ms\nPUT /roof -> 504 in 19 ms');
+  expect(html.match(/<b class="error-status">.*/g)).toEqual(['<b class="error-status">504</b> in 19 ms']);
 });
