@@ -4,6 +4,7 @@ people: { alice: chat1, bob: chat2 }
 seed: 28
 settings: { SUBSCRIBE_MS: 500 }
 begin: 650
+end: 1800
 actions:
   - 700 say bob one
   - 900 cut chat2 chat1

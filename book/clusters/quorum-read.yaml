@@ -4,6 +4,7 @@ settings:
   # A follower that hears from the leader so late must be patient.
   node3: { ELECTION_MIN_MS: 5000, ELECTION_MAX_MS: 5100 }
 begin: 1900
+end: 3000
 actions:
   - '1500 call node1 PUT /track {"value": 4}'
   - 2000 delay 200ms node1 node3
@@ -17,9 +18,10 @@ requests:
   "Read: quorum": GET /track?consistency=quorum
   "Read: strong": GET /track?consistency=strong
 question: >-
-  Messages between `node3` and the leader (`node1`) will take 200 ms longer. A client replaces 4 with 7 at the leader, and gets
-  a 200. Then it reads twice from `node3`, with `eventual` and with `quorum`. What does it get, and which response comes first?
+  Messages between `node3` and the leader (`node1`) will take 200 ms longer. The client reads twice, with `eventual` and
+  with `quorum`. `node2` is close by, and already has the 7. Does the `quorum` read get it from there, or does it wait for
+  the slow link?
 caption: >-
   For the `eventual` read, `node3` looks only at what it has applied, and returns 4, which is out of date. For the `quorum`
   read, it asks the others how long their logs are. `node2` responds right away: its log has an entry that `node3` hasn't
-  applied yet. So `node3` waits until that entry arrives and is committed, and returns 7.
+  applied yet. So `node3` waits until that entry arrives over the slow link and is committed, and returns 7.

@@ -1,5 +1,6 @@
 session: 1
 begin: 1000
+end: 4000
 actions:
   - 1200 isolate node2
   - '1300 call node1 POST /send {"to": "node2", "type": "add", "data": {"n": 1}, "deadlineMs": 800}'
@@ -12,9 +13,9 @@ requests:
   Add 1: 'POST /send {"to": "node2", "type": "add", "data": {"n": 1}, "deadlineMs": 800}'
 server: node1
 question: >-
-  `node2` will be cut off first, and paused later. Each time, a client asks `node1` to send "add 1" to `node2`, and waits 800
-  ms. What is the client told each time? And where does `node2`'s counter end up?
+  `node2` will be cut off, and a client will ask `node1` to send it "add 1". Does the message arrive once the network
+  heals, as it did after the pause? For comparison, we then pause `node2` and send another one.
 caption: >-
-  The client is told the same thing twice: 504. `node1` made three attempts each time, and heard nothing. But while `node2`
-  was cut off, no message reached it. While it was paused, its operating system kept what arrived. So when `node2` wakes up,
+  `node2` is first cut off and later paused, and the client gets a 504 both times. The first message never arrives, even
+  after the network heals. But while `node2` is paused, its operating system keeps the second one. When `node2` wakes up,
   it adds 1, even though nobody is waiting for that anymore.

@@ -1,6 +1,7 @@
 session: 10
 seed: 52
 begin: 1450
+end: 4000
 actions:
   - '1500 call node1 PUT /kv/roof {"value": "tiles"}'
   - 2000 isolate node1
@@ -15,8 +16,9 @@ requests:
   Read: GET /kv/roof
   Read locally: GET /kv/roof?local=true
 question: >-
-  `node1` is the leader and will be cut off. Then a client replaces `tiles` with `slate` at the new leader. What does
-  `node1` tell a client that reads from it, and why?
+  `node1` is the leader and will be cut off. A client replaces `tiles` with `slate` at the new leader, and then reads
+  from `node1`. With `?local=true`, it gets what's in the node's own map. What does an ordinary read get, while `node1`
+  still believes that it leads: `tiles`, `slate`, or an error?
 caption: >-
   `node1` is cut off, `node2` is elected, and a client writes `slate` there. For a local read, `node1` looks only at its
   own map, and returns `tiles`, which is out of date. For an ordinary read, it first asks the others whether it's still the

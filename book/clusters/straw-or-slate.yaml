@@ -1,6 +1,7 @@
 session: 4
 seed: 52
 begin: 1450
+end: 4200
 actions:
   - '1500 call node1 PUT /roof {"value": "tiles"}'
   - 2000 isolate node1
@@ -15,9 +16,9 @@ requests:
   Read: GET /roof
 question: >-
   `node1` is the leader, and is about to be cut off. One client writes `straw` to it, and another one writes `slate` to
-  `node2`. Which of the two will be told that it's done?
+  `node2`. Once the network heals, where is `straw` in the log: before `slate`, after it, or nowhere?
 caption: >-
   `node1` is cut off, but it's still the leader, and accepts `straw`. It can't get the entry to a majority, so its client
   gets a 504, which means "maybe". The other two nodes have elected `node2` in the meantime, and `slate` gets a 200,
-  because it's on two of three disks. A third client asks `node1` after it has stepped down, and gets a 503. Once the
+  because it's on two of three disks. A third client sends `reed` to `node1` after it has stepped down, and gets a 503. Once the
   network heals, `slate` is in all three logs, and `straw` is in none.

@@ -42,9 +42,26 @@
       const isThere = await dscClusters.bringToLife(figure, program, moment);
       if (!isThere) figure.before(apology());
       if (moment) (isThere ? figure : figure.previousElementSibling)?.scrollIntoView();
+    } catch (error) {
+      // The figure stays a picture, which has no question.
+      figure.querySelector('figcaption details')?.setAttribute('open', '');
+      throw error;
     } finally {
       figure.classList.remove('coming');
     }
+  }
+
+  /**
+   * A caption answers its figure's question, so it stays folded until the figure has run, or the reader opens it.
+   * @param {HTMLElement} figure
+   */
+  function foldCaption(figure) {
+    const caption = figure.querySelector('figcaption');
+    if (!caption) return;
+    const details = document.createElement('details');
+    details.innerHTML = '<summary>What happens</summary><div></div>';
+    details.lastElementChild?.append(...caption.childNodes);
+    caption.append(details);
   }
 
   /** For a link that's damaged, or older than a change in the course. */
@@ -70,6 +87,7 @@
   );
   for (const figure of figures) {
     figure.classList.add('coming');
+    foldCaption(figure);
     observer.observe(figure);
   }
   if (sharedFigure) sharedFigure.scrollIntoView();

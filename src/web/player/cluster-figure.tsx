@@ -51,6 +51,7 @@ export function ClusterFigure(props: Props) {
   const [isUnfolded, setUnfolded] = useState(incident !== undefined);
   const [scene, width] = useWidth();
   const client = Object.keys(setup.requests).length > 0 ? CLIENT : undefined;
+  useCaption(figure, run.now >= (setup.end ?? Number.POSITIVE_INFINITY));
 
   const act: OnFault = (what, args = []) => {
     const leader = latestLeader(run.model.nodes)?.name;
@@ -162,6 +163,13 @@ function usePlayer({ figure, run, announcer, playsAtOnce }: Props, refused: (why
     if (playsAtOnce) player.play();
   }, []);
   return { player, polls };
+}
+
+/** Opens the caption, which `book/look/clusters.js` has folded, once the reader has seen the ending that it tells. */
+function useCaption(figure: HTMLElement, isOver: boolean): void {
+  useLayoutEffect(() => {
+    if (isOver) figure.querySelector('figcaption details')?.setAttribute('open', '');
+  }, [isOver]);
 }
 
 /** @param props.step `isolate node3` */

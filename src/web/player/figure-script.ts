@@ -16,6 +16,8 @@ export interface FigureScript {
   settings: Readonly<Record<string, unknown>>;
   /** The moment at which readers begin, virtual ms. */
   begin: number;
+  /** When the story is over and its caption opens, virtual ms. By default, the caption opens only if readers ask. */
+  end?: number;
   /** Whether the run begins without the reader. */
   autoplay: boolean;
   /** What happens if the reader only watches: `2000 isolate node1`, with virtual ms. */
@@ -28,7 +30,7 @@ export interface FigureScript {
   buttons: readonly string[];
   /** The node that gets the client's requests. By default, readers choose one. */
   server?: string;
-  /** What readers should answer before they watch. Inline Markdown. */
+  /** What readers should answer before they watch. The page mustn't have answered it above the figure. Inline Markdown. */
   question: string;
   /** What happens, in words. Inline Markdown. */
   caption: string;
@@ -61,6 +63,7 @@ export function parseFigureScript(file: string, text: string): { script: FigureS
     if (!isRight) problems.push({ file, line: yaml.lineOf([field]), message: `"${field}" must be ${what}` });
   };
   for (const field of NUMBERS) expect(Number.isInteger(given[field]), field, 'a whole number');
+  expect(given.end === undefined || Number.isInteger(given.end), 'end', 'a whole number');
   expect(Array.isArray(given.nodes) || Number.isInteger(given.nodes), 'nodes', 'a whole number, or a list');
   for (const field of TEXTS) expect(typeof given[field] === 'string', field, 'text');
   const lines = given.actions as string[];

@@ -12,7 +12,7 @@ import type { FigureScript } from './figure-script.ts';
 export interface FigureSetup
   extends Pick<
     FigureScript,
-    'actions' | 'autoplay' | 'begin' | 'buttons' | 'requests' | 'server' | 'people'
+    'actions' | 'autoplay' | 'begin' | 'end' | 'buttons' | 'requests' | 'server' | 'people'
   > {
   plan: RunPlan;
   /** HTML. */
@@ -24,7 +24,7 @@ type Plot = Omit<FigureScript, 'picture' | 'caption'>;
 
 /** @param lead the words in front of its question */
 export async function setupOf(script: Plot, lead = 'Predict first.'): Promise<FigureSetup> {
-  const { actions, autoplay, begin, buttons, requests, server, people, question } = script;
+  const { actions, autoplay, begin, end, buttons, requests, server, people, question } = script;
   const plan = await planOf(script);
   return {
     plan,
@@ -34,6 +34,7 @@ export async function setupOf(script: Plot, lead = 'Predict first.'): Promise<Fi
     buttons,
     requests,
     people,
+    ...(end !== undefined && { end }),
     ...(server && { server }),
     question: `<b>${lead}</b> ${inlineHtml(question)}`,
   };

@@ -189,6 +189,9 @@ test('paused-worker: two workers have the same task, and the late one is refused
     'worker1: 409 lease_lost',
     'worker2: 200',
   ]);
+  // The table below the figure counts in half seconds, from the moment when the task is sent.
+  const { sentAt: sent } = run.model.messages.find(({ from }) => from === 'client')!;
+  expect(reports.map(({ sentAt }) => Math.floor((sentAt - sent) / 500) / 2)).toEqual([4.5, 5]);
   expect(run.model.view).toMatchObject({
     stats: { completed: 1 },
     tasks: [{ id: 'dish', worker: 'worker2' }],
@@ -243,13 +246,20 @@ test('cut-cp: the minority refuses, and after the heal, it returns a value that 
 test('cut-ap: both sides accept a write, and one of the two is gone after the heal', async () => {
   const setup = await readSetup('cut-ap');
   const run = await runTo(setup, setup.picture);
-  expect(heard(run).slice(1)).toEqual(['node1: PUT balance=80: 200 · 80', 'node3: PUT balance=70: 200 · 70']);
+  expect(heard(run).slice(1)).toEqual([
+    'node1: PUT balance=80: 200 · 80',
+    'node3: GET balance: 200 · 100',
+    'node3: PUT balance=70: 200 · 70',
+  ]);
+  const [, mara, read, jon] = run.model.messages.filter(({ from }) => from === 'client');
+  expect(mara!.returnedAt).toBeLessThan(read!.sentAt);
+  expect(read!.returnedAt).toBeLessThan(jon!.sentAt);
   expect(words(run)).toEqual({
     node1: 'balance=80, version 2',
     node2: 'balance=70, version 2',
     node3: 'balance=70, version 2',
   });
-  await run.goTo(5_000);
+  await run.goTo(setup.end!);
   expect(new Set(Object.values(words(run)))).toEqual(new Set(['balance=70, version 2']));
 });
 
@@ -267,8 +277,23 @@ test('quorum-read: a follower that is behind returns an old value, unless it ask
     'node3: GET track, eventual: 200 · 4',
     'node3: GET track, quorum: 200 · 7',
   ]);
-  const [, write, eventual] = run.model.messages.filter(({ from }) => from === 'client');
+  const [, write, eventual, quorum] = run.model.messages.filter(({ from }) => from === 'client');
   expect(write!.returnedAt).toBeLessThan(eventual!.sentAt);
+  // The news that the write is committed takes the slow link.
+  expect(quorum!.returnedAt).toBeGreaterThan(write!.returnedAt! + 200);
+});
+
+test('a caption opens only when the script has ended, and its client has every response', async () => {
+  for (const file of await readdir(packagePath('book/clusters'))) {
+    const name = basename(file, '.yaml');
+    const setup = await readSetup(name);
+    if (setup.autoplay) continue;
+    const end = setup.end ?? 0;
+    const { model } = await runTo(setup, end);
+    const toCome = setup.actions.filter(({ at }) => at >= end);
+    const waiting = model.messages.filter(({ from, returnedAt }) => from === 'client' && !returnedAt);
+    expect({ name, toCome, waiting }).toEqual({ name, toCome: [], waiting: [] });
+  }
 });
 
 test('no two messages of a still picture overlap', async () => {

@@ -78,6 +78,25 @@ describe('a cluster in a page', () => {
     await page.close();
   });
 
+  test('tells its ending only once it has run', async () => {
+    const page = await open(OLD_LEADER);
+    const ending = figure(page).getByText('The terms show that the logs match');
+    const { end } = await readSetup('old-leader');
+    await figure(page).getByLabel('Speed').selectOption('real time');
+    expect(await ending.isVisible()).toBe(false);
+    await press(page, 'Run');
+    await ending.waitFor();
+    expect(await seconds(page)).toBeGreaterThanOrEqual(end! / 1_000);
+    await page.context().close();
+  });
+
+  test('tells its ending earlier if the reader asks', async () => {
+    const page = await open(OLD_LEADER);
+    await figure(page).getByText('What happens', { exact: true }).click();
+    expect(await figure(page).getByText('The terms show that the logs match').isVisible()).toBe(true);
+    await page.context().close();
+  });
+
   test("has room for a new leader's entry", async () => {
     const page = await open(OLD_LEADER);
     const entry = figure(page).locator('.ui-nodes b', { hasText: 'new leader' }).first();

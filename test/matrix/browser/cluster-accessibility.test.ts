@@ -98,7 +98,7 @@ test('without JavaScript and on paper, there is a picture with its events in wor
       await page.emulateMedia({ media: 'print' });
     }
     expect(await figure(page).locator('.cluster-still svg').isVisible()).toBe(true);
-    expect(await figure(page).getByText('They were on a single disk').isVisible()).toBe(true);
+    expect(await figure(page).getByText('The terms show that the logs match').isVisible()).toBe(true);
     expect(await figure(page).locator('.cluster-live').isVisible()).toBe(false);
     await context.close();
   }
