@@ -57,6 +57,7 @@ function exchange(
 ): Promise<PeerAnswer> {
   const bytes = Buffer.from(JSON.stringify(body));
   return new Promise((resolve, reject) => {
+    // ANCHOR: time-limit
     const request = httpRequest(url, {
       method: 'POST',
       agent: connections,
@@ -72,6 +73,7 @@ function exchange(
       Math.max(1, timeoutMs),
     );
     request.on('error', (error) => fail(error.message));
+    // ANCHOR_END: time-limit
     request.on('response', async (response) => {
       try {
         const chunks: Buffer[] = [];

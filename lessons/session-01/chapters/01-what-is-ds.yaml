@@ -1,5 +1,5 @@
 page: fundamentals/01-what-is-ds.md
-minutes: { concept: 13, diagram: 1, demo: 6, exercise: 3, run: 2, quiz: 4 }
+minutes: { concept: 13, diagram: 1, demo: 4, exercise: 3, run: 2, quiz: 4 }
 
 objectives:
   difference: say what makes a distributed system different from a program on one computer
@@ -10,8 +10,8 @@ objectives:
 annotation:
   region: post
   intro: >-
-    This is the function you've just read. Go through the numbered lines. For each one, say what the node knows about its peer at
-    that point, and what it only believes.
+    This function calls the code that you've just read. Go through the numbered lines. For each one, say what the node knows
+    about its peer at that point, and what it only believes.
   notes:
     - typescript: "isn't in PEERS"
       python: "self._config.peers[to]"

@@ -1,5 +1,5 @@
 page: fundamentals/02-message-passing.md
-minutes: { concept: 18, diagram: 1, demo: 3, exercise: 22, run: 9, quiz: 4, summary: 1 }
+minutes: { concept: 18, diagram: 1, demo: 1, exercise: 22, run: 9, quiz: 4, summary: 1 }
 
 objectives:
   send: send a message with a limit for each attempt and a deadline for all of them

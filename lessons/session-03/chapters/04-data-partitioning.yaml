@@ -1,5 +1,5 @@
 page: data-store/04-data-partitioning.md
-minutes: { review: 5, concept: 14, diagram: 1, demo: 2, exercise: 10, run: 4, quiz: 2, summary: 1 }
+minutes: { review: 5, concept: 15, diagram: 1, demo: 2, exercise: 10, run: 4, quiz: 2, summary: 1 }
 
 objectives:
   words: tell partitioning from a network partition, and consistent hashing from consistency

@@ -1,5 +1,5 @@
 page: data-store/05-cap-theorem.md
-minutes: { concept: 18, diagram: 1, demo: 5, exercise: 14, run: 8, quiz: 3, summary: 2 }
+minutes: { concept: 19, diagram: 1, exercise: 14, run: 8, quiz: 3, summary: 2 }
 
 objectives:
   choice: say what happens to a request during a network partition, and what each choice costs afterward

@@ -1,5 +1,5 @@
 page: data-store/06-replication.md
-minutes: { review: 5, concept: 24, diagram: 1, demo: 12, exercise: 23, run: 7, quiz: 4, summary: 2 }
+minutes: { review: 5, concept: 25, diagram: 1, demo: 4, exercise: 23, run: 7, quiz: 4, summary: 2 }
 
 objectives:
   log: explain why a single log, applied in order, keeps copies identical

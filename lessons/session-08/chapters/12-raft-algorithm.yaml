@@ -1,5 +1,5 @@
 page: consensus/12-raft-algorithm.md
-minutes: { review: 5, concept: 16, diagram: 1, demo: 3, exercise: 4, run: 1, quiz: 2, summary: 1 }
+minutes: { review: 5, concept: 16, diagram: 1, demo: 2, exercise: 4, run: 1, quiz: 2, summary: 1 }
 
 objectives:
   terms: explain what a term is, what a node does when it hears of an earlier or a later one, and what a high term doesn't mean

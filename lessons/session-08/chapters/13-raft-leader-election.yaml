@@ -1,5 +1,5 @@
 page: consensus/13-raft-leader-election.md
-minutes: { concept: 15, diagram: 1, demo: 6, exercise: 16, run: 7, quiz: 3, summary: 2 }
+minutes: { concept: 15, diagram: 1, demo: 1, exercise: 16, run: 7, quiz: 3, summary: 2 }
 
 objectives:
   election: describe an election from the first silence to the first heartbeat, and count the votes correctly

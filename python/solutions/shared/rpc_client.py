@@ -62,6 +62,7 @@ async def _exchange(url: str, headers: dict[str, str], body: Any, timeout_ms: fl
     if connections().closed:
         raise NoAnswer("this node is stopping")
     target = URL(url, encoded=True)
+    # ANCHOR: time-limit
     # By default, aiohttp rounds long timeouts up to whole seconds.
     timeout = aiohttp.ClientTimeout(total=max(1, timeout_ms) / 1000, ceil_threshold=math.inf)
     data = json.dumps(body, separators=(",", ":")).encode()
@@ -76,3 +77,4 @@ async def _exchange(url: str, headers: dict[str, str], body: Any, timeout_ms: fl
         raise NoAnswer(str(error)) from error
     except ValueError as error:
         raise NoAnswer(f"the response isn't JSON: {error}") from error
+    # ANCHOR_END: time-limit

@@ -90,6 +90,11 @@ export function folded(summary: string, block: string): string {
   return `<details class="folded">\n<summary>${inlineHtml(summary)}</summary>\n\n${block}\n\n</details>`;
 }
 
+/** Commands and their output, folded below a figure or a table that shows the result. */
+export function foldedCommands(block: string): string {
+  return folded('The commands and their output', block);
+}
+
 /** What readers in the terminal see in place of a solution. */
 export function howToSeeSolution({ chapter }: Pick<Use, 'chapter'>, what = 'our version'): string {
   const number = chapter ? ` chapter-${chapterNumber(chapter)}` : '';

@@ -8,7 +8,7 @@ import { picture } from '../figures/picture.ts';
 import { ring } from '../figures/ring.ts';
 import { terms } from '../figures/terms.ts';
 import { annotation } from './annotation.ts';
-import { code, fence, folded } from './code.ts';
+import { code, fence, folded, foldedCommands } from './code.ts';
 import { codeBlock, terminalBlock } from './code-block.ts';
 import { chapterOf, type Directive, type Use } from './directive.ts';
 import { example } from './example.ts';
@@ -81,7 +81,7 @@ function transcriptWith(block: (text: string) => string, use: Use): string {
   const recorded = recordOf(use);
   if (!recorded) return '';
   const whole = `${block(shownText(recorded))}\n\n${folded('Repeat this yourself', howToRepeat(recorded))}`;
-  return parseArgument(use.argument).isFolded ? folded('The commands and their output', whole) : whole;
+  return parseArgument(use.argument).isFolded ? foldedCommands(whole) : whole;
 }
 
 function recordOf({ argument, sources, report }: Use): Transcript | undefined {

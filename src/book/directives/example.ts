@@ -1,12 +1,13 @@
 import { readFile } from 'node:fs/promises';
 import { packagePath } from '../../machine/package-root.ts';
-import { fence } from './code.ts';
+import { fence, foldedCommands } from './code.ts';
 import { terminalBlock } from './code-block.ts';
 import type { Directive } from './directive.ts';
 
-/** `{{#example 02-store}}`: the commands in `examples/02-store/README.md`, and what they print. */
+/** `{{#example 02-store}}`: the commands in `examples/02-store/README.md`, and what they print, folded. */
 export const example: Directive<Promise<string>> = {
-  html: async ({ argument }) => terminalBlock(await readExample(argument)),
+  html: async ({ argument }) => foldedCommands(terminalBlock(await readExample(argument))),
+  markdown: async ({ argument }) => foldedCommands(fence('console', await readExample(argument))),
   terminal: async ({ argument }) => fence('console', await readExample(argument)),
 };
 
