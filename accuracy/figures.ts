@@ -34,10 +34,15 @@ async function listedRow(): Promise<string[]> {
   const caught = mutants.flatMap((mutant) => catches.get(nameOf(mutant)) ?? []);
   const live = caught.filter(({ isLive }) => isLive);
   const deep = caught.filter(({ isDeep }) => isDeep);
+  const results = [
+    `[${format(caught.length)} are caught](results/mutants.json)`,
+    ...(live.length > 0 ? [`${format(live.length)} only on live nodes`] : []),
+    `${format(deep.length)} only from scratch`,
+  ];
   return [
     '[wrong](mutants), with one plausible mistake each',
     format(mutants.length),
-    `[${format(caught.length)} are caught](results/mutants.json), ${format(live.length)} of them only on live nodes, and ${format(deep.length)} only from scratch`,
+    results.join(', '),
     '`npm run accuracy -- mutants`',
   ];
 }
