@@ -12,9 +12,9 @@ export const impactRuns = {
   ],
   receive: [
     { id: 'handled-once', seed: 1 },
+    { id: 'failures-are-not-remembered', seed: 1 },
     { id: 'paused-peer', seed: 1 },
     { id: 'copy-waits', seed: 1 },
-    { id: 'failures-are-not-remembered', seed: 1 },
     { id: 'long-memory', seed: 1 },
     { id: 'keeps-serving', seed: 1 },
     { id: 'many-losses', seed: 1 },

@@ -14,7 +14,6 @@ export const impactRuns = {
   ],
   complete: [
     { id: 'only-the-holder', seed: 1 },
-    { id: 'bad-day', seed: 7 },
     { id: 'dead-letters', seed: 1 },
     { id: 'crash-recovery', seed: 1 },
   ],

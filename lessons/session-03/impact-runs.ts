@@ -2,10 +2,10 @@
 export const impactRuns = {
   buildRing: [{ id: 'join-and-leave', seed: 1 }],
   ownersOf: [
-    { id: 'join-and-leave', seed: 1 },
     { id: 'any-key', seed: 1 },
+    { id: 'join-and-leave', seed: 1 },
     { id: 'owner-by-the-ring', seed: 1 },
-    { id: 'minority-refuses', seed: 1 },
+    { id: 'acknowledged-is-readable', seed: 1 },
     { id: 'half-is-no-majority', seed: 1 },
   ],
   merge: [
@@ -13,12 +13,14 @@ export const impactRuns = {
     { id: 'ties', seed: 1 },
   ],
   canServe: [
-    { id: 'minority-refuses', seed: 1 },
+    { id: 'acknowledged-is-readable', seed: 1 },
     { id: 'half-is-no-majority', seed: 1 },
-    { id: 'both-sides-respond', seed: 1 },
+    { id: 'clocks-disagree', seed: 1 },
   ],
   read: [
     { id: 'minority-refuses', seed: 1 },
+    { id: 'clocks-disagree', seed: 1 },
+    { id: 'promised-is-on-disk', seed: 1 },
     { id: 'join-and-leave', seed: 1 },
   ],
   write: [

@@ -7,9 +7,11 @@ export const impactRuns = {
   catchUp: [
     { id: 'joins-in-the-middle', seed: 1 },
     { id: 'cut-apart', seed: 1 },
+    { id: 'bad-day', seed: 1 },
   ],
   accept: [
     { id: 'two-servers-one-room', seed: 1 },
     { id: 'overtaken-deliveries', seed: 1 },
   ],
+  onPing: [{ id: 'frames-in-turn', seed: 1 }],
 };

@@ -11,8 +11,9 @@ export const impactRuns = {
     { id: 'asks-for-votes', seed: 1 },
   ],
   onRequestVote: [
-    { id: 'one-vote-a-term', seed: 1 },
     { id: 'votes-for-newer-logs', seed: 1 },
+    { id: 'one-vote-a-term', seed: 1 },
+    { id: 'follows-who-leads', seed: 1 },
     { id: 'waits-for-a-leader-only', seed: 1 },
     { id: 'earlier-terms-are-refused', seed: 1 },
   ],

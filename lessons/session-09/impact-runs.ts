@@ -26,6 +26,7 @@ export const impactRuns = {
   ],
   becomeLeader: [
     { id: 'promised-is-on-disk', seed: 1 },
+    { id: 'leader-dies', seed: 1 },
     { id: 'power-failure', seed: 1 },
   ],
 };

@@ -5,10 +5,10 @@ export const impactRuns = {
     { id: 'one-copy', seed: 1 },
     { id: 'state-follows-the-log', seed: 1 },
     { id: 'bad-input', seed: 1 },
+    { id: 'bad-day', seed: 1, size: 3 },
   ],
   apply: [
     { id: 'nothing-twice', seed: 1 },
-    { id: 'nothing-twice-over-leaders', seed: 1 },
     { id: 'state-follows-the-log', seed: 1 },
   ],
   linearizableRead: [
