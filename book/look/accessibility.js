@@ -47,3 +47,10 @@
 
 // A browser that translates the page leaves code and transcripts as they are.
 for (const code of document.querySelectorAll('code')) code.translate = false;
+
+// A line mustn't break at the hyphen in `session-1` or `--solution`. Longer words may have to break on a phone.
+for (const code of document.querySelectorAll('main :not(pre) > code:not(:has(*))')) {
+  code.innerHTML = code.innerHTML.replace(/\S*-\S*/g, (word) =>
+    word.length <= 20 ? `<span class="hyphenated">${word}</span>` : word,
+  );
+}

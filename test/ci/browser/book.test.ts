@@ -136,6 +136,20 @@ test("Raft's rules fit on one sheet of paper", async () => {
   expect((await page.locator('.callout.sheet').boundingBox())?.height).toBeLessThan(viewport.height);
 });
 
+test("a command in a sentence doesn't break at a hyphen", async () => {
+  const page = await book.browser.newPage();
+  await page.goto(`file://${join(book.folder, 'fundamentals/01-what-is-ds.html')}`);
+  const command = page.locator('p > code', { hasText: 'npx dsc start session-1 --solution' });
+  // In so narrow a paragraph, the line breaks wherever it can.
+  const lines = await command.evaluate((code) => {
+    code.parentElement!.style.width = '0';
+    code.style.overflowWrap = 'normal';
+    return code.getClientRects().length;
+  });
+  expect(lines).toBe(5);
+  await page.close();
+});
+
 test('the first stop of the Tab key leads past the table of contents', async () => {
   const { page } = await read(book, ELECTION);
   for (const key of ['Tab', 'Enter', 'Tab']) await page.keyboard.press(key);
