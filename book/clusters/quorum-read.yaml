@@ -19,8 +19,8 @@ requests:
   "Read: strong": GET /track?consistency=strong
 question: >-
   Messages between `node3` and the leader (`node1`) will take 200 ms longer. The client reads twice, with `eventual` and
-  with `quorum`. `node2` is close by, and already has the 7. Does the `quorum` read get it from there, or does it wait for
-  the slow link?
+  with `quorum`. `node2` is close by, and already has the 7 in its log. Does the `quorum` read get it from there, or does
+  it wait for the slow link?
 caption: >-
   For the `eventual` read, `node3` looks only at what it has applied, and returns 4, which is out of date. For the `quorum`
   read, it asks the others how long their logs are. `node2` responds right away: its log has an entry that `node3` hasn't
