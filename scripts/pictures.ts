@@ -65,14 +65,16 @@ async function timelines(book: string): Promise<void> {
 async function panels(book: string): Promise<void> {
   for (const [name, theme] of Object.entries(THEMES)) {
     const page = await open(`${book}/consensus/13-raft-leader-election.html#an-election`, theme);
-    await page.getByRole('button', { name: 'Kill the leader' }).click();
-    await page.locator('.ui-node', { hasText: 'dead' }).waitFor();
-    await page.locator('.ui-node', { has: page.locator('.leader') }).waitFor();
+    // The page's live figure has nodes and buttons, too.
+    const panel = page.locator('#live-panel');
+    await panel.getByRole('button', { name: 'Kill the leader' }).click();
+    await panel.locator('.ui-node', { hasText: 'dead' }).waitFor();
+    await panel.locator('.ui-node', { has: page.locator('.leader') }).waitFor();
     await page.waitForTimeout(2_000);
     await screenshot(page, `panel-${name}`);
     if (name === 'light') await page.screenshot({ path: packagePath('docs', 'live-cluster.png') });
-    await page.getByRole('button', { name: 'Restart' }).click();
-    await page.locator('.ui-node', { hasText: 'dead' }).waitFor({ state: 'detached' });
+    await panel.getByRole('button', { name: 'Restart' }).click();
+    await panel.locator('.ui-node', { hasText: 'dead' }).waitFor({ state: 'detached' });
   }
 }
 
