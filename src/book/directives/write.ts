@@ -93,5 +93,5 @@ function placeOf(task: Task, language: Language, { sources }: Use): string {
   const { session, file } = task;
   const isFirst = sources.tasks.find((each) => each.session === session) === task;
   const start = isFirst ? ` (\`npx dsc start session-${session}\` puts it there)` : '';
-  return `In the guided course, it's in \`${language}/${exerciseFile(file, language)}\`${start}. Keep \`npx dsc\` running, and save the file to check it. There, \`t\` shows the types that you need.`;
+  return `In the guided course, it's in \`${language}/${exerciseFile(file, language)}\`${start}. Keep \`npx dsc\` running. Press \`t\` there for the types, and save the file to check it.`;
 }
