@@ -77,6 +77,12 @@ const rules: Rules<[CaseResults, Confirming]> = {
     }
     return undefined;
   },
+  'adds no read': (yours, { call, node: before }) => {
+    const { node } = stepOf(yours.of(call));
+    const known = before.reads.map(({ id }) => id);
+    if (node.reads.every(({ id }) => known.includes(id))) return undefined;
+    return { expected: 'node.reads should hold only reads that were waiting', seen: 'adds something else' };
+  },
 };
 
 export const confirmReads: FunctionDescription<Confirming> = {
