@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { loadLesson } from '../../../src/course/lessons/sessions.ts';
+import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { createTemporaryFolder, removeFolder, writeTree } from '../../../src/machine/files/files.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { json, spawnDsc, TEST_ENVIRONMENT } from '../../support/dsc.ts';
@@ -35,6 +36,8 @@ beforeAll(async () => {
     'pip/pip.conf': `[install]\ntarget = ${root}/target\nno-deps = true\n`,
     'course/venv.py': 'raise SystemExit(1)',
   };
+  // Otherwise, dsc would take a folder with venv.py for another project's.
+  await createWorkspace(course, ['python']);
   await writeTree(root, new Map(Object.entries(files)));
   const start = 'start 1 --lang py --yes --runtime process --dir .'.split(' ');
   const started = await spawnDsc(start, course, {
