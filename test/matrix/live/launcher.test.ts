@@ -1,4 +1,4 @@
-import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
@@ -92,23 +92,4 @@ test("a verdict that no one could read isn't a success", async () => {
   const command = `"${process.execPath}" "${bin}" verify 1 says-it-is-there --solution --simulated`;
   const script = `${command} >/dev/null; echo $?; ${command} | true; echo \${PIPESTATUS[0]}`;
   expect((await execa('bash', ['-c', script])).stdout).toBe('0\n130');
-});
-
-const OLD = ['--import', "data:text/javascript,Object.defineProperty(process,'version',{value:'v20.1.0'})"];
-
-test('an outdated Node is reported in one line', async () => {
-  const folder = await temporaryFolder();
-  await mkdir(join(folder, 'bin'));
-  await copyFile(bin, join(folder, 'bin/dsc.js'));
-  await writeFile(join(folder, 'package.json'), '{"type":"module"}');
-  const result = await execa(process.execPath, [...OLD, join(folder, 'bin/dsc.js'), 'list'], {
-    reject: false,
-  });
-  expect(result).toMatchObject({ exitCode: 3, stdout: '' });
-  expect(result.stderr).toMatch(/^dsc needs Node\.js 22\.19 or newer; this is v20\.1\.0\.[^\n]*$/);
-});
-
-test('in a checkout, the pinned Node replaces an outdated one', async () => {
-  const result = await execa(process.execPath, [...OLD, bin, 'lst'], { reject: false });
-  expect(result).toMatchObject({ exitCode: 2, stderr: expect.stringContaining('Did you mean: dsc list') });
 });

@@ -1,0 +1,12 @@
+// Runs a script on the clone's own Node, or else on this one. Every script in package.json starts here, because
+// `node` itself can be too old for TypeScript. This file must parse on Node 12.20 and later.
+//   node scripts/node.js <script> [argument...]
+import { continueIn, lacksPackages, ownNode, refuse, refuseOldNode } from '../bin/own-node.js';
+
+const [major, minor] = process.version.slice(1).split('.').map(Number);
+const isNewEnough = major > 22 || (major === 22 && minor >= 19);
+const node = ownNode() || (isNewEnough && process.execPath);
+
+if (!node) refuseOldNode();
+else if (lacksPackages) refuse("This clone's packages aren't installed. Run npm ci first.");
+else continueIn(node, process.argv.slice(2));

@@ -1,0 +1,55 @@
+/** The README's commands in a clone of the last commit, on an old Node with its own npm, and with an empty home folder. */
+import { mkdir } from 'node:fs/promises';
+import { delimiter, join } from 'node:path';
+import { execa } from 'execa';
+import { expect, onTestFinished, test } from 'vitest';
+import { packagePath } from '../../../src/machine/package-root.ts';
+import { json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
+import { installNode, installNpm } from '../../support/other-node.ts';
+import type { StatusOutput } from '../../support/outputs.ts';
+import { readStart } from '../../support/readme.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const NODE = '20.20.2';
+/** The one that comes with that Node. */
+const NPM = '10.8.2';
+
+/** Of this machine's settings, the clone gets only what it takes to reach the registries. */
+const NPM_SETTINGS = ['registry', 'cafile', 'proxy', 'https-proxy', 'noproxy'];
+const VARIABLES = /^(\w+_proxy|NODE_EXTRA_CA_CERTS|SSL_CERT_\w+|PIP_CERT|PIP_INDEX_URL)$/i;
+
+async function registryVariables(): Promise<Record<string, string | undefined>> {
+  const settings = JSON.parse((await execa`npm config list --json`).stdout);
+  const names = NPM_SETTINGS.filter((name) => settings[name]);
+  return Object.fromEntries([
+    ...names.map((name) => [`npm_config_${name}`, String(settings[name])]),
+    ...Object.entries(process.env).filter(([name]) => VARIABLES.test(name)),
+  ]);
+}
+
+test('the setup starts three nodes, and the tests run even with ignore-scripts', async () => {
+  const folder = await temporaryFolder();
+  const [home, clone] = [join(folder, 'home'), join(folder, 'clone')];
+  await mkdir(home);
+  await execa`git clone --quiet ${packagePath()} ${clone}`;
+  const env = {
+    ...TEST_ENVIRONMENT,
+    ...(await registryVariables()),
+    HOME: home,
+    PATH: [await installNode(NODE), await installNpm(NPM), '/usr/bin', '/bin'].join(delimiter),
+    DOCKER_HOST: `unix://${folder}/missing.sock`,
+  };
+  const run = execa({ cwd: clone, env, extendEnv: false, shell: true, stdin: 'ignore' });
+  expect((await run('node --version; npm --version')).stdout).toBe(`v${NODE}\n${NPM}`);
+
+  const [setup] = (await readStart()).commands;
+  onTestFinished(async () => void (await run('npx dsc stop')));
+  await run(setup!);
+  const { nodes } = json<StatusOutput>(await run('npx dsc status --json'));
+  expect(nodes.filter(({ health }) => health)).toHaveLength(3);
+  await run('npx dsc stop');
+
+  await run('npm config set ignore-scripts=true');
+  await run('npm ci');
+  expect((await run('npm test -- test/quick/unit/scripts/node')).stdout).toMatch(/ passed, 0 failed$/);
+});
