@@ -130,7 +130,7 @@ name = "dsc-course"
 version = "0.1.0"
 requires-python = ">=3.11"
 # These are for editors and uv. Your nodes get the packages in their requirements.txt.
-dependencies = ["${courseRequirements().join('", "')}"]
+dependencies = ${JSON.stringify(courseRequirements(), null, 4)}
 
 [tool.pyright]
 ${hasProvidedCode ? 'include = ["python"]\nextraPaths = ["python"]\n' : ''}venvPath = "."

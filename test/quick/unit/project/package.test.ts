@@ -1,7 +1,9 @@
 import { readFile } from 'node:fs/promises';
+import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { UNBUNDLED_PACKAGES } from '../../../../src/machine/bundle/programs.ts';
 import { packagePath } from '../../../../src/machine/package-root.ts';
+import { courseRequirements, pythonEnvironment } from '../../../../src/machine/python.ts';
 import { TESTED_NODE } from '../../../../src/verify/virtual/our-gap.ts';
 
 interface Locked {
@@ -47,6 +49,12 @@ test('everything that learners install is in the tarball, or has an exact versio
   expect(ranges.filter(([, range]) => !EXACT.test(range))).toEqual([]);
 });
 
+test("every package in the Python nodes' environment is pinned", async () => {
+  const python = await pythonEnvironment(() => {});
+  const { stdout: installed } = await execa(python, ['-I', '-m', 'pip', 'freeze'], { lines: true });
+  expect(installed.sort()).toEqual(courseRequirements().sort());
+});
+
 test('nothing in the tarball is for only one platform', () => {
   expect(locked.filter(({ inBundle, os, cpu }) => inBundle && (os || cpu))).toEqual([]);
 });
@@ -57,11 +65,11 @@ test('the lockfile works with any registry', () => {
 
 test("the changelog, the instructors' page, and Python's project name this version", async () => {
   const read = (path: string) => readFile(packagePath(path), 'utf8');
-  const { version } = JSON.parse(await read('package.json'));
+  const { name, version } = JSON.parse(await read('package.json'));
   const [contract] = /version \d+ of the contract/.exec(await read('book/src/promises/every-node.md'))!;
   const notes = (await read('CHANGELOG.md')).split('\n## ').find((section) => section.startsWith(version));
   expect(notes).toContain(contract);
-  const tarballs = (await read('book/src/reference/teaching.md')).match(/dsc-[\d.]+tgz/g);
-  expect([...new Set(tarballs)]).toEqual([`dsc-${version}.tgz`]);
+  const tarballs = (await read('book/src/reference/teaching.md')).match(/[\w-]+-[\d.]+tgz/g);
+  expect([...new Set(tarballs)]).toEqual([`${name.replace('@', '').replace('/', '-')}-${version}.tgz`]);
   expect(await read('python/pyproject.toml')).toContain(`version = "${version}"`);
 });
