@@ -239,10 +239,10 @@ class SessionRun {
         this.#recorder = await RunRecorder.begin(target.workspace, { ...target, stack }).catch(rethrowIfBug);
       }
       result = await judge(stack).finally(() => this.#recorder?.end());
-      // If live nodes have added nothing, the run to replay is the one in virtual time.
-      if (result.unconfirmed) return result;
       const exposure = await warningAboutExposure(stack);
       if (exposure) this.#client.onEvent({ type: 'warning', text: exposure });
+      // If live nodes have added nothing, the run to replay is the one in virtual time.
+      if (result.unconfirmed) return result;
       if (result.passed && wipesAfterPass) await stack.wipeOwnData().catch(rethrowIfBug);
       await this.#deliver({ result, run: this.#recorder?.id, nodesRun: keepsNodes, healed });
       return result;

@@ -1,18 +1,18 @@
 /** SECURITY.md, "What dsc protects": a learner's own server can listen on every interface, so dsc warns about that. */
-import { expect, test, vi } from 'vitest';
+import { once } from 'node:events';
+import { type AddressInfo, createServer } from 'node:net';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { isLinux } from '../../../src/machine/system.ts';
 import { warningAboutExposure } from '../../../src/session/exposed-nodes.ts';
 import type { BareStack } from '../../../src/stack/bare-stack.ts';
-import { askHealth } from '../../../src/stack/health.ts';
 import { writeTree } from '../../support/course-fixture.ts';
 import { json } from '../../support/dsc.ts';
 import type { StartOutput } from '../../support/outputs.ts';
 import { NODE_SERVER, programWith } from '../../support/programs.ts';
 
-vi.mock('../../../src/stack/health.ts', { spy: true });
 vi.mock(import('node:os'), async (original) => ({
   ...(await original()),
-  networkInterfaces: () => ({ wifi: [{ address: '192.0.2.1', family: 'IPv4', internal: false }] }) as never,
+  networkInterfaces: () => ({ wifi: [{ address: '127.0.0.9', family: 'IPv4', internal: false }] }) as never,
 }));
 
 const WARNING = /listens? on every interface.*?HOST/gs;
@@ -31,11 +31,29 @@ test.runIf(isLinux)('start and verify warn once if a server ignores HOST, and no
   expect(await warnings()).toEqual([]);
 });
 
-test.for(['127.0.0.2', '192.0.2.1'])('it is enough if one node responds at %s', async (host) => {
-  vi.mocked(askHealth).mockImplementation(async (url) =>
-    url === `http://${host}:8082` ? { ok: true, body: {} } : { ok: false, responded: false, reason: '' },
-  );
-  const url = (node: string) => `http://127.0.0.1:808${node.at(-1)}`;
-  const stack = { runtimeName: 'process', services: ['node1', 'node2'], url } as BareStack;
-  expect(await warningAboutExposure(stack)).toMatch(/^node2 listens on every interface/);
+test.runIf(isLinux)("they also warn about a server whose /health isn't right yet", async () => {
+  const server = "http.createServer((_, response) => response.end('hello')).listen(process.env.PORT);";
+  const { run } = await programWith({ 'main.ts': `import http from 'node:http';\n${server}` }, 'process');
+  for (const command of ['start', 'verify']) {
+    const { stdout, stderr } = await run(command);
+    expect(`${stdout}${stderr}`.replace(/\s+/g, ' ').match(WARNING), command).toHaveLength(1);
+  }
 });
+
+test.runIf(isLinux).for(['127.0.0.2', '127.0.0.9'])(
+  'it is enough if one node listens at %s',
+  async (host) => {
+    const ports: Record<string, number> = { node1: await listenAt('127.0.0.1'), node2: await listenAt(host) };
+    const url = (node: string) => `http://127.0.0.1:${ports[node]}`;
+    const stack = { runtimeName: 'process', services: ['node1', 'node2'], url } as BareStack;
+    expect(await warningAboutExposure(stack)).toMatch(/^node2 listens on every interface/);
+  },
+);
+
+/** @returns the port of a server that never responds */
+async function listenAt(host: string): Promise<number> {
+  const server = createServer().listen(0, host);
+  onTestFinished(() => void server.close());
+  await once(server, 'listening');
+  return (server.address() as AddressInfo).port;
+}
