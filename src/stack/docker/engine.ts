@@ -63,8 +63,15 @@ const NOT_INSTALLED: NoEngine = {
   fix: 'Install Docker, or start Docker Desktop.',
 };
 
+const WINDOWS_CONTAINERS: NoEngine = {
+  found: false,
+  why: "Docker is set to run Windows containers, and the course's are for Linux",
+  fix: 'In Docker Desktop\'s menu, choose "Switch to Linux containers."',
+};
+
 interface Version {
   Version: string;
+  Os: string;
   Arch: string;
   Components?: { Name: string }[];
 }
@@ -73,7 +80,7 @@ async function connect(
   Docker: typeof Dockerode,
   address: EngineAddress,
   environment: Environment,
-): Promise<DockerEngine> {
+): Promise<DockerEngine | NoEngine> {
   const url = new URL(address.url);
   const remoteHost = ['tcp:', 'http:', 'https:', 'ssh:'].includes(url.protocol) ? url.hostname : '';
   const isLocal = ['', 'localhost', LOOPBACK, '[::1]'].includes(remoteHost);
@@ -81,6 +88,7 @@ async function connect(
   if (isDebugging('docker')) debugCalls(docker);
   await ask(docker, 'ping', PING_WITHIN_MS);
   const version = await ask<Version>(docker, 'version', VERSION_WITHIN_MS);
+  if (version.Os === 'windows') return WINDOWS_CONTAINERS;
   const product = version.Components?.some(({ Name }) => Name.startsWith('Podman')) ? 'Podman' : 'Docker';
   return {
     found: true,

@@ -32,9 +32,15 @@ afterEach(async () => {
 async function fakeEngine(
   listen: { path: string } | { port: number; host: string },
   components: string[] = [],
+  Os = 'linux',
 ) {
   const server = createServer((request, response) => {
-    const body = { Version: '1.2.3+extra', Arch: 'amd64', Components: components.map((Name) => ({ Name })) };
+    const body = {
+      Version: '1.2.3+extra',
+      Os,
+      Arch: 'amd64',
+      Components: components.map((Name) => ({ Name })),
+    };
     response.writeHead(/\/(version|_ping)$/.test(request.url!) ? 200 : 404, {
       'content-type': 'application/json',
     });
@@ -74,6 +80,14 @@ describe('an engine', () => {
       host: '127.0.0.1',
       isLocal: true,
       architecture: 'amd64',
+    });
+  });
+
+  test("doesn't count if it runs Windows containers", async () => {
+    const port = await fakeEngine({ port: 0, host: '127.0.0.1' }, [], 'windows');
+    expect(await findEngine({ ...environment, DOCKER_HOST: `127.0.0.1:${port}` })).toMatchObject({
+      found: false,
+      fix: expect.stringContaining('Switch to Linux containers'),
     });
   });
 
