@@ -53,6 +53,7 @@ export function tables({ rubric, submissions }: Grades, { paint, width }: Page):
     titled(renderTable([['For', 'Points', 'Earned by', 'Lost by'], ...items])),
     titled(renderTable([['Submission', 'Points', 'Status', 'First loss'], ...people])),
     titled(['Notes', ...notesFor('graded')]),
+    titled(['To grade again', ...notesFor('busy')]),
     titled(['For you to review', ...notesFor('inconclusive', 'forged')]),
   );
 }

@@ -1,12 +1,14 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Chalk } from 'chalk';
 import * as fc from 'fast-check';
 import { JSDOM } from 'jsdom';
 import { expect, test } from 'vitest';
+import { tables } from '../../../../src/cli/grade/tables.ts';
 import { loadLesson } from '../../../../src/course/lessons/sessions.ts';
 import { FROM_SCRATCH, GUIDED } from '../../../../src/course/workspace/track.ts';
 import { loadAssignment } from '../../../../src/grade/assignment.ts';
-import { openGrades } from '../../../../src/grade/grades.ts';
+import { type Grades, openGrades } from '../../../../src/grade/grades.ts';
 import type { Grader } from '../../../../src/grade/judging/grade-submission.ts';
 import { gradeSubmission } from '../../../../src/grade/judging/grade-submission.ts';
 import type { PhaseRunner } from '../../../../src/grade/judging/judge.ts';
@@ -254,6 +256,16 @@ test('weights change points, and remove items', async () => {
   expect((await weigh(rubricOf(GUIDED_1), file)).map(({ points }) => points)).toEqual([3, 3, 2.5]);
   await expect(weigh(rubricOf(SCRATCH_1), file)).rejects.toMatchObject({ code: 'bad-weights' });
 });
+
+test.for(['graded', 'busy', 'inconclusive', 'forged'] as const)(
+  "the terminal has a %s row's notes",
+  (status) => {
+    const row = { ...withoutPoints('busy', 'npm is too old.'), status, name: 'Ann' };
+    const grades = { rubric: rubricOf(GUIDED_1), submissions: [row] } as Grades;
+    const lines = tables(grades, { paint: new Chalk({ level: 0 }), width: 80 });
+    expect(lines).toContain('  · Ann: npm is too old.');
+  },
+);
 
 test('reports escape what learners wrote, keep whole names, and leave points empty', async () => {
   const folder = await temporaryFolder();
