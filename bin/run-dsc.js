@@ -53,13 +53,15 @@ function find() {
   return [fromCourse, folder, renamed, wanted.folder]
     .filter(Boolean)
     .map((path) => resolve(course, path))
-    .find((path) => owners.includes(stat(join(path, 'bin', 'run-dsc.js'))?.uid ?? -1) && !isTooOld(path));
+    .find((path) => owners.includes(stat(join(path, 'bin', 'run-dsc.js'))?.uid ?? -1) && fits(path));
 }
 
-function isTooOld(dsc) {
+/** A newer dsc will do if the learner has put it there. But npx replaces its copy of a registry's package by itself. */
+function fits(dsc) {
   const release = (version = '0') => version.split('-')[0];
   const { version } = readJson(join(dsc, 'package.json'));
-  return release(version).localeCompare(release(wanted.version), 'en', { numeric: true }) < 0;
+  if (wanted.from === 'registry') return version === wanted.version;
+  return release(version).localeCompare(release(wanted.version), 'en', { numeric: true }) >= 0;
 }
 
 /** Installs dsc in the course folder. Nothing that it fetches is run before its hash has been checked. */

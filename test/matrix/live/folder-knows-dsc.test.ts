@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { loadLesson } from '../../../src/course/lessons/sessions.ts';
+import { rememberInstallation } from '../../../src/course/workspace/dsc-command.ts';
 import { recordOrigin } from '../../../src/course/workspace/dsc-origin.ts';
 import { readProgress, updateProgress } from '../../../src/course/workspace/progress.ts';
 import { scaffold } from '../../../src/course/workspace/scaffold.ts';
@@ -109,6 +110,13 @@ test.each(['tarball', 'registry'] as const)(
     });
     const wipe = () =>
       Promise.all([cache, join(workspace, '.dsc')].map((path) => rm(path, { recursive: true })));
+
+    // npx replaces its copy of a registry's package with the latest one. A new tarball is the learner's own choice.
+    const installed = join(project, 'node_modules', 'dsc');
+    await rememberInstallation(workspace, installed);
+    await writeTree(installed, smallDsc('1.0.1'));
+    const version = from === 'tarball' ? '1.0.1' : '1.0.0';
+    expect((await run(workspace, 'npx', 'dsc', 'list')).stdout).toContain(`${version} in`);
 
     await wipe();
     const { stdout } = await run(workspace, 'npx', 'dsc', 'list');
