@@ -101,7 +101,7 @@ async function installPrograms(drive: string): Promise<void> {
   await cp(packagePath('test/support/wine-faults.cjs'), join(drive, 'wine-faults.cjs'));
   await cp(await condaPython(PYTHON, 'win-64'), join(drive, 'python'), { recursive: true });
   await writeFile(join(drive, 'package.json'), '{}');
-  await run`npm install --force --os=win32 --cpu=x64 --ignore-scripts ${NODE} ${await packedTarball()}`;
+  await run`npm install --force --os=win32 --cpu=x64 --ignore-scripts ${NODE} dsc@file:${await packedTarball()}`;
   // esbuild needs this library, which Wine 8 doesn't have.
   await writeFile(join(drive, 'random.def'), 'EXPORTS\nProcessPrng=advapi32.SystemFunction036\n');
   await run`ld -m i386pep --shared -e 0 -o windows/system32/bcryptprimitives.dll random.def`;

@@ -38,7 +38,7 @@ export async function findWorkspace(from: string): Promise<string | undefined> {
 }
 
 /** The nearest workspace that is this folder, or contains it. */
-function workspaceAround(directory: string): string | undefined {
+export function workspaceAround(directory: string): string | undefined {
   if (isWorkspace(directory)) return directory;
   return directory === dirname(directory) ? undefined : workspaceAround(dirname(directory));
 }

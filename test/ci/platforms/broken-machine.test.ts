@@ -12,7 +12,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 async function install(folder: string): Promise<void> {
   await writeFile(join(folder, 'package.json'), '{}');
-  await execa({ cwd: folder })`npm install --ignore-scripts ${await packedTarball()}`;
+  await execa({ cwd: folder })`npm install --ignore-scripts dsc@file:${await packedTarball()}`;
 }
 
 /** @param damage a line for bash, which runs in a copy of `node_modules` before each command */

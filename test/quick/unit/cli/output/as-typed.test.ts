@@ -1,8 +1,12 @@
+import { join } from 'node:path';
 import { Chalk } from 'chalk';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { asTyped } from '../../../../../src/cli/output/as-typed.ts';
 import { unbroken } from '../../../../../src/cli/output/paragraph.ts';
 import { buildProgram } from '../../../../../src/cli/program/program.ts';
+import { writeTree } from '../../../../support/course-fixture.ts';
+import { courseIn } from '../../../../support/course-folder.ts';
+import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
 const NPX = { npm_lifecycle_event: 'npx', npm_lifecycle_script: "'dsc'" };
 const commands = buildProgram(async () => {}).commands.map((command) => command.name());
@@ -32,3 +36,20 @@ test.each([{}, { npm_lifecycle_event: 'npx', npm_lifecycle_script: 'vitest run' 
     expect(asTyped('Next: dsc verify', env)).toBe('Next: dsc verify');
   },
 );
+
+test.each([
+  ['outside a course folder', () => temporaryFolder(), '@school/dsc'],
+  ['in a course folder', async () => courseIn(await temporaryFolder(), '1'), 'dsc'],
+])('%s, a package with another name suggests the command that runs it', async (_, typedIn, name) => {
+  const env = { ...NPX, INIT_CWD: await typedIn() };
+  const root = await temporaryFolder();
+  await writeTree(root, { 'package.json': '{"name":"@school/dsc"}' });
+  const packageRoot = '../../../../../src/machine/package-root.ts';
+  vi.resetModules();
+  vi.doMock(packageRoot, () => ({ packagePath: (path: string) => join(root, path) }));
+  onTestFinished(() => vi.doUnmock(packageRoot));
+  const installed = await import('../../../../../src/cli/output/as-typed.ts');
+  const text = installed.asTyped('dsc start, and then npx dsc', env);
+  expect(text).toBe(`npx ${name} start, and then npx ${name}`);
+  expect(installed.asTyped(text, env)).toBe(text);
+});
