@@ -19,15 +19,17 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     # .ci/run needs Debian and root. It starts its own Docker engines, which keep their files in /tmp.
+    # In a cgroup namespace of its own, they couldn't limit a container's memory.
     container:
       image: node:24-bookworm
-      options: --privileged --init --volume /tmp
+      options: --privileged --cgroupns=host --init --volume /tmp
     steps:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: mamba-org/setup-micromamba@v2
-      - run: git config --global safe.directory "$PWD"
+      - uses: mamba-org/setup-micromamba@v3
+      # The checkout's folder belongs to the runner's user, so git would refuse to read it, or to clone it.
+      - run: chown root .
       - run: bash .ci/run "$JOB" ${PIECE:+"$PIECE"}
         env:
           JOB: ${{ inputs.job }}

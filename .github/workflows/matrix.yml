@@ -1,5 +1,5 @@
-# Runs the pieces of the matrix (scripts/testing/pieces.ts), each in a job of its own. A release runs all of them.
-# So does every night, except that the sessions take turns with their random runs.
+# Runs the pieces of the matrix (scripts/testing/pieces.ts), each in a job of its own. A push runs those that it
+# touches. Every night runs all, except that the sessions take turns with their random runs.
 name: Matrix
 
 on:

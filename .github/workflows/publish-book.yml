@@ -25,7 +25,7 @@ jobs:
           persist-credentials: false
       - uses: actions/configure-pages@v6
         id: pages
-      # This also installs the project's own Node, which npx uses.
+      # This also installs the project's own Node, which dsc runs on if the runner's is too old.
       - run: npm ci
       - run: npx dsc book --build
         env:
@@ -46,5 +46,5 @@ jobs:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
-      - uses: actions/deploy-pages@v5
+      - uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
         id: deployment

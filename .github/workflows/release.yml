@@ -1,4 +1,5 @@
-# Turns a tag into a tarball with provenance. Read "Making a release" in docs/RELEASING.md first.
+# Turns a tag into a tarball with provenance. Read docs/RELEASING.md first.
+# The jobs that can sign or publish pin their actions by hash, because a tag can be moved.
 name: Release
 
 on:
@@ -12,11 +13,6 @@ jobs:
     permissions:
       contents: read
     uses: ./.github/workflows/test.yml
-
-  matrix:
-    permissions:
-      contents: read
-    uses: ./.github/workflows/matrix.yml
 
   # This job runs our dependencies' code, so it can neither sign nor publish.
   pack:
@@ -53,7 +49,7 @@ jobs:
             notes.md
 
   github:
-    needs: [test, matrix, pack]
+    needs: [test, pack]
     runs-on: ubuntu-latest
     timeout-minutes: 10
     permissions:
@@ -61,10 +57,10 @@ jobs:
       id-token: write
       attestations: write
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
         with:
           name: release
-      - uses: actions/attest-build-provenance@v3
+      - uses: actions/attest-build-provenance@96278af6caaf10aea03fd8d33a09a777ca52d62f # v3.2.0
         with:
           subject-path: "*.tgz"
       - run: gh release create "$GITHUB_REF_NAME" ./*.tgz dsc-book-markdown.zip --verify-tag --notes-file notes.md
@@ -80,11 +76,11 @@ jobs:
     permissions:
       id-token: write
     steps:
-      - uses: actions/download-artifact@v7
+      - uses: actions/download-artifact@37930b1c2abaa49bbe596cd826c3c89aef350131 # v7.0.0
         with:
           name: release
       # Its npm is new enough for trusted publishing, which needs no token.
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
         with:
           node-version: 24
       - run: npm publish ./*.tgz --provenance --access public

@@ -33,7 +33,7 @@ jobs:
 
   touched:
     needs: quick
-    # A release runs the whole matrix.
+    # A tag adds no change of its own.
     if: github.ref_type != 'tag'
     uses: ./.github/workflows/matrix.yml
     with:
