@@ -19,10 +19,10 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     # .ci/run needs Debian and root. It starts its own Docker engines, which keep their files in /tmp.
-    # In a cgroup namespace of its own, they couldn't limit a container's memory.
+    # In a cgroup namespace of its own, they couldn't limit a container's memory. Some tests need the address ::1.
     container:
       image: node:24-bookworm
-      options: --privileged --cgroupns=host --init --volume /tmp
+      options: --privileged --cgroupns=host --init --volume /tmp --sysctl net.ipv6.conf.lo.disable_ipv6=0
     steps:
       - uses: actions/checkout@v7
         with:

@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
+import { networkInterfaces } from 'node:os';
 import { afterEach, expect, test, vi } from 'vitest';
 import { freePorts, portIsFree } from '../../../../src/stack/ports.ts';
 
@@ -15,10 +16,13 @@ test("ports come from the range in DSC_PORTS, and none is returned twice, even i
   await expect(freePorts(1)).rejects.toMatchObject({ code: 'no-free-port' });
 });
 
-test.each([
+const addresses = Object.values(networkInterfaces()).flatMap((list) => list?.map(({ address }) => address));
+
+test.for([
   ['127.0.0.1', 32_410],
   ['::1', 32_412],
-])("a port that a program uses at %s isn't returned", async (host, port) => {
+] as const)("a port that a program uses at %s isn't returned", async ([host, port], { skip }) => {
+  skip(!addresses.includes(host), 'IPv6 is turned off, as in many containers');
   vi.stubEnv('DSC_PORTS', `${port}-${port + 1}`);
   const server = createServer().listen(port, host);
   await once(server, 'listening');
