@@ -1,4 +1,5 @@
 /** Which Node runs dsc and the scripts in package.json (scripts/node.js and bin/own-node.js). */
+import { globSync } from 'node:fs';
 import { cp, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -17,7 +18,13 @@ const node = (cwd: string, words: string[]) => execa(process.execPath, words, { 
 /** The files of a clone that choose a Node. */
 async function cloneWith(packages: Record<string, string>): Promise<string> {
   const folder = await temporaryFolder();
-  for (const part of ['bin', 'scripts/node.js', 'scripts/own-node', 'package.json'])
+  for (const part of [
+    'bin',
+    'scripts/node.js',
+    'scripts/remove-addons.js',
+    'scripts/own-node',
+    'package.json',
+  ])
     await cp(packagePath(part), join(folder, part), { recursive: true });
   await writeTree(folder, packages);
   return folder;
@@ -62,4 +69,13 @@ test.for([[OLD], [[]]])('before npm ci, a script says to run that', async ([vers
     exitCode: ExitCode.environment,
     stderr: expect.stringMatching(/run npm ci/i),
   });
+});
+
+test("add-ons that npm has compiled for the machine's Node are removed", async () => {
+  const cwd = await cloneWith({
+    'node_modules/cpu-features/build/Release/cpufeatures.node': '',
+    'node_modules/ssh2/lib/protocol/crypto/build/Release/sshcrypto.node': '',
+  });
+  await execa({ cwd })`npm run postinstall`;
+  expect(globSync('**/*.node', { cwd })).toEqual([]);
 });
