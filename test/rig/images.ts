@@ -35,6 +35,7 @@ const LAYERS = {
       'mkdir lib/node_modules',
       'cp -r "$(dirname "$(realpath "$(command -v npm)")")/.." lib/node_modules/npm',
       'ln -s ../lib/node_modules/npm/bin/npm-cli.js bin/npm',
+      'ln -s ../lib/node_modules/npm/bin/npx-cli.js bin/npx',
       script('docker-entrypoint.sh', 'exec'),
     ]),
   async python(root: string) {
