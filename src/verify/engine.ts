@@ -142,8 +142,9 @@ export class Engine {
       return await this.#simulate(options);
     } catch (error) {
       // Our reference solution might still be rerunning a failed job of this run.
-      await this.#reference.close();
+      const busy = this.#reference;
       this.#reference = new Reference();
+      await busy.close();
       throw error;
     }
   }

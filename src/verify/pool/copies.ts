@@ -16,7 +16,8 @@ const NOT_CODE = /^(\..+|node_modules|venv|__pycache__)$/;
 /** Temporary code. Nodes read their own files while they run, so all of it stays until `remove`. */
 export class Copies {
   readonly #parent = createCodeFolder('copies');
-  #count = 0;
+  /** One for each copy. */
+  readonly #writes: Promise<void>[] = [];
 
   /** The learner's code, with other texts in place of some files. */
   async of(theirs: Code, swaps: readonly Swap[]): Promise<Code> {
@@ -30,13 +31,16 @@ export class Copies {
     return { lesson, languages: ['typescript'], code, composeFile: composeFile(packagePath(), lesson) };
   }
 
-  remove(): Promise<void> {
-    return removeFolder(this.#parent);
+  async remove(): Promise<void> {
+    // A folder can't be removed while files are being added to it.
+    await Promise.allSettled(this.#writes);
+    await removeFolder(this.#parent);
   }
 
   async #create(write: (folder: string) => Promise<void>): Promise<Code['code']> {
-    const folder = join(this.#parent, String(++this.#count));
-    await write(folder);
+    const folder = join(this.#parent, String(this.#writes.length + 1));
+    this.#writes.push(write(folder));
+    await this.#writes.at(-1);
     return { typescript: join(folder, 'typescript'), python: join(folder, 'python') };
   }
 }
