@@ -41,7 +41,9 @@ export function parseScenario(source: string, scenarioTarget: ScenarioTarget, fi
   for (const [index, written] of source.split(/\r?\n/).entries()) {
     const { at, text: typed } = splitMoment(withoutComment(written).trim());
     // A line can be pasted from a terminal.
-    const text = typed.replace(/^(npx )?(dsc )?(chaos )?|\s*&$/g, '').replace(/^kill-leader$/, 'kill leader');
+    const text = typed
+      .replace(/^(\$ )?(npx )?(dsc )?(chaos )?|\s*&$/g, '')
+      .replace(/^kill-leader$/, 'kill leader');
     if (text === '') continue;
     try {
       const step = parseStep(text, { ...scenarioTarget, nodes });
@@ -108,6 +110,7 @@ function impossible(message: string, fix: string): UserError {
 
 function adviceFor(text: string, { code, fix }: UserError): string {
   if (fix && ['impossible-step', 'bad-duration', 'bad-share'].includes(code)) return fix;
+  if (text.startsWith('//')) return 'A comment begins with #.';
   if (text.includes('--for')) return 'Instead of --for, add two steps: wait, and then heal.';
   const [verb = ''] = text.split(' ');
   const args = isFaultKind(verb) ? FAULTS[verb].args : new Map(Object.entries(STEP_ARGUMENTS)).get(verb);

@@ -1,17 +1,16 @@
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 
 /**
- * @param text `500ms`, `5s`, `5 seconds`, `2m`, or a bare number of ms
+ * @param text `500ms`, `5s`, `5 seconds`, or `2m`
  * @returns ms
  * @throws UserError for anything else
  */
 export function parseDuration(text: string): number {
-  const [, number, unit = 'ms'] =
-    /^(\d+(?:\.\d+)?) ?(ms|s|m)?$/.exec(text.replace(/sec(ond)?s?$/, 's')) ?? [];
+  const [, number, unit] = /^(\d+(?:\.\d+)?) ?(ms|s|m)$/.exec(text.replace(/sec(ond)?s?$/, 's')) ?? [];
   if (number !== undefined) return Number(number) * { ms: 1, s: 1_000, m: 60_000 }[unit as 'ms' | 's' | 'm'];
   throw new UserError(`"${text}" isn't a duration.`, {
     code: 'bad-duration',
-    fix: 'Write it like 500ms, 5s, or 2m.',
+    fix: 'Write it with a unit, like 500ms, 5s, or 2m.',
     exitCode: ExitCode.usage,
   });
 }

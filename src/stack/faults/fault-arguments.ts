@@ -45,8 +45,17 @@ export class FaultArguments {
 
   /** All remaining words, as groups of nodes: `node1|node2,node3`, or one group per word. */
   groups(): string[][] {
-    const groups = this.#words.splice(0).flatMap((word) => word.split('|'));
-    return groups.map((group) => group.split(',').map((name) => this.#known(name.trim())));
+    const words = this.#words.splice(0);
+    // In `node1 | node2 node3`, only the bar separates groups.
+    const groups = words.includes('|')
+      ? words.join(' ').split('|')
+      : words.flatMap((word) => word.split('|'));
+    return groups.map((group) =>
+      group
+        .trim()
+        .split(/[\s,]+/)
+        .map((name) => this.#known(name)),
+    );
   }
 
   /** @throws UserError if there are unread words left */

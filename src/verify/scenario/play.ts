@@ -94,6 +94,8 @@ export class Play {
       await this.#context.elapse(SETTLE_MS);
       await this.#look(played);
     }
+    // A request that was refused is the likelier reason that there was no reply to lose.
+    if (this.#played.some(({ problem }) => problem)) return;
     for (const { played, isLost } of this.#losses) {
       if (!(await isLost()))
         played.problem = `Line ${played.line} lost no reply. It has to name the node that replies first, and come before the request.`;
@@ -262,7 +264,7 @@ function noteResponse({ response, sentAt }: ClientCall, played: PlayedStep): voi
           .replace(/"(\w+)":/g, '$1: ')
           .replaceAll(',', ', ');
   played.result = `${status}${late} ${content}`;
-  if (status === 400 || status === 405 || body?.error === 'not_found') {
+  if (status === 400 || status === 405 || ['not_found', 'unknown_peer'].includes(body?.error)) {
     played.problem = `Line ${played.line} got a ${status}, so check its request: ${content}`;
   }
 }

@@ -74,7 +74,7 @@ test.each([
   ['kill node1 node2', 'chaos-usage', 'dsc chaos kill <node>'],
   ['loss node1', 'chaos-usage', 'dsc chaos loss <share> [node] [other]'],
   ['loss 400%', 'bad-share', 'Write it like 30% or 0.3.'],
-  ['delay 5h', 'bad-duration', 'Write it like 500ms, 5s, or 2m.'],
+  ['delay 5h', 'bad-duration', 'Write it with a unit, like 500ms, 5s, or 2m.'],
 ])('dsc chaos %s is refused', (line, code, fix) => {
   const [kind, ...args] = line.split(' ');
   expect(() => parseFault(kind as FaultKind, args, NODES)).toThrow(
