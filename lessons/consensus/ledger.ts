@@ -40,7 +40,7 @@ export function startLedgerClients(
     return true;
   }
   return {
-    ...startClients(context, clients, 'requests are done', append, pauseMs),
+    ...startClients(context, clients, 'requests succeed', append, pauseMs),
     async expectOnce() {
       const done = await new KeyValues(context).readWords(nodes[0]!, key);
       for (const [client, last] of numbers) {

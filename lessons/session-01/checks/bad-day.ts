@@ -117,5 +117,5 @@ function startSenders(context: CheckContext, sent: Sent[]): RunningClients {
     message.succeeded = response?.status === 200;
     return message.succeeded;
   }
-  return startClients(context, CLIENTS, 'messages are handled', send, PAUSE_MS);
+  return startClients(context, CLIENTS, 'sends succeed', send, PAUSE_MS);
 }
