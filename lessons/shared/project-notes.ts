@@ -11,7 +11,8 @@ const WORK_QUEUE = {
   'workqueue.md#same-id':
     '`enqueue` returns whether it added the task (201) or found it (200). For the 409, throw an `HttpError`.',
   'workqueue.md#lease': '`settings.leaseMs` is LEASE_MS. For the 204, return undefined.',
-  'workqueue.md#wait': '`lease` gets `waitMs`, already within those limits. For the 204, return undefined.',
+  'workqueue.md#wait':
+    '`lease` gets `waitMs`. For the 204, return undefined. Pause with `await`: {a busy loop|time.sleep} blocks all requests.',
   'workqueue.md#hang-up': "In `lease`, `gone()` tells you whether the worker's connection is closed.",
   'workqueue.md#report': 'Each report calls the method with its name. `settings.leaseMs` is LEASE_MS.',
   'workqueue.md#holder': 'For a 409 or a 404, throw an `HttpError` with that status and code.',
