@@ -22,7 +22,10 @@ const GIVE_UP_MS = 15_000;
 /** How many errors a report shows. */
 const MAX_ERRORS = 3;
 
-const DIAGNOSTIC = /^(.+?)\((\d+),(\d+)\): error TS\d+: (.*)$/gm;
+const DIAGNOSTIC = /^(.+?)\((\d+),(\d+)\): error TS(\d+): (.*)$/gm;
+
+/** The codes for a type that's only missing. 7052 isn't one: it's for brackets where a Map needs `get` or `set`. */
+const IMPLICIT_ANY = /^7(?!052)\d{3}$/;
 
 interface Diagnostic {
   /** In the code's folder, with `/` on every system. */
@@ -71,7 +74,9 @@ async function errorsIn(
     lines.flatMap(({ file, first, last }) =>
       all.filter((each) => each.file === file && first <= each.line && each.line <= last),
     );
-  const lenient = inSuspects(await compile(['--strict', 'false', ...roots], folder, signal));
+  const lenient = inSuspects(
+    await compile(['--strict', 'false', '--noImplicitAny', ...roots], folder, signal),
+  );
   if (lenient.length === 0) return [];
   const placeOf = ({ file, line, column }: Diagnostic) => `${file}:${line}:${column}`;
   const places = new Set(lenient.map(placeOf));
@@ -88,7 +93,8 @@ async function compile(args: readonly string[], cwd: string, signal: AbortSignal
   const output = await new Promise<string>((resolve) => {
     execFile(process.execPath, command, options, (_error, stdout) => resolve(stdout));
   });
-  return [...output.matchAll(DIAGNOSTIC)].map(([, file, line, column, message]) => ({
+  const errors = [...output.matchAll(DIAGNOSTIC)].filter(([, , , , code]) => !IMPLICIT_ANY.test(code!));
+  return errors.map(([, file, line, column, , message]) => ({
     file: file!,
     line: Number(line),
     column: Number(column),
