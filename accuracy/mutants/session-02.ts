@@ -2,6 +2,7 @@ import type { Mutant } from '../alteration.ts';
 
 const BROKER = 'workqueue/broker.ts';
 const BROKER_PY = 'workqueue/broker.py';
+const END_OF_EXPIRY = '                make_pending(entry, now)\n            self._tasks.changed(entry)\n';
 
 export const typescript: Mutant[] = [
   {
@@ -1688,6 +1689,23 @@ export const python: Mutant[] = [
         '        # Leave something for the others.\n        held = [other for other in self._tasks.all() if other.lease is not None and other.lease.worker == worker]\n        if len(held) >= 20:\n            return None\n        entry = oldest_ready(self._tasks.unfinished(), now)\n',
       ],
     ],
+  },
+  {
+    id: 'expiry-keeps-the-raise',
+    mistake: "finishes the function, but leaves the starter's last line in it",
+    file: BROKER_PY,
+    replace: [
+      [
+        END_OF_EXPIRY,
+        `${END_OF_EXPIRY}        raise NotImplementedError("not implemented: expire-leases")\n`,
+      ],
+    ],
+  },
+  {
+    id: 'expiry-crashes-at-the-end',
+    mistake: "misspells a method in the last line, where only the broker's timer sees the error",
+    file: BROKER_PY,
+    replace: [[END_OF_EXPIRY, `${END_OF_EXPIRY}        self._tasks.synk()\n`]],
   },
   {
     id: 'expiry-forgiven-after-broker-pause',

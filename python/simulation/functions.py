@@ -193,7 +193,14 @@ class Performance:
         """Keeps the first crash that the code has caught and printed."""
         thrown = self._describe_error(error)
         if thrown["crashed"] and thrown["frames"]:
-            self.outcome.setdefault("caught", thrown)
+            self.outcome.setdefault("caught", {**thrown, "printedAt": self._running_place()})
+
+    def _running_place(self) -> dict[str, Any] | None:
+        """The innermost line in the learner's folder that's running now."""
+        for frame, line in traceback.walk_stack(sys._getframe()):
+            if file := self._file_of(frame):
+                return {"file": file, "line": line}
+        return None
 
     def _describe_error(self, error: BaseException) -> dict[str, Any]:
         fields = self._values.plain(vars(error))

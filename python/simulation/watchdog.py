@@ -2,6 +2,7 @@
 
 import os
 import signal
+import traceback
 import sys
 import time
 from collections.abc import Callable
@@ -59,6 +60,8 @@ class Watchdog:
         self._turn = -1
         self._first_cpu_s = self._last_cpu_s = 0.0
         self._idle_checks = 0
+        # The calls that were running at the last check, once a turn has taken suspiciously long.
+        self._calls: list[FrameType] = []
         # The CPU time at which the current work must be done, and what to call if it isn't.
         self._limit: tuple[float, OnStuck] | None = None
 
@@ -91,12 +94,17 @@ class Watchdog:
                 _end_process(0)
         if self._channel.is_listening or self._channel.turns != self._turn:
             self._turn, self._first_cpu_s, self._idle_checks = self._channel.turns, cpu_s, 0
+            self._calls = []
         else:
             self._idle_checks = self._idle_checks + 1 if cpu_s - self._last_cpu_s < IDLE_CPU_S else 0
+            calls = [call for call, _ in traceback.walk_stack(frame)]
             if cpu_s - self._first_cpu_s > MAX_CPU_S:
-                self._on_endless(frame)
+                # The innermost call can be a helper that the loop uses.
+                self._on_endless(next((call for call in calls if call in self._calls), frame))
             elif self._idle_checks >= MAX_IDLE_CHECKS:
                 self._on_blocked(frame)
+            elif cpu_s - self._first_cpu_s > MAX_CPU_S / 2:
+                self._calls = calls
         self._last_cpu_s = cpu_s
         if self._limit and cpu_s > self._limit[0]:
             self._limit[1](frame)

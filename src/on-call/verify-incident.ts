@@ -13,7 +13,7 @@ import { requireIncident } from '../course/workspace/track.ts';
 import type { FaultLines } from '../scenario/fault-lines.ts';
 import type { Check } from '../verify/check.ts';
 import type { Client, Engine, Plan, Verified } from '../verify/engine.ts';
-import type { BrokenProperty, Outcome } from '../verify/outcome.ts';
+import { type Outcome, withoutEvidence } from '../verify/outcome.ts';
 import type { JobResult } from '../verify/pool/jobs.ts';
 import { outcomeWords } from '../verify/report/wording.ts';
 import { firstToExplain, type VerifyResult } from '../verify/result.ts';
@@ -87,7 +87,7 @@ export async function verifyIncident(engine: Engine, plan: Plan, client: Client)
   if (phase !== 'fix') {
     const isNarrowing = phase === 'narrow';
     const text = isNarrowing ? `${verdict}\n\n${askToNarrow(faultsOfPlan(scenario, incident))}` : verdict;
-    const failure = notYet(isNarrowing ? NARROWED.property : incident.goal, text);
+    const failure = withoutEvidence(isNarrowing ? NARROWED.property : incident.goal, text);
     const judge = async ({ id }: Check) => ({
       outcome: isNarrowing && id === REPRODUCED.id ? success : failure,
     });
@@ -156,7 +156,8 @@ function describeFix(
   if (!failed?.played || !showsImpact(failed) || first?.outcome.kind !== 'broken')
     return { played: [], text: '' };
   const { played } = failed;
-  const { seen } = first.outcome;
+  const { seen, error } = first.outcome;
+  if (error) return { played, text: 'With your fix, a node runs into an error.' };
   if (first.id === YOUR_SCENARIO) {
     const text = `Reproduced: ${seen}. Correct code survives these steps, and the code in the folder doesn't yet. Check your theory against the recent changes, and fix the cause.`;
     return { played, text };
@@ -172,9 +173,4 @@ function describeFix(
   const isNeed = choice?.needs.some(({ id }) => id === first.id);
   const need = isNeed ? ` One of the needs is: "${first.property}."` : '';
   return { played, text: `Your scenario passes, but in this one of ours, ${seen}.${need}` };
-}
-
-function notYet(expected: string, seen: string): BrokenProperty {
-  const timeline = { began: 0, participants: [], rows: [], earlier: 0 };
-  return { kind: 'broken', expected, seen, evidence: [], history: [], settings: '', timeline, output: [] };
 }

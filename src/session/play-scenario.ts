@@ -75,7 +75,7 @@ async function withStubs(
   { outcome, unwritten, played = [] }: Pick<JobResult, 'outcome' | 'unwritten' | 'played'>,
   target: SessionTarget,
 ): Promise<Played> {
-  const toWrite = unwritten && (await findToWrite(unwritten, target));
+  const toWrite = await findToWrite({ unwritten }, target);
   return { outcome: toWrite ?? outcome, played };
 }
 

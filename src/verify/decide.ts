@@ -175,7 +175,7 @@ function decidingResult(
   const isPartlySeen = live.outcome.kind === 'passed' && live.outcome.unseen !== undefined;
   if (isPartlySeen && simulation === 'required') return virtual;
   if (isNotJudged(live.outcome, 'not-reached') && virtual.outcome.kind === 'passed') return virtual;
-  return live;
+  return { ...live, prints: live.prints ?? virtual.prints };
 }
 
 function resultIn(phase: VerifyResult | undefined, { id }: CheckInfo): CheckResult | undefined {

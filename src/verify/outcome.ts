@@ -19,13 +19,24 @@ export interface Passed {
   unseen?: string;
 }
 
-/** The run called a function that's still a stub. */
-export interface ToWrite {
-  kind: 'to-write';
+/** A function that still has the line from its starter or skeleton that throws "not implemented". */
+export interface Stub {
   name: string;
+  /** An absolute path and that line. */
+  place: string | undefined;
+  /** Whether the learner has written anything in the function. */
+  isBegun: boolean;
+}
+
+/** The run reached a stub. */
+export interface ToWrite extends Stub {
+  kind: 'to-write';
+  /** Set if the function that was being judged is another one, and the learner has begun that one. */
+  isAwaited?: true;
+  /** A small call that reaches the stub of a function that's begun, and then its long arguments. */
+  call?: Fact[];
   /** What it has to do, as Markdown: "`eventual` returns what this node has applied". */
   property: string;
-  /** An absolute path and a line. */
   place: string;
   /** Where the book asks for it: `fundamentals/02-message-passing.md#write-receive`. */
   chapter: string;
@@ -38,7 +49,7 @@ export interface ToBuild {
   kind: 'to-build';
   cause: NotStarted | BrokenProperty;
   /** The function of a project's skeleton that has to be written. */
-  stub?: { name: string; place: NodeError['place'] };
+  stub?: Stub;
 }
 
 /** The code doesn't build, or its nodes never became ready. */
@@ -85,7 +96,7 @@ export interface BrokenProperty extends Mismatch {
   hints?: Hints | undefined;
   /** Only for a stage: set if a general rule broke, rather than the stage's own property. */
   invariant?: Invariant | undefined;
-  /** Only for a stage: an exception that probably explains the failure. */
+  /** An exception that probably explains the failure. */
   error?: NodeError | undefined;
 }
 
@@ -94,8 +105,10 @@ export interface NodeError {
   node: string;
   /** `TypeError: x is not a function` */
   message: string;
-  /** An absolute path and a line, if the stack trace has one in the node's own code. */
+  /** An absolute path and a line, if the stack trace leads to the learner's own code. */
   place: string | undefined;
+  /** Set if it's our code that crashed: a sentence about how theirs led to that. */
+  cause?: string;
 }
 
 /** The check ran, but it says nothing about the code. */
@@ -260,4 +273,10 @@ export function impactCulpritOf(outcome: Outcome): string | undefined {
 
 export function blameOf(outcome: Outcome): Blame | undefined {
   return 'blame' in outcome ? outcome.blame : undefined;
+}
+
+/** A failure that has no run to show. */
+export function withoutEvidence(expected: string, seen: string): BrokenProperty {
+  const timeline = { began: 0, participants: [], rows: [], earlier: 0 };
+  return { kind: 'broken', expected, seen, evidence: [], history: [], settings: '', timeline, output: [] };
 }

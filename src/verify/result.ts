@@ -2,7 +2,7 @@
 
 import type { CheckInfo } from './check.ts';
 import type { CheckStatus, NotJudged, Outcome, Verdict } from './outcome.ts';
-import { blameOf, isNotJudged, isProblem, statusOf, verdictOf } from './outcome.ts';
+import { blameOf, causeOf, isNotJudged, isProblem, statusOf, verdictOf } from './outcome.ts';
 import type { IncidentReport } from './scenario/scenario-plan.ts';
 
 /** A check with its outcome. If the outcome has a title, hints, or a chapter of its own, they replace the check's. */
@@ -13,6 +13,17 @@ export interface CheckResult extends CheckInfo {
   attempts: number;
   /** Set if it's not part of the verdict, and ran only to show what this function's bug does to a cluster. */
   impactOf?: string;
+  prints?: Prints | undefined;
+}
+
+/** What the learner's own code printed, without errors. */
+export interface Prints {
+  /** At least one. If there were many, these are the first ones and equally many of the last. */
+  texts: string[];
+  /** How many there were. */
+  count: number;
+  /** Set if they're from another run than the one that a report explains: `for another input`. */
+  origin?: string;
 }
 
 /** Part of a run, either in virtual time or on live nodes. */
@@ -71,18 +82,27 @@ export function overallVerdict(results: readonly Pick<CheckResult, 'outcome'>[])
 }
 
 /**
- * The result that a report explains: the first failure or stage to build, or else the next function to write, or else
- * the first inconclusive one.
+ * The result that a report explains: the first failure, stage to build, or function that's begun, or else the next
+ * function to write, or else the first inconclusive one.
  */
 export function firstToExplain<Result extends Pick<CheckResult, 'outcome'>>(
   results: readonly Result[],
 ): Result | undefined {
   const rank = ({ outcome }: Result) => {
-    if (outcome.kind === 'to-write') return outcome.order;
+    if (outcome.kind === 'to-write') return outcome.isBegun || outcome.isAwaited ? -1 : outcome.order;
     return outcome.kind === 'inconclusive' ? Number.MAX_SAFE_INTEGER : -1;
   };
   const problems = results.filter(({ outcome }) => isProblem(outcome));
   return problems.sort((one, other) => rank(one) - rank(other))[0];
+}
+
+/** The prints of the result that a report explains, or else of the first one that has passed and printed something. */
+export function printsToShow(results: readonly CheckResult[]): Prints | undefined {
+  const passed = results.find(({ outcome, prints }) => outcome.kind === 'passed' && prints);
+  return (
+    firstToExplain(results)?.prints ??
+    (passed && { ...passed.prints!, origin: `in ${passed.id}, which has passed` })
+  );
 }
 
 /** The result that a type error might explain: one whose code ran, and then failed or couldn't be judged. */
@@ -90,7 +110,9 @@ export function toTypeCheck({ results, verdict }: VerifyResult): CheckResult | u
   if (verdict === 'pass' || verdict === 'environment') return undefined;
   const first = firstToExplain(results);
   if (!first) return results.find(({ outcome }) => isNotJudged(outcome, 'not-callable', 'not-simulated'));
-  const { kind } = first.outcome;
+  // Below a stub, the compiler doesn't narrow types, and finds errors that aren't there.
+  if (first.outcome.kind === 'to-build' && first.outcome.stub) return undefined;
+  const { kind } = causeOf(first.outcome);
   return kind === 'wrong-function' || kind === 'broken' || kind === 'inconclusive' ? first : undefined;
 }
 

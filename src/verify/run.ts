@@ -5,15 +5,19 @@ import type { Lesson } from '../course/lessons/lesson.ts';
 import type { Track } from '../course/workspace/track.ts';
 import type { BareStack } from '../stack/bare-stack.ts';
 import type { ProxyMessage } from '../stack/proxy/protocol.ts';
+import { isLoadFailure } from '../stack/startup/start-failure.ts';
 import type { NoteEvent } from '../systems/events.ts';
-import type { Check, CheckInfo, Simulation, Stage } from './check.ts';
+import type { Check, CheckInfo, Invariant, Simulation, Stage } from './check.ts';
 import type { TimeoutScale } from './context/timeout-scale.ts';
 import type { BrokenProperty, Outcome, ToBuild, ToWrite } from './outcome.ts';
-import { blameOf, causeOf, NOT_REACHED } from './outcome.ts';
+import { blameOf, causeOf, NOT_REACHED, withoutEvidence } from './outcome.ts';
 import { findEmptyMethod } from './report/empty-method.ts';
 import { helpWith } from './report/help.ts';
-import { findToWrite } from './report/to-write.ts';
-import { type CheckResult, overallVerdict, type VerifyResult } from './result.ts';
+import { locateError, locateStub } from './report/locate-error.ts';
+import { findToWrite, type ReachedStubs } from './report/to-write.ts';
+import type { TracedError } from './report/traced-error.ts';
+import { DOES_NOT_LOAD } from './report/wording.ts';
+import { type CheckResult, overallVerdict, type Prints, type VerifyResult } from './result.ts';
 
 export type VerifyEvent =
   /** A phase begins. */
@@ -65,14 +69,15 @@ export interface Run
 }
 
 /** One run of a check or a function. `judgeInOrder` decides whether its failure only means that code is missing. */
-export interface Attempt {
+export interface Attempt extends ReachedStubs {
   outcome: Exclude<Outcome, ToWrite | ToBuild>;
-  /** The ids of the exercises whose stubs were called. */
-  unwritten?: string[] | undefined;
   /** What a stage reports differently about a broken property. A worker doesn't know the track, so it's always set. */
   asStage?: Partial<BrokenProperty>;
-  /** The first method of a skeleton that was called, although it isn't written yet. Only a stage reports it. */
-  stub?: ToBuild['stub'] | undefined;
+  /** An error that a node printed, and that probably explains the failure. */
+  error?: TracedError | undefined;
+  /** The first error that a stub caused. */
+  stub?: TracedError | undefined;
+  prints?: Prints | undefined;
   /** Whether the nodes don't seem to implement the request at all. */
   looksMissing?: boolean;
   /** Set if the nodes ran, and dsc interfered with neither them nor their messages. */
@@ -107,6 +112,8 @@ export async function judgeInOrder<Judged extends CheckInfo>(
   onEvent({ type: 'started', session: lesson.number, runtime, seed, checks: names });
   const results: CheckResult[] = [];
   let isOver = false;
+  /** A stub that passed stages have reached. That's natural while a function grows, but not once all stages pass. */
+  let leftover: Outcome | undefined;
   for (const each of checks) {
     if (isOver || waits?.(each, results)) {
       results.push(resultOf(each, NOT_REACHED, languages));
@@ -115,8 +122,12 @@ export async function judgeInOrder<Judged extends CheckInfo>(
     signal.throwIfAborted();
     onEvent({ type: 'check-started', id: each.id, property: each.property });
     const { ms = 0, attempts = 1, ...attempt } = await judge(each, results);
-    const outcome = await classify(attempt, each, options);
-    const result = { ...resultOf(each, outcome, languages), ms, attempts };
+    let outcome = await classify(attempt, each, options);
+    if (outcome.kind === 'passed' && each.stage) {
+      leftover ??= attempt.stub && (await asLeftover(attempt.stub, options));
+      if (leftover && each === checks.at(-1) && checks.length > 1) outcome = leftover;
+    }
+    const result = { ...resultOf(each, outcome, languages), ms, attempts, prints: attempt.prints };
     results.push(result);
     onEvent({ type: 'check-finished', result });
     isOver = endsRun(result, options);
@@ -145,7 +156,7 @@ export async function judgeInOrder<Judged extends CheckInfo>(
 export function resultOf(check: CheckInfo, outcome: Outcome, languages: NodeCode['languages']): CheckResult {
   const { id, property, stage } = check;
   const cause = causeOf(outcome);
-  const invariant = outcome.kind === 'broken' ? outcome.invariant : undefined;
+  const invariant = invariantOf(outcome);
   const hints = helpWith(check, 'hints' in cause ? cause : undefined, courseLanguages(languages));
   const chapter = outcome.kind === 'to-write' ? outcome.chapter : blameOf(outcome)?.culprit?.chapter;
   return {
@@ -160,28 +171,46 @@ export function resultOf(check: CheckInfo, outcome: Outcome, languages: NodeCode
   };
 }
 
+/** What has gone wrong, if that's more basic than the check's own property. */
+function invariantOf(outcome: Outcome): Invariant | undefined {
+  if (outcome.kind === 'broken') return outcome.invariant;
+  return outcome.kind === 'not-started' && outcome.nodes.every(isLoadFailure) ? DOES_NOT_LOAD : undefined;
+}
+
 function withNoteIn([language = 'typescript']: readonly Language[], stage: Stage): Stage {
   return stage.note ? { ...stage, note: inLanguage(stage.note, language) } : stage;
 }
 
-/** Turns a failure into `to-build` or `to-write` if its cause is code that isn't written yet. */
-async function classify(
-  { outcome, asStage, stub, unwritten, looksMissing }: Attempt,
-  { id, stage }: CheckInfo,
-  options: RunOptions,
-): Promise<Outcome> {
-  if (stage && outcome.kind === 'broken' && !looksMissing) {
-    const failure = { ...outcome, ...asStage };
-    if (stub) return { kind: 'to-build', cause: failure, stub };
-    // An empty method is only a guess, so it mustn't hide what's known.
-    const empty = failure.invariant || failure.error ? undefined : await findEmptyMethod(id, options);
-    return empty ? { kind: 'to-build', cause: failure, stub: empty } : failure;
-  }
+/** Turns a failure into `to-build` or `to-write` if its cause is a stub, and locates its error. */
+async function classify(attempt: Attempt, { id, stage }: CheckInfo, options: RunOptions): Promise<Outcome> {
+  const { outcome, asStage, looksMissing } = attempt;
   if (stage && looksMissing && (outcome.kind === 'broken' || outcome.kind === 'not-started')) {
     return { kind: 'to-build', cause: outcome };
   }
-  const toWrite = unwritten && (await findToWrite(unwritten, options));
-  return toWrite ?? outcome;
+  const toWrite = options.track.hasExercises ? await findToWrite(attempt, options, id) : undefined;
+  if (toWrite || outcome.kind !== 'broken') return toWrite ?? outcome;
+  // Without a stage to build, a stub's error is one like any other.
+  const traced = attempt.error ?? (stage ? undefined : attempt.stub);
+  const error = traced && (await locateError(traced, options));
+  // In an incident, an error from code that the learner hasn't touched could give the bug away.
+  if (!stage) return error?.place ? { ...outcome, error } : outcome;
+  const failure = { ...outcome, ...asStage, error };
+  const stub = attempt.stub ? await locateStub(attempt.stub, options) : undefined;
+  if (stub) return error?.place ? failure : { kind: 'to-build', cause: failure, stub };
+  // An empty method is only a guess, so it mustn't hide what's known.
+  const empty = failure.invariant || error ? undefined : await findEmptyMethod(id, options);
+  return empty ? { kind: 'to-build', cause: failure, stub: empty } : failure;
+}
+
+/** The failure of a program that passes, but still reaches the `throw` in a function that's begun. */
+async function asLeftover(traced: TracedError, options: RunOptions): Promise<Outcome | undefined> {
+  if (!(await locateStub(traced, options)).isBegun) return undefined;
+  const invariant = {
+    property: 'A finished program never reaches "not implemented"',
+    hint: 'Delete that line.',
+  };
+  const failure = withoutEvidence('no errors from the skeleton', 'one in an earlier stage');
+  return { ...failure, invariant, error: await locateError(traced, options) };
 }
 
 function endsRun({ id, outcome }: CheckResult, { checks, all }: RunOptions): boolean {

@@ -80,8 +80,9 @@ function bodyOf(state: LoopState, room: number, context: Context): string[] {
 }
 
 /** It's shown with one step only. Its first line stays in view. */
-function summaryOfPass([title = '', ...facts]: readonly string[], { hasMovedOn }: View): string[] {
-  return hasMovedOn ? [] : [title, FOLD, ...stacked(facts)];
+function summaryOfPass(lines: string[], { hasMovedOn }: View): string[] {
+  if (hasMovedOn) return [];
+  return lines.includes(FOLD) ? lines : [lines[0] ?? '', FOLD, ...stacked(lines.slice(1))];
 }
 
 /** All steps after a pass, with the current one in brackets. */

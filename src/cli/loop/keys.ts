@@ -5,7 +5,7 @@ import { FINALE } from '../../course/incidents/incidents.ts';
 import { incidentOf } from '../../course/workspace/track.ts';
 import { stepsOf } from '../../observe/model/replay.ts';
 import { causeOf } from '../../verify/outcome.ts';
-import { type CheckResult, firstToExplain, subjectOf } from '../../verify/result.ts';
+import { type CheckResult, firstToExplain, printsToShow, subjectOf } from '../../verify/result.ts';
 import type { IncidentDocument } from '../on-call/documents.ts';
 import { isShortened } from '../on-call/played-lines.ts';
 import { requestRun, searchForImpact } from './runs.ts';
@@ -166,7 +166,7 @@ function verdictKeys(state: LoopState, judged: Judged, check: CheckResult | unde
       press: () => handOver(state, { name: 'debug', check: check.id, seed: result.seed }),
     });
   }
-  if (check?.outcome.kind !== 'to-write') {
+  if (check?.outcome.kind !== 'to-write' || printsToShow(result.results)) {
     keys.push({ name: 'm', does: 'more', press: () => openPage(state, { name: 'more', judged }) });
   }
   return keys;

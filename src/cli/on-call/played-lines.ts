@@ -36,9 +36,13 @@ export function playedLines(played: readonly PlayedStep[], { paint, width, verbo
   );
 }
 
-/** @returns undefined if one of the session's checks failed; the caller explains that like any other failed check */
+/**
+ * @param crash the rows about an error in the learner's fix
+ * @returns undefined if one of the session's checks failed; the caller explains that like any other failed check
+ */
 export function incidentLines(
   { folder, phase, played, text }: IncidentReport,
+  crash: readonly string[],
   options: Options & { hasKeys?: boolean },
 ): string[] | undefined {
   const { paint, width, hasKeys } = options;
@@ -60,7 +64,7 @@ export function incidentLines(
       : `Edit ${pathOf(SCENARIO_FILE)}. It runs on last night's code.`;
   const color = phase === 'reproduce' ? paint.yellow : paint.cyan;
   const verdict = text.split('\n\n').map((each) => color(say(each)));
-  return stacked(playedLines(played, options), [...verdict, paint.dim(say(where))]);
+  return stacked(playedLines(played, options), [...verdict, ...crash, paint.dim(say(where))]);
 }
 
 /** What to do about the ticket now, and in which file. Undefined once the incident is solved. */

@@ -1,7 +1,7 @@
 import { codeFrame } from '../../stack/startup/code-frame.ts';
 import type { CodePlace } from '../../stack/startup/own-code.ts';
-import { foldFailures, type StartFailure } from '../../stack/startup/start-failure.ts';
-import { sameProblemWords } from '../../verify/report/wording.ts';
+import { foldFailures, isLoadFailure, type StartFailure } from '../../stack/startup/start-failure.ts';
+import { sameProblemWords, startFailureTitle } from '../../verify/report/wording.ts';
 import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
 
 export interface StartFailuresPage extends Page {
@@ -16,8 +16,8 @@ export function startFailures(failures: readonly StartFailure[], page: StartFail
   const { paint, width, shownPath } = page;
   const text = (words: string) => paragraph(INDENT, words, width);
   return foldFailures(failures).flatMap(({ failure, others }, index) => {
-    const { node, what, error, healthCheck, detail, printed, fix = error?.fix } = failure;
-    const lines = [paint.red.bold(paragraph('✖ ', `${node} ${what}.`, width)), ''];
+    const { error, healthCheck, detail, printed, fix = error?.fix } = failure;
+    const lines = [paint.red.bold(paragraph('✖ ', startFailureTitle(failure), width)), ''];
     if (healthCheck) lines.push(text(`${healthCheck.request}: ${healthCheck.reason}`));
     if (detail) lines.push(text(detail));
     if (healthCheck && error) lines.push('');
@@ -30,7 +30,7 @@ export function startFailures(failures: readonly StartFailure[], page: StartFail
     if (failure.isBuild) lines.push(...printed!);
     else if (printed) lines.push(text('It printed:'), ...printed.map((line) => INDENT + INDENT + line));
     if (fix) lines.push('', paragraph('  Fix: ', fix, width));
-    if (others.length > 0) lines.push('', text(sameProblemWords(others)));
+    if (others.length > 0 && !isLoadFailure(failure)) lines.push('', text(sameProblemWords(others)));
     return index > 0 ? ['', ...lines] : lines;
   });
 }

@@ -1,11 +1,11 @@
 /** Lays out a check's failure. The timeline comes first, so that the verdict is on the screen when the report ends. */
 
 import { drawHistory } from '../../verify/linearizability/draw.ts';
-import type { BrokenProperty, Mismatch } from '../../verify/outcome.ts';
+import type { BrokenProperty, Mismatch, Outcome } from '../../verify/outcome.ts';
 import type { Timeline } from '../../verify/report/timeline.ts';
-import { TITLES } from '../../verify/report/wording.ts';
+import { errorWords, TITLES } from '../../verify/report/wording.ts';
 import { inline } from '../output/inline.ts';
-import { type Page, paragraph } from '../output/paragraph.ts';
+import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
 import { block, FOLD, heightOf, row, section, stacked } from '../output/rows.ts';
 import { laneNames, renderTimeline } from '../output/timeline.ts';
 
@@ -30,7 +30,24 @@ export function brokenProperty(
   page: ReportPage,
 ): string[] {
   const title = page.paint.red.bold(paragraph('✖ ', inline(property, page.paint), page.width));
-  return withTimeline([title, ...expectedAndSeen(failure, page), ...help], failure, room, page);
+  return withTimeline(
+    [title, ...errorRows(failure, page), ...expectedAndSeen(failure, page), ...help],
+    failure,
+    room,
+    page,
+  );
+}
+
+/** The error that a node printed, and its place in the learner's code. Empty if there's none. */
+export function errorRows(outcome: Outcome, page: ReportPage): string[] {
+  const error = outcome.kind === 'broken' && outcome.error;
+  if (!error) return [];
+  const cause = error.cause ? [row('', error.cause, page)] : [];
+  return [row('Error', errorWords(error), page), ...whereRow(error.place, page), ...cause];
+}
+
+export function whereRow(place: string | undefined, page: ReportPage): string[] {
+  return place ? [row('Where', unbroken(page.shownPath(place)), page)] : [];
 }
 
 /** The rows that say what was expected and what was seen. */
@@ -86,7 +103,7 @@ export function spaced(text: string): string {
 }
 
 /** Shortens paths in a traceback as everywhere else, so that the learner's files stand out. */
-function withShownPaths(line: string, { shownPath }: ReportPage): string {
+export function withShownPaths(line: string, { shownPath }: ReportPage): string {
   return line.replace(
     /(?:file:\/\/)?(\/?\b[a-z]:[\\/]|\/)([^\s"'():]+)/gi,
     (written, root: string, rest: string) => {

@@ -1,14 +1,16 @@
 /** Lays out the stage that someone who builds from scratch has reached. */
+import { isLoadFailure } from '../../stack/startup/start-failure.ts';
 import type { Stage } from '../../verify/check.ts';
 import type { BrokenProperty, NotStarted, ToBuild } from '../../verify/outcome.ts';
-import { errorWords, stageNumber } from '../../verify/report/wording.ts';
+import { saysMoreThanStub, stageNumber } from '../../verify/report/wording.ts';
 import type { CheckResult } from '../../verify/result.ts';
 import { bookCommand } from '../output/book-command.ts';
 import { inline } from '../output/inline.ts';
 import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
 import { block, FOLD, heightOf, row, stacked } from '../output/rows.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
-import { expectedAndSeen, withTimeline } from './broken-property.ts';
+import { errorRows, expectedAndSeen, whereRow, withTimeline } from './broken-property.ts';
+import { stubRows } from './task-text.ts';
 
 /** The lines to reserve for the end of a bug's timeline. The stage's empty lines are dropped to make room. */
 const TIMELINE_LINES = 8;
@@ -28,21 +30,32 @@ interface Card {
 
 /**
  * What to build, an example from the contract, and what dsc saw.
+ * @param compiler the rows with the type errors
  * @param room how many lines it should take; Infinity if there's no limit
  */
 export function stageToBuild(
   check: StageResult,
-  { cause, stub }: ToBuild,
+  toBuild: ToBuild,
+  compiler: readonly string[],
   room: number,
   page: StartFailuresPage & { hasKeys?: boolean },
 ): string[] {
-  const found = stub
-    ? [...errorRows(cause, page), row('Write', stub.name, page), ...whereRow(stub.place, page)]
-    : expectedAndSeen(cause, page);
-  const card = { title: page.paint.bold(titleOf(check, '▸ ', page)), found, hint: [], footer: [] };
-  if (stub) return fittedCard(check, card, room, 0, page);
-  const printed = cause.kind === 'broken' ? cause.output : (cause.nodes[0]?.printed ?? []);
-  const groups = [block('Your program printed', printed, page), fittedCard(check, card, room, 0, page)];
+  const { cause, stub } = toBuild;
+  const found = [
+    ...errorRows(cause, page),
+    ...(saysMoreThanStub(toBuild) ? expectedAndSeen(cause, page) : []),
+  ];
+  if (stub) found.push(row(stub.isBegun ? 'Finish' : 'Write', stub.name, page), ...stubRows(stub, page));
+  const title = page.paint.bold(titleOf(check, '▸ ', page));
+  const card = fittedCard(
+    check,
+    { title, found: [...found, ...compiler], hint: [], footer: [] },
+    room,
+    0,
+    page,
+  );
+  const printed = cause.kind === 'not-started' ? (cause.nodes[0]?.printed ?? []) : [];
+  const groups = [block('Your program printed', printed, page), card];
   return stacked(...(page.hasKeys ? groups.toReversed() : groups));
 }
 
@@ -78,19 +91,11 @@ export function failedStage(
   const card = fittedCard(check, { ...plain, found }, room, TIMELINE_LINES, page);
   if (failure.kind === 'not-started') {
     // A program that doesn't compile or load fails stage 1, even if it passed before, so don't show the stage then.
-    const isAboutStage = check.stage.number > 1 && !failure.nodes.some(({ isBuild }) => isBuild);
+    const isAboutStage =
+      check.stage.number > 1 && !failure.nodes.some((node) => node.isBuild || isLoadFailure(node));
     return stacked(startFailures(failure.nodes, page), isAboutStage ? card : []);
   }
   return withTimeline(card, failure, footer ? room : Infinity, page);
-}
-
-function errorRows(failure: NotStarted | BrokenProperty, page: StartFailuresPage): string[] {
-  const error = failure.kind === 'broken' && failure.error;
-  return error ? [row('Error', errorWords(error), page), ...whereRow(error.place, page)] : [];
-}
-
-function whereRow(place: string | undefined, page: StartFailuresPage): string[] {
-  return place ? [row('Where', unbroken(page.shownPath(place)), page)] : [];
 }
 
 function readRow(chapter: string, page: Page): string {

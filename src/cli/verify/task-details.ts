@@ -1,15 +1,12 @@
 /** Finds what a learner has to know to write the function that dsc asks for. */
 
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { findDefinition, nameIn } from '../../course/derive/our-versions.ts';
+import { nameIn } from '../../course/derive/our-versions.ts';
 import { inLanguage } from '../../course/derive/stub.ts';
 import { loadTasks, type Task } from '../../course/derive/tasks.ts';
 import { courseLanguages, exerciseFile, type Language } from '../../course/lessons/languages.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
-import { ifMissing } from '../../machine/files/if-missing.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
-import { NOT_IMPLEMENTED } from '../../verify/report/not-implemented.ts';
 import { firstToExplain, type VerifyResult } from '../../verify/result.ts';
 import type { Page } from '../output/paragraph.ts';
 
@@ -17,7 +14,7 @@ import type { Page } from '../output/paragraph.ts';
 export interface TaskDetails {
   /** Lays out the task's text. */
   text(page: Page): string;
-  /** Functions that are written, but can't be judged without one that isn't. */
+  /** Functions that are begun, but can't be judged until another one is finished. */
   waiting: { name: string; waitsFor: string }[];
 }
 
@@ -38,23 +35,13 @@ export async function loadTaskDetails(
     const named = (name: string) => (task: Task) => nameIn(task.name, language) === nameIn(name, language);
     const task = tasks.filter(named(next.name)).find((each) => next.place.startsWith(pathOf(each, language)));
     if (!task) continue;
-    const waiting: TaskDetails['waiting'] = [];
-    for (const { id, outcome } of results) {
-      const own = tasks.findLast(named(id));
-      if (!own || outcome.kind !== 'to-write' || outcome.name === id) continue;
-      if (await isWritten(pathOf(own, language), id, language))
-        waiting.push({ name: id, waitsFor: outcome.name });
-    }
+    const waiting = results.flatMap(({ id, outcome }) =>
+      outcome.kind === 'to-write' && outcome.isAwaited ? { name: id, waitsFor: outcome.name } : [],
+    );
     // Other verdicts shouldn't wait for this module's syntax highlighter to load.
     const { renderMarkdown } = await import('../output/markdown.ts');
     const text = (page: Page) => renderMarkdown(inLanguage(task.text, language), page);
     return { text, waiting };
   }
   return undefined;
-}
-
-async function isWritten(path: string, name: string, language: Language): Promise<boolean> {
-  const source = await readFile(path, 'utf8').catch(ifMissing(''));
-  const text = findDefinition(source, nameIn(name, language), language)?.text;
-  return text !== undefined && !NOT_IMPLEMENTED.test(text);
 }

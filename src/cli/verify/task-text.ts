@@ -1,8 +1,11 @@
 /** Lays out the function that a learner has to write next. */
-import type { ToWrite } from '../../verify/outcome.ts';
+import type { Stub, ToWrite } from '../../verify/outcome.ts';
+import { REACHES_STUB, stubVerb } from '../../verify/report/wording.ts';
 import { inline } from '../output/inline.ts';
 import type { Page } from '../output/paragraph.ts';
 import { FOLD, heightOf, row, stacked } from '../output/rows.ts';
+import type { StartFailuresPage } from '../session/start-failures.ts';
+import { whereRow } from './broken-property.ts';
 import type { TaskDetails } from './task-details.ts';
 
 const INDENT = '  ';
@@ -13,21 +16,26 @@ const INDENT = '  ';
  * loop's screen, which starts at the top.
  */
 export function taskToWrite(
-  { property }: ToWrite,
+  toWrite: ToWrite,
   details: TaskDetails | undefined,
   rows: string[],
   page: Page & { height: number; hasKeys?: boolean },
 ): string[] {
-  const title = row('To write', inline(property, page.paint), page);
+  const title = row(`To ${stubVerb(toWrite)}`, inline(toWrite.property, page.paint), page);
   if (!details) return [title, ...rows];
   const waiting = details.waiting.map(({ name, waitsFor }) =>
-    row('Waiting', `Your ${name} can't be checked until you've written ${waitsFor}.`, page),
+    row('Waiting', `Your ${name} can't be checked until ${waitsFor} is finished.`, page),
   );
   const task = textLines(details, page);
   const spacious = page.hasKeys
-    ? [title, ...rows, ...waiting, FOLD, ...task]
+    ? [...waiting, title, ...rows, FOLD, ...task]
     : stacked([title], task, [...waiting, ...rows]);
   return heightOf(spacious, page.width) <= page.height ? spacious : spacious.filter((line) => line !== '');
+}
+
+/** Where a stub is, and if its function is begun, what to do about it. */
+export function stubRows({ place, isBegun }: Stub, page: StartFailuresPage): string[] {
+  return [...whereRow(place, page), ...(isBegun ? [row('', REACHES_STUB, page)] : [])];
 }
 
 function textLines({ text }: TaskDetails, { paint, width }: Page): string[] {

@@ -31,18 +31,22 @@ import { heightOf, row, seconds, section, stacked, TALL } from '../output/rows.t
 import { shownPath } from '../output/shown-path.ts';
 import { commandLine, type OptionsOf } from '../program/program.ts';
 import { type StartFailuresPage, startFailures } from '../session/start-failures.ts';
-import { brokenProperty } from './broken-property.ts';
+import { brokenProperty, errorRows } from './broken-property.ts';
 import { compilerRows } from './compiler-rows.ts';
+import { withPrints } from './printed-rows.ts';
 import { failedStage, stageToBuild } from './stage-text.ts';
 import type { TaskDetails } from './task-details.ts';
-import { taskToWrite } from './task-text.ts';
-import { wrongFunction } from './wrong-function.ts';
+import { stubRows, taskToWrite } from './task-text.ts';
+import { factRows, wrongFunction } from './wrong-function.ts';
 
 /** The lines reserved below a failure and the gap after it: the summary, and the shell's prompt. */
 const LAST_LINES = 2;
 
 /** The lines that type errors leave for a function's input, and for the other failures. */
 const BESIDE_COMPILER = 4;
+
+/** How many lines the call of a function that's begun should take. */
+const CALL_LINES = 5;
 
 export interface SummaryOptions extends StartFailuresPage {
   /** The terminal's height in lines; Infinity if there's no terminal. */
@@ -110,7 +114,11 @@ const gapOf = ({ height }: SummaryOptions) => (height < TALL ? [] : ['']);
 
 /** Explains the first check that didn't pass, or says what comes next. */
 export function explainResult(result: VerifyResult, lesson: Lesson, options: SummaryOptions): string[] {
-  const onCall = result.incident && incidentLines(result.incident, options);
+  return withPrints(result, options, (height) => explainVerdict(result, lesson, { ...options, height }));
+}
+
+function explainVerdict(result: VerifyResult, lesson: Lesson, options: SummaryOptions): string[] {
+  const onCall = result.incident && incidentLines(result.incident, crashOf(result, options), options);
   if (onCall) return onCall;
   if (result.verdict === 'pass') return passed(result, lesson, options);
   const first = firstToExplain(result.results);
@@ -124,8 +132,18 @@ export function explainResult(result: VerifyResult, lesson: Lesson, options: Sum
   }
   lines.push(...nodesToStart(first.outcome, result, options));
   const notJudged = notJudgedIn(result).filter(({ reason }) => reason !== 'not-reached');
-  const open = notJudgedSection(notJudged, options);
-  return options.hasKeys ? stacked(lines, open) : stacked(open, lines);
+  const steps = [...new Set(notJudged.flatMap(({ next }) => next ?? []))].map((step) =>
+    row('Next', step, options),
+  );
+  const open = [...notJudgedSection(notJudged, options), ...(first.outcome.kind === 'to-write' ? steps : [])];
+  // The loop's screen shows the beginning, and a terminal the end. Code that's written matters more than the next task.
+  const isOpenInView = first.outcome.kind === 'to-write' && !first.outcome.isBegun;
+  return Boolean(options.hasKeys) === isOpenInView ? stacked(open, lines) : stacked(lines, open);
+}
+
+function crashOf({ results }: VerifyResult, options: SummaryOptions): string[] {
+  const first = firstToExplain(results);
+  return first ? errorRows(first.outcome, options) : [];
 }
 
 function unconfirmedNote(
@@ -162,7 +180,7 @@ function explainOutcome(check: CheckResult, result: VerifyResult, options: Summa
       if (!stage || (options.verbose && outcome.cause.kind === 'broken')) {
         return explainOutcome({ ...check, outcome: outcome.cause }, result, options);
       }
-      return stageToBuild({ ...check, stage }, outcome, room, options);
+      return stageToBuild({ ...check, stage }, outcome, compiler(BESIDE_COMPILER), room, options);
     case 'not-started':
       if (stage) return failedStage({ ...check, stage }, outcome, compiler, stageFooter, room, options);
       return startFailures(outcome.nodes, options);
@@ -206,10 +224,10 @@ function stageAgainRow(check: CheckResult, result: VerifyResult, options: Summar
   return row('Again', sameRun(check, result, options) + replay, options);
 }
 
-/** Where to write a function, and where to read about it. */
-function placeRows({ place, chapter }: ToWrite, options: SummaryOptions): string[] {
-  const where = row('Where', unbroken(options.shownPath(place)), options);
-  return options.hasKeys ? [where] : [where, readRow(chapter, options)];
+/** Where to write a function, a call that gets there, and where to read about it. */
+function placeRows(toWrite: ToWrite, options: SummaryOptions): string[] {
+  const rows = [...stubRows(toWrite, options), ...factRows(toWrite.call ?? [], CALL_LINES, options)];
+  return options.hasKeys ? rows : [...rows, readRow(toWrite.chapter, options)];
 }
 
 function readRow(chapter: string, options: SummaryOptions): string {

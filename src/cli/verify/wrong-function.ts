@@ -47,7 +47,7 @@ export function wrongFunction(
 function detailLines({ facts, story }: CallReport, room: number, page: ReportPage): string[] {
   const whole = storyLines(story, new Set(story), new Set(story), page);
   const forStory = story.length === 0 ? 0 : Math.min(LEAST_LINES, whole.length) + 1;
-  const top = rows(facts, room - forStory, page);
+  const top = factRows(facts, room - forStory, page);
   if (story.length === 0) return top;
   const most = page.hasKeys ? Math.max(room, SCROLLING_LINES) : room;
   const left = Math.max(LEAST_LINES, most - heightOf(top, page.width) - 1);
@@ -59,7 +59,7 @@ function detailLines({ facts, story }: CallReport, room: number, page: ReportPag
 }
 
 /** If there's too little room, the last facts are cut to two lines, because they matter least. */
-function rows(facts: readonly Fact[], room: number, { paint, width }: Page): string[] {
+export function factRows(facts: readonly Fact[], room: number, { paint, width }: Page): string[] {
   const lengths = facts.map(({ label }) => label.length).filter((length) => length <= LABEL.most);
   const all = facts.map(({ label, text }) => {
     const lead = `  ${paint.bold(label.padEnd(Math.max(LABEL.least, ...lengths)))} `;

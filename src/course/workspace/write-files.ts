@@ -1,16 +1,20 @@
 import { mkdir, rm } from 'node:fs/promises';
-import { dirname, join, posix } from 'node:path';
+import { dirname, join, posix, relative } from 'node:path';
 import * as v from 'valibot';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
 import { readText } from '../../machine/files/files.ts';
 import { readCache } from '../../machine/files/json-file.ts';
+import { withSlashes } from '../../machine/system.ts';
 import { languageOfFile } from '../lessons/languages.ts';
 import type { Backup } from './backup.ts';
 import { isOnlyReformatted } from './formatting.ts';
 import { readProgress, updateProgress } from './progress.ts';
 import { install, type Reconciled, type Role, reconcile } from './reconcile.ts';
 import { sha256 } from './shipped-hash.ts';
-import { stateFolder } from './workspace.ts';
+import { stateFolder, workspaceAround } from './workspace.ts';
+
+/** The texts that dsc wrote last, by path. A later version of dsc needs them to merge. */
+const ORIGINALS_FILE = 'originals.json';
 
 /** A file that dsc puts into a workspace. */
 export interface GivenFile {
@@ -49,9 +53,8 @@ export async function writeFiles(
   backup: Backup,
 ): Promise<WrittenFiles> {
   const { shipped } = await readProgress(workspace);
-  // The texts behind those hashes, by path. A later version of dsc needs them to merge.
-  const originalsFile = stateFolder(workspace, 'originals.json');
-  const originals = (await readCache(originalsFile, v.record(v.string(), v.string()))) ?? {};
+  const originalsFile = stateFolder(workspace, ORIGINALS_FILE);
+  const originals = await readOriginals(workspace);
   const written: WrittenFiles = {
     created: [],
     updated: [],
@@ -82,6 +85,16 @@ export async function writeFiles(
   await atomicWrite(originalsFile, JSON.stringify(originals));
   await updateProgress(workspace, (progress) => Object.assign(progress.shipped, shipped));
   return written;
+}
+
+/** What dsc last wrote into a file of a course folder, on this machine. Undefined for any other file. */
+export async function originalText(file: string): Promise<string | undefined> {
+  const workspace = workspaceAround(dirname(file));
+  return workspace && (await readOriginals(workspace))[withSlashes(relative(workspace, file))];
+}
+
+async function readOriginals(workspace: string): Promise<Record<string, string>> {
+  return (await readCache(stateFolder(workspace, ORIGINALS_FILE), v.record(v.string(), v.string()))) ?? {};
 }
 
 /**

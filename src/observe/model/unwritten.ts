@@ -18,5 +18,5 @@ export function unwrittenWords(happenings: readonly Happening[], now: number): s
   const times = errors.map(({ at }) => at);
   if (Math.max(...times) - Math.min(...times) < LASTING_MS) return '';
   const stubs = stubsIn(errors.map(({ text }) => text))!;
-  return `The nodes call code that isn't written yet: ${stubs.sort().join(', ')}`;
+  return `The nodes call code that isn't finished yet: ${stubs.sort().join(', ')}`;
 }

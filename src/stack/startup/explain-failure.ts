@@ -5,6 +5,7 @@ import type { ListenAddress, NodeState, Output, Runtime } from '../runtime.ts';
 import { findCodeError } from './code-error.ts';
 import { knownCause } from './known-causes.ts';
 import { type CodePlace, firstMatchOf, OwnCode } from './own-code.ts';
+import { withoutErrors } from './printed-error.ts';
 import type { StartFailure } from './start-failure.ts';
 
 /** How many of the last lines to search for an error, and how many to show if there's none. */
@@ -36,9 +37,9 @@ export async function explainExit(
   const what = describeOutOfMemory(state);
   if (what) return { node: name, what, fix: USE_LESS_MEMORY };
   const { lines, code, error } = await readOutput(node);
-  if (error) return { node: name, what: "didn't start", error };
+  const printed = (error ? withoutErrors(lines) : lines).slice(-MAX_PRINTED);
+  if (error) return { node: name, what: "didn't start", error, ...(printed.length > 0 && { printed }) };
   const how = `exited right after it started${describeExit(state)}`;
-  const printed = lines.slice(-MAX_PRINTED);
   const hasExitedCleanly = state.status === 'exited' && state.exitCode === 0;
   const exited: StartFailure = { node: name, what: how };
   if (hasExitedCleanly) exited.isMissing = true;

@@ -1,9 +1,12 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { readSkeleton } from '../../course/derive/derive-tree.ts';
+import { SETTINGS_FILE } from '../../course/incidents/deployment.ts';
 import { moduleSpecifiers, typeScriptOutline } from '../../course/source/typescript-outline.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
+import { originalText } from '../../course/workspace/write-files.ts';
 import { withSlashes } from '../../machine/system.ts';
 import { type CodePlace, firstMatchOf, type OwnCode } from './own-code.ts';
 
@@ -62,7 +65,11 @@ const CAUSES: readonly [RegExp, Explain][] = [
   ],
   [/^Invalid or unexpected token$/, unexpectedToken],
   [/^f-string/, badFString],
-  [/^Expected .*, got .*$/, notInPairs],
+  [
+    /^(Expected |Expression expected|Unexpected (token|eof)|Unterminated |'import', and 'export' )/,
+    unfinished,
+  ],
+  [/^not implemented: /, reachedWhileLoading],
   [PORT_IN_USE, portInUse],
   [READ_ONLY.pattern, () => ({ fix: READ_ONLY.fix })],
   [
@@ -133,7 +140,7 @@ async function importedFolder({ groups: [target = '', importer], code }: Found):
 async function missingPackage({ groups: [name = '', importer], code }: Found): Promise<Cause> {
   const place = await importOf(name, code, importer);
   const message = `Cannot find package '${name}'`;
-  if (existsSync(join(code.folder, name))) {
+  if (existsSync(join(code.folder, name)) || (await findOwnModule(name, '.ts', code))) {
     return { message, place, fix: "The path to your own file must start with './' or '../'." };
   }
   const folder = basename(code.folder);
@@ -205,8 +212,34 @@ function badFString(): Cause {
   };
 }
 
-function notInPairs(): Cause {
-  return { fix: "Look for a bracket, brace, or parenthesis that's missing here or above." };
+/** The parser notices an unfinished line only in the next one, and an open brace even later. */
+async function unfinished({ code, place }: Found): Promise<Cause> {
+  const fix = 'Look for an unfinished line, or a missing brace, bracket, or quote, here or above.';
+  if (!place) return { fix };
+  const skeleton = () =>
+    readSkeleton(code.within(place.file).replace(/\.ts$/, ''), 'typescript').catch(() => undefined);
+  const given = ((await originalText(place.file)) ?? (await skeleton()))?.split('\n');
+  if (!given) return { fix };
+  const { diffArrays } = await import('diff');
+  let line = 0;
+  let lastAdded = 0;
+  for (const { added, removed, value } of diffArrays(
+    given,
+    (await code.lines(place.file)).slice(0, place.line),
+  )) {
+    for (const text of removed ? [] : value) {
+      line += 1;
+      if (added && text.trim() !== '') lastAdded = line;
+    }
+  }
+  if (lastAdded === 0 || lastAdded === place.line) return { fix };
+  return { fix: `${fix} Begin at line ${lastAdded}, which you wrote.` };
+}
+
+function reachedWhileLoading(): Cause {
+  return {
+    fix: 'Your code reaches this line while it loads. Delete the line, or the call that leads to it.',
+  };
 }
 
 /** Node.js prints the port, but not the line. */
@@ -232,9 +265,32 @@ async function missingModule({ groups: [name = ''], code }: Found): Promise<Caus
   }
   if (first === basename(code.folder))
     return { fix: `Imports start inside the folder ${first}, so remove "${first}." from this one.` };
+  const own = await findOwnModule(first, '.py', code);
+  if (own)
+    return {
+      fix: `Imports start inside the folder ${basename(code.folder)}, so write "${own}" instead of "${first}".`,
+    };
   const requirements = `${basename(code.folder)}/requirements.txt`;
   const fix = `If the name is right, add its package to ${requirements}, and dsc will install it.`;
   return { fix: fix + (await dockerfileNote(code, 'requirements.txt')) };
+}
+
+/**
+ * Finds a file or a folder of code with this name. A package of the same name would be a stranger's.
+ * @returns its path, with dots: `workqueue.helpers`
+ */
+async function findOwnModule(name: string, ending: string, code: OwnCode): Promise<string | undefined> {
+  const plain = (part: string) =>
+    part
+      .replace(/\.\w+$/, '')
+      .replaceAll('-', '_')
+      .toLowerCase();
+  for (const file of await code.files(ending)) {
+    const parts = code.within(file).slice(0, -ending.length).split('/');
+    const index = parts.map(plain).indexOf(plain(name));
+    if (index >= 0) return parts.slice(0, index + 1).join('.');
+  }
+  return undefined;
 }
 
 /** In `from messaging import retry`, the name can be a module. */
@@ -289,8 +345,10 @@ async function dockerfileNote(code: OwnCode, manifest: string): Promise<string> 
 }
 
 /** Matches errors from the course's own code, and the bare name that Python's `os.environ` reports. */
-function wrongSetting({ groups: [name = ''], place }: Found): Cause {
+function wrongSetting({ groups: [name = ''], code, place }: Found): Cause {
   if (place && !/\benv(iron)?\b/.test(place.source)) return {};
+  if (existsSync(join(dirname(code.folder), SETTINGS_FILE)))
+    return { fix: `Correct ${name} in ${SETTINGS_FILE}.` };
   const value = process.env[name];
   return {
     fix:

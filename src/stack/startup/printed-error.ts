@@ -26,6 +26,10 @@ export interface PrintedError {
   code?: string;
   /** The innermost place in the node's own code, if there's one. */
   place?: PrintedPlace;
+  /** All places in that code, innermost first. */
+  frames: PrintedPlace[];
+  /** The indexes of its first line, and of the line after its last. */
+  lines: [from: number, to: number];
 }
 
 /** Whether a path in the output belongs to the node's own code. */
@@ -43,6 +47,17 @@ export function findError(lines: readonly string[], isOwn: IsOwn): PrintedError 
 /** All errors that Node.js or Python printed. They and the lines are oldest first. */
 export function findErrors(lines: readonly string[], isOwn: IsOwn): PrintedError[] {
   return [...nodeErrors(lines, isOwn), ...pythonErrors(lines, isOwn)];
+}
+
+/** The lines that belong to no error. */
+export function withoutErrors(lines: readonly string[]): string[] {
+  const kept: (string | undefined)[] = [...lines];
+  for (const error of findErrors(lines, () => false)) kept.fill(undefined, ...error.lines);
+  for (const [index, line] of lines.entries()) {
+    // Above an uncaught error, Node can print a line of its own source code, and a caret.
+    if (/^node:\S+:\d+$/.test(line)) kept.fill(undefined, index, index + 3);
+  }
+  return kept.filter((line) => line !== undefined).filter((line) => !/^Node\.js v\d/.test(line));
 }
 
 /** `    at async main (file:///course/main.ts:18:29)`, with or without parentheses. */
@@ -64,9 +79,13 @@ function* nodeErrors(lines: readonly string[], isOwn: IsOwn): Generator<PrintedE
     const header = headerAbove(lines, index, earlier);
     if (header !== undefined) {
       const [, name = '', code, message = ''] = NODE_ERROR.exec(lines[header]!)!;
-      const place =
-        placeAbove(lines, header, earlier, isOwn) ?? innermostFrame(lines.slice(index, end), isOwn);
-      yield { name, message, ...(code && { code }), ...(place && { place }) };
+      const above = sourceAbove(lines, header, earlier);
+      const stack = ownFrames(lines.slice(index, end), isOwn);
+      const place = placeInSource(lines.slice(above, header), isOwn) ?? stack[0];
+      const frames = stack.length > 0 || !place ? stack : [place];
+      // An error's own fields follow its stack trace.
+      const last = lines[end - 1]!.endsWith(' {') ? Math.max(end, lines.indexOf('}', end) + 1) : end;
+      yield { name, message, frames, lines: [above, last], ...(code && { code }), ...(place && { place }) };
     }
     earlier = end;
     index = end;
@@ -82,33 +101,29 @@ function headerAbove(lines: readonly string[], stack: number, earlier: number): 
   return undefined;
 }
 
-/** Node prints the place and the source code above syntax errors and uncaught errors. */
-function placeAbove(
-  lines: readonly string[],
-  header: number,
-  earlier: number,
-  isOwn: IsOwn,
-): PrintedPlace | undefined {
+/** Node prints the place and the source code above syntax errors and uncaught errors. @returns where that begins */
+function sourceAbove(lines: readonly string[], header: number, earlier: number): number {
   for (let index = header - 1; index >= Math.max(earlier, header - MAX_LINES_ABOVE); index--) {
-    const [, file = '', line] = NODE_PLACE.exec(lines[index]!) ?? [];
-    if (line === undefined) continue;
-    if (!isOwn(file)) return undefined;
-    const below = lines.slice(index + 1, header);
-    const underline = below.findIndex((text) => /^\s*\^+\s*$/.test(text));
-    const underlined = underline > 0 ? underlinedPart(below[underline - 1]!, below[underline]!) : undefined;
-    return { file, line: Number(line), ...(underlined && { underlined }) };
+    if (NODE_PLACE.test(lines[index]!)) return index;
   }
-  return undefined;
+  return header;
 }
 
-function innermostFrame(stack: readonly string[], isOwn: IsOwn): PrintedPlace | undefined {
+function placeInSource([first = '', ...below]: readonly string[], isOwn: IsOwn): PrintedPlace | undefined {
+  const [, file = '', line] = NODE_PLACE.exec(first) ?? [];
+  if (line === undefined || !isOwn(file)) return undefined;
+  const underline = below.findIndex((text) => /^\s*\^+\s*$/.test(text));
+  const underlined = underline > 0 ? underlinedPart(below[underline - 1]!, below[underline]!) : undefined;
+  return { file, line: Number(line), ...(underlined && { underlined }) };
+}
+
+function ownFrames(stack: readonly string[], isOwn: IsOwn): PrintedPlace[] {
   // A module couldn't be loaded. The stack shows only what imported the first module.
-  if (stack[0]?.includes('node:internal/modules/')) return undefined;
-  for (const frame of stack) {
+  if (stack[0]?.includes('node:internal/modules/')) return [];
+  return stack.flatMap((frame) => {
     const [, file = '', line, column] = NODE_FRAME.exec(frame) ?? [];
-    if (line !== undefined && isOwn(file)) return { file, line: Number(line), column: Number(column) };
-  }
-  return undefined;
+    return line !== undefined && isOwn(file) ? { file, line: Number(line), column: Number(column) } : [];
+  });
 }
 
 const PYTHON_FRAME = /^\s+File "(.+)", line (\d+)/;
@@ -119,27 +134,34 @@ const LED_TO = /^(The above exception was the direct cause|During handling of th
 
 function* pythonErrors(lines: readonly string[], isOwn: IsOwn): Generator<PrintedError> {
   const plain = lines.map(ungrouped);
-  let place: PrintedPlace | undefined;
+  let frames: PrintedPlace[] = [];
   let inTraceback = false;
+  /** The first line of the current error, or of the one that led to it. */
+  let from: number | undefined;
   let group: PrintedError | undefined;
   for (const [index, text] of plain.entries()) {
     const [, file = '', line] = PYTHON_FRAME.exec(text) ?? [];
     if (line !== undefined) {
       inTraceback = true;
+      from ??= plain[index - 1]?.includes('Traceback (most recent') ? index - 1 : index;
       const underline = /^\s+[~^][~^ ]*$/.exec(plain[index + 2] ?? '')?.[0];
       const underlined = underline && underlinedPart(plain[index + 1]!, underline);
-      if (isOwn(file)) place = { file, line: Number(line), ...(underlined && { underlined }) };
+      if (isOwn(file)) frames.unshift({ file, line: Number(line), ...(underlined && { underlined }) });
       continue;
     }
     const [, name = '', message = ''] = (inTraceback && PYTHON_ERROR.exec(text)) || [];
     if (name === '') continue;
-    const error = { name: name.split('.').at(-1)!, message, ...(place && { place }) };
+    const error: PrintedError = { name: name.split('.').at(-1)!, message, frames, lines: [from!, index + 1] };
+    if (frames[0]) error.place = frames[0];
     const next = plain.slice(index + 1).find((later) => later.trim() !== '') ?? '';
     // The members of an exception group follow, and say more than the group does.
     if (next.startsWith('+-+')) group ??= error;
-    else if (!LED_TO.test(next)) yield error;
+    else if (!LED_TO.test(next)) {
+      yield error;
+      from = undefined;
+    }
     inTraceback = false;
-    place = undefined;
+    frames = [];
   }
   if (group) yield group;
 }

@@ -17,7 +17,7 @@ export interface StartFailure {
   isMissing?: true;
   /** A sentence that applies only to this node: where it was told to listen, or how much it prints. */
   detail?: string;
-  /** The last lines it printed, if there's no other clue. */
+  /** The last lines it printed, besides that error. */
   printed?: string[];
   /** What to do, for common mistakes. */
   fix?: string;
@@ -30,6 +30,11 @@ export interface FoldedFailure {
   others: string[];
 }
 
+/** Whether the node stopped at an error in its code, so that it doesn't matter which node it is. */
+export function isLoadFailure({ error, healthCheck }: StartFailure): boolean {
+  return error !== undefined && !healthCheck;
+}
+
 /** An error and its place in one line. */
 export function describeCodeError({ place, message }: CodeError): string {
   return place ? `${place.name}:${place.line}:${place.column}: ${message}` : message;
@@ -40,7 +45,7 @@ export function foldFailures(failures: readonly StartFailure[]): FoldedFailure[]
   const folded = new Map<string, FoldedFailure>();
   for (const failure of failures) {
     const { what, error, healthCheck, printed } = failure;
-    const key = JSON.stringify([what, error, healthCheck?.reason, printed]);
+    const key = JSON.stringify([what, error, healthCheck?.reason, error ? [] : printed]);
     const same = folded.get(key);
     if (same) same.others.push(failure.node);
     else folded.set(key, { failure, others: [] });

@@ -79,7 +79,7 @@ function heldIn(entries: readonly Fields[]): Held[] {
 const ABOUT_RINGS = {
   same: '',
   different: 'The nodes have different rings.',
-  unwritten: "The code that builds the ring isn't written yet.",
+  unwritten: "The code that builds the ring isn't finished yet.",
 };
 
 export function ringTable({ rings, points, nodes }: RingView): SystemTable {

@@ -104,7 +104,7 @@ export class QueueProbe implements Probe<QueueView> {
 
 const WITHOUT_STATS = {
   unknown: "Unknown, because the broker isn't listing its tasks.",
-  unwritten: "The broker can't list its tasks, because some of its code isn't written yet.",
+  unwritten: "The broker can't list its tasks, because some of its code isn't finished yet.",
 };
 
 /** How many tasks of each status a table names. */

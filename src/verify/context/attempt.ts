@@ -5,7 +5,9 @@ import { describeExit, describeOutOfMemory } from '../../stack/startup/explain-f
 import { ImageProblem } from '../../stack/startup/image-problem.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../check.ts';
+import { findStub } from '../report/crash.ts';
 import { explain, findTrouble } from '../report/explain.ts';
+import { printsOfNodes } from '../report/prints.ts';
 import type { Attempt, Run } from '../run.ts';
 import { StackContext } from './context.ts';
 import { CheckInconclusive, PropertyBroken } from './endings.ts';
@@ -49,6 +51,11 @@ async function attemptWithin(deadlineMs: number, check: Check, run: Run): Promis
       if (pause && mayComeFromPause(error)) return inconclusive(explainPause(pause), 'Run dsc verify again.');
       return deadline.aborted ? tookTooLong(context) : judge(error, context, run);
     });
+    // Reading the output of live nodes takes time, and a pass in virtual time has shown the same prints.
+    const { kind } = attempt.outcome;
+    if (kind === 'broken' || (simulation && kind !== 'not-started'))
+      attempt.prints = await printsOfNodes(context);
+    if (kind === 'passed' && simulation) attempt.stub = await findStub(context);
     await context.end();
     return attempt;
   } catch (error) {

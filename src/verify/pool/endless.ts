@@ -1,8 +1,9 @@
-import { type Debugger, type Profiler, Session } from 'node:inspector';
+import { type Debugger, type Profiler, type Runtime, Session } from 'node:inspector';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Worker } from 'node:worker_threads';
 import type { Place, Program } from '../../simulator/index.ts';
 import { placeIn } from '../../simulator/node/stack-traces.ts';
+import { PRINTED_LINES } from './jobs.ts';
 
 /** How long to look for the place, ms. Some threads in a loop don't even respond to the inspector. */
 const FOUND_WITHIN_MS = 10_000;
@@ -11,6 +12,10 @@ const REMIND_EVERY_MS = 100;
 
 /** How long to wait for the debugger to pause a thread, in ms. A thread that runs only microtasks never pauses. */
 const HALTS_WITHIN_MS = 3_000;
+
+/** A call that hasn't returned after this many ms has the loop. */
+const RETURNS_WITHIN_MS = 500;
+const MAX_STEPS = 10;
 
 const PROFILED_FOR_MS = 200;
 /** On a busy machine, the first profiles can be empty. */
@@ -62,16 +67,39 @@ export class Inspector {
     return line === undefined ? undefined : placeIn(program, line);
   }
 
-  /** Pauses the thread in the debugger, and returns the innermost line of the learner's program on its stack. */
+  /** The last lines that a thread's running node has printed. Empty if the thread doesn't say. */
+  async findPrinted({ threadId }: Worker): Promise<string[]> {
+    const params = { expression: `${PRINTED_LINES}()`, returnByValue: true };
+    const asked = this.#call<Runtime.EvaluateReturnType>(
+      this.#threads.get(threadId)!,
+      'Runtime.evaluate',
+      params,
+    );
+    const answer = await Promise.race([asked, sleep(RETURNS_WITHIN_MS, undefined, { ref: false })]);
+    return answer?.result?.value ?? [];
+  }
+
+  /**
+   * Pauses the thread in the debugger, and returns the line of the learner's program in the call that doesn't return.
+   * The innermost call can be a helper that the loop uses, so this steps out of one call after another.
+   */
   async #haltedLine(thread: string, program: Program): Promise<number | undefined> {
-    const halted = this.#event<Debugger.PausedEventDataType>(`${thread} Debugger.paused`);
-    await this.#call(thread, 'Debugger.enable');
-    await this.#call(thread, 'Debugger.pause');
-    const calls = await Promise.race([halted, sleep(HALTS_WITHIN_MS, undefined, { ref: false })]);
     const isOwn = (id: string) => this.#scripts.get(`${thread} ${id}`)?.endsWith(program.file);
+    const haltAfter = async (method: string, withinMs: number) => {
+      const halted = this.#event<Debugger.PausedEventDataType>(`${thread} Debugger.paused`);
+      await this.#call(thread, method);
+      const calls = await Promise.race([halted, sleep(withinMs, undefined, { ref: false })]);
+      const own = calls?.callFrames.find(({ location }) => isOwn(location.scriptId));
+      return own && own.location.lineNumber + 1;
+    };
+    await this.#call(thread, 'Debugger.enable');
+    let line = await haltAfter('Debugger.pause', HALTS_WITHIN_MS);
+    for (let outer = line, steps = 0; outer !== undefined && steps < MAX_STEPS; steps++) {
+      outer = await haltAfter('Debugger.stepOut', RETURNS_WITHIN_MS);
+      line = outer ?? line;
+    }
     await this.#call(thread, 'Debugger.disable');
-    const own = calls?.callFrames.find(({ location }) => isOwn(location.scriptId));
-    return own && own.location.lineNumber + 1;
+    return line;
   }
 
   /**

@@ -55,7 +55,12 @@ export interface Hang {
   callsBegun: number;
   /** Where the node's program hangs, if it's in the learner's code. */
   place?: Place;
+  /** The last lines that it printed. */
+  printed?: string[];
 }
+
+/** The name of a global function in each thread, which returns `Hang.printed`. */
+export const PRINTED_LINES = 'dscPrintedLines';
 
 /** How many inputs a function is tried with in one run. */
 export const INPUTS = 200;

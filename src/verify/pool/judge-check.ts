@@ -12,6 +12,7 @@ import type { Check, Simulation } from '../check.ts';
 import { attemptCheck, attemptLongRun } from '../context/attempt.ts';
 import { VIRTUAL_TIMEOUT_SCALE } from '../context/timeout-scale.ts';
 import { isFailure } from '../outcome.ts';
+import { printsIn } from '../report/prints.ts';
 import type { Attempt, VerifyEvent } from '../run.ts';
 import { FIRST_DEEP_SEED } from '../seeds.ts';
 import { type Hang, type Job, type JobResult, leftSimulation, type NodeProgram, type Setup } from './jobs.ts';
@@ -83,6 +84,7 @@ export async function judgeCheck(
   const ms = realNow() - began;
   return {
     ...attempted,
+    prints: printsIn(endless.flatMap(({ printed = [] }) => printed)) ?? attempted.prints,
     ms,
     virtualMs: world.scheduler.now - skippedMs,
     work: world.work,

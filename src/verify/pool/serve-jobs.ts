@@ -21,7 +21,7 @@ import { judgeFunctionJob } from '../functions/judge-job.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { loadProjectStages } from '../load-checks.ts';
 import type { FromWorker, Job, JobResult, NodeProgram, Setup, ToWorker } from './jobs.ts';
-import { withoutSimulator } from './jobs.ts';
+import { PRINTED_LINES, withoutSimulator } from './jobs.ts';
 import { judgeCheck } from './judge-check.ts';
 import { inMainThread } from './main-thread.ts';
 
@@ -34,6 +34,9 @@ interface Ready {
 }
 
 type LoadChecks = (session: number) => Promise<Check[]>;
+
+/** How many of the last lines are kept if a node prints in an endless loop. */
+const MOST_LINES = 4;
 
 let loadChecks: LoadChecks;
 
@@ -67,6 +70,10 @@ export function serveJobs(load: LoadChecks): void {
   });
   // Without a listener, Node would print a warning in the learner's terminal if such an error is caught later after all.
   process.on('rejectionHandled', () => {});
+  // If a node never returns, the inspector calls this.
+  Object.assign(globalThis, {
+    [PRINTED_LINES]: () => (runningNode() as NodeProcess).output.slice(-MOST_LINES),
+  });
   stopClockForFiles();
   onLeaving((by) => send({ type: 'left', by }));
   parentPort!.on('message', handle);

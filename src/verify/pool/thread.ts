@@ -67,7 +67,7 @@ export class Thread extends Worker {
     return {
       event: Atomics.load(this.#counter, 0),
       callsBegun: Atomics.load(this.#counter, 1),
-      ...(place && { place }),
+      ...(place && { place, printed: await inspector!.findPrinted(this) }),
     };
   }
 }

@@ -1,13 +1,12 @@
-/** Finds the exceptions and exits behind a failed stage. They say more than the check that happened to fail. */
-import type { Lesson } from '../../course/lessons/lesson.ts';
-import { projectFiles } from '../../course/workspace/programs.ts';
+/** Finds the exceptions and exits behind a failed check. They say more than the check that happened to fail. */
 import { describeExit, describeOutOfMemory, USE_LESS_MEMORY } from '../../stack/startup/explain-failure.ts';
 import { findErrors } from '../../stack/startup/printed-error.ts';
 import type { Invariant } from '../check.ts';
 import type { StackContext } from '../context/context.ts';
-import type { BrokenProperty, NodeError } from '../outcome.ts';
+import type { Mismatch } from '../outcome.ts';
 import type { Attempt } from '../run.ts';
-import { NOT_IMPLEMENTED } from './not-implemented.ts';
+import { NOT_IMPLEMENTED, stubsIn } from './not-implemented.ts';
+import { isBadValue, type TracedError } from './traced-error.ts';
 
 const KEEPS_RUNNING: Invariant = {
   property: 'A node never crashes',
@@ -26,32 +25,36 @@ const HANDLES_REQUESTS: Invariant = {
   hint: 'Fix this error first, because everything else may follow from it.',
 };
 
-/**
- * @param notRestarted the node that didn't start again, if that's why the check ended
- * @returns the fields to replace in the failure, and the first method that was called although it isn't written yet
- */
+/** @param notRestarted the node that didn't start again, if that's why the check ended */
 export async function findCrash(
   context: StackContext,
-  lesson: Lesson,
   notRestarted: string | undefined,
-): Promise<Pick<Attempt, 'stub'> & { crash: Partial<BrokenProperty> }> {
+): Promise<Pick<Attempt, 'asStage' | 'error' | 'stub' | 'stubLines'>> {
   const suspects = context.services.filter((node) => !context.record.failedDisks.has(node));
-  const all = (await Promise.all(suspects.map((node) => errorsOf(node, context, lesson)))).flat();
+  const all = (await Promise.all(suspects.map((node) => errorsOf(node, context)))).flat();
   const bugs = all.filter(({ message }) => !NOT_IMPLEMENTED.test(message));
-  const [stub] = all.flatMap(({ message, place }) => {
-    const name = NOT_IMPLEMENTED.exec(message)?.[1];
-    return name ? { name, place } : [];
-  });
-  return { stub, crash: await describeCrash(suspects, bugs, notRestarted, context) };
+  const stubs = all.filter(({ message }) => NOT_IMPLEMENTED.test(message));
+  const stubLines = [...new Set(stubs.flatMap(({ frames }) => frames[0]?.line ?? []))];
+  const { error, ...asStage } = await describeCrash(suspects, bugs, notRestarted, context);
+  return { asStage, error, stub: stubs[0], stubLines };
+}
+
+/** The first error that a stub has caused in a check that passed. */
+export async function findStub(context: StackContext): Promise<TracedError | undefined> {
+  for (const node of context.services) {
+    if (!stubsIn(await context.output(node))) continue;
+    return (await errorsOf(node, context)).find(({ message }) => NOT_IMPLEMENTED.test(message));
+  }
+  return undefined;
 }
 
 /** @returns no fields if none of these nodes has exited or printed an error from its own code */
 async function describeCrash(
   suspects: readonly string[],
-  errors: readonly NodeError[],
+  errors: readonly TracedError[],
   notRestarted: string | undefined,
   { record, stack }: StackContext,
-): Promise<Partial<BrokenProperty>> {
+): Promise<Partial<Mismatch> & Pick<Attempt, 'error'> & { invariant?: Invariant }> {
   const lastOf = (node: string) => errors.findLast((error) => error.node === node);
   if (notRestarted) return { invariant: STARTS_AGAIN, error: lastOf(notRestarted) };
 
@@ -62,32 +65,26 @@ async function describeCrash(
     const outOfMemory = describeOutOfMemory(state);
     if (outOfMemory) return { invariant: FITS_IN_MEMORY, expected, seen: `it ${outOfMemory}` };
     const seen = `it exited on its own${describeExit(state)}`;
-    return { invariant: KEEPS_RUNNING, expected, seen, error: lastOf(node) };
+    const error = lastOf(node);
+    const { hint } = error && isBadValue(error) ? HANDLES_REQUESTS : KEEPS_RUNNING;
+    return { invariant: { ...KEEPS_RUNNING, hint }, expected, seen, error };
   }
 
   const request = record.messages.at(-1);
   const inHandler = request?.status === 500 && lastOf(request.to);
   if (inHandler) return { invariant: HANDLES_REQUESTS, error: inHandler };
   // The node might have caught and logged this one, so the failure stays what it is.
-  return { error: errors.find(({ place }) => place) };
+  return { error: errors.find(({ frames }) => frames.length > 0) };
 }
 
-/** Oldest first. In a project, the place is in the learner's files whenever the stack trace has one there. */
-async function errorsOf(node: string, context: StackContext, lesson: Lesson): Promise<NodeError[]> {
+/** Oldest first. */
+async function errorsOf(node: string, context: StackContext): Promise<TracedError[]> {
   const code = await context.stack.ownCode(node);
   if (!code) return [];
-  const lines = await context.output(node);
-  const files = projectFiles(code.folder, lesson);
-  const inProject = findErrors(
-    lines,
-    (path) => code.isOwn(path) && files.includes(code.within(code.find(path)!)),
-  );
-  return findErrors(lines, code.isOwn).map((error, index) => {
-    const place = inProject[index]?.place ?? error.place;
-    return {
-      node,
-      message: [error.name, code.shorten(error.message)].filter(Boolean).join(': '),
-      place: place && `${code.find(place.file)}:${place.line}`,
-    };
-  });
+  return findErrors(await context.output(node), code.isOwn).map(({ name, message, frames }) => ({
+    node,
+    message: [name, code.shorten(message)].filter(Boolean).join(': '),
+    folder: code.folder,
+    frames: frames.map(({ file, line }) => ({ file: code.within(code.find(file)!), line })),
+  }));
 }

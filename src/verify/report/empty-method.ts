@@ -26,7 +26,8 @@ export async function findEmptyMethod(
       const path = join(code[language], exerciseFile(file, language));
       const theirs = readMethod(await readFile(path, 'utf8').catch(ifMissing('')), name, language);
       const empty = readMethod(await readSkeleton(file, language), name, language);
-      if (theirs && theirs.words === empty?.words) return { name, place: `${path}:${theirs.line}` };
+      if (theirs && theirs.words === empty?.words)
+        return { name, place: `${path}:${theirs.line}`, isBegun: false };
     }
   }
   return undefined;

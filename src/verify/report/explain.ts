@@ -81,10 +81,10 @@ export async function explain(
     ),
   };
   const notRestarted = error instanceof NodeDidNotStart ? error.node : undefined;
-  const { crash, stub } = await findCrash(context, lesson, notRestarted);
-  const asStage = { invariant: how.invariant, ...crash };
-  const isBug = trouble.length > 0 || asStage.invariant || asStage.error;
-  return { outcome, asStage, stub, unwritten, looksMissing: !isBug && !stub && looksMissing(record) };
+  const crash = await findCrash(context, notRestarted);
+  const asStage = { invariant: how.invariant, ...crash.asStage };
+  const isMissing = trouble.length === 0 && !asStage.invariant && !crash.error && !crash.stub;
+  return { ...crash, outcome, asStage, unwritten, looksMissing: isMissing && looksMissing(record) };
 }
 
 /** A node that hangs or has crashed. That's the harm then, whatever the check was waiting for. */

@@ -1,7 +1,8 @@
 /** The sentences of a verdict, which the terminal and the panel each lay out in their own way. */
 
+import { describeCodeError, isLoadFailure, type StartFailure } from '../../stack/startup/start-failure.ts';
 import { listWords } from '../../systems/display.ts';
-import type { Stage } from '../check.ts';
+import type { Invariant, Stage } from '../check.ts';
 import { drawHistory } from '../linearizability/draw.ts';
 import type {
   BrokenProperty,
@@ -10,9 +11,12 @@ import type {
   NodeError,
   Outcome,
   StoryEvent,
+  Stub,
+  ToBuild,
 } from '../outcome.ts';
 import { causeOf, statusOf } from '../outcome.ts';
 import { type CheckResult, factsOf, notJudgedIn, type TypeErrors, type VerifyResult } from '../result.ts';
+import { NOT_IMPLEMENTED } from './not-implemented.ts';
 import type { Timeline } from './timeline.ts';
 
 /** How wide a history is drawn in plain text. It fits 80 columns, even if it's indented. */
@@ -65,6 +69,25 @@ export const NO_IMPACT_FOUND =
 export const NO_IMPACT_SEARCH =
   "dsc couldn't run this code in a simulated cluster, so it can't show what the bug does.";
 
+export const DOES_NOT_LOAD: Invariant = {
+  property: "Your code doesn't load.",
+  hint: 'No check can run until that error is fixed. dsc verify shows its line.',
+};
+
+/** For a function that's begun. */
+export const REACHES_STUB =
+  'Your code still reaches "not implemented" there. Delete that line to have it checked.';
+
+/** What there is to do about a stub. */
+export function stubVerb({ isBegun }: Stub): string {
+  return isBegun ? 'finish' : 'write';
+}
+
+/** Whether a stage's failure says more than that it has reached a stub. */
+export function saysMoreThanStub({ cause, stub }: ToBuild): boolean {
+  return !stub || (stub.isBegun && !NOT_IMPLEMENTED.test(cause.seen));
+}
+
 /** More checks than this are counted rather than named. */
 const MAX_NAMED = 12;
 
@@ -86,6 +109,10 @@ export function formatMs(ms: number, space = ''): string {
   const rest = Math.round(ms % DAY_MS);
   if (days < 2) return `${Math.round(ms)}${space}ms`;
   return `${days}${space}days${rest === 0 ? '' : `+${rest}${space}ms`}`;
+}
+
+export function startFailureTitle(failure: StartFailure): string {
+  return isLoadFailure(failure) ? DOES_NOT_LOAD.property : `${failure.node} ${failure.what}.`;
 }
 
 /** Says that these other nodes failed to start for the same reason. */
@@ -176,12 +203,16 @@ export function outcomeWords(outcome: Outcome): string[] {
     case 'passed':
       return outcome.facts;
     case 'to-write':
-      return [`To write: ${outcome.property.replaceAll('`', '')}`];
+      return [`To ${stubVerb(outcome)}: ${outcome.property.replaceAll('`', '')}`];
     case 'to-build':
       if (!outcome.stub) return outcomeWords(outcome.cause);
-      return [...errorLines(outcome.cause), `To write: ${outcome.stub.name}`];
+      return [...errorLines(outcome.cause), `To ${stubVerb(outcome.stub)}: ${outcome.stub.name}`];
     case 'not-started':
-      return [`Seen: ${outcome.seen}`];
+      return [
+        isLoadFailure(outcome.nodes[0]!)
+          ? describeCodeError(outcome.nodes[0]!.error!)
+          : `Seen: ${outcome.seen}`,
+      ];
     case 'wrong-function':
       return [outcome.title, `Expected: ${outcome.expected}`, `Yours: ${outcome.seen}`];
     case 'broken':

@@ -5,7 +5,7 @@ import { withNpx } from '../../observe/model/with-npx.ts';
 import type { RunState } from '../../observe/model/workspace-model.ts';
 import { statusOf } from '../../verify/outcome.ts';
 import { outcomeWords, STATUSES } from '../../verify/report/wording.ts';
-import { firstToExplain } from '../../verify/result.ts';
+import { firstToExplain, printsToShow } from '../../verify/result.ts';
 import { pageOf } from '../widgets/page-of.ts';
 import { replayOf, shortPlace, TypeErrorsView, WithCode } from './outcome-parts.tsx';
 
@@ -14,6 +14,8 @@ export function LastVerdict({ run, code }: { run: RunState | undefined; code: Ru
   const [summary, ...more] = run ? linesOf(run) : [];
   // The panel's title says "Our solution," but its runs aren't recorded.
   const first = [code.kind === 'solution' && run && run.verdict !== 'running' && 'Your code: ', summary];
+  const prints = run && printsToShow(run.checks.flatMap(({ result }) => result ?? []));
+  if (prints) more.push(['Printed: ', <samp>{prints.texts.join('\n')}</samp>]);
   if (run?.typeErrors) more.push(['Compiler: ', <TypeErrorsView errors={run.typeErrors} />]);
   if (run?.verdict === 'pass' && code.kind === 'suspect-data')
     more.push(withNpx(`${code.what} ${code.next}`));

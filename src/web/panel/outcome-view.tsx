@@ -2,7 +2,7 @@ import type { ComponentChild } from 'preact';
 import { withNpx } from '../../observe/model/with-npx.ts';
 import type { CodePlace } from '../../stack/startup/own-code.ts';
 import type { FoldedFailure } from '../../stack/startup/start-failure.ts';
-import { foldFailures } from '../../stack/startup/start-failure.ts';
+import { foldFailures, isLoadFailure } from '../../stack/startup/start-failure.ts';
 import { drawHistory } from '../../verify/linearizability/draw.ts';
 import type {
   Blame,
@@ -17,8 +17,12 @@ import { blameOf } from '../../verify/outcome.ts';
 import {
   errorWords,
   inconclusiveWords,
+  REACHES_STUB,
   sameProblemWords,
+  saysMoreThanStub,
+  startFailureTitle,
   storyTimes,
+  stubVerb,
   TITLES,
 } from '../../verify/report/wording.ts';
 import type { CheckResult, TypeErrors } from '../../verify/result.ts';
@@ -54,20 +58,23 @@ export function OutcomeView({ check, run, typeErrors }: Props): ComponentChild {
         </a>
       );
       return [
-        <p>To write: {link}</p>,
+        <p>
+          To {stubVerb(outcome)}: {link}
+        </p>,
         <p>
           <WithCode text={outcome.property} />
         </p>,
+        outcome.isBegun && <Rows rows={[where(outcome.place, REACHES_STUB)]} />,
       ];
     }
     case 'to-build': {
       const { stub, cause } = outcome;
-      const found: Row[] = stub
-        ? [...errorRows(cause), ['Write', <code>{stub.name}</code>], where(stub.place)]
-        : mismatch(cause);
+      const found = [...errorRows(cause), ...(saysMoreThanStub(outcome) ? mismatch(cause) : [])];
+      if (stub?.isBegun) found.push(['Finish', <code>{stub.name}</code>], where(stub.place, REACHES_STUB));
+      else if (stub) found.push(['Write', <code>{stub.name}</code>], where(stub.place));
       const task: Row = ['To build', prose(check.stage?.task)];
       const note: Row = ['Project', prose(check.stage?.note)];
-      return <Rows rows={[task, note, ...found, readRow(check)]} />;
+      return <Rows rows={[task, note, ...found, compiler, readRow(check)]} />;
     }
     case 'not-started':
       return foldFailures(outcome.nodes).map((folded) => <NotStartedView {...folded} />);
@@ -113,11 +120,11 @@ export function mismatch({ expected, seen }: Mismatch): Row[] {
 /** The exception that a node printed, if any. */
 export function errorRows(outcome: Outcome): Row[] {
   const error = outcome.kind === 'broken' && outcome.error;
-  return error ? [['Error', errorWords(error)], where(error.place)] : [];
+  return error ? [['Error', errorWords(error)], where(error.place, error.cause)] : [];
 }
 
-function where(place: string | undefined): Row {
-  return ['Where', place && <code>{shortPlace(place)}</code>];
+function where(place: string | undefined, sentence?: string): Row {
+  return ['Where', place && [<code>{shortPlace(place)}</code>, <br />, sentence]];
 }
 
 /** Where the mistake is, if that's known. */
@@ -184,16 +191,16 @@ function BrokenPropertyView({ failure, replay }: { failure: BrokenProperty; repl
 }
 
 function NotStartedView({ failure, others }: FoldedFailure) {
-  const { node, what, error, healthCheck, detail, fix = error?.fix } = failure;
+  const { error, healthCheck, detail, fix = error?.fix } = failure;
   const texts = [healthCheck && `${healthCheck.request}: ${healthCheck.reason}`, detail, error?.message];
   const blame = error?.place && { place: `${error.place.file}:${error.place.line}` };
   return (
     <>
-      <p>{`${node} ${what}.`}</p>
+      {!isLoadFailure(failure) && <p>{startFailureTitle(failure)}</p>}
       {texts.map((text) => text && <p>{text}</p>)}
       {error?.place && <SourceLine {...error.place} />}
       {printed(failure.printed ?? [])}
-      {others.length > 0 && <p>{sameProblemWords(others)}</p>}
+      {others.length > 0 && !isLoadFailure(failure) && <p>{sameProblemWords(others)}</p>}
       <Rows rows={[['Fix', prose(fix)], lookAt(blame)]} />
     </>
   );

@@ -300,3 +300,68 @@ test("in Python, a wrong kind of message isn't blamed for a field that only Type
   expect(lines.join('\n')).toContain('effects.send');
   expect(lines.join('\n')).not.toContain('type');
 });
+
+test('`for ... in` over a parameter gets its hint', async () => {
+  const slip = change('store/partitioned/ring.ts', ['const node of nodes', 'const node in nodes']);
+  const { failure } = await screenOf(3, 'typescript', 'buildRing', slip);
+  expect(failure.hints?.[0]).toContain('for ... in');
+});
+
+test('a crash inside a function that works is traced to the line that called it', async () => {
+  const slip = change('store/partitioned/coordinator.py', [
+    'can_serve(confirmed, ',
+    'can_serve([confirmed], ',
+  ]);
+  const { failure } = await screenOf(3, 'python', 'write', slip);
+  expect(failure.account.facts[0]).toMatchObject({
+    label: 'Your call',
+    text: expect.stringMatching(/^can_serve\(\[/),
+  });
+});
+
+test("a name that isn't set is a crash, even where our solution throws, too", async () => {
+  const slip = change('chat/catch_up.py', [
+    'release(room_id, last)',
+    'release(room_id, history.sequence_number)',
+  ]);
+  const { failure } = await screenOf(7, 'python', 'catch_up', slip);
+  expect([failure.title, failure.seen]).toEqual([
+    expect.stringMatching(/^Crash/),
+    expect.stringContaining('UnboundLocal'),
+  ]);
+});
+
+test('Python is shown a tuple where it has to return one', async () => {
+  const slip = change('workqueue/broker.py', ['return entry.task, known is None', 'return None']);
+  expect((await screenOf(2, 'python', 'enqueue', slip)).failure.expected).toMatch(
+    /^returns \(Task\(.*, True\)$/,
+  );
+});
+
+test.for([
+  [
+    'typescript',
+    'chat/publish.ts',
+    'for (const member of members) {',
+    "while (busy()) console.log('mine');",
+    'function busy() { let n = 0; for (let i = 0; i < 1e6; i++) n += i; return n; }\n',
+  ],
+  [
+    'python',
+    'chat/publish.py',
+    'for member in members:',
+    'while busy(): print("mine")',
+    'def busy():\n    return sum(i for i in range(10_000))\n',
+  ],
+] as const)(
+  "in %s, an endless loop has its own line rather than a helper's, and its prints",
+  async ([language, file, loop, endless, helper]) => {
+    const head = language === 'python' ? 'def publish(' : 'export function publish(';
+    const slip = change(file, [loop, `${endless}\n    ${loop}`], [head, helper + head]);
+    const { failure, lines } = await screenOf(6, language, 'publish', slip);
+    const source = alter(slip, (await solutionOf(language, 6)).get(file)!);
+    const line = source.split('\n').findIndex((text) => text.includes(endless)) + 1;
+    expect(failure.blame.place).toMatch(new RegExp(`:${line}$`));
+    expect(lines.join('\n')).toContain('mine');
+  },
+);

@@ -70,7 +70,15 @@ test('without a chapter, the book opens at the next chapter, and at the next fun
   const unwritten = ({ id, chapter }: { id: string; chapter: string }) => ({
     id,
     hints: first!.hints,
-    outcome: { kind: 'to-write' as const, name: id, property: '', place: '', chapter, order: 0 },
+    outcome: {
+      kind: 'to-write' as const,
+      name: id,
+      property: '',
+      place: '',
+      chapter,
+      order: 0,
+      isBegun: false,
+    },
   });
   await keepResults(workspace, 8, [unwritten(first!)], true);
   expect(await opened()).toMatch(/^[^\n]*The Raft Algorithm\n.*dsc book chapter-13 +Raft: Leader Election/s);

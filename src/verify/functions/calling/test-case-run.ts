@@ -100,7 +100,8 @@ export class TestCaseRun {
     this.#loopPlace = undefined;
     const ended = this.#results.calls[index]!;
     const target = this.#inputs.find(of);
-    if (!(name in target)) throw new NotCallable(`${of} has no ${name}`);
+    const lacks = of.includes('/') ? "doesn't export" : 'has no';
+    if (!(name in target)) throw new NotCallable(`${of} ${lacks} ${name}`);
     const made = args.map((arg) => this.#inputs.make(arg));
     if (this.#testCase.watched) ended.parameters = parametersOf(target[name]);
     this.#note('begin', index);
@@ -195,7 +196,8 @@ export class TestCaseRun {
   readonly #noteCaught = (error: Error): void => {
     const thrown: Thrown = {};
     this.#noteError(error, thrown);
-    if (thrown.crashed && thrown.frames?.length) this.#results.caught ??= thrown;
+    if (thrown.crashed && thrown.frames?.length)
+      this.#results.caught ??= { ...thrown, printedAt: currentPlaces()[0] };
   };
 
   readonly #noteTimer: NodeProcess['onTimer'] = (name, asked, ms) => {
@@ -226,18 +228,19 @@ export class TestCaseRun {
     return { ...fields, error: error.constructor.name, message: error.message };
   }
 
-  /** Reads the error that ended the process from its output, and makes it the result of the first call still running. */
+  /** Reads the error that ended the process from its output, and makes it the result of the first call still running, if any. */
   #noteUncaughtError(): void {
     const { output } = this.#process;
     const start = output.findLastIndex((line) => /^\w*Error\b/.test(line));
     const running = this.#firstRunningCall();
-    if (start < 0 || !running) return;
+    if (start < 0) return;
     const frames = placesOfError({ stack: output.slice(start).join('\n') });
     if (frames.length === 0) return;
     const [error, ...message] = output[start]!.split(': ');
     const threw = { error: `an uncaught ${error}`, message: message.join(': ') };
     const [, , at] = this.#results.events.at(-1)!;
-    Object.assign(running, { threw, frames, crashed: true, at });
+    if (running) Object.assign(running, { threw, frames, crashed: true, at });
+    else this.#results.caught ??= { threw, frames, crashed: true };
   }
 }
 

@@ -50,8 +50,8 @@ export class TypeScriptLibrary implements Library {
     if (hangs < 0) return this.#performAll(testCases);
     const before = await this.#performAll(testCases.slice(0, hangs));
     if (before.some(hasLoop)) return before;
-    const { place, callsBegun } = this.#hanging.get(firstNumber + hangs)!;
-    return [...before, { calls: [{ endless: place ?? true, args: [] }], fakes: [], callsBegun }];
+    const { place, callsBegun, printed } = this.#hanging.get(firstNumber + hangs)!;
+    return [...before, { calls: [{ endless: place ?? true, args: [] }], fakes: [], callsBegun, printed }];
   }
 
   reset(): void {

@@ -4,7 +4,7 @@ import type { Language } from '../../../course/lessons/languages.ts';
 import { LeftSimulation } from '../../../simulator/index.ts';
 import type { Half } from '../../pool/jobs.ts';
 import type { FunctionDescription } from '../function-check.ts';
-import { type Library, NotCallable, type TestCase } from '../test-case.ts';
+import { type CallResults, type Library, NotCallable, type TestCase } from '../test-case.ts';
 import { type Comparison, findSymptom, isUnfinished, type Symptom } from './symptom.ts';
 
 /**
@@ -42,6 +42,10 @@ export interface Judging {
   allowsBreakpoints?: boolean | undefined;
   /** Set if each test case gets a new process, which is slow. */
   isolates?: true;
+  /** Decides whether a test case counts as failed. By default, it does if it has a symptom. */
+  counts?(symptom: Symptom | undefined, seen: CallResults): boolean | Promise<boolean>;
+  /** Set if an input that reaches a stub is made smaller, too. */
+  shrinksAtStub?: true;
 }
 
 /** A test case, with what's needed to make it smaller. */
@@ -131,7 +135,8 @@ async function firstFailing(
     const input = inputs[index]!;
     const comparison = { check, testCase: input.value, expected: ours[index]!, seen, language };
     const symptom = findSymptom(comparison);
-    if (symptom) return { input, comparison, symptom };
+    const counts = (await judging.counts?.(symptom, seen)) ?? true;
+    if (symptom && counts) return { input, comparison, symptom };
   }
   const skipped = inputs.slice(theirs.length);
   return skipped.length > 0 ? firstFailing(check, skipped, judging, budget) : undefined;
@@ -144,7 +149,7 @@ async function shrink(
 ): Promise<FailingInput> {
   const budget = { events: 0 };
   let smallest = first;
-  while (!isUnfinished(smallest.symptom)) {
+  while (judging.shrinksAtStub || !isUnfinished(smallest.symptom)) {
     const smaller = await firstSmaller(check, smallest.input, judging, budget).catch(ignoreIfNotCallable);
     if (!smaller) break;
     smallest = smaller;

@@ -301,7 +301,7 @@ function patternsInSource(
       /Object\.(keys|values|entries)\([\w.]*\.#?(?<name>\w+)\)/,
       ({ name }) => isCollection(name),
     ],
-    ['#for-in', /^for \((const|let) \w+ in [\w.#]*\.#?\w+\)/],
+    ['#for-in', /^for \((const|let) \w+ in [\w.#]+\)/],
     [
       '#sorted-as-text',
       /(?<!\dArray.*)\.(sort|toSorted)\(\)/,

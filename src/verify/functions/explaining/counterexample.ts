@@ -1,5 +1,7 @@
 import type { Place } from '../../../simulator/index.ts';
 import type { CallReport } from '../../outcome.ts';
+import { printsOfCalls } from '../../report/prints.ts';
+import type { Prints } from '../../result.ts';
 import { findFailingInput, ignoreIfNotCallable, type Judging } from '../comparing/search.ts';
 import { type Comparison, isUnfinished, type Symptom } from '../comparing/symptom.ts';
 import type { FunctionDescription } from '../function-check.ts';
@@ -22,6 +24,8 @@ export interface Counterexample extends Omit<Finding, 'rows'> {
   thrown: Thrown;
   /** The exercise's id, if it isn't written yet. */
   unwritten?: string;
+  /** What the code printed until it went wrong. */
+  prints: Prints | undefined;
 }
 
 /** The same test case again, with the details that explain a failure (see `TestCase.watched`). */
@@ -62,6 +66,7 @@ export async function findCounterexample(
     thrown,
     account: hasExample(symptom) ? { facts: [...rows, ...facts], story } : { facts: [], story: [] },
     context,
+    prints: printsOfCalls(seen, about) ?? printsOfCalls(seen),
     ...(place && { place }),
     ...(symptom.kind === 'unwritten' && { unwritten: symptom.exercise }),
   };
@@ -75,9 +80,9 @@ export function hasExample({ kind }: Pick<Symptom, 'kind'>): boolean {
 async function watchBoth(
   { check, testCase }: Comparison,
   symptom: Symptom,
-  { library, reference }: Judging,
+  { library, reference, shrinksAtStub }: Judging,
 ): Promise<Watched> {
-  if (symptom.kind === 'unwritten') return { theirs: NO_RESULTS, ours: NO_RESULTS };
+  if (symptom.kind === 'unwritten' && !shrinksAtStub) return { theirs: NO_RESULTS, ours: NO_RESULTS };
   // Code that didn't finish isn't run again. An empty test case still shows the learner's classes.
   const theirs = await watch(library, isUnfinished(symptom) ? { calls: [] } : testCase, check);
   return { theirs, ours: await watch(reference, testCase, check) };

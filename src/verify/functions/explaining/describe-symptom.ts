@@ -4,9 +4,10 @@ import type { UncheckedJson } from '../../../machine/json.ts';
 import { parseBody } from '../../../machine/parse-body.ts';
 import { isObject } from '../../../systems/bodies.ts';
 import type { Fact } from '../../outcome.ts';
+import { NOT_IMPLEMENTED } from '../../report/not-implemented.ts';
 import type { Comparison, Difference, Symptom } from '../comparing/symptom.ts';
 import type { Violation } from '../function-check.ts';
-import { formatName } from '../names.ts';
+import { formatName, sameName } from '../names.ts';
 import { type Ended, ownCalls, type Thrown } from '../test-case.ts';
 import { type CallContext, formatCall, lastCallOf, titleOf } from './call-text.ts';
 import { describeWrongType } from './describe-wrong-type.ts';
@@ -67,7 +68,11 @@ export function describeSymptom(symptom: Symptom, context: Context): Finding {
       return { expected: `${check.id} should run without stopping`, seen };
     }
     case 'unwritten':
-      return { expected: `${check.id} is written`, seen: `throws "not implemented: ${symptom.exercise}"` };
+      return {
+        about: callAtStub(context),
+        expected: "doesn't crash",
+        seen: `${throwVerb(context)}s "not implemented: ${symptom.exercise}"`,
+      };
     case 'remembers':
       return {
         title: `${check.id} remembers something from an earlier input`,
@@ -119,6 +124,14 @@ export function describeSymptom(symptom: Symptom, context: Context): Finding {
         hint: symptom.hint,
       };
   }
+}
+
+/** The first call that has reached a stub, preferably one of the function itself. Undefined if only a timer has. */
+function callAtStub({ check, testCase, seen }: Context): number | undefined {
+  const calls = seen.calls.flatMap(({ threw }, index) =>
+    NOT_IMPLEMENTED.test(threw?.message ?? '') ? index : [],
+  );
+  return calls.find((index) => sameName(testCase.calls[index]!.name, check.id)) ?? calls[0];
 }
 
 /** Names the call that keeps waking up, or else the last one that began. Without a story, a row lists those before it. */
@@ -262,16 +275,19 @@ function describeCall(about: number, context: Context): Finding {
   const { testCase, expected, seen } = context;
   const right = expected.calls[about]!;
   const wrong = seen.calls[about]!;
-  const { name, at, probe } = testCase.calls[about]!;
+  const { name, at, probe, returnsTuple } = testCase.calls[about]!;
   const began = at ?? expected.calls[about - 1]?.at ?? 0;
   // Code that gives up too early looks right if you don't know how long it waited.
   const isEarly = wrong.at !== undefined && right.at !== undefined && wrong.at < right.at - NOTICEABLE_MS;
   const when = ({ at = began }: Ended) => (isEarly ? ` after ${Math.round(at - began)} ms` : '');
   const options = { ...inFull(context), holder: name };
+  // Our result comes from TypeScript, where it's a record.
+  const isTuple = returnsTuple && context.language === 'python' && right.returned;
+  const items = isTuple && Object.values(right.returned).map((item) => formatValue(item, options));
   return {
     about,
     title: `Wrong result from ${titleOf(about, context)}${probe ? ' afterward' : ''}`,
-    expected: formatEnd(right, wrong, options) + when(right),
+    expected: (items ? `returns (${items.join(', ')})` : formatEnd(right, wrong, options)) + when(right),
     seen: formatEnd(wrong, right, options) + when(wrong),
   };
 }

@@ -8,7 +8,7 @@ import { rethrowIfBug } from '../../../machine/bugs.ts';
 import { lessonsPath } from '../../../machine/package-root.ts';
 import type { Blame } from '../../outcome.ts';
 import type { Swap } from '../../pool/code.ts';
-import { INPUTS, type Setup } from '../../pool/jobs.ts';
+import { INPUTS, type JobResult, type Setup } from '../../pool/jobs.ts';
 import { blameProvidedCode, hasChangedProvidedCode } from '../../report/blame.ts';
 import { helpWith } from '../../report/help.ts';
 import { ignoreIfNotCallable, type Judging } from '../comparing/search.ts';
@@ -51,7 +51,7 @@ export async function diagnose(
   found: Counterexample,
   diagnosing: Diagnosing,
   setup: Setup,
-): Promise<Explained> {
+): Promise<Explained & Pick<JobResult, 'prints'>> {
   const { functions, language } = diagnosing;
   const ours = await solutionOf(language, setup.lesson.number);
   const versions = new TwoVersions(setup.texts[language], ours, functions, language);
@@ -61,7 +61,9 @@ export async function diagnose(
   if (!culprit) {
     const isElsewhere = other === 'others' || (await failsWithOurVersion(check, found, context));
     const first = isElsewhere ? await firstToFail(check, found, context) : undefined;
-    return explainOwnMistake(first?.check ?? check, first?.found ?? found, context);
+    const shown = first ?? { check, found };
+    const explained = await explainOwnMistake(shown.check, shown.found, context);
+    return { ...explained, prints: shown.found.prints };
   }
 
   const proof = `The mistake is in \`${nameIn(culprit.id, language)}\`. With our version of it, \`${check.id}\` works.`;
@@ -70,7 +72,7 @@ export async function diagnose(
     ? await explainOwnMistake(culprit, own, context)
     : await explainThroughCaller(culprit, check, found, context);
   explained.outcome.blame.proof ??= proof;
-  return explained;
+  return { ...explained, prints: (own ?? found).prints };
 }
 
 interface DiagnosisContext extends Diagnosing {
@@ -124,9 +126,10 @@ interface Traced extends Counterexample {
 
 async function traceCrash(
   found: Counterexample,
+  culprit: FunctionCheck,
   { versions, libraryWith }: DiagnosisContext,
 ): Promise<Traced> {
-  const providedCrash = await findProvidedCrash(found, versions, libraryWith);
+  const providedCrash = await findProvidedCrash(found, culprit, versions, libraryWith);
   if (!providedCrash) return found;
   const { place, facts } = providedCrash;
   const account = { ...found.account, facts: [...facts, ...found.account.facts] };
@@ -140,7 +143,7 @@ async function explainOwnMistake(
   context: DiagnosisContext,
 ): Promise<Explained> {
   const { functions, language, setup } = context;
-  const traced = await traceCrash(found, context);
+  const traced = await traceCrash(found, check, context);
   const { outcome, call } = explainCounterexample(check, traced, language, setup);
   // One of our lines can hide the symptom in one input, so the others have to pass, too.
   const passesWith = async ({ file, text }: Swap) => {
@@ -174,7 +177,7 @@ async function explainThroughCaller(
   context: DiagnosisContext,
 ): Promise<Explained> {
   const { language, setup, versions } = context;
-  const traced = await traceCrash(found, context);
+  const traced = await traceCrash(found, culprit, context);
   const { outcome, call } = explainCounterexample(caller, traced, language, setup);
   const crash = traced.place?.file === exerciseFile(culprit.file, language) ? traced.place.line : 0;
   const crashed = versions.fileOf(culprit, 'theirs').findLast(({ line }) => line <= crash);

@@ -1,5 +1,5 @@
 /** Follows a crash in provided code back to the learner's line that called it. */
-import { findDefinition, type Sources } from '../../../course/derive/our-versions.ts';
+import { findDefinition, type Named, type Sources } from '../../../course/derive/our-versions.ts';
 import { exerciseFile } from '../../../course/lessons/languages.ts';
 import type { Statement } from '../../../course/source/statement.ts';
 import { rethrowIfBug } from '../../../machine/bugs.ts';
@@ -33,14 +33,20 @@ export interface ProvidedCrash {
 /** Loads the learner's functions, with the text of some files replaced. */
 type LibraryWith = (changed: Sources) => Promise<Library>;
 
-/** @returns undefined unless the failure is a crash in a provided statement that the learner hasn't changed */
+/**
+ * @param culprit the function that's to blame. The session's other functions that it calls count as provided.
+ * @returns undefined unless the failure is a crash in a provided statement that the learner hasn't changed
+ */
 export async function findProvidedCrash(
   found: Counterexample,
+  culprit: Named,
   versions: TwoVersions,
   libraryWith: LibraryWith,
 ): Promise<ProvidedCrash | undefined> {
   const { crashed, frames = [] } = found.thrown;
-  const own = frames.findIndex((frame) => !isProvided(frame, versions));
+  const names = frames.map((frame) => functionAt(frame, versions)?.id);
+  const inOther = names.slice(0, Math.max(0, names.indexOf(culprit.id))).findLastIndex(Boolean);
+  const own = frames.findIndex((frame, index) => index > inOther && !isProvided(frame, versions));
   if (!crashed || !frames[0] || own === 0) return undefined;
   const thrownAt = thrownAtRow(frames[0], versions);
   const callee = frames[own - 1];
@@ -54,12 +60,17 @@ function statementAt({ file, line }: Place, versions: TwoVersions): Statement | 
   return versions.statementsIn(file, 'theirs').findLast((statement) => statement.line <= line);
 }
 
-function isProvided(place: Place, versions: TwoVersions): boolean {
+/** The session's function that a line is in, if any. */
+function functionAt(place: Place, versions: TwoVersions): Named | undefined {
   const { functions, language } = versions;
   const statement = statementAt(place, versions);
-  if (!statement) return false;
   const judged = functions.filter(({ file }) => exerciseFile(file, language) === place.file);
-  if (judged.some((each) => isPartOf(statement, each, language))) return false;
+  return statement && judged.find((each) => isPartOf(statement, each, language));
+}
+
+function isProvided(place: Place, versions: TwoVersions): boolean {
+  const statement = statementAt(place, versions);
+  if (!statement || functionAt(place, versions)) return false;
   const isSame = ({ key, within }: Statement) => key === statement.key && within[0] === statement.within[0];
   return versions.statementsIn(place.file, 'ours').some(isSame);
 }

@@ -65,7 +65,7 @@ test.each(LANGUAGES)("in %s, what dsc asks for leads through the book's tasks", 
       const names: string[] = [];
       for (const _ of own) {
         await writeTree(folder, new Map([[path, lines.join('\n')]]));
-        const { name, place, chapter } = (await findToWrite([id], run))!;
+        const { name, place, chapter } = (await findToWrite({ unwritten: [id] }, run))!;
         names.push(name);
         places.push(chapter);
         lines[Number(place.split(':').at(-1)) - 1] = '';
@@ -110,7 +110,7 @@ test('a function that is left over from an earlier session comes first', async (
     languages: ['typescript'] as const,
     code: { typescript: folder, python: folder },
   };
-  expect(await findToWrite(['append-entries', 'count-votes'], run)).toMatchObject({
+  expect(await findToWrite({ unwritten: ['append-entries', 'count-votes'] }, run)).toMatchObject({
     name: 'onRequestVoteResponse',
     chapter: expect.stringContaining('13-raft'),
   });

@@ -325,7 +325,7 @@ test("a client's request from a trace doesn't look as if it had succeeded", () =
 test("code that isn't written is named only while the nodes keep printing its error", () => {
   const error = (at: number) =>
     ({ type: 'log', at, node: 'node1', text: 'Error: not implemented: vote' }) as const;
-  expect(unwrittenWords([error(0), error(2_000)], 3_000)).toMatch(/isn't written yet: vote$/);
+  expect(unwrittenWords([error(0), error(2_000)], 3_000)).toMatch(/isn't finished yet: vote$/);
   expect(unwrittenWords([error(0), error(2_000)], 60_000)).toBe('');
   expect(unwrittenWords([error(0), error(1)], 3_000)).toBe('');
 });

@@ -43,8 +43,9 @@ async function learner(session: number, language: Language) {
     /** The report on a run in which these functions ran into the stub of the first one's exercise. */
     async report(...names: string[]) {
       const called = names.map(named);
-      const outcome = (await findToWrite([called[0]!.exercise!], target))!;
-      const result = madeUpResult(called, Object.fromEntries(called.map(({ id }) => [id, outcome])));
+      const reached = { unwritten: [called[0]!.exercise!] };
+      const outcomes = called.map(async ({ id }) => [id, await findToWrite(reached, target, id)]);
+      const result = madeUpResult(called, Object.fromEntries(await Promise.all(outcomes)));
       const task = await loadTaskDetails(result, target);
       return explainResult(result, lesson, { ...plainPage(page), command: 'dsc verify', task }).join('\n');
     },
@@ -79,7 +80,7 @@ test('a function is said to wait for another one only once it is written', async
   expect(await report(...both)).not.toContain('Waiting');
   await write('onAppendEntriesResponse');
   expect(await report(...both)).toMatch(
-    /Waiting +Your on_append_entries_response [^.]*advance_commit_index\./,
+    /Waiting +Your on_append_entries_response [^.]*advance_commit_index is finished/,
   );
 });
 
