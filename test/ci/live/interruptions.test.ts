@@ -165,7 +165,7 @@ test("if code doesn't start, start and verify report the file, line, and message
   const verified = await dsc(['verify'], workspace);
   expect(verified.exitCode).toBe(1);
   expect(verified.stdout).toMatch(error);
-  expect(verified.stdout).toContain(others);
+  expect(verified.stdout).toContain("Your code doesn't load.");
   expect(verified.stdout).not.toMatch(/node:internal|Timeline|Hint|To write/);
   const again = await dsc(START, workspace);
   expect(again.exitCode).toBe(1);
