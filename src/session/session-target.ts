@@ -117,12 +117,35 @@ export async function findStack(target: SessionTarget): Promise<Stack | undefine
   return (await ownStack(target.home)) ?? (await adoptStack(target));
 }
 
-/** What's running in a workspace, for an observer. Undefined if nothing is. */
+/**
+ * Whether these nodes can be the session's. They aren't after `dsc reset` has gone back to another system, or after
+ * git has restored the progress file.
+ */
+export function isOfSession(stack: Stack, { lesson }: Pick<SessionTarget, 'lesson'>): boolean {
+  return stack.name === lesson.stack;
+}
+
+/** @throws UserError `other-session` unless `isOfSession` */
+function requireOfSession(stack: Stack, target: SessionTarget): void {
+  if (isOfSession(stack, target)) return;
+  const { number } = target.lesson;
+  throw new UserError(`You're in session ${number}, but the nodes are another session's.`, {
+    code: 'other-session',
+    why: `They were started from compose/${stack.name}.`,
+    fix: `To delete them and their data, and start this session's: dsc start session-${number}`,
+  });
+}
+
+/**
+ * What's running in a workspace, for an observer. Undefined if nothing is.
+ * @throws UserError `other-session`
+ */
 export async function findObserved(workspace: string): Promise<Observed | undefined> {
   const progress = await readProgress(workspace);
   if (progress.session === 0) return undefined;
   const target = await learnersTarget(workspace, await loadLesson(progress.session), progress);
   const stack = await findStack(target);
+  if (stack) requireOfSession(stack, target);
   return stack && { ...target, stack, languages: runningLanguages(stack, target.languages) };
 }
 
@@ -135,15 +158,18 @@ export async function nodesElsewhere(workspace: string): Promise<string | undefi
     const isGone = openStack(home).then((stack) => stack?.isGone() ?? true);
     // Another folder's problems mustn't stop this command.
     if ((await isGone.catch(rethrowIfBug)) !== false) continue;
-    sentences.push(`Nodes are still running in ${folder}. To stop them, run dsc stop in that folder.`);
+    sentences.push(
+      `Nodes are still running in ${folder}. To stop them and delete their data, run dsc stop in that folder.`,
+    );
   }
   return sentences.join(' ') || undefined;
 }
 
-/** @throws UserError if no stack is running */
+/** @throws UserError if none of the current session's nodes are running */
 export async function requireStack(cwd: string): Promise<{ target: SessionTarget; stack: Stack }> {
   const target = await findTarget(cwd);
   const stack = await findStack(target);
+  if (stack) requireOfSession(stack, target);
   if (stack && !(await stack.isGone())) return { target, stack };
   if (stack) throw nodesStopped();
   // While another command replaces the nodes, they have no record for a moment.

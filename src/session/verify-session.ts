@@ -73,6 +73,8 @@ export interface SessionClient {
   onEvent(event: SessionEvent): void;
   /** Called as soon as the result is known, before it's saved and the nodes are restored. */
   onResult(result: SessionResult): Promise<void> | void;
+  /** Called once, to ask whether the result replaces the saved one. Default: it does. */
+  isSaved?(result: VerifyResult): boolean;
   /** How long to wait between a pass in virtual time and the live phase, ms. Default: 0. */
   liveDelayMs?: number;
   /** Whether more runs follow, as in the loop. Nodes that this one starts then become the learner's. */
@@ -319,7 +321,7 @@ class SessionRun {
     if (delivered.result.passed && !this.#plan.solution)
       await noteFinishedProject(delivered.result, this.#plan.target);
     await this.#client.onResult(delivered);
-    if (this.#plan.solution) return;
+    if (this.#plan.solution || this.#client.isSaved?.(delivered.result) === false) return;
     try {
       await saveProgress(delivered.result, this.#plan);
       await updatePassedCode(delivered.result, this.#plan.target, await this.#versions);

@@ -7,7 +7,7 @@ import { bookSource, buildBook, buildMissingBook, renderedBook } from '../../boo
 import { findPage } from '../../book/pages/list-pages.ts';
 import type { WorkspaceBackend } from '../../book/server/panel-backend.ts';
 import type { PlainBook } from '../../book/server/plain-book.ts';
-import { parseLanguages } from '../../course/lessons/languages.ts';
+import { parseOneLanguage } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { chapterNumbers, loadLesson, sessionNumber } from '../../course/lessons/sessions.ts';
 import { type Progress, readProgress } from '../../course/workspace/progress.ts';
@@ -26,6 +26,7 @@ import { printInPages } from '../output/pager.ts';
 import { unbroken } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { unusedOption } from '../program/unused-option.ts';
 
 /** How often the server checks for a `dsc stop`, ms. */
 const POLL_EVERY_MS = 1_000;
@@ -45,6 +46,7 @@ interface Place {
  * the learner is. Unless they've named a page, it also lists the session's chapters.
  */
 export async function run(options: OptionsOf<'book'>, context: Context): Promise<ExitCode> {
+  if (options.build && options.topic) throw unusedOption(options.topic, '--build builds the whole book.');
   const workspace = await findWorkspace(context.cwd);
   const progress = workspace === undefined ? undefined : await readProgress(workspace);
   const lesson = progress?.session ? await loadLesson(progress.session) : undefined;
@@ -60,7 +62,7 @@ export async function run(options: OptionsOf<'book'>, context: Context): Promise
     context.print('', context.paint.bold(`Chapters in session ${session}:`), ...lines, '');
   };
   if (options.terminal) {
-    const language = options.lang ? parseLanguages(options.lang)[0] : progress?.languages[0];
+    const language = options.lang ? parseOneLanguage(options.lang) : progress?.languages[0];
     const reader = { language: language ?? 'typescript', withSolution: options.withSolution ?? false };
     await printInPages(await placeAsText({ path, anchor }, reader, context), context);
     await listChapters();

@@ -19,6 +19,7 @@ import { unbroken } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { shownPath } from '../output/shown-path.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { unusedOption } from '../program/unused-option.ts';
 
 /** Where reports go by default, in a folder for each session. */
 const GRADES = 'grades';
@@ -36,6 +37,7 @@ export async function run(options: OptionsOf<'grade'>, context: Context): Promis
   const { cwd } = context;
   const incident =
     options.oncall || options.session === FINALE ? await loadIncident(options.session) : undefined;
+  if (incident && options.fromScratch) throw unusedOption('--from-scratch', 'The finale is an incident.');
   const lesson = incident?.lesson ?? (await loadLesson(parseSession(options.session)));
   const name = incident ? `on-call-${incident.id}` : `session-${lesson.number}`;
   const output = resolve(cwd, options.output ?? join(GRADES, name));

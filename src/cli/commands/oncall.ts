@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { loadIncident } from '../../course/incidents/incidents.ts';
-import { parseLanguages } from '../../course/lessons/languages.ts';
+import { parseOneLanguage } from '../../course/lessons/languages.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { sessionLanguages } from '../../course/workspace/session-languages.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
@@ -31,7 +31,7 @@ export async function run(options: OptionsOf<'oncall'>, context: Context): Promi
   const earlier = await readProgress(folder);
   const inCourse = around && course ? await sessionLanguages(around, incident.lesson, course) : [];
   const usual = (earlier.incident ? earlier.languages : inCourse)[0] ?? 'typescript';
-  const language = options.lang === undefined ? usual : parseLanguages(options.lang)[0]!;
+  const language = options.lang === undefined ? usual : parseOneLanguage(options.lang);
   if (earlier.incident && !(await mayWriteFiles(folder, false, context))) return ExitCode.ok;
 
   context.signal.throwIfAborted(); // From here on, this command handles Ctrl-C and cleans up.

@@ -12,6 +12,7 @@ import { paragraph } from '../output/paragraph.ts';
 import { block, row, section } from '../output/rows.ts';
 import { renderTable } from '../output/table.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { unusedOption } from '../program/unused-option.ts';
 import { startFailures } from '../session/start-failures.ts';
 import { ReplayScreen } from '../top/replay-screen.ts';
 import { fittedTimeline, historyBlock } from '../verify/broken-property.ts';
@@ -20,6 +21,7 @@ import { wrongFunction } from '../verify/wrong-function.ts';
 
 /** `dsc replay`: shows a check from a recorded run, step by step in a terminal and all at once elsewhere. */
 export async function run(options: OptionsOf<'replay'>, context: Context): Promise<ExitCode> {
+  if (options.list && options.run) throw unusedOption(options.run, '--list shows all runs.');
   const workspace = await requireWorkspace(context.cwd);
   if (options.list) return list(workspace, options, context);
   const { id, events } = await findRun(workspace, options);

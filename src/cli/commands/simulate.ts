@@ -85,7 +85,7 @@ async function simulateWithProgress(
   context: Context,
 ): Promise<Simulation> {
   // With --seed alone, the learner wants a closer look at that run.
-  const seeds = Math.max(1, options.seeds ?? (options.seed === undefined ? SEEDS : 1));
+  const seeds = options.seeds ?? (options.seed === undefined ? SEEDS : 1);
   const progress = await ProgressLine.create(context, options.json);
   progress.step(
     seeds === 1 ? `simulating seed ${options.seed ?? FIRST_DEEP_SEED}` : `simulating ${seeds} bad days`,

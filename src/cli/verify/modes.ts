@@ -3,10 +3,16 @@ import { describeIgnored } from '../../course/workspace/compose-folder.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import type { ExitCode } from '../../machine/user-error.ts';
 import type { SessionPlan } from '../../session/plan.ts';
-import { findTarget, openStack } from '../../session/session-target.ts';
-import { type SessionEvent, type SessionResult, verifySession } from '../../session/verify-session.ts';
+import { findTarget, isOfSession, openStack } from '../../session/session-target.ts';
+import {
+  type SessionClient,
+  type SessionEvent,
+  type SessionResult,
+  verifySession,
+} from '../../session/verify-session.ts';
 import { unlessDockerFails } from '../../stack/docker/errors.ts';
 import type { Engine } from '../../verify/engine.ts';
+import type { Verdict } from '../../verify/outcome.ts';
 import { junit } from '../../verify/report/reporters.ts';
 import type { VerifyResult } from '../../verify/result.ts';
 import { type Tried, trySeeds } from '../../verify/seeds.ts';
@@ -17,6 +23,7 @@ import { waiting } from '../output/notices.ts';
 import { paragraph } from '../output/paragraph.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { unusedOption } from '../program/unused-option.ts';
 import { warnAboutCode, warnAboutData } from '../session/own-nodes.ts';
 import { Checklist } from './checklist.ts';
 import { printImpact } from './impact-summary.ts';
@@ -30,16 +37,20 @@ export async function verifyInMode(
   engine: Engine,
 ): Promise<ExitCode> {
   context.signal.throwIfAborted(); // From here on, this command handles Ctrl-C and cleans up.
-  if (options.output) await prepareReport(resolve(context.cwd, options.output));
+  if (options.json && options.reporter && !options.output)
+    throw unusedOption('--json', 'Without --output, the report takes its place on stdout.');
   const plan = await planCommand(options, context.cwd);
+  if (options.output) await prepareReport(resolve(context.cwd, options.output));
   const { workspace, lesson } = plan.target;
   const seeds = { first: plan.seed, count: options.repeat ?? 1, all: true };
   let reportHeight = 0;
+  const isSaved = savesWorst(seeds.count);
   const once = (seed: number) => {
     const seeded = { ...plan, seed };
-    return verifyAndPrint(engine, seeded, options, context, async (delivered) => {
+    const onResult = async (delivered: SessionResult) => {
       reportHeight = await present(delivered, seeded, options, context);
-    });
+    };
+    return verifyAndPrint(engine, seeded, options, context, { onResult, isSaved });
   };
   const command = `verify session-${lesson.number}`;
   const tried = await withLock(
@@ -48,6 +59,8 @@ export async function verifyInMode(
     () => trySeeds(seeds, once),
     waiting(context, context.signal),
   );
+  if (options.output) await writeReport(resolve(context.cwd, options.output), junit(tried.worst));
+  else if (options.reporter) context.print(junit(tried.worst).trimEnd());
   if (tried.runs > 1) printPassRate(tried, plan, typedCommand(options, lesson.number), context);
   await printImpact(tried.worst, reportHeight, plan, options, context);
   if (tried.worst.passed && !plan.solution && isForPeople(options))
@@ -56,11 +69,26 @@ export async function verifyInMode(
   return EXIT_CODES[tried.worst.verdict];
 }
 
+/**
+ * Decides which results of several runs are saved, so that the worst one remains: each that's worse than all before it.
+ * A pass is saved only if all runs have passed.
+ */
+function savesWorst(count: number): (result: VerifyResult) => boolean {
+  const earlier: Verdict[] = [];
+  return ({ verdict }) => {
+    const allPassed = earlier.every((each) => each === 'pass');
+    const hasFailed = earlier.includes('fail');
+    earlier.push(verdict);
+    if (verdict === 'pass') return allPassed && earlier.length === count;
+    return verdict === 'fail' ? !hasFailed : allPassed;
+  };
+}
+
 /** After a pass, the learner expects their nodes to run the code that has passed, and to work. */
 async function warnAboutOtherCode(workspace: string, context: Context): Promise<void> {
   const target = await findTarget(workspace);
   const stack = await unlessDockerFails(openStack(target.home));
-  if (!stack) return;
+  if (!stack || !isOfSession(stack, target)) return;
   await warnAboutCode({ stack, target }, context);
   await warnAboutData({ stack, target }, context);
 }
@@ -70,7 +98,7 @@ async function verifyAndPrint(
   plan: SessionPlan,
   options: OptionsOf<'verify'>,
   context: Context,
-  onResult: (delivered: SessionResult) => Promise<void>,
+  client: Pick<SessionClient, 'onResult' | 'isSaved'>,
 ): Promise<VerifyResult> {
   const progress = await ProgressLine.create(context, options.json);
   const checklist =
@@ -96,10 +124,7 @@ async function verifyAndPrint(
     }
   };
   try {
-    const result = await verifySession(engine, plan, { signal: context.signal, onEvent, onResult });
-    if (options.reporter && options.output)
-      await writeReport(resolve(context.cwd, options.output), junit(result));
-    return result;
+    return await verifySession(engine, plan, { ...client, signal: context.signal, onEvent });
   } finally {
     progress.stop();
     checklist?.flush();

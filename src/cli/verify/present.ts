@@ -10,7 +10,7 @@ import type { SessionTarget } from '../../session/session-target.ts';
 import { findTypeErrors } from '../../session/type-errors.ts';
 import type { SessionResult } from '../../session/verify-session.ts';
 import type { Verdict } from '../../verify/outcome.ts';
-import { junit, toJson } from '../../verify/report/reporters.ts';
+import { toJson } from '../../verify/report/reporters.ts';
 import type { VerifyResult } from '../../verify/result.ts';
 import type { Context } from '../context.ts';
 import { paragraph } from '../output/paragraph.ts';
@@ -38,7 +38,7 @@ export const EXIT_CODES: Readonly<Record<Verdict, ExitCode>> = {
 };
 
 /**
- * Prints the verdict, in the formats that the options ask for.
+ * Prints one run's verdict, as JSON or for people.
  * @returns the height of the explanation for people, and of what follows it, in lines
  */
 export async function present(
@@ -50,7 +50,6 @@ export async function present(
   const { result } = delivered;
   // The search for the bug's impact comes next, and records the same result again.
   if (!plan.solution) result.typeErrors = await findTypeErrors(delivered, plan.target, context.signal);
-  if (options.reporter && !options.output) context.print(junit(result).trimEnd());
   if (options.json) context.print(JSON.stringify(toJson(result)));
   return isForPeople(options) ? summarize(delivered, plan, options, context) : 0;
 }

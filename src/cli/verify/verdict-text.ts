@@ -231,8 +231,7 @@ function placeRows(toWrite: ToWrite, options: SummaryOptions): string[] {
 }
 
 function readRow(chapter: string, options: SummaryOptions): string {
-  const lang = options.flags?.lang ? ` --lang ${options.flags.lang}` : '';
-  return row('Read', `${bookCommand(chapter)}${lang} ${options.paint.dim('(--terminal: here)')}`, options);
+  return row('Read', `${bookCommand(chapter)} ${options.paint.dim('(--terminal: here)')}`, options);
 }
 
 /** The command that runs this check again, in exactly the same way. */

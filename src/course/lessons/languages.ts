@@ -50,6 +50,20 @@ export function parseLanguages(text: string): Language[] {
 }
 
 /**
+ * Parses `--lang` for a command that can't mix languages.
+ * @throws UserError `unknown-language`
+ */
+export function parseOneLanguage(text: string): Language {
+  const [language, ...others] = new Set(parseLanguages(text));
+  if (others.length === 0) return language!;
+  throw new UserError('This command takes one language.', {
+    code: 'unknown-language',
+    fix: '--lang ts or --lang py',
+    exitCode: ExitCode.usage,
+  });
+}
+
+/**
  * Parses the language of a program that's built from scratch.
  * @throws UserError `unknown-language`
  */

@@ -62,12 +62,21 @@ export function injectFault(
 export function refuseUnusedOptions(
   name: string,
   args: readonly string[],
-  { set = [], wipe, for: lasts }: RestartOptions & { for?: string | undefined },
+  {
+    set = [],
+    wipe,
+    for: lasts,
+    seed,
+  }: RestartOptions & { for?: string | undefined; seed?: number | undefined },
 ): void {
   const misused = (message: string, fix: string) =>
     new UserError(message, { code: 'chaos-usage', fix, exitCode: ExitCode.usage });
   if (lasts !== undefined && ['restart', 'resume', 'heal'].includes(name))
     throw misused(`There's nothing to undo after ${name}, so --for doesn't apply.`, 'Leave out --for.');
+  if (seed !== undefined && name !== 'random')
+    throw misused('--seed works only with random.', 'Leave out --seed.');
+  if (args.length > 0 && name === 'random')
+    throw misused('random chooses the nodes itself.', `Leave out ${args.join(' ')}.`);
   const flags = set.map((setting) => `--set ${setting}`);
   if (wipe) flags.push('--wipe');
   if (flags.length === 0) return;

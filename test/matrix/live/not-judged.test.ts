@@ -7,6 +7,7 @@ import { readProgress } from '../../../src/course/workspace/progress.ts';
 import { scaffold } from '../../../src/course/workspace/scaffold.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { ExitCode, NOT_ON_THIS_SYSTEM, UserError } from '../../../src/machine/user-error.ts';
+import { rememberRuntime } from '../../../src/session/chosen-runtime.ts';
 import { notJudgedIn } from '../../../src/verify/result.ts';
 import { replaceIn } from '../../support/checkout.ts';
 import { dsc, json } from '../../support/dsc.ts';
@@ -56,8 +57,9 @@ test("a renamed function isn't judged, and dsc list says so, too", async () => {
 
 test('--simulated names the command that completes it, and only that one passes the session', async () => {
   const course = await solvedCourse();
+  await rememberRuntime(course, 'process');
   const passedAt = async () => (await readProgress(course)).sessions[1]?.passedAt;
-  const { stdout, exitCode } = await dsc(['verify', '1', '--runtime', 'process', '--simulated'], course);
+  const { stdout, exitCode } = await dsc(['verify', '1', '--simulated'], course);
   expect([exitCode, await passedAt()]).toEqual([0, undefined]);
   expect(stdout).toMatch(/\n\d+ checks passed in virtual time/);
   const next = /Next +dsc (.*) \(/.exec(stdout)![1]!.split(' ');
