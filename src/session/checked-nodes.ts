@@ -18,7 +18,13 @@ import { hasStackFiles } from '../stack/unrecognized-data.ts';
 import { readServices } from '../verify/pool/launch.ts';
 import { chosenRuntime } from './chosen-runtime.ts';
 import { courseSettings } from './learners-compose.ts';
-import { findDockerProject, findStack, openStack, type SessionTarget } from './session-target.ts';
+import {
+  findDockerProject,
+  findStack,
+  isOfSession,
+  openStack,
+  type SessionTarget,
+} from './session-target.ts';
 
 /** How long a node may take to list its data, ms. */
 const LIST_WITHIN_MS = 5_000;
@@ -195,7 +201,7 @@ export async function removeNodes({ stack, aside }: CheckedNodes): Promise<void>
 /** Whether these are the nodes of this session, built from the code in these folders. */
 export function fits(stack: Stack, target: SessionTarget, runtime: RuntimeName | undefined): boolean {
   return (
-    stack.name === target.lesson.stack &&
+    isOfSession(stack, target) &&
     (runtime ?? stack.runtimeName) === stack.runtimeName &&
     stack.model.services.every(({ build }, index) => build?.context === folderOfNode(target, index))
   );

@@ -23,7 +23,7 @@ import { runningCode } from '../../observe/live/running-code.ts';
 import { savedViolations } from '../../observe/live/safety-watch.ts';
 import { violationsIn } from '../../observe/model/violations.ts';
 import type { SessionPlan } from '../../session/plan.ts';
-import { findTarget, ownStack } from '../../session/session-target.ts';
+import { findTarget, isOfSession, ownStack } from '../../session/session-target.ts';
 import { findTypeErrors } from '../../session/type-errors.ts';
 import { type SessionClient, verifySession } from '../../session/verify-session.ts';
 import { recordFile, violationsFile } from '../../stack/stack-record.ts';
@@ -394,7 +394,8 @@ class Loop {
   async #readCode(): Promise<void> {
     const { target } = this.#state;
     // If the nodes' engine doesn't respond, there's nothing to say about them.
-    const stack = await ownStack(target.home).catch(rethrowIfBug);
+    const running = await ownStack(target.home).catch(rethrowIfBug);
+    const stack = running && isOfSession(running, target) ? running : undefined;
     const code = stack && (await runningCode(stack, target).catch(rethrowIfBug));
     const safetyViolations = stack ? await savedViolations(stack) : [];
     const violations = violationsIn({ cluster: target.lesson, nodes: [], view: undefined, safetyViolations });

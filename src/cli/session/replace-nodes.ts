@@ -1,5 +1,6 @@
+import { readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
-import { findObserved } from '../../session/session-target.ts';
+import { findStack, findTarget, isOfSession } from '../../session/session-target.ts';
 import { unlessDockerFails } from '../../stack/docker/errors.ts';
 import type { Context } from '../context.ts';
 import type { CourseEntry } from './course-entries.ts';
@@ -13,13 +14,17 @@ export async function mayReplaceNodes(
   { cwd, isTTY }: Context,
 ): Promise<boolean> {
   const workspace = isTTY ? await findWorkspace(cwd) : undefined;
-  const running = workspace && (await unlessDockerFails(findObserved(workspace)));
-  if (!running) return true;
+  if (!workspace || (await readProgress(workspace)).session === 0) return true;
+  const target = await findTarget(workspace);
+  const stack = await unlessDockerFails(findStack(target));
+  if (!stack) return true;
+  const running = isOfSession(stack, target) ? target.lesson.number : undefined;
+  const nodes = running ? `your session ${running} nodes` : 'your nodes';
   const { default: inquirer } = await import('inquirer');
   const message =
-    running.lesson.number === number
+    running === number
       ? `Restart the nodes for session ${number}? They'll lose their data.`
-      : `Stop your session ${running.lesson.number} nodes, delete their data, and start session ${number}, ${title}?`;
+      : `Stop ${nodes}, delete their data, and start session ${number}, ${title}?`;
   const { yes } = await inquirer.prompt<{ yes: boolean }>([{ type: 'confirm', name: 'yes', message }]);
   return yes;
 }

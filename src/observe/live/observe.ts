@@ -101,8 +101,11 @@ class StackWatch {
       const hasStopped = (await found?.stack.isGone()) && !(await isLocked(workspace));
       return hasStopped ? { stopped: inOneLine(nodesStopped()) } : { found };
     } catch (error) {
-      if (error instanceof UserError && error.code === 'docker-gone') return { stopped: inOneLine(error) };
-      throw error;
+      if (!(error instanceof UserError)) throw error;
+      if (error.code === 'docker-gone') return { stopped: inOneLine(error) };
+      if (error.code !== 'other-session') throw error;
+      // `dsc start` changes the session before it replaces the nodes.
+      return (await isLocked(workspace)) ? {} : { stopped: inOneLine(error) };
     }
   }
 
