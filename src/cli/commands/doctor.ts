@@ -186,7 +186,15 @@ async function leftovers(): Promise<Finding[]> {
   const others = known.length > 0 ? [good('Stacks', `on this machine: ${known.join(', ')}`)] : [];
   if (stray.length === 0) return others;
   const text = `containers of a course folder that was deleted or moved: ${stray.join(', ')}`;
-  return [...others, { subject: 'Leftovers', state: 'note', text, fix: 'dsc stop --all removes them.' }];
+  return [
+    ...others,
+    {
+      subject: 'Leftovers',
+      state: 'note',
+      text,
+      fix: "dsc stop --all removes them, and the nodes' data in all course folders.",
+    },
+  ];
 }
 
 function good(subject: string, text: string): Finding {

@@ -113,7 +113,8 @@ function remediesFor(nodes: readonly NodeStatus[], faults: readonly FaultInForce
 function deploymentTexts(deployment: Deployment, target: SessionTarget): string[] {
   if (deployment.state === 'done') return ['', 'The step "deploy it" is marked as done.'];
   const texts = obstacleTexts(deployment, target);
-  if (deployment.state === 'ports-in-use') texts.push(asTyped('To stop them, run dsc stop in that folder.'));
+  if (deployment.state === 'ports-in-use')
+    texts.push(asTyped('To stop them and delete their data, run dsc stop in that folder.'));
   return texts.length > 0 ? ['', 'The step "deploy it" isn\'t done yet.', ...texts] : [];
 }
 

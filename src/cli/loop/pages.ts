@@ -117,14 +117,15 @@ export async function exitMessage(
 ): Promise<string[]> {
   const [nodes, book] = await Promise.all([openStack(home).catch(rethrowIfBug), findServer(workspace)]);
   const running = [...(nodes ? ['your nodes'] : []), ...(book ? ['the book'] : [])].join(' and ');
+  const toStop = nodes ? "To stop, and delete the nodes' data" : 'To stop';
   if (track.kind === 'on-call') {
-    const stop = running ? [`Still running: ${running}. To stop, in the incident's folder: dsc stop`] : [];
+    const stop = running ? [`Still running: ${running}. ${toStop}, in the incident's folder: dsc stop`] : [];
     return [...stop, `To come back: dsc oncall ${track.incident}`];
   }
   // Outside the course folder, npx would look for dsc in a registry.
   const cd = cwd.startsWith(workspace) ? '' : `cd ${shellWord(shownPath(cwd, workspace))}, and then `;
   return [
-    ...(running ? [`Still running: ${running}. To stop: ${cd}npx dsc stop`] : []),
+    ...(running ? [`Still running: ${running}. ${toStop}: ${cd}npx dsc stop`] : []),
     `To continue: ${cd}npx dsc`,
   ];
 }

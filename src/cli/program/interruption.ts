@@ -67,7 +67,9 @@ export class Interruption {
       this.#interruptedAt = performance.now();
       this.#controller.abort();
     } else if (name === 'SIGINT' && performance.now() - this.#interruptedAt > SAME_INTERRUPTION_MS) {
-      process.stderr.write(`${asTyped('Stopped immediately. If something is still running: dsc stop')}\n`);
+      process.stderr.write(
+        `${asTyped('Stopped immediately. To remove any nodes that are left, with their data: dsc stop')}\n`,
+      );
       process.exit(ExitCode.interrupted);
     }
   }
