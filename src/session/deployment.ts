@@ -22,6 +22,8 @@ export type Deployment =
   | { state: 'not-started' }
   /** `missing` are the exercise's nodes that Compose hasn't started, or that don't respond. */
   | { state: 'incomplete'; missing: string[] }
+  /** A node responds under a name that isn't its service's. */
+  | { state: 'misnamed'; node: string; id: string }
   | { state: 'peers-missing'; gaps: PeersGap[] }
   /** The nodes know each other, but don't agree on a leader yet. */
   | { state: 'electing' }
@@ -36,8 +38,8 @@ interface PeersGap {
   line: number | undefined;
 }
 
-/** A container that responds, with the leader that it names. */
-type DeployedNode = NodeContainer & { leader: unknown };
+/** A container that responds, with what its `/health` says. */
+type DeployedNode = NodeContainer & { id: unknown; leader: unknown };
 
 /**
  * Looks for the stack that the learner started by hand. Once all its nodes have joined, the exercise stays done.
@@ -63,6 +65,8 @@ export async function checkDeployment(target: SessionTarget): Promise<Deployment
 
 async function checkJoined(target: SessionTarget, nodes: readonly DeployedNode[]): Promise<Deployment> {
   const { workspace, lesson } = target;
+  const misnamed = nodes.find(({ name, id }) => id !== name);
+  if (misnamed) return { state: 'misnamed', node: misnamed.name, id: String(misnamed.id) };
   const gaps = await findGaps(target, nodes);
   if (gaps.length > 0) return { state: 'peers-missing', gaps };
   const hasLeader = nodes.some(({ name }) => nodes.every(({ leader }) => leader === name));
@@ -108,7 +112,7 @@ async function respondingByHand(target: SessionTarget): Promise<DeployedNode[]> 
     // If a container couldn't get its port, another program responds there.
     if (states[container.name]?.status !== 'running') return [];
     const answer = await askHealth(container.url, TIMEOUT_MS);
-    return answer.ok ? { ...container, leader: answer.body.leader } : [];
+    return answer.ok ? { ...container, id: answer.body.id, leader: answer.body.leader } : [];
   });
   return (await Promise.all(nodes)).flat();
 }

@@ -16,8 +16,8 @@ export function parseTrace(text: string): TraceLine | undefined {
   if (!text.startsWith('{"ts"')) return undefined;
   try {
     const { ts, event, node: _node, msg, ...more } = JSON.parse(text) as Record<string, UncheckedJson>;
-    if (!Number.isFinite(ts)) return undefined;
-    return { ts, event: String(event), ...(msg && { msg }), more };
+    if (!Number.isFinite(ts) || typeof event !== 'string') return undefined;
+    return { ts, event, ...(msg && { msg }), more };
   } catch {
     return undefined;
   }

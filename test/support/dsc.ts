@@ -32,7 +32,7 @@ export const TEST_ENVIRONMENT: Readonly<Record<string, string>> = { NO_COLOR: '1
 type Variables = Record<string, string | undefined>;
 
 /** Commands run from the bundle, as they do for learners. Its threads start much sooner than those of the sources. */
-const MAIN = process.env.TESTS_RUN_SOURCES
+export const MAIN = process.env.TESTS_RUN_SOURCES
   ? packagePath('src/cli/main.ts')
   : packagePath(BUNDLE_FOLDER, 'cli.js');
 

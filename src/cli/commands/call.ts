@@ -3,6 +3,7 @@ import { parseBody } from '../../machine/parse-body.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { sleep } from '../../machine/wait.ts';
 import { buildRequest, misusedCall, type Request } from '../../scenario/request-items.ts';
+import { nodeFor } from '../../session/faults/chaos-step.ts';
 import { parseDuration } from '../../stack/faults/duration.ts';
 import { httpRequest, NoResponse } from '../../stack/http.ts';
 import type { Context } from '../context.ts';
@@ -22,15 +23,14 @@ const MAX_COLUMNS = 120;
  * `--json`, both go to stdout. With `--repeat`, a request without a response doesn't stop the others.
  */
 export async function run(options: OptionsOf<'call'>, context: Context): Promise<ExitCode> {
-  if (options.every !== undefined && options.repeat === undefined)
-    throw misusedCall('--every needs --repeat.', 'Add --repeat 100.');
   const item = options.only?.find((name) => name.includes('='));
   if (item) throw misusedCall(`--only takes the names of fields, but got ${item}.`, 'Put --only last.');
   const everyMs = options.every === undefined ? undefined : parseDuration(options.every);
   const first = requestOf(options, 1);
   const { stack, target } = await requireOwnNodes(context);
-  const origin = await stack.ownUrl(options.node);
-  await warnAboutCode({ stack, target }, context, options.node);
+  const node = await nodeFor(options.node, stack, target.lesson);
+  const origin = await stack.ownUrl(node);
+  await warnAboutCode({ stack, target }, context, node);
   await import('undici'); // Loading it mustn't count as the first response's time.
   const { signal } = context;
   setMaxListeners(0, signal);
@@ -39,7 +39,8 @@ export async function run(options: OptionsOf<'call'>, context: Context): Promise
   for (let n = 1; n <= (options.repeat ?? 1) && !signal.aborted; n++) {
     if (n > 1) await (everyMs === undefined ? calls.at(-1) : sleep(everyMs, signal));
     await stack.waitForChecks(waiting(context, signal));
-    const call = send(origin, n === 1 ? first : requestOf(options, n), options, context).catch((error) => {
+    const request = n === 1 ? first : requestOf(options, n);
+    const call = send(origin, request, { ...options, node }, context).catch((error) => {
       if (signal.aborted) return undefined;
       showError(error, context, options.json === true);
       exitCode = exitCodeOf(error);

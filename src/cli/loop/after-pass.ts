@@ -162,6 +162,7 @@ async function deployIt(target: SessionTarget): Promise<Content> {
       return showing(...task, `This step is done once all ${nodes.length} nodes have joined.`);
     case 'incomplete':
       return showing(...task, ...obstacleTexts(found, target));
+    case 'misnamed':
     case 'peers-missing':
     case 'electing':
       return showing(...obstacleTexts(found, target));

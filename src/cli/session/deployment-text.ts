@@ -22,6 +22,11 @@ export function obstacleTexts(found: Deployment, target: SessionTarget): string[
     }
     case 'incomplete':
       return [`dsc found your stack, and is waiting for ${found.missing.join(', ')}.`];
+    case 'misnamed':
+      return [
+        `${found.node} responds under the name ${found.id}. Set its NODE_ID to ${found.node} in ${composePath(target)}.`,
+        `Then run ${unbroken('docker compose up --detach')} again.`,
+      ];
     case 'peers-missing':
       return [
         `All nodes respond, but they don't all know each other. Add these to PEERS in ${composePath(target)}:`,

@@ -67,6 +67,7 @@ export function renderFrame(model: WorkspaceModel, options: FrameOptions): strin
   // A low screen has room for only one of them, and after a fault, the events matter more than the table.
   const hasTable = height >= TALL || model.faults.length === 0;
   const view = model.view && hasTable ? systemLines(model.view, violationsIn(model), width) : [];
+  if (view.length > 0 && model.viewAge) view.unshift(cut(model.viewAge, width));
   const parts = [
     part('System', view, Math.min(view.length, Math.ceil(room / 2)), paint),
     checkLines(model, Math.floor(room / 3), options),
@@ -145,10 +146,12 @@ function checkLines(
   { width, paint }: FrameOptions,
 ): string[] {
   if (!run || run.session !== cluster?.session || most <= LEAST_LINES) return [];
-  const now = run.checks.findIndex(({ verdict }) => verdict === 'running');
-  const decided = run.checks.findLastIndex(({ verdict }) => verdict !== 'not-reached');
+  // What a wrong function did to a cluster only illustrates that function's failure.
+  const checks = run.checks.filter(({ result }) => !result?.impactOf);
+  const now = checks.findIndex(({ verdict }) => verdict === 'running');
+  const decided = checks.findLastIndex(({ verdict }) => verdict !== 'not-reached');
   const end = Math.max(now, decided) + 1;
-  const shown = run.checks.slice(Math.max(0, end - (most - LEAST_LINES)), Math.max(end, 1));
+  const shown = checks.slice(Math.max(0, end - (most - LEAST_LINES)), Math.max(end, 1));
   const { words: verdict } = {
     ...STATUSES,
     running: { words: 'dsc verify is running' },

@@ -53,6 +53,9 @@ export const POLL_EVERY_MS = 400;
 const GENTLE = 25;
 const LONGEST_PAUSE_MS = 5_000;
 
+/** With longer pauses between two polls, a table is visibly behind the drawing next to it, ms. */
+const NOTICEABLE_PAUSE_MS = 1_500;
+
 const MAX_MESSAGES = 400;
 const MAX_TEXT = 1_024;
 
@@ -248,9 +251,11 @@ export class StackObserver {
     }
     // A replay has to know how old a view is.
     if (isOfCheck) this.#emitted.delete('system');
-    this.#emitState('system', view ? { view } : {});
+    const pauseMs = Math.min(LONGEST_PAUSE_MS, GENTLE * asker.takeSpentMs());
+    const isSlow = !isOfCheck && pauseMs > NOTICEABLE_PAUSE_MS;
+    this.#emitState('system', view ? { view, ...(isSlow && { isSlow }) } : {});
     if (!isChecked) await this.#checkSafety({ view }, at);
-    return Math.min(LONGEST_PAUSE_MS, GENTLE * asker.takeSpentMs());
+    return pauseMs;
   }
 
   /** Whether any node has been started, wiped, or lent to the checks since a moment, epoch ms. */

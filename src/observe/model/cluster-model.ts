@@ -60,6 +60,8 @@ export class ClusterModel {
   nodes: NodeView[] = [];
   faults: FaultView[] = [];
   view: SystemView | undefined;
+  /** A sentence to show with the view, if that can be seconds old. */
+  viewAge: string | undefined;
   /** Screens get these from `violationsIn`. */
   safetyViolations: SafetyViolation[] = [];
   timers: TimerView[] = [];
@@ -102,6 +104,7 @@ export class ClusterModel {
         break;
       case 'system':
         this.view = event.view;
+        this.viewAge = event.isSlow && 'The nodes respond slowly, so this table can be a few seconds old.';
         break;
       case 'violations':
         this.safetyViolations = event.violations;

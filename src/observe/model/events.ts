@@ -23,8 +23,8 @@ export type ClusterEvent =
   | (Moment & { type: 'code'; code: RunningCode })
   /** State: the faults in force, oldest first. */
   | (Moment & { type: 'faults'; faults: FaultView[] })
-  /** State: what matters in this system. There's no view while the nodes can't be asked. */
-  | (Moment & { type: 'system'; view?: SystemView })
+  /** State: what matters in this system. There's no view while the nodes can't be asked. `isSlow` if the next one is seconds away. */
+  | (Moment & { type: 'system'; view?: SystemView; isSlow?: true })
   /** State: the safety rules that the nodes are known to have broken. */
   | (Moment & { type: 'violations'; violations: SafetyViolation[] })
   /** State: the timers that matter in this system. Only a simulation knows them. */

@@ -82,10 +82,16 @@ export function checksTitle({ kind }: RunningCode): string {
   return kind === 'solution' ? 'Checks of your code' : 'Checks';
 }
 
-/** How far a run has come, and then its state: `2 of 3 passed on live nodes · running`. */
+/**
+ * How far a run has come, and its state: `2 of 3 passed on live nodes · running`. A run that has stopped early says
+ * nothing about the other checks, which may have passed before: `1 failed · 21 not run this time`.
+ */
 export function progressWords({ verdict, checks }: RunState, state: string): string {
   if (checks.length === 0) return state;
   const passed = checks.filter((check) => check.verdict === 'pass').length;
-  const where = verdict === 'running' || verdict === 'interrupted' ? ' on live nodes' : '';
-  return `${passed} of ${checks.length} passed${where} · ${state}`;
+  if (verdict === 'running' || verdict === 'interrupted')
+    return `${passed} of ${checks.length} passed on live nodes · ${state}`;
+  const notRun = checks.filter((check) => check.verdict === 'not-reached').length;
+  if (notRun === 0) return `${passed} of ${checks.length} passed · ${state}`;
+  return [...(passed > 0 ? [`${passed} passed`] : []), state, `${notRun} not run this time`].join(' · ');
 }

@@ -60,12 +60,19 @@ export function parseChaosStep(
   return step;
 }
 
+/**
+ * The node that a word stands for. In a session with elections, `leader` and `follower` do, too.
+ * @throws UserError if the session has no roles, or no node has this one
+ */
+export async function nodeFor(word: string, stack: Stack, lesson: Lesson): Promise<string> {
+  if (!ROLES.some((role) => role === word) || stack.services.includes(word)) return word;
+  if (lesson.withoutLeader) throw noRoles(word, stack.services);
+  return word === 'leader' ? (await findLeader(stack, lesson)).node : findFollower(stack);
+}
+
 async function withNodesForRoles(args: readonly string[], stack: Stack, lesson: Lesson): Promise<string[]> {
   const nodes = new Map<string, string>();
-  for (const role of new Set(args.join(' ').match(ROLE))) {
-    const node = role === 'leader' ? (await findLeader(stack, lesson)).node : await findFollower(stack);
-    nodes.set(role, node);
-  }
+  for (const role of new Set(args.join(' ').match(ROLE))) nodes.set(role, await nodeFor(role, stack, lesson));
   return args.map((word) => word.replace(ROLE, (role) => nodes.get(role) ?? role));
 }
 

@@ -127,7 +127,7 @@ const KINDS = {
   /** Nodes in different groups can't reach each other. A node outside the groups can reach all of them. */
   partition: {
     make: (groups: string[][]) => ({ kind: 'partition', groups }),
-    args: 'node1 "node2,node3"',
+    args: '<node> "<node>,..."',
     does: 'stop all messages between groups',
     parse: (typed) => {
       const groups = typed.groups();

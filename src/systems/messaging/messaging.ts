@@ -67,7 +67,7 @@ interface Handled {
   id: string;
   type: string;
   from: string;
-  data?: { n?: number };
+  data?: { n?: number; ms?: number };
 }
 
 /** How many messages a node remembers. If it has handled more, its counter is unknown. */
@@ -111,9 +111,14 @@ function handledTwice({ nodes }: MessagesView): Violation[] {
 
 /** A message whose handling has failed may be handled again, so only those that can't fail count. */
 function repeatedIn(inbox: readonly Handled[]): string | undefined {
-  const ids = inbox.filter((message) => message?.type === 'echo' || isAddition(message)).map(({ id }) => id);
+  const ids = inbox.filter(cannotFail).map(({ id }) => id);
   const copies = [...Map.groupBy(ids, (id) => id).values()];
   return copies.findLast((same) => same.length > 1 && typeof same[0] === 'string')?.[0];
+}
+
+function cannotFail(message: Handled): boolean {
+  if (message?.type === 'slow') return typeof message.data?.ms === 'number';
+  return message?.type === 'echo' || isAddition(message);
 }
 
 function isAddition(message: Handled): boolean {

@@ -81,6 +81,7 @@ export function ClusterView({ live, run }: { live: LiveCluster; run: RunState | 
       <p class="ui-unwritten">{unwrittenWords(model.happenings, now)}</p>
       <BrokenRules violations={violations} />
       {lists.system}
+      {view && model.viewAge && <p class="ui-faint">{model.viewAge}</p>}
       <section>
         <h3>Messages</h3>
         {diagram}

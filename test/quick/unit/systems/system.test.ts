@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import type { NodeView } from '../../../../src/observe/model/node-view.ts';
 import type { ProxyMessage } from '../../../../src/stack/proxy/protocol.ts';
 import { MessageRecord } from '../../../../src/stack/proxy/record.ts';
+import { splitOffTrace } from '../../../../src/stack/split-trace.ts';
 import { ChatProbe } from '../../../../src/systems/chat/rooms.ts';
 import { RaftProbe } from '../../../../src/systems/consensus/status.ts';
 import { messageEvent } from '../../../../src/systems/events.ts';
@@ -208,4 +209,11 @@ test('a replica is called up to date only if a majority has nothing newer and an
   cluster.health.set('node2', { lastLogIndex: 1, commitIndex: 1 });
   expect(await firstRow()).toContain('up to date');
   expect(cluster.asked).toHaveLength(2);
+});
+
+test("a learner's print of an object isn't taken for a trace", () => {
+  const printed = JSON.stringify({ ts: 17, node: 'node2' });
+  const trace = JSON.stringify({ ts: 18, node: 'node2', event: 'state' });
+  expect(parseTrace(printed)).toBeUndefined();
+  expect(splitOffTrace(`stored ${printed}${trace}`)).toEqual([`stored ${printed}`, trace]);
 });

@@ -9,9 +9,11 @@ import type { ClusterEvent } from '../../../../../src/observe/model/events.ts';
 import type { NodeView } from '../../../../../src/observe/model/node-view.ts';
 import { unwrittenWords } from '../../../../../src/observe/model/unwritten.ts';
 import { WorkspaceModel } from '../../../../../src/observe/model/workspace-model.ts';
-import { clientEvent, type MessageEvent } from '../../../../../src/systems/events.ts';
+import { clientEvent, FRAME, type MessageEvent } from '../../../../../src/systems/events.ts';
 import type { SystemView } from '../../../../../src/systems/systems.ts';
+import type { CheckInfo } from '../../../../../src/verify/check.ts';
 import { madeUpFault } from '../../../../support/made-up-events.ts';
+import { BROKEN, madeUpResult, WRONG_FUNCTION } from '../../../../support/outcomes.ts';
 
 const NAMES = ['node1', 'node2', 'node3', 'node4', 'node5'];
 
@@ -269,6 +271,26 @@ test('a tall frame shows the checks and the last messages, including lost ones',
   expect(text).toContain('Checks 0 of 5 passed on live nodes · dsc verify is running');
   expect(text).toContain('… The property of node1');
   expect(text).toMatch(/node1 -> node2 {2}cut {2}RequestVote term=7/);
+});
+
+test("after a function has failed, a frame names it, and doesn't count the other checks as failed", () => {
+  const model = busyModel();
+  const check = (id: string) => ({ id, property: `${id} is right`, hints: ['', ''] }) as unknown as CheckInfo;
+  const notReached = { kind: 'not-judged', reason: 'not-reached', why: '' } as const;
+  const outcomes = { majorityIndex: WRONG_FUNCTION, commits: notReached, elects: BROKEN };
+  const result = madeUpResult(Object.keys(outcomes).map(check), outcomes, { session: 10 });
+  result.results[2]!.impactOf = 'majorityIndex';
+  model.handle({ type: 'verify', at: 7, run: 'r', event: { type: 'finished', result } });
+  const text = renderFrame(model, { width: 80, height: 50, paint: new Chalk({ level: 0 }), keys: [] }).join(
+    '\n',
+  );
+  expect(text).toMatch(/Checks failed · 1 not run this time\n. majorityIndex is right/);
+  expect(text).not.toContain('elects');
+});
+
+test('a chat message that has reached a server has arrived, but might not be delivered', () => {
+  const words = happeningWords(message(1, { method: FRAME, outcome: 'delivered', status: null }));
+  expect(words).toContain('arrived');
 });
 
 test('the list of happenings is bounded, and a message is in it once, even if it was still waiting', () => {

@@ -67,7 +67,7 @@ test('every kind of fault can be typed', () => {
 test.each([
   ['kill', 'chaos-usage', 'dsc chaos kill <node>'],
   ['kill node9', 'unknown-node', 'dsc status shows the nodes.'],
-  ['partition node1', 'chaos-usage', 'dsc chaos partition node1 "node2,node3"'],
+  ['partition node1', 'chaos-usage', 'dsc chaos partition <node> "<node>,..."'],
   ['partition node1 node9', 'unknown-node', 'dsc status shows the nodes.'],
   ['cut node1', 'chaos-usage', 'dsc chaos cut <from> <to>'],
   ['cut node1 node1', 'chaos-usage', 'dsc chaos cut <from> <to>'],
