@@ -13,9 +13,9 @@ picture: 3000
 requests:
   Write: 'POST /command {"key": "n", "value": #}'
 question: >-
-  `node1` is the leader and will be cut off, but a client can still reach it, and writes to it twice. The next leader
-  appends its own first entry and a command, so both logs grow by two. Up to which index do they match, and how can the
-  nodes tell?
+  Every leader begins with an entry that has no command, a no-op. `node1` leads, and commits one write after its no-op.
+  Then it's cut off, but a client can still reach it, and writes to it twice. The next leader appends its own no-op and a
+  command, so both logs grow by two. Up to which index do they match, and how can the nodes tell?
 caption: >-
   `node1` is cut off after its first write. It's still the leader of term 1, so it appends entries 3 and 4, but it can't
   get them to a majority, and its client gets a 504 for each. Meanwhile, `node2` commits its own entries 3 and 4, in term

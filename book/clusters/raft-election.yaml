@@ -8,7 +8,7 @@ picture: 905
 buttons: [isolate node3, heal]
 question: >-
   Three nodes have just started, and none of them is the leader. Each blue arc is an election timer running down. After
-  two seconds, we kill the leader. Will both survivors ask for votes, or only one?
+  two seconds, we kill the leader. What happens to the followers' timers before that, and what happens afterward?
 caption: >-
   All nodes start as followers. `node1`'s timer fires first, so `node1` becomes a candidate in term 1 and asks the others for
   their votes. With its own vote and one more, it has two of three, and becomes the leader. Its heartbeats keep resetting the

@@ -16,7 +16,7 @@ requests:
   Read: GET /roof
 question: >-
   `node1` is the leader, and is about to be cut off. One client writes `straw` to it, and another one writes `slate` to
-  `node2`. Once the network heals, where is `straw` in the log: before `slate`, after it, or nowhere?
+  `node2`. What response does each client get, and which value does a read return once the network heals?
 caption: >-
   `node1` is cut off, but it's still the leader, and accepts `straw`. It can't get the entry to a majority, so its client
   gets a 504, which means "maybe". The other two nodes have elected `node2` in the meantime, and `slate` gets a 200,
