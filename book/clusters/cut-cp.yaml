@@ -14,7 +14,7 @@ requests:
   Read: GET /balance
 question: >-
   `node1` will be cut off. Then Mara writes 80 to it, and Jon writes 70 to `node3`. Right after the network has healed, a
-  client reads the balance from `node1`, which still holds 100. What does `node1` return?
+  client reads the balance from `node1`. What does it get?
 caption: >-
   `node1` can't reach the other owners, so Mara gets a 503, and nothing has happened. `node3` and `node2` are two of three owners,
   and Jon gets a 200. Once the network has healed, `node1` still holds 100. But for a read, it asks the other owners, and
