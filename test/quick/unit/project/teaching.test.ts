@@ -49,6 +49,12 @@ test.for(chapters)('once the checks have run, $page experiments on your own code
   expect(names.filter((name) => transcripts.get(name)!.start.includes('--solution'))).toEqual([]);
 });
 
+// On paper and in the terminal, it's a picture. A live figure says so itself.
+test.for(chapters)("$page doesn't say that a cluster runs in the page", async ({ page }) => {
+  const text = await readFile(packagePath('book/src', page), 'utf8');
+  expect(text.match(/\bin(side)?\s+(this|the)\s+page/g)).toBeNull();
+});
+
 test('the instructions for a transcript have its preparation, its waits, its commands, and the way back', () => {
   const text = '+ npx dsc start session-4 --solution\n+ prepare\n# Wait for it.\n% until it\n$ ask\nanswer\n';
   const transcript = parseTranscript('x', text);
