@@ -33,7 +33,7 @@ export interface CommittedEntry {
 }
 
 /** What screens call a new leader's first entry. */
-export const NO_CHANGE = 'new leader';
+export const NO_CHANGE = 'no-op';
 
 /** How many characters of an entry's change a sentence shows. */
 const CHANGE_LENGTH = 28;

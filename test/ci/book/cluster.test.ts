@@ -346,6 +346,6 @@ test('a figure marks a commit that was lost while the reader jumped ahead', asyn
     5_000,
   );
   expect(model.safetyViolations.map(({ text }) => text).join()).toMatch(
-    /roof=slate .* "new leader" .* node2 had been wiped/,
+    /roof=slate .* "no-op" .* node2 had been wiped/,
   );
 });

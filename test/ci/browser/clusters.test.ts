@@ -99,7 +99,7 @@ describe('a cluster in a page', () => {
 
   test("has room for a new leader's entry", async () => {
     const page = await open(OLD_LEADER);
-    const entry = figure(page).locator('.ui-nodes b', { hasText: 'new leader' }).first();
+    const entry = figure(page).locator('.ui-nodes b', { hasText: 'no-op' }).first();
     expect(await entry.evaluate((words) => words.scrollWidth - words.clientWidth)).toBe(0);
     await page.context().close();
   });

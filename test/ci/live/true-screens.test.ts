@@ -122,7 +122,7 @@ const raft: Case = {
     const entries = [...columns].flatMap(([, position]) => {
       if (Number(position) > log.length) return [];
       const { index, term, command } = log[Number(position) - 1];
-      const words = command ? `${command.key}=${command.value}` : 'new leader';
+      const words = command ? `${command.key}=${command.value}` : 'no-op';
       const misplaced = index === Number(position) ? '' : `, index ${index}`;
       return ` [≠✖]?${words} \\(${term}${misplaced}\\)${Number(position) === commitIndex ? '\\|' : ''}`;
     });

@@ -66,6 +66,11 @@ function raftNode(
   };
 }
 
+test("Raft: an entry without a command isn't labeled like a role", async () => {
+  const node1 = { ...raftNode(0, [[1, 1]]), '/log': [{ index: 1, term: 1, command: null }] };
+  expect((await screenOf('consensus', 9, { node1 })).lines).toContain('node1 3 nobody 0/1 no-op (1)');
+});
+
 test('Raft: different entries are a difference until both are committed', async () => {
   const withCommitIndex = (index: number) =>
     screenOf('consensus', 9, {
@@ -223,7 +228,7 @@ test('a node that replaces a committed entry is named once, and its entries as t
   const claim = (term: number, change?: string) =>
     commitClaim(committedEntry(2, term, change), { node: 'node1' });
   expect(conflictWords(claim(3, 'x=1'), claim(6))).toBe(
-    'node1 committed two entries at index 2: first x=1 (term 3), and later "new leader" (term 6).',
+    'node1 committed two entries at index 2: first x=1 (term 3), and later "no-op" (term 6).',
   );
 });
 
