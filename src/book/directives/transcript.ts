@@ -6,7 +6,8 @@
  * - `+` is preparation, which appears only in the instructions for repeating it. It has to work in every shell, too.
  * - `%` is for `sh`, so readers get the line above it instead. A caption, `(Alice types: hello)`, is shown with the
  *   command's output. A comment, `# Wait until node2 leads.`, is an instruction. Among the shown commands, it appears
- *   in parentheses. Only a wait that's too short for a person to notice needs neither.
+ *   in parentheses. Only a wait that's too short for a person to notice needs neither. Where a command polls, its
+ *   instruction names what to wait for, rather than how long.
  */
 export interface Transcript {
   name: string;

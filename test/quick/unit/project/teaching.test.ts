@@ -42,6 +42,18 @@ test('all that a transcript hides from its readers is waiting', () => {
   expect(hidden.filter(({ command }) => !command.startsWith('until '))).toEqual([]);
 });
 
+// A recording polls for as long as it takes, and "a few seconds" can be too short for a reader who came later.
+test.for([...transcripts.values()])('$name says what to wait for', ({ commands }) => {
+  const vague = commands.filter(({ command, instruction, caption }, index) => {
+    if (!command.startsWith('until ')) return false;
+    const before = commands[index - 1];
+    const isRecovering = before?.shown && /chaos (heal|restart|resume)/.test(before.command);
+    const words = instruction ?? caption;
+    return words ? !/\buntil\b/.test(words) : isRecovering;
+  });
+  expect(vague).toEqual([]);
+});
+
 test.for(chapters)('once the checks have run, $page experiments on your own code', async ({ page }) => {
   const text = await readFile(packagePath('book/src', page), 'utf8');
   const afterVerify = /^## Running the Example$.*?^\$ npx dsc verify$(.*)/ms.exec(text)?.[1] ?? '';
