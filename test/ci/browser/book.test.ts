@@ -2,7 +2,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { drawn, read } from '../../support/read-book.ts';
+import { drawn, PHONE, read } from '../../support/read-book.ts';
 import { BOOK_URL, type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 
 const ELECTION = 'consensus/13-raft-leader-election.html';
@@ -170,6 +170,19 @@ test('on a phone, the menu stays at the top after a jump up the page', async () 
   await jumpTo(2500);
   expect((await page.locator('#mdbook-menu-bar').boundingBox())?.y).toBe(0);
 });
+
+test.each(['data-store/06-replication.html', 'consensus/12-raft-algorithm.html'])(
+  'on a phone, the wide tables in %s show their last column',
+  async (path) => {
+    const { page } = await read(book, path, { viewport: PHONE });
+    await page.evaluate(() => document.fonts.ready);
+    const hidden = await page
+      .locator('.table-wrapper:has(th:nth-child(4)):not(figure *)')
+      .evaluateAll((tables) => tables.map((table) => table.scrollWidth - table.clientWidth));
+    expect(Math.max(...hidden)).toBe(0);
+    await page.context().close();
+  },
+);
 
 describe('the tabs', () => {
   const shown = (page: Page) =>
