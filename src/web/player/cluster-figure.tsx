@@ -102,6 +102,11 @@ export function ClusterFigure(props: Props) {
           More controls
         </Button>
       )}
+      {player.hasEnded && (
+        <Button class="cluster-end" onClick={() => showCaption(figure)}>
+          The end. Read what happened
+        </Button>
+      )}
     </Controls>
   );
   // If the run goes on by itself, the first thing to do is to break it. Otherwise, it's to watch it.
@@ -147,11 +152,12 @@ export function ClusterFigure(props: Props) {
 }
 
 /** Redraws the figure whenever the run moves. @returns the player, and how often it has asked the nodes what they know */
-function usePlayer({ figure, run, announcer, playsAtOnce }: Props, refused: (why: string) => void) {
+function usePlayer({ figure, setup, run, announcer, playsAtOnce }: Props, refused: (why: string) => void) {
   const [, moved] = useChanges();
   const [polls, polled] = useChanges();
   const jumped = () => announcer.say(`At ${(run.now / 1_000).toFixed(2)} seconds: ${describe(run.model)}`);
-  const [player] = useState(() => new Player(run, { moved, polled, jumped, refused }));
+  const ended = () => announcer.say('The end');
+  const [player] = useState(() => new Player(run, setup.end, { moved, polled, jumped, refused, ended }));
   useLayoutEffect(() => {
     // A busy page gets several changes at once.
     new IntersectionObserver((entries) => (player.isVisible = entries.at(-1)!.isIntersecting)).observe(
@@ -170,6 +176,13 @@ function useCaption(figure: HTMLElement, isOver: boolean): void {
   useLayoutEffect(() => {
     if (isOver) figure.querySelector('figcaption details')?.setAttribute('open', '');
   }, [isOver]);
+}
+
+/** On a laptop, the caption opens below the screen. */
+function showCaption(figure: HTMLElement): void {
+  const caption = figure.querySelector('figcaption details');
+  caption?.querySelector('summary')?.focus({ preventScroll: true });
+  caption?.scrollIntoView({ block: 'nearest' });
 }
 
 /** @param props.step `isolate node3` */

@@ -16,7 +16,7 @@ export interface FigureScript {
   settings: Readonly<Record<string, unknown>>;
   /** The moment at which readers begin, virtual ms. */
   begin: number;
-  /** When the story is over and its caption opens, virtual ms. By default, the caption opens only if readers ask. */
+  /** When the story is over, so the run stops and its caption opens, virtual ms. By default, the caption opens only if readers ask. */
   end?: number;
   /** Whether the run begins without the reader. */
   autoplay: boolean;

@@ -37,12 +37,16 @@ interface Listener {
   jumped(): void;
   /** Called with the reason if something can't be done; empty if it was done. */
   refused(why: string): void;
+  /** Called when the run has stopped at the end of its story. */
+  ended(): void;
 }
 
 /** Plays a run at the reader's speed, and does what the reader wants, one thing after the other. */
 export class Player {
   speed: Speed = 'auto';
   isPlaying = false;
+  /** Whether the run has stopped at the end of its story, and hasn't moved since. */
+  hasEnded = false;
   readonly run: ClusterRun;
   readonly #listener: Listener;
   readonly #tasks = new Queue();
@@ -50,11 +54,14 @@ export class Player {
   #isWaiting = false;
   /** Where the current step began, virtual ms. Undefined if the run is to go on. */
   #stepFrom: number | undefined;
+  /** When the story is over, virtual ms. Undefined once the reader has changed it. */
+  #end: number | undefined;
   #lastFrame = 0;
   #polledAt = 0;
 
-  constructor(run: ClusterRun, listener: Listener) {
+  constructor(run: ClusterRun, end: number | undefined, listener: Listener) {
     this.run = run;
+    this.#end = end;
     this.#listener = listener;
   }
 
@@ -91,10 +98,14 @@ export class Player {
     return this.#jump(() => this.run.goTo(moment));
   }
 
-  /** Does something now, without stopping the run. */
+  /** Does something now, without stopping the run. If the story has just ended, the run goes on. */
   async act(command: Command): Promise<void> {
     try {
-      await this.#do(() => this.run.act(command));
+      await this.#do(async () => {
+        await this.run.act(command);
+        this.#end = undefined;
+      });
+      if (this.hasEnded) this.play();
       this.#listener.refused('');
     } catch (error) {
       if (!(error instanceof UserError)) throw error;
@@ -109,6 +120,7 @@ export class Player {
 
   async #jump(go: () => Promise<void>): Promise<void> {
     this.isPlaying = false;
+    this.hasEnded = false;
     await this.#do(go);
     this.#listener.jumped();
   }
@@ -121,6 +133,7 @@ export class Player {
 
   #begin(): void {
     this.isPlaying = true;
+    this.hasEnded = false;
     this.#lastFrame = performance.now();
     this.#listener.moved();
     this.#wait();
@@ -161,19 +174,35 @@ export class Player {
     const isQuick = this.speed === 'auto' && !run.isBusy;
     const automatic = isQuick ? QUICK : SLOW;
     const rate = this.speed === 'auto' ? automatic : this.speed;
-    const to = Math.min(this.#stepEnd, run.now + passed * rate);
+    const end = this.#endAhead;
+    const to = Math.min(this.#stepEnd, end, run.now + passed * rate);
     await run.advance(to, { isBusy: isQuick, withinMs: passed * MAX_TIME_SHARE });
     if (run.now >= this.#stepEnd) this.isPlaying = false;
+    this.#stopAt(end);
   }
 
   /** A whole step at once. */
   async #leap(): Promise<void> {
     const { run } = this;
     const { now } = run;
+    const end = this.#endAhead;
     await run.advance(now + LONGEST_STEP_MS, { stopAfter: now });
     await run.advance(run.lastStop);
     await run.poll();
     if (this.#stepFrom !== undefined) this.isPlaying = false;
+    this.#stopAt(end);
+  }
+
+  #stopAt(end: number): void {
+    if (this.run.now < end) return;
+    this.isPlaying = false;
+    this.hasEnded = true;
+    this.#listener.ended();
+  }
+
+  /** Where the run will stop by itself, virtual ms. From the end of its story, it can go on forever. */
+  get #endAhead(): number {
+    return this.#end !== undefined && this.run.now < this.#end ? this.#end : Number.POSITIVE_INFINITY;
   }
 
   /** When the current step ends, as far as is known, virtual ms. */

@@ -90,6 +90,22 @@ describe('a cluster in a page', () => {
     await page.context().close();
   });
 
+  test('stops at its end, leads to its caption on a laptop, and goes on after a fault', async () => {
+    const page = await open(OLD_LEADER, { viewport: { width: 1366, height: 768 } });
+    const { end } = await readSetup('old-leader');
+    await figure(page).getByLabel('Speed').selectOption('real time');
+    await press(page, 'Run');
+    await press(page, 'The end. Read what happened');
+    const bottom = () => figure(page).evaluate((element) => element.getBoundingClientRect().bottom);
+    await expect.poll(bottom).toBeLessThanOrEqual(768);
+    await someFrames(page);
+    expect(await seconds(page)).toBe(end! / 1_000);
+    await press(page, 'Kill node3');
+    await expect.poll(() => seconds(page)).toBeGreaterThan(end! / 1_000);
+    expect(await figure(page).locator('.cluster-end').count()).toBe(0);
+    await page.context().close();
+  });
+
   test('tells its ending earlier if the reader asks', async () => {
     const page = await open(OLD_LEADER);
     await figure(page).getByText('What happens', { exact: true }).click();
