@@ -9,8 +9,11 @@ import { MadeUpEngine } from './made-up-engine.ts';
 import type { StatusOutput } from './outputs.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
-/** @param options what follows `dsc start` */
-async function startNodes(course: string, options: string) {
+/**
+ * Starts nodes, which the caller has to stop.
+ * @param options what follows `dsc start`
+ */
+export async function startNodes(course: string, options: string) {
   /** @param command the words after `dsc`, separated by spaces */
   const run = (command: string) => dsc(command.split(' '), course);
   const status = async () => json<StatusOutput>(await run('status --json'));
@@ -47,5 +50,12 @@ export async function madeUpNodes(options: string, existing?: MadeUpEngine) {
     const { CLUSTER_ID: cluster } = Object.fromEntries(Env.map((pair) => pair.split('=')));
     respond(node, (_, response) => response.end(JSON.stringify({ id: node, cluster, ...fields() })));
   };
-  return { ...nodes, engine, containerOf, respond, report };
+  // Volumes have no content here, so a label stands in for it.
+  for (const labels of engine.volumes.values()) labels.content = 'mine';
+  /** The nodes whose disks haven't been deleted since the start. */
+  const withData = () =>
+    [...engine.volumes]
+      .flatMap(([name, { content }]) => (content && /_(\w+)-data$/.exec(name)?.[1]) || [])
+      .sort();
+  return { ...nodes, engine, containerOf, respond, report, withData };
 }

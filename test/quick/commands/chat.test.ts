@@ -1,0 +1,71 @@
+import { expect, test } from 'vitest';
+import { startCommand } from '../../support/running-command.ts';
+import { madeUpNodes, sharedNodes } from '../../support/running-nodes.ts';
+
+const { course, run } = await sharedNodes(7);
+
+const chat = (options: string) => startCommand(`chat ${options}`, course, { isTTY: false });
+
+test('people in a room see each other come, talk, and go, and another room sees none of it', async () => {
+  const alice = chat('--user alice --room garden');
+  const bob = chat('--user bob --room garden --node chat2');
+  const carol = chat('--user carol --room attic');
+  await expect.poll(alice.output).toContain('bob is here');
+  await expect.poll(carol.output).toContain('you are in "attic"');
+
+  alice.press(' \nhello\x07there\n');
+  await expect.poll(bob.output).toContain('#1 alice: hello there');
+  bob.interrupt();
+  expect(await bob.exitCode).toBe(0);
+  await expect.poll(alice.output).toContain('bob is gone');
+  expect(carol.output()).not.toContain('alice');
+});
+
+test("a program's input is all sent before the command ends, and --json prints each event", async () => {
+  const program = chat('--user program --room hall --json');
+  program.press('one\ntwo\n');
+  program.endInput();
+  expect(await program.exitCode).toBe(0);
+  const events = program
+    .output()
+    .split('\n')
+    .filter((line) => line.startsWith('{'))
+    .map((line) => JSON.parse(line));
+  expect(events.filter(({ event }) => event === 'message')).toMatchObject([
+    { userId: 'program', sequenceNumber: 1, content: 'one' },
+    { userId: 'program', sequenceNumber: 2, content: 'two' },
+  ]);
+});
+
+test('--node chooses the server, and what you say during its outage arrives after its restart', async () => {
+  // The sequencer of this room is chat1.
+  await run('chaos kill chat2');
+  const alice = chat('--user alice --room cellar');
+  const bob = chat('--user bob --room cellar --node chat2');
+  await expect.poll(alice.output).toContain('you are in "cellar"');
+  await expect.poll(bob.output).toContain('disconnected');
+  bob.press('anyone there?\n');
+  await expect.poll(bob.output).toContain('"anyone there?" is waiting');
+
+  await run('chaos restart chat2');
+  await expect.poll(alice.output).toContain('#1 bob: anyone there?');
+});
+
+test.for([
+  ['an unknown server', '--user ann --room garden --node chat9', 'This stack has chat1, chat2.'],
+  ['a missing room', '--user ann', '--room'],
+  ["a name that's too long", `--user ${'a'.repeat(129)} --room garden`, 'Choose a name'],
+] as const)('%s is explained', async ([, options, advice]) => {
+  expect(await run(`chat ${options}`)).toMatchObject({
+    exitCode: 2,
+    stderr: expect.stringContaining(advice),
+  });
+});
+
+test('in a session without a chat, it says where the chat begins', async () => {
+  const store = await madeUpNodes('3');
+  expect(await store.run('chat --user ann --room garden')).toMatchObject({
+    exitCode: 2,
+    stderr: expect.stringContaining('dsc start session-6'),
+  });
+});
