@@ -104,6 +104,8 @@ test('"leader" and "follower" stand for the nodes that have those roles in the l
   report('node2', () => ({ role: 'follower', term: 2 }));
   report('node3', () => ({ role: 'leader', term: 2 }));
   expect((await run('chaos lose-reply leader follower')).stdout).toContain('from node3 to node2');
+  // The leader still has a majority.
+  expect(json<ChaosOutput>(await run('chaos partition node1 node2,node3 --json')).election).toBeUndefined();
   expect(json<ChaosOutput>(await run('chaos isolate follower --json')).election).toBeUndefined();
   expect(json<ChaosOutput>(await run('chaos isolate leader --json')).election).toMatchObject({
     oldLeader: { node: 'node3', term: 2 },
@@ -134,9 +136,20 @@ test('without a majority, kill-leader kills no one, and says which node to bring
   expect(await faults()).toHaveLength(2);
 });
 
+test('if no one is elected, kill-leader names the fault that might be in the way', async () => {
+  const { run } = await madeUpNodes('8');
+  await run('chaos isolate node2');
+  expect(await run('chaos kill-leader')).toMatchObject({
+    exitCode: 5,
+    stderr: expect.stringMatching(/No node was elected.*node2 isolated.*dsc chaos heal/s),
+  });
+});
+
 test("in the queue, kill-leader kills the broker, and then a node that's still running", async () => {
   const { run } = await madeUpNodes('2');
-  expect((await run('chaos kill-leader')).stdout).toMatch(/^broker was killed/);
+  expect((await run('chaos kill-leader')).stdout).toMatch(
+    /^broker was killed.*every task.*session-2 --solution/s,
+  );
   expect((await run('chaos kill-leader')).stdout).toMatch(/^worker1 was killed.*broker is already down/s);
 });
 

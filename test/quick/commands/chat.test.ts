@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { startCommand } from '../../support/running-command.ts';
+import { KEYS, startCommand } from '../../support/running-command.ts';
 import { madeUpNodes, sharedNodes } from '../../support/running-nodes.ts';
 
 const { course, run } = await sharedNodes(7);
@@ -35,6 +35,13 @@ test("a program's input is all sent before the command ends, and --json prints e
     { userId: 'program', sequenceNumber: 1, content: 'one' },
     { userId: 'program', sequenceNumber: 2, content: 'two' },
   ]);
+});
+
+test('in a terminal, there is a prompt, and Ctrl-C leaves the room', async () => {
+  const dan = startCommand('chat --user dan --room kitchen', course);
+  await expect.poll(dan.output).toMatch(/you are in "kitchen".*dan> /s);
+  dan.press(KEYS.ctrlC);
+  expect(await dan.exitCode).toBe(0);
 });
 
 test('--node chooses the server, and what you say during its outage arrives after its restart', async () => {

@@ -50,6 +50,13 @@ test('status shows the settings that were changed, and for which nodes', async (
   expect((await status()).settings.node1).toEqual({ MODE: 'ap' });
 });
 
+test('commands say if the nodes run our solution', async () => {
+  const { run } = await madeUpNodes('3 --solution');
+  const note = 'The nodes run our solution. To run your code: dsc start session-3';
+  expect((await run('status')).stdout).toContain(note);
+  expect((await run('chaos restart node2')).stderr).toContain(note);
+});
+
 test("commands say which nodes don't have the last edit, until a restart loads it", async () => {
   const { course, run, status } = await madeUpNodes('1');
   await appendFile(join(course, 'typescript/messaging/retry.ts'), '// An edit.\n');

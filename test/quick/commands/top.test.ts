@@ -4,7 +4,10 @@ import { sharedNodes } from '../../support/running-nodes.ts';
 
 const { course, run, faults } = await sharedNodes(1);
 
-afterEach(async () => void (await run('chaos heal')));
+afterEach(async () => {
+  await run('chaos heal');
+  await run('chaos restart');
+});
 
 async function openTop() {
   const top = startCommand('top', course);
@@ -76,9 +79,11 @@ test('without a terminal, top prints a line for each event, and with --json, a l
   await expect.poll(plain.output).toContain('node3: running');
   await expect.poll(events).toContainEqual(expect.objectContaining({ type: 'nodes' }));
 
-  await run('call node2 POST /send to=node3 type=echo data=hi');
-  await expect.poll(plain.output).toContain('node2 -> node3');
+  // top might not be listening to the proxy yet, so each try sends another message.
+  const afterSending = (look: () => unknown) => () =>
+    run('call node2 POST /send to=node3 type=echo data=hi').then(look);
+  await expect.poll(afterSending(plain.output)).toContain('node2 -> node3');
   await expect
-    .poll(events)
+    .poll(afterSending(events))
     .toContainEqual(expect.objectContaining({ type: 'message', from: 'node2', to: 'node3' }));
 });
