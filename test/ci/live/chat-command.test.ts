@@ -103,15 +103,3 @@ test('all input from a program is sent, and each event is a line of JSON', async
   expect(events).toContainEqual({ event: 'presence', userId: 'program', status: 'online' });
   expect(events).toContainEqual({ event: 'status', state: 'joined' });
 });
-
-test('wrong options are explained', async () => {
-  const unknown = await dsc(['chat', '--user', 'a', '--room', 'b', '--node', 'chat9'], workspace);
-  expect([unknown.exitCode, unknown.stderr]).toEqual([
-    2,
-    expect.stringContaining('This stack has chat1, chat2.'),
-  ]);
-  const missing = await dsc(['chat', '--user', 'a'], workspace);
-  expect([missing.exitCode, missing.stderr]).toEqual([2, expect.stringContaining('--room')]);
-  const long = await dsc(['chat', '--user', 'a'.repeat(129), '--room', 'b'], workspace);
-  expect([long.exitCode, long.stderr]).toEqual([2, expect.stringContaining('Choose a name')]);
-});

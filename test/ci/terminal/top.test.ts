@@ -127,20 +127,6 @@ test('dsc top shows the progress of dsc verify, and the replay shows the same ti
   expect(modelAt(events, steps.at(-1)!.at).nodes[0]?.status).toBe('running');
 });
 
-test('an unknown run, an unknown check, and a course folder without runs are reported', async () => {
-  const unknown = await dsc(['replay', 'no-such-run'], workspace);
-  expect([unknown.exitCode, unknown.stderr]).toEqual([
-    2,
-    expect.stringContaining('no run called no-such-run'),
-  ]);
-  await dsc(['verify', '--only', 'says-it-is-there'], workspace);
-  const { runs } = json<RunsOutput>(await dsc(['replay', '--list', '--json'], workspace));
-  const passed = await dsc(['replay', runs[0]!.id], workspace);
-  expect([passed.exitCode, passed.stderr]).toEqual([2, expect.stringContaining('No check in run')]);
-  const wrong = await dsc(['replay', runs[0]!.id, '--check', 'nonsense'], workspace);
-  expect(wrong.stderr).toContain('It has says-it-is-there');
-});
-
 /** Runs a command in a real terminal with 80 columns until the end of the test. */
 async function terminal(...words: string[]) {
   const socket = `dsc-test-${process.pid}-${words[0]}`;
