@@ -1,0 +1,168 @@
+/** The loop's steps after a pass, and what Enter does to the nodes' data. */
+import { appendFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { beforeEach, expect, test, vi } from 'vitest';
+import { currentActivity } from '../../../src/cli/loop/after-pass.ts';
+import { runDsc } from '../../../src/cli/loop/foreground.ts';
+import { readProgress } from '../../../src/course/workspace/progress.ts';
+import { findTarget } from '../../../src/session/session-target.ts';
+import { codeVersion } from '../../../src/stack/code-version.ts';
+import { writePassedCode } from '../../../src/stack/passed-code.ts';
+import { atKeyboard, KEYS } from '../../support/at-keyboard.ts';
+import { courseWithData } from '../../support/course-with-data.ts';
+import { dsc, json } from '../../support/dsc.ts';
+import { madeUpTerminal } from '../../support/made-up-terminal.ts';
+import type { StatusOutput } from '../../support/outputs.ts';
+import { letChecksPass } from '../../support/passing-checks.ts';
+
+// The real one starts a process in the test runner's own terminal.
+vi.mock('../../../src/cli/loop/foreground.ts', async (original) => ({
+  ...(await original()),
+  runDsc: vi.fn(),
+}));
+
+// No check runs here, so nothing needs threads.
+vi.mock('../../../src/verify/pool/workers.ts');
+
+const RING = 'typescript/store/partitioned/ring.ts';
+
+const commandsRun = () => vi.mocked(runDsc).mock.calls.map(([words]) => words.join(' '));
+const stepsDone = async (course: string) => (await readProgress(course)).sessions[3]!.stepsDone;
+const status = async (course: string) => json<StatusOutput>(await dsc(['status', '--json'], course));
+
+beforeEach(() => {
+  vi.mocked(runDsc).mockReset().mockResolvedValue(0);
+});
+
+/** Opens the loop on code that passes. */
+async function afterPass(course: string) {
+  letChecksPass();
+  const loop = atKeyboard([], course);
+  await loop.shows('Steps:');
+  /** Takes the step, and returns what it printed. */
+  const enter = async () => {
+    loop.press(KEYS.enter);
+    await loop.shows('Press Enter to continue.');
+    const printed = loop.screen();
+    loop.press(KEYS.enter);
+    await expect.poll(loop.screen).not.toContain('Press Enter to continue.');
+    return printed;
+  };
+  return { ...loop, enter };
+}
+
+test('Enter restarts nodes that run earlier code, and keeps their data, as it says', async () => {
+  const { course, hasData } = await courseWithData();
+  const { home, code } = await findTarget(course);
+  const earlier = await codeVersion(code.typescript);
+  await appendFile(join(course, RING), '// edited\n');
+  // The earlier code has passed, too, so the data isn't suspect.
+  await writePassedCode(home, 3, [earlier]);
+  const { shows, enter } = await afterPass(course);
+  await shows('Enter first restarts your nodes with your latest code. They keep their data.');
+  await enter();
+  expect(hasData()).toBe(true);
+  expect((await status(course)).oldCode).toEqual([]);
+});
+
+test("Enter deletes data that code which hadn't passed has run on, as it says", async () => {
+  const { course, hasData } = await courseWithData();
+  await appendFile(join(course, RING), '// fixed\n');
+  const { shows, enter } = await afterPass(course);
+  await shows("Enter first deletes your nodes' data");
+  expect(hasData()).toBe(true);
+  expect(await enter()).toContain('with empty data');
+  expect(hasData()).toBe(false);
+});
+
+test("Enter keeps data that has become suspect since the step's text was shown", async () => {
+  const { course, hasData } = await courseWithData();
+  await appendFile(join(course, RING), '// fixed\n');
+  const target = await findTarget(course);
+  const { context } = madeUpTerminal(course);
+  const step = await currentActivity(target, 0, context);
+  await writePassedCode(target.home, 3, [await codeVersion(target.code.typescript)]);
+  await step.enter!.run(context);
+  expect(hasData()).toBe(true);
+});
+
+test('Enter undoes faults, and keeps the data', async () => {
+  const { course, hasData } = await courseWithData();
+  await dsc(['chaos', 'kill', 'node2'], course);
+  await dsc(['chaos', 'isolate', 'node3'], course);
+  const { enter } = await afterPass(course);
+  expect(await enter()).toContain('any faults are undone');
+  const { nodes, faults } = await status(course);
+  expect(nodes[1]!.state.status).toBe('running');
+  expect(faults).toEqual([]);
+  expect(hasData()).toBe(true);
+});
+
+test("Enter replaces nodes that run our solution with the learner's, as it says", async () => {
+  const { course } = await courseWithData('--solution');
+  const { shows, enter } = await afterPass(course);
+  await shows('Enter first replaces the running nodes with empty ones');
+  await enter();
+  expect((await status(course)).code).toBe('yours');
+});
+
+test('a step is done once its commands succeed, and the arrows skip a step or go back', async () => {
+  const { course } = await courseWithData();
+  const { shows, press, enter } = await afterPass(course);
+  vi.mocked(runDsc).mockResolvedValueOnce(1);
+  await enter();
+  expect(commandsRun()).toEqual(['call node1 PUT /apple value=red']);
+  expect(await stepsDone(course)).toBeUndefined();
+
+  await enter();
+  expect(commandsRun().at(-1)).toBe('call node2 GET /_owner/apple');
+  await shows('[break it]');
+  press(KEYS.right);
+  await shows('[quiz]');
+  await enter();
+  expect(commandsRun().at(-1)).toBe('quiz');
+  await shows('[on call]');
+  await enter();
+  expect(commandsRun().at(-1)).toBe('oncall session-3');
+  expect(await stepsDone(course), "the incident isn't solved").toBe(3);
+
+  for (const step of ['[quiz]', '[break it]']) {
+    press(KEYS.left);
+    await shows(step);
+  }
+  press(KEYS.right);
+  await shows('[quiz]');
+  expect(await stepsDone(course), 'going back loses nothing').toBe(3);
+
+  for (const step of ['[on call]', 'Enter start session 4']) {
+    press(KEYS.right);
+    await shows(step);
+  }
+  await enter();
+  expect(commandsRun().at(-1)).toBe('start session-4');
+});
+
+test('the loop reuses a pass until the code changes, or the learner presses c', async () => {
+  const { course } = await courseWithData();
+  const verify = letChecksPass();
+  const visit = async () => {
+    const loop = atKeyboard([], course);
+    await loop.shows('Steps:');
+    return loop;
+  };
+  const quit = async ({ press, ended }: ReturnType<typeof atKeyboard>) => {
+    press('q');
+    await ended;
+  };
+
+  await quit(await visit());
+  const second = await visit();
+  expect(verify).toHaveBeenCalledTimes(1);
+  second.press('c');
+  await expect.poll(() => verify).toHaveBeenCalledTimes(2);
+  await quit(second);
+
+  await appendFile(join(course, RING), '// edited\n');
+  await quit(await visit());
+  expect(verify).toHaveBeenCalledTimes(3);
+});
