@@ -1,9 +1,11 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { keepResults } from '../../../src/session/saved-results.ts';
 import { courseMidway, passedAt, startedAt } from '../../support/course-midway.ts';
 import { dsc, json } from '../../support/dsc.ts';
-import type { ListOutput } from '../../support/outputs.ts';
+import { BROKEN, PASSED } from '../../support/outcomes.ts';
+import type { ListOutput, SessionOutput } from '../../support/outputs.ts';
 
 test("list shows each session's progress, and counts its incident's hints", async () => {
   const { course } = await courseMidway();
@@ -55,4 +57,18 @@ test.each(['dsc.json', 'dsc-progress.jsonl'])("list works if an incident's %s is
     exitCode: 0,
     stdout: expect.stringMatching(/ts and py +5 +3 /),
   });
+});
+
+test("list with a session shows that session's last results, and how to get there", async () => {
+  const { course } = await courseMidway();
+  const hints = ['', ''] as const;
+  await keepResults(course, 1, [{ id: 'bad-day', outcome: BROKEN, hints }], true);
+  await keepResults(course, 1, [{ id: 'adds-up', outcome: PASSED, hints }], false);
+  await keepResults(course, 3, [{ id: 'bad-day', outcome: PASSED, hints }], true);
+
+  const { stdout } = await dsc(['list', '1'], course);
+  expect(stdout).toMatch(/✔ adds-up.*✖ bad-day.*Next: .*dsc start session-1$/s);
+  expect((await dsc(['list', '3'], course)).stdout).toMatch(/✔ bad-day.*Next: npx dsc$/s);
+  const { checks } = json<SessionOutput>(await dsc(['list', '1', '--json'], course));
+  expect(checks.at(-1)).toMatchObject({ id: 'bad-day', verdict: 'fail' });
 });

@@ -5,11 +5,12 @@ import { bookCommand } from '../../../src/cli/output/book-command.ts';
 import { rightLetter } from '../../../src/course/lessons/quiz.ts';
 import { loadChapters } from '../../../src/course/lessons/read-chapters.ts';
 import { availableSessions } from '../../../src/course/lessons/sessions.ts';
-import { updateProgress } from '../../../src/course/workspace/progress.ts';
+import { readProgress, updateProgress } from '../../../src/course/workspace/progress.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { keepResults } from '../../../src/session/saved-results.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { loadChecks } from '../../../src/verify/load-checks.ts';
+import { answerWith, atKeyboard } from '../../support/at-keyboard.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { PASSED } from '../../support/outcomes.ts';
 import type { ListOutput, QuizOutput, StartOutput } from '../../support/outputs.ts';
@@ -142,4 +143,33 @@ test('with colors, code is highlighted', async () => {
   const { stdout } = await dsc(['book', 'chapter-1', '--terminal'], await temporaryFolder(), env);
   // biome-ignore lint/suspicious/noControlCharactersInRegex: escape sequences begin with one
   expect(stdout).toMatch(/\x1b\[\d+m(const|return)\x1b/);
+});
+
+test("in the terminal, a chapter has the folder's language, and leaves out the code that the learner writes", async () => {
+  const { stdout } = await dsc(['book', 'chapter-2', '--terminal'], await inSession8());
+  expect(stdout).toContain('backoff_ms');
+  expect(stdout).not.toContain('def backoff_ms');
+});
+
+test("in a terminal, the quiz asks the session's open chapters, explains each answer, and saves the scores", async () => {
+  const workspace = await inSession8();
+  const [first, second] = (await loadChapters()).slice(11, 13);
+  const right = first!.quiz.map((question) => `${rightLetter(question)}) `);
+  const wrong = second!.quiz.map((question) => (rightLetter(question) === 'a' ? 'b) ' : 'a) '));
+  answerWith(...right, ...wrong);
+  const { ended, screen } = atKeyboard(['quiz'], workspace);
+  expect(await ended).toBe(0);
+  expect(screen().match(/✖/g)).toHaveLength(wrong.length);
+  expect((await readProgress(workspace)).quizzes).toEqual({
+    '11-what-is-consensus': { right: 2, of: 6 },
+    [first!.name]: { right: right.length, of: right.length },
+    [second!.name]: { right: 0, of: wrong.length },
+  });
+});
+
+test('a better result replaces an earlier one, and answers can be in capitals, with commas', async () => {
+  const workspace = await inSession8();
+  const { name, quiz } = (await loadChapters())[10]!;
+  await dsc(['quiz', 'chapter-11', '--answers', quiz.map(rightLetter).join(', ').toUpperCase()], workspace);
+  expect((await readProgress(workspace)).quizzes[name]).toEqual({ right: quiz.length, of: quiz.length });
 });
