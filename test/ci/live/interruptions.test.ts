@@ -161,16 +161,16 @@ test("if code doesn't start, start and verify report the file, line, and message
   await appendFile(join(workspace, 'typescript', 'messaging', 'inbox.ts'), '\nconst x = ;\n');
   const error =
     /typescript\/messaging\/inbox\.ts:\d+:11\n {2}SyntaxError: Expression expected\n\n.* const x = ;\n/;
-  const others = 'node2 and node3 have the same problem.';
+  const title = "Your code doesn't load.";
   const verified = await dsc(['verify'], workspace);
   expect(verified.exitCode).toBe(1);
   expect(verified.stdout).toMatch(error);
-  expect(verified.stdout).toContain("Your code doesn't load.");
+  expect(verified.stdout).toContain(title);
   expect(verified.stdout).not.toMatch(/node:internal|Timeline|Hint|To write/);
   const again = await dsc(START, workspace);
   expect(again.exitCode).toBe(1);
   expect(again.stderr).toMatch(error);
-  expect(again.stderr).toContain(others);
+  expect(again.stderr).toContain(title);
 });
 
 test('verify can report as JUnit and JSON, and the same seed gives the same checks', async () => {

@@ -27,11 +27,10 @@ test.each([
   [['hint', check!.id]],
   [['book', '99']],
   [['verify', '--runtime', 'nothing']],
-  [['book', 'docker-setup', '--terminal']],
+  [['book', 'commands', '--terminal']],
 ])('dsc %j wraps its text at 50 columns, but not in a pipe', async (words) => {
   const workspace = await createWorkspace(await temporaryFolder(), ['typescript']);
-  const terminal = dscInTerminal(words, workspace, COLUMNS);
-  terminal.type('q'); // Quits the pager.
+  const terminal = dscInTerminal(words, workspace, COLUMNS, { PAGER: '' });
   const { all } = await terminal.ended;
   expect(all).not.toBe('');
   expect(tooLong(all!)).toEqual([]);

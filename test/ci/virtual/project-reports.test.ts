@@ -51,7 +51,7 @@ test.each([
   {
     other: 'a stub',
     stage: 'follows-a-heartbeat',
-    report: /Error +node1 printed Error: oops.*Write +onTerm/s,
+    report: /Error +node1 printed Error: oops\n +Where +\S+protocol\.ts.*not implemented: onTerm/s,
   },
 ])("an exception isn't hidden behind $other", async ({ stage, report }) => {
   const { course, program } = await projectFolder(4, 'typescript');
