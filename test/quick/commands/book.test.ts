@@ -42,6 +42,16 @@ test('--port says where to serve the book, and --no-open only prints the address
   expect(await findServer(course)).toBeUndefined();
 });
 
+test('--port counts even if the book is already being served', async () => {
+  const course = await courseIn(await temporaryFolder(), '3');
+  atKeyboard(['book'], course);
+  await expect.poll(() => findServer(course)).toBeDefined();
+  const [port] = await freePorts(1);
+  const second = atKeyboard(['book', '--port', String(port)], course);
+  await second.shows(/The book: /);
+  expect(second.screen()).toContain(`:${port}/`);
+});
+
 test("--build builds the book, and doesn't serve it", async () => {
   const { ended, screen } = atKeyboard(['book', '--build'], await temporaryFolder());
   expect(await ended).toBe(0);

@@ -95,7 +95,8 @@ test('--jobs grades several learners at once, even on one CPU', async () => {
 
 test("another session's and an incident's reports have their own folders, and missing points mean exit code 5", async () => {
   const { cwd, grade } = await smallClass({ 'cy/notes.txt': '' });
-  expect((await grade('2 cy')).exitCode).toBe(5);
+  expect((await grade('1 class/ann cy')).exitCode).toBe(5);
+  await grade('2 cy');
   await grade('2 cy --oncall');
   for (const folder of ['session-2', 'on-call-session-2'])
     expect(existsSync(join(cwd, 'grades', folder, 'grades.csv')), folder).toBe(true);

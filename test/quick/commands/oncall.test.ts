@@ -80,10 +80,12 @@ test("oncall takes the current session's ticket, and keeps the learner's scenari
   }
 });
 
-test("--lang chooses the incident's language, which it then keeps", async () => {
+test("--lang chooses the incident's language, which it keeps until the next --lang", async () => {
   const course = await courseIn(await temporaryFolder(), '1');
   expect(json<VerifyOutput>(await dsc(['oncall', '--lang', 'py', '--json'], course)).languages).toEqual([
     'python',
   ]);
   expect(json<VerifyOutput>(await dsc(['oncall', '--json'], course)).languages).toEqual(['python']);
+  const changed = await dsc(['oncall', '--lang', 'ts', '--json'], course);
+  expect(json<VerifyOutput>(changed).languages).toEqual(['typescript']);
 });

@@ -33,10 +33,10 @@ test('answers are graded and explained, and the best result is kept', async () =
   const [first] = await loadChapters();
   const right = first!.quiz.map(rightLetter).join('');
   const wrong = right.replace(/^./, (letter) => (letter === 'a' ? 'b' : 'a'));
-  const marked = await dsc(['quiz', 'chapter-1', '--answers', right], workspace);
-  expect(marked.stdout).toContain(`${right.length} of ${right.length} right.`);
-  const worse = json(await dsc(['quiz', 'chapter-1', '--answers', wrong, '--json'], workspace));
-  expect(worse).toMatchObject({ right: right.length - 1, of: right.length });
+  const best = json(await dsc(['quiz', 'chapter-1', '--answers', right, '--json'], workspace));
+  expect(best).toMatchObject({ right: right.length, of: right.length });
+  const worse = await dsc(['quiz', 'chapter-1', '--answers', wrong], workspace);
+  expect(worse.stdout).toContain(`${right.length - 1} of ${right.length} right.`);
   const { quizzes } = json<ListOutput>(await dsc(['list', '--json'], workspace));
   expect(quizzes).toEqual({ '01-what-is-ds': { right: right.length, of: right.length } });
 });

@@ -1,3 +1,4 @@
+import { cp } from 'node:fs/promises';
 import { expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { courseIn } from '../../support/course-folder.ts';
@@ -55,6 +56,14 @@ test('--check shows another failure', async () => {
     run: (await runIds()).failed,
     check: { id: 'lost-response' },
   });
+});
+
+test('--check finds the latest run in which that check failed', async () => {
+  const copy = await temporaryFolder();
+  await cp(course, copy, { recursive: true, verbatimSymlinks: true });
+  await dsc(['verify', '--simulated', '--only', 'one-id'], copy);
+  const shown = json<ReplayOutput>(await dsc(['replay', '--check', 'lost-response', '--json'], copy));
+  expect(shown.run).toBe((await runIds()).failed);
 });
 
 test("a run's id chooses that run, even if nothing failed in it", async () => {
