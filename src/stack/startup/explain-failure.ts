@@ -46,7 +46,7 @@ export async function explainExit(
   if (printed.length === 0) {
     const place = code && (await exitIn(code));
     const call = place && { error: { message: 'This might have made it exit.', place } };
-    return { ...exited, what: `${how}, and printed nothing`, ...call };
+    return { ...exited, what: `${how}, and printed nothing`, isSilentExit: true, ...call };
   }
   const { fix } = code ? await knownCause(printed.at(-1)!, code, undefined) : {};
   return { ...exited, printed, ...(fix && { fix }) };

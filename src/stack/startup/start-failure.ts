@@ -11,6 +11,8 @@ export interface StartFailure {
   what: string;
   /** The error in its code, if it printed one. */
   error?: CodeError;
+  /** Set if it printed none, and `error` is only a line that ends a program. */
+  isSilentExit?: true;
   /** For a running node: dsc's request, and the response. */
   healthCheck?: { request: string; reason: string; responded?: boolean };
   /** Set if nothing went wrong in the program: it just ended, or doesn't serve /health yet. */
@@ -31,8 +33,8 @@ export interface FoldedFailure {
 }
 
 /** Whether the node stopped at an error in its code, so that it doesn't matter which node it is. */
-export function isLoadFailure({ error, healthCheck }: StartFailure): boolean {
-  return error !== undefined && !healthCheck;
+export function isLoadFailure({ error, healthCheck, isSilentExit }: StartFailure): boolean {
+  return error !== undefined && !healthCheck && !isSilentExit;
 }
 
 /** An error and its place in one line. */

@@ -1,4 +1,4 @@
-import { readFile, writeFile } from 'node:fs/promises';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
@@ -48,15 +48,22 @@ test("a renamed function isn't judged, and dsc list says so, too", async () => {
   const course = await solvedCourse();
   const file = join(course, 'typescript/messaging/retry.ts');
   await writeFile(file, (await readFile(file, 'utf8')).replaceAll('backoffMs', 'pauseMs'));
-  const { stdout, exitCode } = await dsc([...VERIFY, '--simulated'], course);
+  const { stdout, exitCode } = await dsc(
+    ['verify', '1', '--only', 'backoffMs,adds-up', '--simulated'],
+    course,
+  );
   expect(exitCode).toBe(ExitCode.inconclusive);
-  expect(stdout).toMatch(/Not judged\s+backoffMs: .*has no backoffMs/);
+  expect(stdout).toMatch(/Not judged\s+backoffMs: .*doesn't export backoffMs/);
   const { checks } = json<SessionOutput>(await dsc(['list', '1', '--json'], course));
-  expect(checks[0]).toMatchObject({ verdict: null, why: expect.stringContaining('has no backoffMs') });
+  expect(checks[0]).toMatchObject({
+    verdict: null,
+    why: expect.stringContaining("doesn't export backoffMs"),
+  });
 });
 
 test('--simulated names the command that completes it, and only that one passes the session', async () => {
   const course = await solvedCourse();
+  await mkdir(join(course, '.dsc'), { recursive: true });
   await rememberRuntime(course, 'process');
   const passedAt = async () => (await readProgress(course)).sessions[1]?.passedAt;
   const { stdout, exitCode } = await dsc(['verify', '1', '--simulated'], course);

@@ -169,7 +169,7 @@ describe.each(['ts', 'py'] as const)('start and verify report a mistake in %s im
     const expectToldIn = (output: string) => {
       expect(output).toContain(message);
       expect(output).toContain(`${name}:${first ? 1 : lines.length}:`);
-      const [, code = '', carets = ''] = /│ (.*)\n.*│ ( *\^+)\n/.exec(output)!;
+      const [, code = '', carets = ''] = /│ (.*)\n.*│ ( *\^+)$/m.exec(output)!;
       expect(code.slice(carets.indexOf('^'))).toContain(underlined);
       expect(output).toContain(fix);
       expect(output).not.toMatch(/node:internal|<frozen|Timeline|Hint/);
