@@ -68,7 +68,7 @@ test("with --every, a request doesn't wait for the response to the one before it
   });
   expect(await run('call node2 GET /slow --every 1ms')).toMatchObject({
     exitCode: 2,
-    stderr: expect.stringContaining('--every needs --repeat'),
+    stderr: expect.stringContaining('--every works only with --repeat'),
   });
 });
 

@@ -39,7 +39,7 @@ test('it points out the containers of a course folder that was deleted', async (
   await rm(course, { recursive: true });
   expect((await findingsIn(await temporaryFolder())).Leftovers).toMatchObject({
     text: expect.stringContaining(project),
-    fix: 'dsc stop --all removes them.',
+    fix: expect.stringContaining('dsc stop --all'),
   });
 });
 

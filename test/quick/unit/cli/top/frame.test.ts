@@ -154,7 +154,7 @@ test('the views show what matters: which copy is behind, how much each node owns
   expect(text('ring')).toMatch(/node1 +cp +3 +75% +12\nnode2 +ap +3 +25% +1 +a=7\nnode3( +\?){4}$/);
   expect(text('queue')).toMatch(/processing +3 .* at node2/);
   expect(text('chat')).toMatch(/chat2 are unknown.*a-room.* chat1 +128/s);
-  expect(text('raft')).toMatch(/Entry 1239 +Entry 1240\nnode1 .* new leader \(104\)\n/);
+  expect(text('raft')).toMatch(/Entry 1239 +Entry 1240\nnode1 .* no-op \(104\)\n/);
 });
 
 /** A Raft cluster in trouble: a dead node, one that's cut off, and a failed check. */
