@@ -4,7 +4,7 @@ import inquirer from 'inquirer';
 import { expect, onTestFinished, vi } from 'vitest';
 import { main } from '../../src/cli/main.ts';
 import { TEST_ENVIRONMENT } from './dsc.ts';
-import { madeUpTerminal } from './made-up-terminal.ts';
+import { KEYS, madeUpTerminal } from './made-up-terminal.ts';
 
 // The real one would start a process that outlives the command.
 vi.mock('../../src/cli/session/background-book.ts', () => ({
@@ -17,14 +17,6 @@ vi.mock('../../src/machine/bundle/programs.ts', async (original) => {
   return { ...programs, programFile: (name: string) => packagePath(programs.BUNDLE_FOLDER, `${name}.js`) };
 });
 vi.mock('ora', () => ({ default: () => ({ start() {}, stop() {} }) }));
-
-export const KEYS = {
-  enter: '\r',
-  up: '\x1b[A',
-  down: '\x1b[B',
-  right: '\x1b[C',
-  left: '\x1b[D',
-};
 
 /** Each frame of a full-screen command begins with this. */
 const TOP_LEFT = '\x1b[H';

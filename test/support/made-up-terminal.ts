@@ -1,6 +1,18 @@
 import { PassThrough } from 'node:stream';
 import { type Context, createContext } from '../../src/cli/context.ts';
 
+export const KEYS = {
+  up: '\x1b[A',
+  down: '\x1b[B',
+  right: '\x1b[C',
+  left: '\x1b[D',
+  home: '\x1b[H',
+  end: '\x1b[F',
+  enter: '\r',
+  escape: '\x1b',
+  ctrlC: '\x03',
+};
+
 export interface MadeUpTerminal {
   context: Context;
   /** All that was written to stdout and stderr so far. */

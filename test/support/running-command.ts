@@ -5,18 +5,6 @@ import { changed } from '../../src/cli/context.ts';
 import { MAIN } from './dsc.ts';
 import { madeUpTerminal } from './made-up-terminal.ts';
 
-export const KEYS = {
-  up: '\x1b[A',
-  down: '\x1b[B',
-  right: '\x1b[C',
-  left: '\x1b[D',
-  home: '\x1b[H',
-  end: '\x1b[F',
-  enter: '\r',
-  escape: '\x1b',
-  ctrlC: '\x03',
-};
-
 /** Each frame of a full screen begins by moving the cursor to the top. */
 const NEW_FRAME = '\x1b[H';
 

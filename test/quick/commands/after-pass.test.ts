@@ -8,10 +8,10 @@ import { readProgress } from '../../../src/course/workspace/progress.ts';
 import { findTarget } from '../../../src/session/session-target.ts';
 import { codeVersion } from '../../../src/stack/code-version.ts';
 import { writePassedCode } from '../../../src/stack/passed-code.ts';
-import { atKeyboard, KEYS } from '../../support/at-keyboard.ts';
+import { atKeyboard } from '../../support/at-keyboard.ts';
 import { courseWithData } from '../../support/course-with-data.ts';
 import { dsc, json } from '../../support/dsc.ts';
-import { madeUpTerminal } from '../../support/made-up-terminal.ts';
+import { KEYS, madeUpTerminal } from '../../support/made-up-terminal.ts';
 import type { StatusOutput } from '../../support/outputs.ts';
 import { letChecksPass } from '../../support/passing-checks.ts';
 

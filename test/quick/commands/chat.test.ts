@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { KEYS, startCommand } from '../../support/running-command.ts';
+import { KEYS } from '../../support/made-up-terminal.ts';
+import { startCommand } from '../../support/running-command.ts';
 import { madeUpNodes, sharedNodes } from '../../support/running-nodes.ts';
 
 const { course, run } = await sharedNodes(7);

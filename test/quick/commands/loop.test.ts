@@ -5,12 +5,13 @@ import { beforeEach, describe, expect, test, vi } from 'vitest';
 import { runDsc } from '../../../src/cli/loop/foreground.ts';
 import { main } from '../../../src/cli/main.ts';
 import { readProgress } from '../../../src/course/workspace/progress.ts';
-import { answerWith, atKeyboard, KEYS } from '../../support/at-keyboard.ts';
+import { answerWith, atKeyboard } from '../../support/at-keyboard.ts';
 import { replaceIn } from '../../support/checkout.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { courseWithData, reusePython } from '../../support/course-with-data.ts';
 import { dsc } from '../../support/dsc.ts';
 import { MadeUpEngine } from '../../support/made-up-engine.ts';
+import { KEYS } from '../../support/made-up-terminal.ts';
 import { letChecksPass } from '../../support/passing-checks.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 

@@ -4,9 +4,10 @@ import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { madeOnce } from '../../support/made-once.ts';
+import { KEYS } from '../../support/made-up-terminal.ts';
 import { sendWithNewIds } from '../../support/new-ids.ts';
 import type { ReplayOutput, RunsOutput } from '../../support/outputs.ts';
-import { KEYS, startCommand } from '../../support/running-command.ts';
+import { startCommand } from '../../support/running-command.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** Has two runs. In the first, two checks failed, and the second passed. */

@@ -3,10 +3,11 @@ import { appendFile, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { updateProgress } from '../../../src/course/workspace/progress.ts';
-import { answerWith, atKeyboard, KEYS } from '../../support/at-keyboard.ts';
+import { answerWith, atKeyboard } from '../../support/at-keyboard.ts';
 import { readTree, writeTree } from '../../support/course-fixture.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc } from '../../support/dsc.ts';
+import { KEYS } from '../../support/made-up-terminal.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const RETRY = 'typescript/messaging/retry.ts';

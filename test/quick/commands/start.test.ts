@@ -2,12 +2,13 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { readProgress } from '../../../src/course/workspace/progress.ts';
-import { answerWith, atKeyboard, KEYS } from '../../support/at-keyboard.ts';
+import { answerWith, atKeyboard } from '../../support/at-keyboard.ts';
 import { readTree, writeTree } from '../../support/course-fixture.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { courseWithData, reusePython } from '../../support/course-with-data.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { MadeUpEngine } from '../../support/made-up-engine.ts';
+import { KEYS } from '../../support/made-up-terminal.ts';
 import type { StartOutput, StatusOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 

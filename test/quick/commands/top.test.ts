@@ -1,5 +1,6 @@
 import { afterEach, expect, test } from 'vitest';
-import { KEYS, startCommand } from '../../support/running-command.ts';
+import { KEYS } from '../../support/made-up-terminal.ts';
+import { startCommand } from '../../support/running-command.ts';
 import { sharedNodes } from '../../support/running-nodes.ts';
 
 const { course, run, faults } = await sharedNodes(1);
