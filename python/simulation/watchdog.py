@@ -2,9 +2,9 @@
 
 import os
 import signal
-import traceback
 import sys
 import time
+import traceback
 from collections.abc import Callable
 from types import FrameType
 from typing import IO, Protocol
