@@ -20,7 +20,8 @@ test.each([
   const inbox = join(workspace, 'typescript', 'messaging', 'inbox.ts');
   await writeFile(inbox, (await readFile(inbox, 'utf8')).replace('return known;', 'void known;'));
 
-  const words = ['verify', '1', 'handled-once', flag, '--runtime', 'process', '--repeat', '2'];
+  const where = flag === '--live' ? [flag, '--runtime', runtime] : [flag];
+  const words = ['verify', '1', 'handled-once', ...where, '--repeat', '2'];
   const { stdout, stderr } = await dsc(words, workspace);
   for (const printed of [/Again +dsc (.*)/.exec(stdout), /fail: dsc (.*)/.exec(stderr)]) {
     const again = json<VerifyOutput>(await dsc([...printed![1]!.split(' '), '--json'], workspace));
