@@ -1,8 +1,8 @@
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 
 /**
- * The error for a part of a command line that would have no effect. `program.ts` declares what's wrong with any
- * arguments, and in any folder. Commands use this for the rest.
+ * The error for a part of a command line that would have no effect. Conflicts between two options are declared in
+ * `program.ts`. Commands use this for the rest, such as an option that doesn't fit an argument.
  * @param typed the option or argument, as the learner would recognize it
  * @param why a sentence
  */

@@ -70,8 +70,8 @@ export async function verifyInMode(
 }
 
 /**
- * Decides which results of several runs are saved, so that the worst one remains: each that's worse than all before it.
- * A pass is saved only if all runs have passed.
+ * Decides which of several runs are saved, so that the worst result remains. A run is saved if it's worse than all
+ * earlier ones. A pass is saved only if all runs have passed.
  */
 function savesWorst(count: number): (result: VerifyResult) => boolean {
   const earlier: Verdict[] = [];

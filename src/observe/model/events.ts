@@ -23,7 +23,10 @@ export type ClusterEvent =
   | (Moment & { type: 'code'; code: RunningCode })
   /** State: the faults in force, oldest first. */
   | (Moment & { type: 'faults'; faults: FaultView[] })
-  /** State: what matters in this system. There's no view while the nodes can't be asked. `isSlow` if the next one is seconds away. */
+  /**
+   * State: what matters in this system. There's no view while the nodes can't be asked. `isSlow` is set if the next
+   * poll is seconds away.
+   */
   | (Moment & { type: 'system'; view?: SystemView; isSlow?: true })
   /** State: the safety rules that the nodes are known to have broken. */
   | (Moment & { type: 'violations'; violations: SafetyViolation[] })

@@ -5,7 +5,7 @@ const LONGEST_RESPONSE = 24;
 
 const OUTCOMES: Readonly<Record<string, string>> = {
   waiting: '...',
-  // In a chat, "delivered" would mean that the room has got it.
+  // In a chat, "delivered" would mean that the room has received it.
   delivered: 'arrived',
   'request-lost': 'lost on the way',
   'response-lost': 'its response was lost',

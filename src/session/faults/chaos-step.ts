@@ -61,7 +61,7 @@ export function parseChaosStep(
 }
 
 /**
- * The node that a word stands for. In a session with elections, `leader` and `follower` do, too.
+ * Resolves `leader` or `follower` to a node with that role. Any other word is returned as it is.
  * @throws UserError if the session has no roles, or no node has this one
  */
 export async function nodeFor(word: string, stack: Stack, lesson: Lesson): Promise<string> {

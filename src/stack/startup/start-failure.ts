@@ -11,7 +11,7 @@ export interface StartFailure {
   what: string;
   /** The error in its code, if it printed one. */
   error?: CodeError;
-  /** Set if it printed none, and `error` is only a line that ends a program. */
+  /** Set if it exited without printing anything. Then `error` only points to a line that might have made it exit. */
   isSilentExit?: true;
   /** For a running node: dsc's request, and the response. */
   healthCheck?: { request: string; reason: string; responded?: boolean };
