@@ -1,10 +1,11 @@
 /** Runs commands in this process for a learner who reads the screen, presses keys, and answers questions. */
 import { stripVTControlCharacters } from 'node:util';
 import inquirer from 'inquirer';
-import { expect, onTestFinished, vi } from 'vitest';
+import { onTestFinished, vi } from 'vitest';
 import { main } from '../../src/cli/main.ts';
 import { TEST_ENVIRONMENT } from './dsc.ts';
-import { KEYS, madeUpTerminal } from './made-up-terminal.ts';
+import { KEYS } from './made-up-terminal.ts';
+import { startCommand } from './running-command.ts';
 
 // The real one would start a process that outlives the command.
 vi.mock('../../src/cli/session/background-book.ts', () => ({
@@ -18,27 +19,11 @@ vi.mock('../../src/machine/bundle/programs.ts', async (original) => {
 });
 vi.mock('ora', () => ({ default: () => ({ start() {}, stop() {} }) }));
 
-/** Each frame of a full-screen command begins with this. */
-const TOP_LEFT = '\x1b[H';
-
-/**
- * Starts a command in a made-up terminal, and interrupts it at the end of the test. Unlike `dsc`, this runs the
- * sources, so a test can replace their modules.
- */
+/** Like `startCommand`, but it runs the sources, so a test can replace their modules. */
 export function atKeyboard(words: readonly string[], cwd: string, rows = 50) {
   for (const [name, value] of Object.entries(TEST_ENVIRONMENT)) vi.stubEnv(name, value);
-  const { context, written, press, interrupt } = madeUpTerminal(cwd);
-  Object.assign(context.stdout, { rows });
-  const ended = main(words, context);
-  onTestFinished(async () => {
-    interrupt();
-    await ended;
-    vi.unstubAllEnvs();
-  });
-  /** The latest frame, and all that was printed after it. */
-  const screen = () => stripVTControlCharacters(written().split(TOP_LEFT).at(-1)!);
-  const shows = (text: string | RegExp) => expect.poll(screen).toMatch(text);
-  return { ended, screen, shows, press, interrupt };
+  onTestFinished(() => void vi.unstubAllEnvs());
+  return startCommand(words.join(' '), cwd, { rows, main });
 }
 
 interface Question {

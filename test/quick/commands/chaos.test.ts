@@ -66,7 +66,7 @@ test('--for undoes its own fault, and no other, when the time is up or at Ctrl-C
   await expect.poll(chaos.output).toContain('node3');
   expect(await faults()).toEqual(['node1 isolated', 'node3 isolated']);
   chaos.interrupt();
-  await chaos.exitCode;
+  await chaos.ended;
   expect(await faults()).toEqual(['node1 isolated']);
 });
 
@@ -76,7 +76,7 @@ test('random repeats its faults for the same seed, and undoes them at Ctrl-C', a
     const chaos = startCommand(`chaos random --seed ${seed} --for 3600s`, course);
     await expect.poll(chaos.output).toMatch(/ for [\d.]+ s\n/);
     chaos.interrupt();
-    await chaos.exitCode;
+    await chaos.ended;
     const [title, fault] = chaos.output().split('\n');
     expect(title).toContain(`Random faults for 3600s, seed ${seed}.`);
     return fault;
@@ -182,7 +182,7 @@ test("--predict compares the learner's answers with what it measured, and undoes
   alwaysAnswer(2);
 
   const chaos = startCommand('chaos pause node2 --predict --for 100ms', folder, { isTTY: false });
-  expect(await chaos.exitCode).toBe(0);
+  expect(await chaos.ended).toBe(0);
   expect(chaos.output()).toMatch(/Still in force: node3 isolated.*node2 paused, for 0\.1 s/s);
   expect(chaos.output()).toMatch(/✖ .*How many replies does it get\?\n +Measured: 0 of 5\n +You said: some/);
   expect(await faults()).toEqual(['node3 isolated']);

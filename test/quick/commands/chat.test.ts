@@ -17,7 +17,7 @@ test('people in a room see each other come, talk, and go, and another room sees 
   alice.press(' \nhello\x07there\n');
   await expect.poll(bob.output).toContain('#1 alice: hello there');
   bob.interrupt();
-  expect(await bob.exitCode).toBe(0);
+  expect(await bob.ended).toBe(0);
   await expect.poll(alice.output).toContain('bob is gone');
   expect(carol.output()).not.toContain('alice');
 });
@@ -26,7 +26,7 @@ test("a program's input is all sent before the command ends, and --json prints e
   const program = chat('--user program --room hall --json');
   program.press('one\ntwo\n');
   program.endInput();
-  expect(await program.exitCode).toBe(0);
+  expect(await program.ended).toBe(0);
   const events = program
     .output()
     .split('\n')
@@ -42,7 +42,7 @@ test('in a terminal, there is a prompt, and Ctrl-C leaves the room', async () =>
   const dan = startCommand('chat --user dan --room kitchen', course);
   await expect.poll(dan.output).toMatch(/you are in "kitchen".*dan> /s);
   dan.press(KEYS.ctrlC);
-  expect(await dan.exitCode).toBe(0);
+  expect(await dan.ended).toBe(0);
 });
 
 test('--node chooses the server, and what you say during its outage arrives after its restart', async () => {

@@ -57,6 +57,6 @@ test('--follow adds new lines until Ctrl-C, and repeats none', async () => {
   await print('node2', 'After.');
   await expect.poll(logs.output).toContain('node2 | After.');
   logs.interrupt();
-  expect(await logs.exitCode).toBe(0);
+  expect(await logs.ended).toBe(0);
   expect(logs.output().match(/Before\.|After\./g)).toEqual(['Before.', 'After.']);
 });

@@ -28,7 +28,7 @@ async function runIds() {
 
 async function openReplay() {
   const command = startCommand('replay', course);
-  await expect.poll(command.screen).toContain('Seen: ');
+  await command.shows('Seen: ');
   const position = () => /step (\d+) of (\d+)/.exec(command.screen())!.slice(1).map(Number);
   const [broke = 0, last = 0] = position();
   /** Presses keys, and waits until the screen shows this step. */
@@ -102,17 +102,17 @@ test('in a terminal, keys move through the steps, and stop at both ends', async 
 });
 
 test('Enter shows the whole message, where ↑ and ↓ keep the step, and Enter or Escape closes it', async () => {
-  const { goTo, press, screen } = await openReplay();
+  const { goTo, press, shows } = await openReplay();
   await goTo(2, KEYS.home + KEYS.right + KEYS.enter);
-  await expect.poll(screen).toMatch(/POST \/send\n\{\n {2}"to": "node\d".*Enter close/s);
+  await shows(/POST \/send\n\{\n {2}"to": "node\d".*Enter close/s);
   await goTo(3, KEYS.down + KEYS.down + KEYS.up + KEYS.right);
 
   press(KEYS.escape);
-  await expect.poll(screen).toContain('Enter whole message');
+  await shows('Enter whole message');
   press(KEYS.enter);
-  await expect.poll(screen).toContain('Enter close');
+  await shows('Enter close');
   press(KEYS.enter);
-  await expect.poll(screen).toContain('Enter whole message');
+  await shows('Enter whole message');
 });
 
 test.for([
@@ -120,7 +120,7 @@ test.for([
   ['b', 'b'],
   ['Escape', KEYS.escape],
 ] as const)('%s quits', async ([, key]) => {
-  const { press, exitCode } = await openReplay();
+  const { press, ended } = await openReplay();
   press(key);
-  expect(await exitCode).toBe(0);
+  expect(await ended).toBe(0);
 });

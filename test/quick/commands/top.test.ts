@@ -12,11 +12,11 @@ afterEach(async () => {
 
 async function openTop() {
   const top = startCommand('top', course);
-  await expect.poll(top.screen).toMatch(/▸1 . node1 +running.*node3 +running/s);
+  await top.shows(/▸1 . node1 +running.*node3 +running/s);
   /** Presses keys, and waits until the screen shows their effect. */
   const after = async (keys: string, effect: RegExp) => {
     top.press(keys);
-    await expect.poll(top.screen).toMatch(effect);
+    await top.shows(effect);
   };
   return { ...top, after };
 }
@@ -63,9 +63,9 @@ test.for([
   ['Escape', KEYS.escape],
   ['Ctrl-C', KEYS.ctrlC],
 ] as const)('%s quits', async ([, key]) => {
-  const { press, exitCode } = await openTop();
+  const { press, ended } = await openTop();
   press(key);
-  expect(await exitCode).toBe(0);
+  expect(await ended).toBe(0);
 });
 
 test('without a terminal, top prints a line for each event, and with --json, a line of JSON', async () => {

@@ -11,7 +11,7 @@ test("no command shows one session's nodes as another's", async () => {
   const message = "You're in session 1, but the nodes are another session's.";
   for (const command of ['status', 'chaos kill-leader', 'call broker GET /health'])
     expect((await run(command)).stderr).toContain(message);
-  await expect.poll(startCommand('top', course).screen).toContain(message);
+  await startCommand('top', course).shows(message);
 
   await run('start 1');
   expect((await run('status')).stdout).toMatch(/^Session 1: /);
@@ -46,7 +46,7 @@ test('a slow message that was handled twice is marked, and top says when its tab
     response.end(JSON.stringify(url === '/inbox' ? [message, message] : { id: 'node2' }));
   });
   expect((await run('status')).stdout).toContain('node2 has handled the message m-1 more than once.');
-  await expect.poll(startCommand('top', course).screen).toContain('this table can be a few seconds old');
+  await startCommand('top', course).shows('this table can be a few seconds old');
 });
 
 test.each(['stop', 'start', 'next'])('the help of %s says what happens to the data', async (command) => {
