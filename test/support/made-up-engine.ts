@@ -114,6 +114,10 @@ export class MadeUpEngine {
       case 'GET /networks':
         return [200, []];
     }
+    if (kind === 'containers' && action === 'update') {
+      Object.assign(this.containers.get(name)!.definition.HostConfig!, JSON.parse(String(body)));
+      return [200, {}];
+    }
     if (kind === 'containers') return this.#onContainer(name, method === 'DELETE' ? 'remove' : action);
     if (kind === 'volumes' && method === 'DELETE') return [this.volumes.delete(name) ? 204 : 404];
     if (kind === 'images' && method === 'GET') {

@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { currentActivity } from '../../../src/cli/loop/after-pass.ts';
 import { runDsc } from '../../../src/cli/loop/foreground.ts';
-import { readProgress } from '../../../src/course/workspace/progress.ts';
+import { readProgress, sessionProgress, updateProgress } from '../../../src/course/workspace/progress.ts';
+import { checkDeployment } from '../../../src/session/deployment.ts';
 import { findTarget } from '../../../src/session/session-target.ts';
 import { codeVersion } from '../../../src/stack/code-version.ts';
 import { writePassedCode } from '../../../src/stack/passed-code.ts';
@@ -14,12 +15,16 @@ import { dsc, json } from '../../support/dsc.ts';
 import { KEYS, madeUpTerminal } from '../../support/made-up-terminal.ts';
 import type { StatusOutput } from '../../support/outputs.ts';
 import { letChecksPass } from '../../support/passing-checks.ts';
+import { madeUpNodes } from '../../support/running-nodes.ts';
 
 // The real one starts a process in the test runner's own terminal.
 vi.mock('../../../src/cli/loop/foreground.ts', async (original) => ({
   ...(await original()),
   runDsc: vi.fn(),
 }));
+
+// The real one needs Docker Compose.
+vi.mock('../../../src/session/deployment.ts');
 
 // No check runs here, so nothing needs threads.
 vi.mock('../../../src/verify/pool/workers.ts');
@@ -104,6 +109,21 @@ test("Enter replaces nodes that run our solution with the learner's, as it says"
   await shows('Enter first replaces the running nodes with empty ones');
   await enter();
   expect((await status(course)).code).toBe('yours');
+});
+
+test('in "deploy it", Enter stops only the nodes that have its ports, and deletes their data, as it says', async () => {
+  const mine = await madeUpNodes('2');
+  const inTheWay = await madeUpNodes('3', mine.engine);
+  await updateProgress(mine.course, (progress) => {
+    sessionProgress(progress, 2).stepsDone = 2;
+  });
+  vi.mocked(checkDeployment).mockResolvedValue({ state: 'ports-in-use', folders: [inTheWay.course] });
+  const { shows, enter } = await afterPass(mine.course);
+  await shows('Stopping them deletes their data.');
+  expect(mine.withData()).toEqual(expect.arrayContaining(['broker', 'node2']));
+  expect(await enter()).toContain('Stopped the nodes, and deleted their data.');
+  expect(mine.withData()).toContain('broker');
+  expect(mine.withData()).not.toContain('node2');
 });
 
 test('a step is done once its commands succeed, and the arrows skip a step or go back', async () => {

@@ -56,6 +56,18 @@ test('each fault of the network applies to the nodes and amounts that it names',
   ]);
 });
 
+test('slow gives only the named node that share of a processor, until heal', async () => {
+  const { run, faults, containerOf } = await madeUpNodes('3');
+  const limitsOf = (node: string) => containerOf(node).definition.HostConfig!;
+  await run('chaos slow node2 20%');
+  expect(await faults()).toEqual(['node2 slowed to 20% of a processor']);
+  expect(limitsOf('node2').CpuQuota! / limitsOf('node2').CpuPeriod!).toBe(0.2);
+  expect(limitsOf('node1').CpuQuota).toBeUndefined();
+
+  await run('chaos heal');
+  expect(limitsOf('node2').CpuQuota, 'no limit').toBe(-1);
+});
+
 test('--for undoes its own fault, and no other, when the time is up or at Ctrl-C', async () => {
   const { course, run, faults } = await madeUpNodes('3');
   await run('chaos isolate node1');

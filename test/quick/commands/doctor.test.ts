@@ -1,10 +1,20 @@
 import { rm } from 'node:fs/promises';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
+import { buildMissingBook } from '../../../src/book/mdbook/mdbook.ts';
+import { atKeyboard } from '../../support/at-keyboard.ts';
 import { writeTree } from '../../support/course-fixture.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import { MadeUpEngine } from '../../support/made-up-engine.ts';
 import type { DoctorOutput } from '../../support/outputs.ts';
 import { madeUpNodes } from '../../support/running-nodes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+// Only `atKeyboard` gets this. The real one could download mdBook.
+vi.mock('../../../src/book/mdbook/mdbook.ts', async (original) => ({
+  ...(await original()),
+  renderedBook: () => 'no-such-folder',
+  buildMissingBook: vi.fn(),
+}));
 
 async function findingsIn(folder: string) {
   const { findings } = json<DoctorOutput>(await dsc(['doctor', '--json'], folder));
@@ -54,4 +64,16 @@ test('a problem in the course folder fails the command', async () => {
   const { course, run } = await madeUpNodes('3');
   await writeTree(course, { 'dsc.json': '{' });
   expect(await run('doctor')).toMatchObject({ exitCode: 3, stdout: expect.stringMatching(/✖ Course/) });
+});
+
+test("--prepare builds the book, runs our nodes, and says that a machine isn't ready if one part fails", async () => {
+  const folder = await temporaryFolder();
+  const engine = await MadeUpEngine.start();
+  engine.buildError = 'no space left on device';
+  vi.stubEnv('DSC_PYTHON', 'no-such-python');
+  const { ended, screen } = atKeyboard(['doctor', '--prepare'], folder);
+  expect(await ended).toBe(3);
+  expect(buildMissingBook).toHaveBeenCalledOnce();
+  expect(screen()).toMatch(/✔ Offline +TypeScript, in virtual time and as processes/);
+  expect(screen()).toMatch(/✖ Offline +TypeScript, in Docker.*✖ Not ready/s);
 });

@@ -12,6 +12,7 @@ import { courseWithData, reusePython } from '../../support/course-with-data.ts';
 import { dsc } from '../../support/dsc.ts';
 import { MadeUpEngine } from '../../support/made-up-engine.ts';
 import { KEYS } from '../../support/made-up-terminal.ts';
+import { courseWithoutDeduplication } from '../../support/no-deduplication.ts';
 import { letChecksPass } from '../../support/passing-checks.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -120,6 +121,15 @@ test("verify --watch keeps its options, and d debugs the failing call with the r
   expect(vi.mocked(runDsc).mock.lastCall![0].join(' ')).toBe('verify 1 --only receive --seed 77 --debug');
   interrupt();
   expect(await ended).toBe(130);
+});
+
+test("s replays what a function's bug does to a cluster, and then goes back to the verdict", async () => {
+  const { shows, press } = atKeyboard([], await courseWithoutDeduplication());
+  await shows(/In a cluster with your function.*s watch/s);
+  press('s');
+  await shows(/step \d+ of \d+/);
+  press('q');
+  await shows(/Expected.*s watch/s);
 });
 
 test("o switches to another session, but only if the learner agrees to lose the nodes' data", async () => {

@@ -1,21 +1,10 @@
-import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { writeSolution } from '../../../src/course/derive/write-solution.ts';
-import { replaceIn } from '../../support/checkout.ts';
-import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import { courseWithoutDeduplication } from '../../support/no-deduplication.ts';
 import type { ReplayOutput, SimulateOutput } from '../../support/outputs.ts';
-import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-/** Session 1 is solved, except that in TypeScript, `receive` handles every copy of a message. */
 async function withDuplicates() {
-  const course = await courseIn(await temporaryFolder(), '1');
-  await writeSolution(course, 1);
-  await replaceIn(
-    join(course, 'typescript/messaging/inbox.ts'),
-    'if (known !== undefined) return known;',
-    '',
-  );
+  const course = await courseWithoutDeduplication();
   return (command: string) => dsc(command.split(' '), course);
 }
 

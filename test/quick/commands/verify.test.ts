@@ -9,6 +9,8 @@ import { atKeyboard } from '../../support/at-keyboard.ts';
 import { replaceIn } from '../../support/checkout.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json } from '../../support/dsc.ts';
+import { MadeUpEngine } from '../../support/made-up-engine.ts';
+import { courseWithoutDeduplication } from '../../support/no-deduplication.ts';
 import type { ListOutput, VerifyOutput } from '../../support/outputs.ts';
 import { letChecksPass } from '../../support/passing-checks.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -95,13 +97,7 @@ test("a session's number or a function's name leads to another session than the 
 });
 
 test('a run ends at the first failure unless --all is given, and --only chooses the checks', async () => {
-  const course = await courseIn(await temporaryFolder(), '1');
-  await writeSolution(course, 1);
-  await replaceIn(
-    join(course, 'typescript/messaging/inbox.ts'),
-    'if (known !== undefined) return known;',
-    '',
-  );
+  const course = await courseWithoutDeduplication();
   const only = ['--only', 'receive,says-it-is-there', '--simulated'];
   expect(verdictsOf(await verify(course, ...only))).toEqual({
     receive: 'fail',
@@ -111,6 +107,15 @@ test('a run ends at the first failure unless --all is given, and --only chooses 
   const all = await verify(course, ...only, '--all');
   expect(verdictsOf(all)).toEqual({ receive: 'fail', 'says-it-is-there': 'pass' });
   expect(all.phases.map(({ runtime }) => runtime)).toEqual(['simulated']);
+});
+
+test('--runtime docker checks containers, in a folder whose nodes have run as processes', async () => {
+  const course = await courseIn(await temporaryFolder(), '1');
+  await writeSolution(course, 1);
+  const engine = await MadeUpEngine.start();
+  const { phases } = await verify(course, 'says-it-is-there', '--live', '--runtime', 'docker');
+  expect(phases.map(({ runtime }) => runtime)).toEqual(['docker']);
+  expect(engine.created.flatMap(({ Env }) => Env)).toContain('NODE_ID=node2');
 });
 
 test("a failure's seed is used again, and list and hint know about the failure", async () => {
