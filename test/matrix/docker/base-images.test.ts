@@ -1,6 +1,6 @@
 import { Readable } from 'node:stream';
 import { pack } from 'tar-stream';
-import { beforeAll, describe, expect, test } from 'vitest';
+import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { ensureBaseImages } from '../../../src/stack/docker/base-images.ts';
 import type { DockerEngine } from '../../../src/stack/docker/engine.ts';
 import { ensureHostImage } from '../../../src/stack/docker/host-image.ts';
@@ -72,6 +72,7 @@ describe('a base image', () => {
 
 test('shared images are removed after a week, except the newest version of each and those in use', async () => {
   const [unused, inUse, newest] = ['unused', 'in-use', 'newest'].map((tag) => `dsc-proxy:test-${tag}`);
+  listOnlyImagesTagged('dsc-proxy:test-');
   for (const image of [unused!, inUse!]) await importImage(image);
   const user = await engine.docker.createContainer({ Image: inUse!, Cmd: ['true'] });
   // The engine's timestamps are in seconds.
@@ -89,6 +90,16 @@ test('shared images are removed after a week, except the newest version of each 
     for (const image of [inUse!, newest!]) await engine.docker.getImage(image).remove();
   }
 });
+
+/** Hides all other images until the test ends, because other files are using them on the same engine. */
+function listOnlyImagesTagged(prefix: string): void {
+  const listAll = engine.docker.listImages.bind(engine.docker);
+  const spy = vi.spyOn(engine.docker, 'listImages').mockImplementation(async (options) => {
+    const images = await listAll(options);
+    return images.filter(({ RepoTags }) => RepoTags?.some((tag) => tag.startsWith(prefix)));
+  });
+  onTestFinished(() => spy.mockRestore());
+}
 
 /** Creates an image with one empty folder. */
 async function importImage(image: string): Promise<void> {
