@@ -5,4 +5,4 @@ import { takeOver } from './take-over.ts';
 import { write } from './write.ts';
 
 /** Replication first, and then elections. */
-export const functions = [majorityIndex, write, takeOver, shouldGrantVote, observeTerm];
+export const functions = [write, majorityIndex, takeOver, shouldGrantVote, observeTerm];

@@ -63,9 +63,10 @@ test.each(LANGUAGES)("in %s, what dsc asks for leads through the book's tasks", 
       const lines = starter.get(path)!.split('\n');
       const own = functions.filter(({ exercise }) => exercise === id).map((each) => each.id);
       const names: string[] = [];
-      for (const _ of own) {
+      const reached = { unwritten: [id], stubLines: lines.map((_, index) => index + 1) };
+      for (const judged of own) {
         await writeTree(folder, new Map([[path, lines.join('\n')]]));
-        const { name, place, chapter } = (await findToWrite({ unwritten: [id] }, run))!;
+        const { name, place, chapter } = (await findToWrite(reached, run, judged))!;
         names.push(name);
         places.push(chapter);
         lines[Number(place.split(':').at(-1)) - 1] = '';
