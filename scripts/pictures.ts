@@ -1,8 +1,8 @@
 /**
  * Takes the pictures for the README and the book, with clusters that are really running:
  *   npm run pictures [-- panel|readme]
- * `panel` takes the screenshots of the live panel, and needs Chromium. `readme` records the README's terminal and
- * updates its report, and needs tmux and termtosvg (`pip install -e 'python[pictures]'`).
+ * `panel` takes the screenshots of the live panel, and needs Chromium and mdBook. `readme` records the README's
+ * terminal and updates its report, and needs tmux and termtosvg (`pip install -e 'python[pictures]'`).
  * Run it when the panel or dsc's output has changed, and look at the result.
  */
 import { mkdir, mkdtemp, readFile, realpath, rm, writeFile } from 'node:fs/promises';
@@ -32,6 +32,8 @@ let browser: Browser | undefined;
 try {
   if (only !== 'panel') await readme();
   if (only !== 'readme') {
+    // Until the book is built, its server shows plain pages, which lack the book's fonts and themes.
+    await execa(process.execPath, [packagePath('bin', 'dsc.js'), 'book', '--build']);
     browser = await launchChromium();
     await mkdir(IN_BOOK, { recursive: true });
     await timelines(await startSession(1));
@@ -53,7 +55,7 @@ async function timelines(book: string): Promise<void> {
   for (const [name, theme] of Object.entries(THEMES)) {
     const page = await open(`${book}/?run=${run}&check=paused-peer`, theme);
     await page.setViewportSize({ width: 1100, height: 640 });
-    // The step at which the message was sent again. It travels to where it can be read.
+    // The step at which node2 responds. The wait lets its message travel to where it can be read.
     const back = page.getByRole('button', { name: 'Back' });
     for (let steps = 0; steps < 3; steps++) await back.click();
     await page.waitForTimeout(1_500);

@@ -28,6 +28,9 @@ export async function recordReadme({ command }: Failure, workspace: string, fold
     await terminal.waitFor(/dead/);
     await terminal.waitFor(LEADER);
     await terminal.watch(3_000);
+    // The README says that the nodes survive. With their bug, that depends on the random timeouts.
+    if ((await terminal.text()).includes('Broken rule'))
+      throw new Error('The nodes broke a rule before dsc verify ran. Run this again.');
     await terminal.press('q');
     await terminal.waitForPrompt();
 
