@@ -82,13 +82,20 @@ export function sessionTarget(
   };
 }
 
-/** The error for a `--lang` that doesn't match the program from scratch. */
-export function otherLanguage(target: SessionTarget, typed: string): UserError {
+/**
+ * The error for a `--lang` that doesn't match the program from scratch.
+ * @param option of `dsc start`, for the kind of program that the learner wants
+ */
+export function otherLanguage(
+  target: SessionTarget,
+  typed: string,
+  option: '--from-scratch' | '--empty' = '--from-scratch',
+): UserError {
   const { number, system } = target.lesson;
   return new UserError(`Your ${system} program is in ${LANGUAGE_NAMES[languageOf(target.languages, 0)]}.`, {
     code: 'other-language',
     why: 'From scratch, each system has one program.',
-    fix: `Leave out --lang, or move it to a backup and start over: dsc start session-${number} --from-scratch --lang ${typed} --fresh`,
+    fix: `Leave out --lang, or move it to a backup and start over: dsc start session-${number} ${option} --lang ${typed} --fresh`,
     exitCode: ExitCode.usage,
   });
 }

@@ -130,6 +130,8 @@ describe('from scratch', () => {
 
     const refused = await dsc(['start', '2', '--empty'], course);
     expect(refused.stderr).toContain('already a project');
+    const inPython = await dsc(['start', '2', '--empty', '--lang', 'py'], course);
+    expect(inPython.stderr).toMatch(/session-2\s+--empty\s+--lang\s+py\s+--fresh/);
     expect(await readFile(file, 'utf8')).toBe(MINE);
 
     expect(await start(course, '2', '--empty', '--fresh')).toMatchObject({ projectFiles: [], nodes: {} });
