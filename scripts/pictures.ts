@@ -19,6 +19,7 @@ import { recordReadme } from './readme/record.ts';
 const THEMES = { dark: 'navy', light: 'light' };
 /** How much of the panel the pictures show, px. */
 const HEIGHT = 860;
+const DSC = packagePath('bin', 'dsc.js');
 const IN_BOOK = packagePath('book', 'src', 'pictures');
 
 const [only] = process.argv.slice(2);
@@ -33,7 +34,7 @@ try {
   if (only !== 'panel') await readme();
   if (only !== 'readme') {
     // Until the book is built, its server shows plain pages, which lack the book's fonts and themes.
-    await execa(process.execPath, [packagePath('bin', 'dsc.js'), 'book', '--build']);
+    await execa(process.execPath, [DSC, 'book', '--build']);
     browser = await launchChromium();
     await mkdir(IN_BOOK, { recursive: true });
     await timelines(await startSession(1));
@@ -55,7 +56,7 @@ async function timelines(book: string): Promise<void> {
   for (const [name, theme] of Object.entries(THEMES)) {
     const page = await open(`${book}/?run=${run}&check=paused-peer`, theme);
     await page.setViewportSize({ width: 1100, height: 640 });
-    // The step at which node2 responds. The wait lets its message travel to where it can be read.
+    // Go back to node2's late response, and wait for its animation.
     const back = page.getByRole('button', { name: 'Back' });
     for (let steps = 0; steps < 3; steps++) await back.click();
     await page.waitForTimeout(1_500);
@@ -120,6 +121,6 @@ async function dsc(...words: string[]): Promise<string> {
   const cwd = words[0] === 'start' ? home : workspace;
   const env = { ...ports, NO_COLOR: '1' };
   const options = { cwd, env, reject: false } as const;
-  const { stdout } = await execa(process.execPath, [packagePath('bin', 'dsc.js'), ...words], options);
+  const { stdout } = await execa(process.execPath, [DSC, ...words], options);
   return stdout;
 }

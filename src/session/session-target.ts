@@ -84,7 +84,7 @@ export function sessionTarget(
 
 /**
  * The error for a `--lang` that doesn't match the program from scratch.
- * @param option of `dsc start`, for the kind of program that the learner wants
+ * @param option the one to suggest for starting over with `dsc start`
  */
 export function otherLanguage(
   target: SessionTarget,
