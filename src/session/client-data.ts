@@ -5,6 +5,7 @@
  * a client's.
  */
 import { parseBody } from '../machine/parse-body.ts';
+import type { DiskFile } from '../stack/runtime.ts';
 import type { Fields } from '../systems/message.ts';
 import { systemNamed } from '../systems/systems.ts';
 
@@ -14,21 +15,28 @@ const PLACEHOLDER = '.keep';
 /** A longer journal isn't parsed, bytes. */
 const LONGEST_JOURNAL = 16 * 2 ** 20;
 
-/**
- * Whether it's certain that nothing in a node's files came from a client. False if there's any file or record that dsc
- * doesn't know, as with a program that has its own format.
- * @param system see `Lesson.system`
- */
-export function hasNoClientData(files: ReadonlyMap<string, Buffer>, system: string): boolean {
+/** What's on a disk. It's `bookkeeping` only if it's certain that none of it came from a client. */
+export type DiskContent = 'nothing' | 'bookkeeping' | 'client-data';
+
+/** @param system see `Lesson.system` */
+export async function contentOf(files: AsyncIterable<DiskFile>, system: string): Promise<DiskContent> {
+  let found: DiskContent = 'nothing';
+  for await (const file of files) {
+    if (!hasNoClientData(file, system)) return 'client-data';
+    if (file.content.length > 0) found = 'bookkeeping';
+  }
+  return found;
+}
+
+/** False for any file or record that dsc doesn't know, as with a program that has its own format. */
+function hasNoClientData({ path, content }: DiskFile, system: string): boolean {
   const { journals, isBookkeeping } = systemNamed(system);
   const isKnown = (line: string) => {
     const record = parseBody(line);
     return typeof record === 'object' && record !== null && isBookkeeping(record as Fields);
   };
-  return [...files].every(([path, content]) => {
-    if (path === PLACEHOLDER) return content.length === 0;
-    if (!journals.includes(path) || content.length > LONGEST_JOURNAL) return false;
-    const lines = content.toString('utf8').split('\n').filter(Boolean);
-    return lines.every(isKnown);
-  });
+  if (path === PLACEHOLDER) return content.length === 0;
+  if (!journals.includes(path) || content.length > LONGEST_JOURNAL) return false;
+  const lines = content.toString('utf8').split('\n').filter(Boolean);
+  return lines.every(isKnown);
 }

@@ -55,7 +55,7 @@ const WITHOUT_EFFECT: Record<RuntimeName, Record<string, string>> = {
     ...NEVER_USED,
     HOST: 'local processes listen on 127.0.0.1',
     PORT: 'local processes share one address, so each listens on the port that `ports` publishes',
-    DATA_DIR: 'local processes keep their data in .dsc/data',
+    DATA_DIR: 'local processes keep their data in .dsc/disks',
   },
   simulated: {},
 };

@@ -3,6 +3,7 @@ import type { Lesson } from '../course/lessons/lesson.ts';
 import { composeFile } from '../course/workspace/compose-folder.ts';
 import { packagePath } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
+import type { Environments } from '../stack/bare-stack.ts';
 import { variablesIn } from '../stack/compose/interpolation.ts';
 import { readCompose } from '../stack/compose/read-compose.ts';
 import type { Stack } from '../stack/stack.ts';
@@ -61,6 +62,16 @@ export async function changedSettings(
     if (settings.length > 0) changed[node] = Object.fromEntries(settings);
   }
   return changed;
+}
+
+/** A line for each group of nodes with the same settings. @param count how many nodes the cluster has */
+export function settingsTexts(settings: Environments, count: number): string[] {
+  const wordsOf = (node: string) =>
+    Object.entries(settings[node]!).map(([name, value]) => `${name}=${value}`);
+  const groups = Map.groupBy(Object.keys(settings), (node) => wordsOf(node).join(' '));
+  return [...groups].map(
+    ([words, nodes]) => `Settings of ${nodes.length === count ? 'all nodes' : nodes.join(', ')}: ${words}`,
+  );
 }
 
 async function settingNames(file: string): Promise<string[]> {

@@ -1,8 +1,9 @@
 import { existsSync } from 'node:fs';
 import { mkdir, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { uptime } from 'node:os';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import * as v from 'valibot';
+import { projectName } from '../course/workspace/workspace.ts';
 import { rethrowIfBug } from '../machine/bugs.ts';
 import { atomicWrite } from '../machine/files/atomic-write.ts';
 import { cacheFolder, cacheFolders } from '../machine/files/cache-folder.ts';
@@ -25,14 +26,24 @@ const RegisteredStackSchema = v.object({
   runtime: RuntimeNameSchema,
 });
 
+/** The part of a stack's record that says which ports it needs. */
+const AddressesSchema = v.object({
+  placement: PlacementSchema,
+  ownUrls: v.optional(PlacementSchema.entries.nodes),
+});
+
+/** A course folder that has had nodes on this machine, and might still have their data. */
+export interface KnownFolder {
+  /** How the names of its Compose projects begin. */
+  prefix: string;
+  /** Undefined if the folder has been deleted or moved since. */
+  home: string | undefined;
+}
+
 /** Registers a stack, or corrects its entry. */
-export async function registerStack(stack: Omit<RegisteredStack, 'folder'>): Promise<void> {
+export function registerStack(stack: Omit<RegisteredStack, 'folder'>): Promise<void> {
   const file = cacheFolder('stacks', `${stack.project}.json`);
-  const text = `${JSON.stringify({ ...stack, folder: folderIdentity(stack.home) })}\n`;
-  // An entry that can't be read is replaced.
-  if ((await readFile(file, 'utf8').catch(() => undefined)) === text) return;
-  await mkdir(cacheFolder('stacks'), { recursive: true });
-  await atomicWrite(file, text);
+  return writeEntry(file, { ...stack, folder: folderIdentity(stack.home) });
 }
 
 export async function unregisterStack(project: string): Promise<void> {
@@ -83,10 +94,33 @@ export async function reservedPorts(): Promise<ReadonlySet<number>> {
     const written = await stat(file).catch(() => undefined);
     // No node outlives a restart of the machine.
     if (!written || written.mtimeMs < machineStarted) continue;
-    const record = await readCache(file, v.object({ placement: PlacementSchema }));
-    for (const url of Object.values(record?.placement.nodes ?? {})) ports.add(Number(new URL(url).port));
+    const { placement, ownUrls } = (await readCache(file, AddressesSchema)) ?? {};
+    const urls = [placement?.nodes, ownUrls].flatMap((each) => Object.values(each ?? {}));
+    for (const url of urls) ports.add(Number(new URL(url).port));
   }
   return ports;
+}
+
+/** Lets `dsc stop --all --wipe` find a course folder's data after its nodes have stopped. */
+export function registerFolder(home: string): Promise<void> {
+  return writeEntry(cacheFolder('folders', projectName(dirname(home), '')), { home });
+}
+
+export async function knownFolders(): Promise<KnownFolder[]> {
+  const prefixes = await readdir(cacheFolder('folders')).catch(() => []);
+  const folders = prefixes.map(async (prefix) => {
+    const home = (await readCache(cacheFolder('folders', prefix), v.object({ home: v.string() })))?.home;
+    return { prefix, home: home && projectName(dirname(home), '') === prefix ? home : undefined };
+  });
+  return Promise.all(folders);
+}
+
+async function writeEntry(file: string, entry: object): Promise<void> {
+  const text = `${JSON.stringify(entry)}\n`;
+  // An entry that can't be read is replaced.
+  if ((await readFile(file, 'utf8').catch(() => undefined)) === text) return;
+  await mkdir(dirname(file), { recursive: true });
+  await atomicWrite(file, text);
 }
 
 async function readEntry(file: string): Promise<RegisteredStack | undefined> {

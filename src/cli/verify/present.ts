@@ -37,6 +37,8 @@ export const EXIT_CODES: Readonly<Record<Verdict, ExitCode>> = {
   environment: ExitCode.environment,
 };
 
+const KEEPS_DATA = 'Your nodes keep their earlier data. To start empty: dsc start --wipe';
+
 /**
  * Prints one run's verdict, as JSON or for people.
  * @returns the height of the explanation for people, and of what follows it, in lines
@@ -60,15 +62,16 @@ export function isForPeople({ json, reporter, output }: OptionsOf<'verify'>): bo
 }
 
 async function summarize(
-  { result, run, nodesRun, healed }: SessionResult,
+  delivered: SessionResult,
   plan: SessionPlan,
   options: OptionsOf<'verify'>,
   context: Context,
 ): Promise<number> {
+  const { result, run, nodesRun } = delivered;
   const { target, solution, whole } = plan;
   const offer = solution || result.verdict === 'pass' ? [] : await offerSolution(target);
   const height = (context.stdout as NodeJS.WriteStream).rows || Infinity;
-  const note = healedNote(healed, context);
+  const note = notesOnNodes(delivered, context);
   const heightBelow = heightOf([...note, ...offer], context.width);
   const forImpact = impactCulprit(result, plan, options) ? sentenceLines(height) : 0;
   const lines = verifySummary(result, target.lesson, {
@@ -90,10 +93,13 @@ async function summarize(
   return heightOf(lines.slice(lines.indexOf('') + 1), context.width) + heightBelow;
 }
 
-/** Says that dsc has healed the faults that the learner had injected. Empty if there were none. */
-export function healedNote(healed: readonly string[], { width }: Context): string[] {
-  const note = `Your nodes start again without the faults you had injected: ${healed.join('; ')}.`;
-  return healed.length === 0 ? [] : ['', paragraph('', note, width)];
+/** Says that dsc has healed the faults that the learner had injected, and that a pass has kept data. Often empty. */
+export function notesOnNodes({ healed, keepsData }: SessionResult, { width }: Context): string[] {
+  const notes: string[] = [];
+  if (healed.length > 0)
+    notes.push(`Your nodes start again without the faults you had injected: ${healed.join('; ')}.`);
+  if (keepsData) notes.push(KEEPS_DATA);
+  return notes.length === 0 ? [] : ['', ...notes.map((note) => paragraph('', note, width))];
 }
 
 async function afterPassing(

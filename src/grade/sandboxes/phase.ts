@@ -247,6 +247,7 @@ async function onLiveNodes(
     runtime: 'process',
     guest,
     ownPorts: true,
+    mayListenAnywhere: true,
     report() {},
   });
   return judge(stack).finally(() => stack.remove());

@@ -154,7 +154,8 @@ class StackWatch {
 }
 
 function identityOf({ stack, lesson }: Observed): string {
-  return JSON.stringify([lesson.number, stack.project, stack.placement.control, stack.placement.nodes]);
+  const addresses = stack.services.map((node) => stack.address(node));
+  return JSON.stringify([lesson.number, stack.project, stack.placement.control, addresses]);
 }
 
 /** Reports the events of a running `dsc verify` from its recording. */

@@ -197,6 +197,8 @@ export class StackObserver {
 
   async #pollNodes(): Promise<void> {
     const { stack, languages } = this.#observed;
+    // The checks move the nodes to other ports.
+    if (!this.#options.isOfCheck) await stack.reload();
     // The states are read first. Waiting for a silent node's /health takes a while.
     const at = Date.now();
     const status = await stack.status();

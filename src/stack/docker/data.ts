@@ -1,5 +1,6 @@
 import { posix } from 'node:path';
-import { text } from 'node:stream/consumers';
+import type { Readable } from 'node:stream';
+import { buffer, text } from 'node:stream/consumers';
 import type Dockerode from 'dockerode';
 import { type Extract, extract } from 'tar-stream';
 import { tarOf } from './image-files.ts';
@@ -33,21 +34,20 @@ async function openFolder(container: Dockerode.Container, folder: string): Promi
   const archive = extract();
   const stream = await container.getArchive({ path: folder });
   stream.on('error', (error) => archive.destroy(error));
+  // The engine keeps the container locked until the response has ended.
+  archive.on('close', () => (stream as Readable).destroy());
   return stream.pipe(archive);
 }
 
 /** All files in a container's folder, by path. The container doesn't have to be running. */
-export async function readFolder(
+export async function* filesIn(
   container: Dockerode.Container,
   folder: string,
-): Promise<Map<string, Buffer>> {
-  const files = new Map<string, Buffer>();
+): AsyncIterable<[path: string, content: Buffer]> {
   for await (const entry of await openFolder(container, `${folder}/.`)) {
-    const chunks: Buffer[] = [];
-    for await (const chunk of entry) chunks.push(chunk as Buffer);
-    if (entry.header.type === 'file') files.set(posix.normalize(entry.header.name), Buffer.concat(chunks));
+    const content = await buffer(entry);
+    if (entry.header.type === 'file') yield [posix.normalize(entry.header.name), content];
   }
-  return files;
 }
 
 /** Writes a file into a container's folder, owned by the container's user. */

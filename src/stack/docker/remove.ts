@@ -1,8 +1,10 @@
 import { until } from '../../machine/wait.ts';
+import { isKept } from '../runtime.ts';
+import { diskOfVolume } from './disks.ts';
 import type { DockerEngine } from './engine.ts';
 import { statusOf, unless } from './errors.ts';
 import { type ListedImage, listContainers, listImages, listNetworks, listVolumes } from './listing.ts';
-import { PROJECT_LABEL } from './names.ts';
+import { names, PROJECT_LABEL } from './names.ts';
 
 /** How long to wait for the engine to remove a container, ms. */
 const REMOVAL_MS = 30_000;
@@ -12,20 +14,20 @@ const ROUNDS = 5;
 
 /**
  * Removes the containers, networks, and volumes with dsc's or Compose's labels for a project, including what earlier
- * or interrupted commands left behind. With `keepData`, the volumes stay.
+ * or interrupted commands left behind. The disks with the learner's data stay.
  */
-export async function removeProject(
-  engine: DockerEngine,
-  project: string,
-  { keepData = false } = {},
-): Promise<void> {
+export async function removeProject(engine: DockerEngine, project: string): Promise<void> {
   const { docker } = engine;
   const labels = [`dsc.project=${project}`, `${PROJECT_LABEL}=${project}`];
+  const isDisposable = (volume: string) =>
+    volume === names.compiled(project) || !isKept(diskOfVolume(volume));
   for (let round = 1; ; round++) {
     const containers = await found(labels, (label) => listContainers(engine, label));
     await Promise.all(containers.map(({ Id }) => removeContainer(engine, Id)));
     const networks = await found(labels, (label) => listNetworks(engine, label));
-    const volumes = keepData ? [] : await found(labels, (label) => listVolumes(engine, label));
+    const volumes = (await found(labels, (label) => listVolumes(engine, label))).filter(({ Name }) =>
+      isDisposable(Name),
+    );
     const removals = await Promise.allSettled([
       ...networks.map(({ Id }) => removeNetwork(engine, Id)),
       ...volumes.map(({ Name }) => unless([404], docker.getVolume(Name).remove({}))),
@@ -96,8 +98,8 @@ export async function removeOldImages(engine: DockerEngine, now = Date.now() / 1
  * Removes images by id or tag, except those in use. The engine also removes layers that nothing else needs, and reports an
  * error if another removal has just deleted the same layers. That error is ignored, because the image is gone by then.
  */
-export async function removeImages({ docker }: DockerEngine, names: readonly string[]): Promise<void> {
-  for (const name of names) {
+export async function removeImages({ docker }: DockerEngine, images: readonly string[]): Promise<void> {
+  for (const name of images) {
     try {
       // Never by force: Podman would also remove the containers that use it, and the same goes for volumes.
       await unless([404, 409], docker.getImage(name).remove());

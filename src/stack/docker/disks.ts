@@ -1,0 +1,72 @@
+/** A node's disks in Docker. Each volume of the Compose file exists once for each disk. */
+import type { Service } from '../compose/model.ts';
+import type { Disk, DiskFile } from '../runtime.ts';
+import { filesIn } from './data.ts';
+import type { DockerEngine } from './engine.ts';
+import { unless } from './errors.ts';
+import { listVolumes } from './listing.ts';
+import { ownedByThisUser, PROJECT_LABEL, ROLE_LABEL } from './names.ts';
+
+/** The disk's name, at the end of a volume's. */
+const DISK_SUFFIX = /-dsc-(scratch|temporary|session-\d+)$/;
+
+/** A volume that dsc or Compose has made. */
+export interface ProjectVolume {
+  project: string;
+  disk: Disk;
+  /** Whether dsc has made it for this user, on this machine. */
+  isOwn: boolean;
+}
+
+/** The same service, with this disk's volumes. */
+export function onDisk(service: Service, disk: Disk): Service {
+  if (disk === 'compose') return service;
+  const volumes = service.volumes.map(({ volume, target }) => ({ volume: `${volume}-dsc-${disk}`, target }));
+  return { ...service, volumes };
+}
+
+export function diskOfVolume(name: string): Disk {
+  return (DISK_SUFFIX.exec(name)?.[1] ?? 'compose') as Disk;
+}
+
+/** Removes the chosen volumes, which no container may be using. */
+export async function removeVolumes(
+  engine: DockerEngine,
+  isChosen: (volume: ProjectVolume) => boolean,
+): Promise<void> {
+  for (const label of ['dsc.project', PROJECT_LABEL]) {
+    const chosen = (await listVolumes(engine, [label])).filter(({ Name, Labels }) =>
+      isChosen({ project: Labels[label]!, disk: diskOfVolume(Name), isOwn: ownedByThisUser(Labels) }),
+    );
+    await Promise.all(chosen.map(({ Name }) => unless([404], engine.docker.getVolume(Name).remove({}))));
+  }
+}
+
+/**
+ * Reads a disk through a container that's never started, because the engine has no other way to open a volume.
+ * @param labels the project's `dscLabels`
+ * @param image finds any image, for that container
+ */
+export async function* readVolumes(
+  engine: DockerEngine,
+  disk: Disk,
+  labels: Record<string, string>,
+  image: () => Promise<string>,
+): AsyncIterable<DiskFile> {
+  const inProject = await listVolumes(engine, [`dsc.project=${labels['dsc.project']}`, 'dsc.service']);
+  const volumes = inProject.filter(({ Name }) => diskOfVolume(Name) === disk);
+  if (volumes.length === 0) return;
+  const container = await engine.docker.createContainer({
+    Image: await image(),
+    Labels: { ...labels, [ROLE_LABEL]: 'reader' },
+    HostConfig: { NetworkMode: 'none', Binds: volumes.map(({ Name }) => `${Name}:/${Name}:ro`) },
+  });
+  try {
+    for (const { Name, Labels } of volumes) {
+      const service = Labels['dsc.service']!;
+      for await (const [path, content] of filesIn(container, `/${Name}`)) yield { service, path, content };
+    }
+  } finally {
+    await container.remove();
+  }
+}
