@@ -12,13 +12,14 @@ import { readLastStart, writeLastStart } from './last-start.ts';
 import { type Disk, diskFolder } from './runtime.ts';
 import { readAnyRecord } from './stack-record.ts';
 
-/** Call this before the folder changes its session. @param home a course folder's `stateFolder` */
+/** @param home a course folder's `stateFolder` */
 export async function diskOf(home: string, session: number): Promise<Disk> {
   return (await assignSharedDisk(home)) === session ? 'compose' : `session-${session}`;
 }
 
 /**
- * If dsc 1.0 has left data, notes its session and its settings, which are known only while that stack's record exists.
+ * If dsc 1.0 has left data, notes its session and its settings. Call this before the stack's record is removed, and
+ * before the folder changes its session.
  * @returns the session; undefined if there's no such data
  */
 export async function assignSharedDisk(home: string): Promise<number | undefined> {

@@ -12,26 +12,39 @@ import { knownFolders } from './registry.ts';
 import { removeRemains } from './remove-stacks.ts';
 import { DISKS_FOLDER, type Disk, diskFolder } from './runtime.ts';
 
-const STILL_IN_DOCKER = 'The data in Docker is still there, because no engine is responding.';
+const STILL_IN_DOCKER =
+  'The data in Docker is still there, because no engine is responding. Start Docker, and run this again.';
 
-/** Deletes one disk of a project. @returns a sentence if some of its data stays */
+/**
+ * Deletes one disk of a project.
+ * @returns a sentence if its data is out of reach
+ */
 export async function wipeDisk(home: string, project: string, disk: Disk): Promise<string | undefined> {
-  const isGone = await removeVolumes((volume) => volume.project === project && volume.disk === disk);
-  const stays = !isGone && (await wasInDocker(home, disk));
+  const hasEngine = await removeVolumes((volume) => volume.project === project && volume.disk === disk);
+  const stays = !hasEngine && (await wasInDocker(home, disk));
   await removeFolder(join(home, diskFolder(disk)));
   await rm(lastStartFile(home, disk), { force: true });
   return stays ? STILL_IN_DOCKER : undefined;
 }
 
-/** Deletes all disks of a course folder, and the volumes that Compose has made for it. @returns like `wipeDisk` */
+/**
+ * Deletes all disks of a course folder, and the volumes that Compose has made for it. A disk that's out of reach keeps
+ * its settings.
+ * @returns like `wipeDisk`
+ */
 export async function wipeFolder(home: string): Promise<string | undefined> {
   const prefix = projectName(dirname(home), '');
-  const isGone = await removeVolumes(({ project }) => project.startsWith(prefix));
-  const names = await readdir(join(home, DISKS_FOLDER)).catch(ifMissing([]));
-  const inDocker = await Promise.all(names.map((name) => wasInDocker(home, basename(name, '.json') as Disk)));
+  const hasEngine = await removeVolumes(({ project }) => project.startsWith(prefix));
   await removeFolder(join(home, diskFolder('compose')));
-  await removeFolder(join(home, DISKS_FOLDER));
-  return !isGone && inDocker.includes(true) ? STILL_IN_DOCKER : undefined;
+  let stays = false;
+  for (const name of await readdir(join(home, DISKS_FOLDER)).catch(ifMissing([]))) {
+    const isOutOfReach =
+      !hasEngine && name.endsWith('.json') && (await wasInDocker(home, basename(name, '.json') as Disk));
+    if (isOutOfReach) stays = true;
+    else await removeFolder(join(home, DISKS_FOLDER, name));
+  }
+  if (!stays) await removeFolder(join(home, DISKS_FOLDER));
+  return stays ? STILL_IN_DOCKER : undefined;
 }
 
 /**

@@ -10,7 +10,7 @@ import { madeOnce } from './made-once.ts';
 export async function courseIn(folder: string, ...words: string[]): Promise<string> {
   const original = await madeOnce(`course ${words.join(' ')}`, async (made) => {
     const { exitCode, stderr } = await dsc(['start', ...words, '--yes', '--runtime', 'process'], made);
-    await dsc(['stop'], made);
+    await dsc(['stop', '--wipe'], made);
     if (exitCode !== 0) throw new Error(stderr);
   });
   await cp(original, folder, { recursive: true, verbatimSymlinks: true });

@@ -14,7 +14,7 @@ export async function courseWithData(...flags: string[]) {
   const engine = await MadeUpEngine.start();
   const { exitCode, stderr } = await dsc(['start', '--runtime', 'docker', ...flags], course);
   if (exitCode !== 0) throw new Error(stderr);
-  for (const [name, labels] of engine.volumes) if (name.endsWith('-data')) labels.content = 'mine';
+  for (const [name, labels] of engine.volumes) if (name.includes('-data')) labels.content = 'mine';
   const hasData = () => [...engine.volumes.values()].some(({ content }) => content === 'mine');
   return { course, hasData };
 }

@@ -6,6 +6,7 @@ import type { Duplex } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import type { ContainerCreateOptions } from 'dockerode';
 import { onTestFinished, vi } from 'vitest';
+import { tarOf } from '../../src/stack/docker/image-files.ts';
 import { createControl } from '../../src/stack/proxy/control.ts';
 import { Network } from '../../src/stack/proxy/network.ts';
 import { temporaryFolder } from './temporary-folder.ts';
@@ -31,7 +32,7 @@ export class MadeUpEngine {
   readonly created: ContainerCreateOptions[] = [];
   /** The containers that exist, by id. */
   readonly containers = new Map<string, Container>();
-  /** The labels of each volume, by its name. */
+  /** The labels of each volume, by its name. A test can add `content`, which is then in a file there. */
   readonly volumes = new Map<string, Record<string, string>>();
   /** The context of each build, as a tar file. */
   readonly builds: Buffer[] = [];
@@ -50,7 +51,9 @@ export class MadeUpEngine {
     const engine = new MadeUpEngine();
     const server = createServer(async (request, response) => {
       const [status, body] = await engine.#respond(request, await buffer(request));
-      response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
+      if (Buffer.isBuffer(body))
+        response.writeHead(status, { 'content-type': 'application/x-tar' }).end(body);
+      else response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
     });
     server.on('upgrade', (_request, socket, head) => engine.#attach(socket, head));
     const isSocket = host.startsWith('/');
@@ -118,8 +121,13 @@ export class MadeUpEngine {
       Object.assign(this.containers.get(name)!.definition.HostConfig!, JSON.parse(String(body)));
       return [200, {}];
     }
+    if (kind === 'containers' && action === 'archive') return this.#archive(name, searchParams.get('path')!);
     if (kind === 'containers') return this.#onContainer(name, method === 'DELETE' ? 'remove' : action);
-    if (kind === 'volumes' && method === 'DELETE') return [this.volumes.delete(name) ? 204 : 404];
+    if (kind === 'volumes' && method === 'DELETE') {
+      const isInUse = [...this.containers.values()].flatMap(bindsOf).some(([volume]) => volume === name);
+      if (isInUse) return [409, { message: 'volume is in use' }];
+      return [this.volumes.delete(name) ? 204 : 404];
+    }
     if (kind === 'images' && method === 'GET') {
       const image = pathname.slice('/images/'.length, -'/json'.length);
       return this.hasImage(image) ? [200, { Id: image }] : [404, {}];
@@ -143,6 +151,13 @@ export class MadeUpEngine {
     else stop(container);
     if (action === 'remove') this.containers.delete(Id);
     return [204];
+  }
+
+  async #archive(id: string, path: string): Promise<Reply> {
+    const [volume] =
+      bindsOf(this.containers.get(id)!).find(([, target]) => path.startsWith(`${target}/`)) ?? [];
+    const text = volume && this.volumes.get(volume)?.content;
+    return [200, await buffer(tarOf(text ? [{ path: 'file', text }] : []))];
   }
 
   #attach(socket: Duplex, head: Buffer): void {
@@ -175,6 +190,10 @@ async function start(container: Container): Promise<void> {
     ? createControl(new Network(proxy.links, 1), proxy.control.token)
     : createServer((_, response) => response.end(JSON.stringify({ id: NODE_ID, cluster: CLUSTER_ID })));
   await once(container.server.listen(Number(published.HostPort), '127.0.0.1'), 'listening');
+}
+
+function bindsOf({ definition }: Container): string[][] {
+  return definition.HostConfig?.Binds?.map((bind) => bind.split(':')) ?? [];
 }
 
 function stop(container: Container): void {

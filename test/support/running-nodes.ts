@@ -55,7 +55,7 @@ export async function madeUpNodes(options: string, existing?: MadeUpEngine) {
   /** The nodes whose disks haven't been deleted since the start. */
   const withData = () =>
     [...engine.volumes]
-      .flatMap(([name, { content }]) => (content && /_(\w+)-data$/.exec(name)?.[1]) || [])
+      .flatMap(([name, { content }]) => (content && /_(\w+)-data/.exec(name)?.[1]) || [])
       .sort();
   return { ...nodes, engine, containerOf, respond, report, withData };
 }

@@ -2,17 +2,13 @@
 import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeEach, expect, test, vi } from 'vitest';
-import { currentActivity } from '../../../src/cli/loop/after-pass.ts';
 import { runDsc } from '../../../src/cli/loop/foreground.ts';
 import { readProgress, sessionProgress, updateProgress } from '../../../src/course/workspace/progress.ts';
 import { checkDeployment } from '../../../src/session/deployment.ts';
-import { findTarget } from '../../../src/session/session-target.ts';
-import { codeVersion } from '../../../src/stack/code-version.ts';
-import { writePassedCode } from '../../../src/stack/passed-code.ts';
 import { atKeyboard } from '../../support/at-keyboard.ts';
 import { courseWithData } from '../../support/course-with-data.ts';
 import { dsc, json } from '../../support/dsc.ts';
-import { KEYS, madeUpTerminal } from '../../support/made-up-terminal.ts';
+import { KEYS } from '../../support/made-up-terminal.ts';
 import type { StatusOutput } from '../../support/outputs.ts';
 import { letChecksPass } from '../../support/passing-checks.ts';
 import { madeUpNodes } from '../../support/running-nodes.ts';
@@ -58,11 +54,7 @@ async function afterPass(course: string) {
 
 test('Enter restarts nodes that run earlier code, and keeps their data, as it says', async () => {
   const { course, hasData } = await courseWithData();
-  const { home, code } = await findTarget(course);
-  const earlier = await codeVersion(code.typescript);
   await appendFile(join(course, RING), '// edited\n');
-  // The earlier code has passed, too, so the data isn't suspect.
-  await writePassedCode(home, 3, [earlier]);
   const { shows, enter } = await afterPass(course);
   await shows('Enter first restarts your nodes with your latest code. They keep their data.');
   await enter();
@@ -70,25 +62,13 @@ test('Enter restarts nodes that run earlier code, and keeps their data, as it sa
   expect((await status(course)).oldCode).toEqual([]);
 });
 
-test("Enter deletes data that code which hadn't passed has run on, as it says", async () => {
-  const { course, hasData } = await courseWithData();
-  await appendFile(join(course, RING), '// fixed\n');
-  const { shows, enter } = await afterPass(course);
-  await shows("Enter first deletes your nodes' data");
+test('after dsc stop, Enter starts the nodes with their data and settings, and says so', async () => {
+  const { course, hasData } = await courseWithData('--set', 'MODE=ap');
+  await dsc(['stop'], course);
+  const { enter } = await afterPass(course);
+  expect(await enter()).toContain('with their earlier data');
   expect(hasData()).toBe(true);
-  expect(await enter()).toContain('with empty data');
-  expect(hasData()).toBe(false);
-});
-
-test("Enter keeps data that has become suspect since the step's text was shown", async () => {
-  const { course, hasData } = await courseWithData();
-  await appendFile(join(course, RING), '// fixed\n');
-  const target = await findTarget(course);
-  const { context } = madeUpTerminal(course);
-  const step = await currentActivity(target, 0, context);
-  await writePassedCode(target.home, 3, [await codeVersion(target.code.typescript)]);
-  await step.enter!.run(context);
-  expect(hasData()).toBe(true);
+  expect((await status(course)).settings.node1).toEqual({ MODE: 'ap' });
 });
 
 test('Enter undoes faults, and keeps the data', async () => {
@@ -106,12 +86,12 @@ test('Enter undoes faults, and keeps the data', async () => {
 test("Enter replaces nodes that run our solution with the learner's, as it says", async () => {
   const { course } = await courseWithData('--solution');
   const { shows, enter } = await afterPass(course);
-  await shows('Enter first replaces the running nodes with empty ones');
+  await shows('Enter first replaces the running nodes with ones that run your code');
   await enter();
   expect((await status(course)).code).toBe('yours');
 });
 
-test('in "deploy it", Enter stops only the nodes that have its ports, and deletes their data, as it says', async () => {
+test('in "deploy it", Enter stops only the nodes that have its ports, and keeps their data', async () => {
   const mine = await madeUpNodes('2');
   const inTheWay = await madeUpNodes('3', mine.engine);
   await updateProgress(mine.course, (progress) => {
@@ -119,11 +99,11 @@ test('in "deploy it", Enter stops only the nodes that have its ports, and delete
   });
   vi.mocked(checkDeployment).mockResolvedValue({ state: 'ports-in-use', folders: [inTheWay.course] });
   const { shows, enter } = await afterPass(mine.course);
-  await shows('Stopping them deletes their data.');
+  await shows('have the ports that Compose needs');
+  expect(await enter()).toContain('Stopped the nodes. They keep their data.');
+  expect((await inTheWay.run('status')).exitCode).not.toBe(0);
+  expect((await mine.run('status')).exitCode).toBe(0);
   expect(mine.withData()).toEqual(expect.arrayContaining(['broker', 'node2']));
-  expect(await enter()).toContain('Stopped the nodes, and deleted their data.');
-  expect(mine.withData()).toContain('broker');
-  expect(mine.withData()).not.toContain('node2');
 });
 
 test('a step is done once its commands succeed, and the arrows skip a step or go back', async () => {

@@ -132,11 +132,11 @@ test("s replays what a function's bug does to a cluster, and then goes back to t
   await shows(/Expected.*s watch/s);
 });
 
-test("o switches to another session, but only if the learner agrees to lose the nodes' data", async () => {
+test("o switches to another session, and keeps the nodes' data", async () => {
   const { course, hasData } = await courseWithData();
   letChecksPass();
   const { shows, press, screen, ended } = atKeyboard([], course);
-  const choose = async (...answers: (string | boolean)[]) => {
+  const choose = async (...answers: string[]) => {
     await shows(/Session 3, passed.*l list/s);
     press('l');
     await shows('o other session');
@@ -147,17 +147,11 @@ test("o switches to another session, but only if the learner agrees to lose the 
   };
 
   await choose('Stay in session 3');
-  expect((await choose('Sharding and CAP', false))[1]).toContain(
-    "Restart the nodes for session 3? They'll lose",
-  );
-  expect((await choose('The work queue', false))[1]).toContain('delete their data, and start session 2');
-  await shows('l list');
-  expect(hasData()).toBe(true);
-
-  await choose('The work queue', true);
+  await choose('The work queue');
   await shows('Press Enter to continue.');
   press(KEYS.enter);
   await shows('Session 2, passed');
+  expect(hasData()).toBe(true);
   press('q');
   await ended;
   expect(screen()).toContain('Still running: your nodes.');

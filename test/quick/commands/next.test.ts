@@ -16,20 +16,16 @@ async function markAsPassed(course: string, ...sessions: number[]): Promise<void
   });
 }
 
-test("next asks before it deletes the nodes' data, and starts the next session only if the learner agrees", async () => {
+test("next starts the next session on empty nodes, and keeps this one's data, without a question", async () => {
   const { course, hasData } = await courseWithData();
-  const asked = answerWith(false, true);
-
-  expect(await atKeyboard(['next'], course).ended).toBe(0);
-  expect(asked[0]).toContain('Stop your session 3 nodes, delete their data, and start session 4');
-  expect(await currentSession(course)).toBe(3);
-  expect(hasData()).toBe(true);
-
-  const agreed = atKeyboard(['next'], course);
-  expect(await agreed.ended).toBe(0);
-  expect(agreed.screen()).toContain('Read:  http://book.test/');
+  const asked = answerWith();
+  const next = atKeyboard(['next'], course);
+  expect(await next.ended).toBe(0);
+  expect(asked).toEqual([]);
+  expect(next.screen()).toContain('started with empty data');
+  expect(next.screen()).toContain('Read:  http://book.test/');
   expect(await currentSession(course)).toBe(4);
-  expect(hasData()).toBe(false);
+  expect(hasData()).toBe(true);
 });
 
 test("next --yes asks nothing, even about an upgrade, and skips a session that's passed", async () => {
@@ -44,7 +40,7 @@ test("next --yes asks nothing, even about an upgrade, and skips a session that's
   expect(await currentSession(course)).toBe(5);
 });
 
-test('next repeats a start that was interrupted, and asks nothing if no nodes are running', async () => {
+test('next repeats a start that was interrupted', async () => {
   const course = await createWorkspace(await temporaryFolder(), ['typescript']);
   await updateProgress(course, (progress) => {
     progress.session = 2;

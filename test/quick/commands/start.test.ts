@@ -26,11 +26,11 @@ async function emptyFolder(): Promise<string> {
   return folder;
 }
 
-test("start deletes the nodes' data, but moves the learner's code only with --fresh", async () => {
+test("start keeps the nodes' data, and moves the learner's code only with --fresh", async () => {
   const { course, hasData } = await courseWithData();
   await writeTree(course, { [RING]: MINE });
   expect(await start(course)).toMatchObject({ session: 3, runtime: 'docker' });
-  expect(hasData()).toBe(false);
+  expect(hasData()).toBe(true);
   expect(await readFile(join(course, RING), 'utf8')).toBe(MINE);
 
   const { stdout } = await dsc(['start', '--fresh'], course);

@@ -19,13 +19,13 @@ async function twoCourses() {
   return { here, elsewhere, engine };
 }
 
-test("in a subfolder, dsc stop removes this course's nodes, data, and book, and leaves another's alone", async () => {
+test("in a subfolder, dsc stop --wipe removes this course's nodes, data, and book, and leaves another's alone", async () => {
   const { here, elsewhere, engine } = await twoCourses();
   const { project } = await elsewhere.status();
   const code = await readTree(join(here.course, 'typescript'));
 
-  const { stdout } = await dsc(['stop'], join(here.course, 'typescript'));
-  expect(stdout).toContain('deleted their data');
+  const { stdout } = await dsc(['stop', '--wipe'], join(here.course, 'typescript'));
+  expect(stdout).toContain('Deleted the data and settings of all sessions, in this folder.');
   expect((await here.run('status')).exitCode).not.toBe(0);
   expect(await recordedServer(here.course)).toBeUndefined();
   expect(await readTree(join(here.course, 'typescript'))).toEqual(code);
@@ -35,7 +35,7 @@ test("in a subfolder, dsc stop removes this course's nodes, data, and book, and 
   expect(owners(containers)).toEqual(new Set([project]));
   expect(owners([...engine.volumes.values()])).toEqual(new Set([project]));
   expect(await recordedServer(elsewhere.course)).toMatchObject(BOOK);
-  expect((await here.run('stop')).stdout).toBe('Nothing was running.');
+  expect((await here.run('stop')).stdout).toBe('Nothing was running here.');
 });
 
 test('in a subfolder, it also ends nodes that run as processes', async () => {
@@ -58,7 +58,7 @@ test('dsc stop --all stops the nodes and books of every course folder, from anyw
   );
   expect(stopped.sort()).toEqual(projects.sort());
   expect(engine.containers.size).toBe(0);
-  expect(engine.volumes.size).toBe(0);
+  expect(here.withData()).toHaveLength(6);
   for (const { course } of [here, elsewhere]) expect(await recordedServer(course)).toBeUndefined();
 });
 

@@ -2,9 +2,6 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
-import { findTarget } from '../../../src/session/session-target.ts';
-import { codeVersion } from '../../../src/stack/code-version.ts';
-import { readPassedCode } from '../../../src/stack/passed-code.ts';
 import { atKeyboard } from '../../support/at-keyboard.ts';
 import { replaceIn } from '../../support/checkout.ts';
 import { courseIn } from '../../support/course-folder.ts';
@@ -69,8 +66,6 @@ test("a pass is saved with its first date and each language, but our solution's 
   expect(await pass()).toMatch(/Then +(npx )?dsc start session-2/);
   const first = await firstSession(course);
   expect(first).toMatchObject({ state: 'passed', passedIn: ['ts'], runs: 1 });
-  const { home, code } = await findTarget(course);
-  expect(await readPassedCode(home, 1)).toEqual([await codeVersion(code.typescript)]);
 
   await pass('--lang', 'py');
   expect(await firstSession(course)).toMatchObject({

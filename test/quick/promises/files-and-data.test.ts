@@ -5,87 +5,24 @@
 import { existsSync } from 'node:fs';
 import { appendFile, cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
+import { notesOnNodes } from '../../../src/cli/verify/present.ts';
 import { updateProgress } from '../../../src/course/workspace/progress.ts';
 import { prepareNodes, removeNodes } from '../../../src/session/checked-nodes.ts';
-import { planVerify } from '../../../src/session/plan.ts';
 import { findTarget, openStack } from '../../../src/session/session-target.ts';
-import { verifySession } from '../../../src/session/verify-session.ts';
 import { PROJECT_LABEL } from '../../../src/stack/docker/names.ts';
-import { ProcessRuntime } from '../../../src/stack/process/runtime.ts';
-import type { Stack } from '../../../src/stack/stack.ts';
+import { reservedPorts } from '../../../src/stack/registry.ts';
 import { recordFile } from '../../../src/stack/stack-record.ts';
-import { Engine } from '../../../src/verify/engine.ts';
-import { readTree, writeTree } from '../../support/course-fixture.ts';
+import { readTree } from '../../support/course-fixture.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc } from '../../support/dsc.ts';
 import { commit, git } from '../../support/learner.ts';
 import { MadeUpEngine } from '../../support/made-up-engine.ts';
-import { madeUpResult } from '../../support/outcomes.ts';
+import { madeUpTerminal } from '../../support/made-up-terminal.ts';
+import { courseWithProgram, FROM_CLIENT, JOURNAL, reboot, verifyWith } from '../../support/small-program.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-/** A node that starts quickly. Its inbox has the paths that were posted to it. */
-const SERVER = `
-const { NODE_ID: id, CLUSTER_ID: cluster, HOST, PORT, VNODES } = process.env;
-const inbox = [];
-require('node:http').createServer(({ method, url }, response) => {
-  if (method === 'POST') inbox.push(url);
-  if (url === '/inbox' && inbox.includes('/hang')) return;
-  response.end(JSON.stringify(url === '/inbox' ? inbox : { id, cluster, vnodes: VNODES }));
-}).listen(PORT, HOST);
-`;
-
-const JOURNAL = 'store.log';
-const FROM_CLIENT = '{"key":"a","value":"mine"}\n';
 const BOOKKEEPING = '{"term":7,"votedFor":"node1"}\n';
-
-/** A course folder with that node as its program, but without running nodes. */
-async function courseWithProgram(session: 1 | 3) {
-  const course = await courseIn(await temporaryFolder(), String(session), '--from-scratch', '--lang', 'ts');
-  const target = await findTarget(course);
-  const program = { 'server.cjs': SERVER, 'program.json': '{ "start": ["node", "server.cjs"] }' };
-  await writeTree(target.code.typescript, program);
-  const run = async (command: string) => {
-    const { exitCode, stderr } = await dsc(command.split(' '), course);
-    expect(exitCode, stderr).toBe(0);
-  };
-  onTestFinished(() => run('stop'));
-  const start = async (flags = '--runtime process') => {
-    await run(`start ${session} --from-scratch --yes ${flags}`);
-    return (await openStack(target.home))!;
-  };
-  const journals = () => readTree(join(target.home, 'data')).catch(() => ({}));
-  return { ...target, run, start, journals };
-}
-
-/** Runs `dsc verify`, with this function in place of the checks. If it throws, that's like Ctrl-C. */
-async function verify(course: string, verdict: 'pass' | 'fail', checks = async (_stack: Stack) => {}) {
-  const plan = await planVerify({ check: [], live: true }, course);
-  const result = madeUpResult(
-    [],
-    {},
-    { session: plan.target.lesson.number, verdict, passed: verdict === 'pass' },
-  );
-  const judge = async (stack: Stack) => {
-    await stack.run([], {}, { fresh: true });
-    await stack.writeData('node1', JOURNAL, Buffer.from("the checks' data"));
-    await checks(stack);
-    return result;
-  };
-  plan.verify = async (_engine, _plan, { withNodes }) => ({
-    result: await withNodes!(judge, { checks: [], hasPassedInVirtualTime: true }),
-    failed: undefined,
-  });
-  await verifySession(new Engine(), plan, {
-    signal: new AbortController().signal,
-    onEvent() {},
-    onResult() {},
-  });
-}
-
-async function reboot({ home, services }: Stack): Promise<void> {
-  for (const name of ['dsc-proxy', ...services]) await new ProcessRuntime(home).kill(name);
-}
 
 const pathOf = (node: string) => join(node, JOURNAL);
 
@@ -114,7 +51,7 @@ describe('with processes', () => {
       expect(await own.health('node2', 60_000)).toMatchObject({ vnodes: '7' });
     };
 
-    await verify(workspace, 'fail', async (stack) => {
+    await verifyWith(workspace, 'fail', async (stack) => {
       await stack.start('node2');
       expect(await stack.readData('node2')).toEqual(new Map());
       expect((await stack.health('node2', 60_000))!.vnodes).not.toBe('7');
@@ -124,23 +61,47 @@ describe('with processes', () => {
       '',
     );
 
-    const interrupted = verify(workspace, 'pass', () => Promise.reject(new Error('Ctrl-C')));
+    const interrupted = verifyWith(workspace, 'pass', () => Promise.reject(new Error('Ctrl-C')));
     await expect(interrupted).rejects.toThrow('Ctrl-C');
     await expectRestored();
   });
 
-  test("after other code has run, a pass empties the disks only if none of them has a client's data", async () => {
-    const { workspace, code, start, journals } = await courseWithProgram(3);
+  test("during the checks, nothing accepts a client's request at the learner's addresses", async () => {
+    const { workspace, home, start } = await courseWithProgram(3);
+    const address = (await start()).url('node1');
+    await verifyWith(workspace, 'fail', async (stack) => {
+      await stack.run(stack.services);
+      await expect(fetch(`${address}/key`, { method: 'POST' })).rejects.toThrow();
+      const [shown] = await (await openStack(home))!.status();
+      expect(shown, 'screens see the node, and show only that address').toMatchObject({
+        url: address,
+        health: { id: 'node1' },
+      });
+      const link = stack.placement.links.find(({ to }) => to === 'node1')!;
+      expect((await fetch(`${link.url}/health`)).status, 'its peers reach it').toBe(200);
+      expect(await reservedPorts()).toContain(Number(new URL(address).port));
+    });
+    expect((await fetch(`${address}/health`)).status).toBe(200);
+  });
+
+  test("a pass empties the disks only if none of them has a client's data, and otherwise says so", async () => {
+    const { workspace, run, start, journals } = await courseWithProgram(3);
+    const { context } = madeUpTerminal(workspace);
+    const notes = async (verdict: 'pass' | 'fail') =>
+      notesOnNodes(await verifyWith(workspace, verdict), context).join('');
     const own = await start();
-    await appendFile(join(code.typescript, 'server.cjs'), '// fixed');
     await own.writeData('node1', JOURNAL, Buffer.from(BOOKKEEPING));
     await own.writeData('node3', JOURNAL, Buffer.from(BOOKKEEPING + FROM_CLIENT));
     const before = await journals();
-    await verify(workspace, 'pass');
+    expect(await notes('pass')).toMatch(/keep their earlier data.*--wipe$/);
+    await run('stop');
+    expect(await notes('pass'), 'after dsc stop').toMatch(/keep their earlier data/);
     expect(await journals()).toEqual(before);
 
     await own.writeData('node3', JOURNAL, Buffer.from(BOOKKEEPING));
-    await verify(workspace, 'pass');
+    await notes('fail');
+    expect(await journals()).not.toEqual({});
+    expect(await notes('pass')).toBe('');
     expect(await journals()).toEqual({});
   });
 
@@ -155,11 +116,11 @@ describe('with processes', () => {
     expect(await journals(), 'after a reboot and a restart').toEqual(before);
 
     await reboot(own);
-    await verify(workspace, 'fail');
+    await verifyWith(workspace, 'fail');
     expect(await journals(), 'after a reboot and the checks').toEqual(before);
 
     await appendFile(composeFile, '# edited\n');
-    await verify(workspace, 'fail');
+    await verifyWith(workspace, 'fail');
     expect(await journals(), 'after an edit and the checks').toEqual(before);
 
     await run('chaos restart node1');
@@ -179,20 +140,20 @@ describe('with processes', () => {
     const record = JSON.parse(await readFile(recordFile(home), 'utf8'));
     const fromElsewhere = JSON.stringify({ ...record, folder: 'another-machine' });
     await writeFile(recordFile(copied.home), fromElsewhere);
-    await verify(copy, 'pass');
-    expect(await readTree(join(copied.home, 'data'))).toEqual({ [pathOf('node1')]: FROM_CLIENT });
+    await verifyWith(copy, 'pass');
+    expect(await readTree(join(copied.home, 'disks/session-3'))).toEqual({ [pathOf('node1')]: FROM_CLIENT });
     expect(await readFile(recordFile(copied.home), 'utf8')).toBe(fromElsewhere);
 
     await dsc(['stop'], copy);
     expect(await own.state('node1')).toEqual({ status: 'running' });
-    expect(existsSync(join(home, 'data', pathOf('node1')))).toBe(true);
+    expect(existsSync(join(home, 'disks/session-3', pathOf('node1')))).toBe(true);
   });
 
   test('in session 1, the checks use separate nodes once one of yours has a message in its memory', async () => {
     const { workspace, start } = await courseWithProgram(1);
     const node = (await start()).url('node3');
     await fetch(`${node}/message`, { method: 'POST' });
-    await verify(workspace, 'fail');
+    await verifyWith(workspace, 'fail');
     expect(await (await fetch(`${node}/inbox`)).json()).toEqual(['/message']);
   });
 
@@ -200,7 +161,7 @@ describe('with processes', () => {
     const { workspace, start } = await courseWithProgram(1);
     const own = await start();
     await fetch(`${own.url('node3')}/hang`, { method: 'POST' });
-    await verify(workspace, 'fail', async (checked) => expect(checked.project).not.toBe(own.project));
+    await verifyWith(workspace, 'fail', async (checked) => expect(checked.project).not.toBe(own.project));
   });
 });
 
@@ -221,7 +182,7 @@ describe('in Docker', () => {
     const engine = await MadeUpEngine.start();
     const { workspace, start } = await courseWithProgram(3);
     await start('--runtime docker');
-    const own = [...engine.volumes].filter(([name]) => name.endsWith('-data'));
+    const own = [...engine.volumes].filter(([name]) => name.endsWith('-data-dsc-session-3'));
     expect(own).toHaveLength(3);
     for (const [, labels] of own) labels.content = 'mine';
     const ownNames = own.map(([name]) => name);
@@ -234,7 +195,7 @@ describe('in Docker', () => {
     const { stack } = (await prepareNodes(await findTarget(workspace), undefined, QUIET)).nodes;
     await stack.lend({});
     await stack.run(stack.services, {}, { fresh: true });
-    expect(mounted().sort()).toEqual(ownNames.map((name) => `${name}-dsc-scratch`).sort());
+    expect(mounted().sort()).toEqual(ownNames.map((name) => name.replace('session-3', 'scratch')).sort());
     await stack.restore();
     expect(mounted().sort()).toEqual(ownNames.sort());
     for (const name of ownNames) expect(engine.volumes.get(name)).toHaveProperty('content', 'mine');

@@ -1,13 +1,12 @@
-/** SECURITY.md, "What dsc protects": a learner's own server can listen on every interface, so dsc warns about that. */
+/** SECURITY.md, "What dsc protects": a learner's own server can listen on every interface, so dsc stops it. */
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { isLinux } from '../../../src/machine/system.ts';
-import { warningAboutExposure } from '../../../src/session/exposed-nodes.ts';
-import type { BareStack } from '../../../src/stack/bare-stack.ts';
+import { killIfExposed } from '../../../src/stack/startup/exposure.ts';
 import { writeTree } from '../../support/course-fixture.ts';
 import { json } from '../../support/dsc.ts';
-import type { StartOutput } from '../../support/outputs.ts';
+import type { StatusOutput } from '../../support/outputs.ts';
 import { NODE_SERVER, programWith } from '../../support/programs.ts';
 
 vi.mock(import('node:os'), async (original) => ({
@@ -15,45 +14,49 @@ vi.mock(import('node:os'), async (original) => ({
   networkInterfaces: () => ({ wifi: [{ address: '127.0.0.9', family: 'IPv4', internal: false }] }) as never,
 }));
 
-const WARNING = /listens? on every interface.*?HOST/gs;
+const EXPLANATION = /was stopped, because it listens on every interface.*?HOST/gs;
+
+/** Runs each command with this server, and expects it to fail and to leave no node running. */
+async function expectStopped(server: string, commands: string[]) {
+  const { run, code } = await programWith({ 'main.ts': NODE_SERVER }, 'process');
+  expect((await run('start')).exitCode).toBe(0);
+  await writeTree(code, { 'main.ts': server });
+  for (const command of commands) {
+    const { stdout, stderr, exitCode } = await run(...command.split(' '));
+    expect(`${stdout}${stderr}`.replace(/\s+/g, ' ').match(EXPLANATION), command).toHaveLength(1);
+    expect(exitCode, command).toBe(1);
+    const { nodes } = json<StatusOutput>(await run('status', '--json'));
+    expect(
+      nodes.map(({ state }) => state.status),
+      command,
+    ).not.toContain('running');
+  }
+}
 
 // Elsewhere, the firewall would ask the person who runs the tests.
-test.runIf(isLinux)('start and verify warn once if a server ignores HOST, and not if it obeys', async () => {
-  const { run, code } = await programWith({ 'main.ts': NODE_SERVER.replace(', HOST);', ');') }, 'process');
-  const { stdout, stderr } = await run('verify', 'listens', '--live');
-  expect(`${stdout}${stderr}`.replace(/\s+/g, ' ').match(WARNING)).toHaveLength(1);
-
-  const warnings = async () => json<StartOutput>(await run('start', '--json')).warnings;
-  expect(await warnings()).toEqual([
-    expect.stringMatching(/^node1, node2, and node3 listen on every interface/),
-  ]);
-  await writeTree(code, { 'main.ts': NODE_SERVER });
-  expect(await warnings()).toEqual([]);
-});
-
-test.runIf(isLinux)("they also warn about a server whose /health isn't right yet", async () => {
-  const server = "http.createServer((_, response) => response.end('hello')).listen(process.env.PORT);";
-  const { run } = await programWith({ 'main.ts': `import http from 'node:http';\n${server}` }, 'process');
-  for (const command of ['start', 'verify']) {
-    const { stdout, stderr } = await run(command);
-    expect(`${stdout}${stderr}`.replace(/\s+/g, ' ').match(WARNING), command).toHaveLength(1);
-  }
-});
-
-test.runIf(isLinux).for(['127.0.0.2', '127.0.0.9'])(
-  'it is enough if one node listens at %s',
-  async (host) => {
-    const ports: Record<string, number> = { node1: await listenAt('127.0.0.1'), node2: await listenAt(host) };
-    const url = (node: string) => `http://127.0.0.1:${ports[node]}`;
-    const stack = { runtimeName: 'process', services: ['node1', 'node2'], url } as BareStack;
-    expect(await warningAboutExposure(stack)).toMatch(/^node2 listens on every interface/);
-  },
+test.runIf(isLinux)('a restart, verify, and start all stop a server that ignores HOST', () =>
+  expectStopped(NODE_SERVER.replace(', HOST);', ');'), [
+    'chaos restart all',
+    'verify listens --live',
+    'start',
+  ]),
 );
 
-/** @returns the port of a server that never responds */
-async function listenAt(host: string): Promise<number> {
+test.runIf(isLinux)("they also stop a server whose /health isn't right yet", () => {
+  const server = "http.createServer((_, response) => response.end('hello')).listen(process.env.PORT);";
+  return expectStopped(`import http from 'node:http';\n${server}`, ['start', 'verify']);
+});
+
+test.runIf(isLinux).for([
+  { host: '127.0.0.1', isNode: true, found: 'private' },
+  { host: '127.0.0.2', isNode: true, found: 'exposed' },
+  { host: '127.0.0.9', isNode: true, found: 'exposed' },
+  { host: '127.0.0.9', isNode: false, found: 'other-program' },
+])("a node's port at $host counts as $found", async ({ host, isNode, found }) => {
   const server = createServer().listen(0, host);
   onTestFinished(() => void server.close());
   await once(server, 'listening');
-  return (server.address() as AddressInfo).port;
-}
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const kill = async () => void (isNode && server.close());
+  expect(await killIfExposed({ kill }, 'node1', url)).toBe(found);
+});

@@ -1,5 +1,6 @@
+import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
-import { hasNoClientData } from '../../../../src/session/client-data.ts';
+import { contentOf } from '../../../../src/session/client-data.ts';
 
 const PRODUCERS = { id: 'producer-3f2b8c1e-9a4d-4c6e-8b1f-0d5e7a9c2b41', payload: { op: 'echo', number: 1 } };
 
@@ -47,12 +48,13 @@ test.each([
       { task: { ...DONE, result: undefined } },
     ],
   },
-])("in $file, only the nodes' own records can't be from a client", ({ system, file, own, others }) => {
-  const isDisposable = (text: string, path = file) =>
-    hasNoClientData(new Map([[path, Buffer.from(text)]]), system);
-  expect(isDisposable(lines(own))).toBe(true);
-  for (const other of [...others, {}, null, 'text']) expect(isDisposable(lines([...own, other]))).toBe(false);
-  expect(isDisposable(`${lines(own)}{"torn`)).toBe(false);
-  expect(isDisposable('', '.keep')).toBe(true);
-  expect(isDisposable('', 'unknown-file')).toBe(false);
+])("in $file, only the nodes' own records can't be from a client", async ({ system, file, own, others }) => {
+  const found = (text: string, path = file) =>
+    contentOf(Readable.from([{ service: 'node1', path, content: Buffer.from(text) }]), system);
+  expect(await found(lines(own))).toBe(own.length > 0 ? 'bookkeeping' : 'nothing');
+  for (const other of [...others, {}, null, 'text'])
+    expect(await found(lines([...own, other]))).toBe('client-data');
+  expect(await found(`${lines(own)}{"torn`)).toBe('client-data');
+  expect(await found('', '.keep')).toBe('nothing');
+  expect(await found('', 'unknown-file')).toBe('client-data');
 });

@@ -13,7 +13,6 @@ import type { Language } from '../../../../../src/course/lessons/languages.ts';
 import { loadLesson, loadLessons } from '../../../../../src/course/lessons/sessions.ts';
 import { updateProgress } from '../../../../../src/course/workspace/progress.ts';
 import { GUIDED } from '../../../../../src/course/workspace/track.ts';
-import type { Stack } from '../../../../../src/stack/stack.ts';
 import { loadChecks } from '../../../../../src/verify/load-checks.ts';
 import type { VerifyResult } from '../../../../../src/verify/result.ts';
 import { BROKEN, PASSED } from '../../../../support/outcomes.ts';
@@ -195,7 +194,7 @@ test.each<[string, number, Language[], string[], string]>([
   ],
   ['no other language', 4, ['python'], [], ''],
 ])("a change of language with %s says what's in the folder", async (_what, session, before, kept, note) => {
-  const stack = { services: [], model: { services: [] }, placement: { moved: [] } } as unknown as Stack;
+  const stack = undefined;
   const written = {
     created: [],
     updated: [],
@@ -215,6 +214,7 @@ test.each<[string, number, Language[], string[], string]>([
     written,
     notes: [],
     solution: false,
+    data: 'empty' as const,
     track: GUIDED,
   };
   const text = (await welcome({ ...started, languages: ['python'] }, { paint, width: Infinity })).join('\n');

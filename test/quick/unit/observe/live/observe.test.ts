@@ -24,7 +24,7 @@ test('the live view asks a busy engine again, but a bug in a poll ends it', asyn
     model: { services: [] },
     isGone: async () => false,
     withOldCode: async () => [],
-    hasSuspectData: async () => false,
+    reload: async () => {},
     placement: {},
     faults: { inForce: async () => [] },
     status,
