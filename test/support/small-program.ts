@@ -17,7 +17,7 @@ import { temporaryFolder } from './temporary-folder.ts';
 /** Its inbox has the paths that were posted to it. It doesn't start with a file called `poison`, or with VNODES=0. */
 const SERVER = `
 const { NODE_ID: id, CLUSTER_ID: cluster, HOST, PORT, DATA_DIR, VNODES } = process.env;
-if (VNODES === '0' || require('node:fs').existsSync(DATA_DIR + '/poison')) throw new Error('no use');
+if (VNODES === '0' || require('node:fs').existsSync(DATA_DIR + '/poison')) JSON.parse('torn');
 const inbox = [];
 require('node:http').createServer(({ method, url }, response) => {
   if (method === 'POST') inbox.push(url);

@@ -66,7 +66,7 @@ const CAUSES: readonly [RegExp, Explain][] = [
   [/^Invalid or unexpected token$/, unexpectedToken],
   [/^f-string/, badFString],
   [
-    /^(Expected |Expression expected|Unexpected (token|eof)|Unterminated |'import', and 'export' )/,
+    /^(Expected |Expression expected|Unexpected (token|eof)|Unterminated |'import', and 'export' )(?!.*\bJSON\b)/s,
     unfinished,
   ],
   [/^not implemented: /, reachedWhileLoading],

@@ -17,6 +17,8 @@ export interface StartFailure {
   healthCheck?: { request: string; reason: string; responded?: boolean };
   /** Set if nothing went wrong in the program: it just ended, or doesn't serve /health yet. */
   isMissing?: true;
+  /** Set if the node's earlier data or settings could be the cause. */
+  hadEarlierData?: true;
   /** A sentence that applies only to this node: where it was told to listen, or how much it prints. */
   detail?: string;
   /** The last lines it printed, besides that error. */
@@ -33,8 +35,16 @@ export interface FoldedFailure {
 }
 
 /** Whether the node stopped at an error in its code, so that it doesn't matter which node it is. */
-export function isLoadFailure({ error, healthCheck, isSilentExit }: StartFailure): boolean {
-  return error !== undefined && !healthCheck && !isSilentExit;
+export function isLoadFailure({ error, healthCheck, isSilentExit, hadEarlierData }: StartFailure): boolean {
+  return error !== undefined && !healthCheck && !isSilentExit && !hadEarlierData;
+}
+
+/** Errors in a program's text. In Node, parsing damaged JSON throws a SyntaxError, too. */
+const IN_TEXT = /^(Syntax|Indentation|Tab|Import|ModuleNotFound|Name|Reference)Error: (?!.*\bJSON\b)/s;
+
+/** Whether the node would have failed with any data. */
+export function isDueToCode({ error }: StartFailure): boolean {
+  return error !== undefined && (IN_TEXT.test(error.message) || error.fix !== undefined);
 }
 
 /** An error and its place in one line. */

@@ -46,7 +46,7 @@ describe('on processes', () => {
   });
 
   test('a start that fails loses nothing, and names --wipe only if there is something to wipe', async () => {
-    const { run, stack, composeFile, journals, vnodes } = await usedProcesses();
+    const { run, stack, code, composeFile, journals, vnodes } = await usedProcesses();
     await run('start --set VNODES=0', 1);
     await run('start');
     expect(await vnodes(), "a setting that the nodes refuse isn't kept").toBe('7,7,7');
@@ -57,9 +57,15 @@ describe('on processes', () => {
     await writeFile(composeFile, compose);
     expect(await journals()).toEqual(MINE);
 
+    const server = join(code.typescript, 'server.cjs');
+    const correct = await readFile(server);
+    await appendFile(server, 'mistyped;');
+    expect(await run('start', 1), 'a typo').not.toContain('--wipe');
+    await writeFile(server, correct);
+
     await stack.writeData('node1', 'poison', Buffer.from('from a bug'));
     expect(await run('chaos restart node1', 1)).toContain('dsc start --wipe');
-    expect(await run('start', 1)).toContain('dsc start --wipe');
+    expect(await run('start', 1)).toMatch(/node1 didn't start.*dsc start --wipe/);
     expect(await journals()).toMatchObject(MINE);
     expect(await run('start --wipe --set VNODES=0', 1)).not.toContain('--wipe');
   });
