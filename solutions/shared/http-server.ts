@@ -59,8 +59,8 @@ const MAX_BODY_BYTES = 1024 * 1024;
 const RETRY_AFTER = '1';
 /** How long a stopping server waits for requests in progress. */
 const STOP_GRACE_MS = 1500;
-/** An origin whose host no website can have as its domain: an IP address, or a name without dots. */
-const LOCAL_ORIGIN = /^https?:\/\/([\d.]+|\[[\da-f:]+\]|[\w-]+)(?::\d+)?$/;
+/** Hosts that no website controls: IP addresses, names without dots, private domains, and codespaces. */
+const PRIVATE_HOST = /^([\d.]+|\[[\da-f:.]+\]|[\w-]*|.+\.(localhost|internal|app\.github\.dev))$/;
 const LOOPBACK = ['localhost', '127.0.0.1', '[::1]'];
 
 /** Serves JSON over HTTP: finds the route, reads the body, and turns errors into responses. */
@@ -78,7 +78,7 @@ export class HttpServer {
     this.#routes = routes;
     if (!upgrade) return;
     this.#server.on('upgrade', (request, stream, head) => {
-      if (isFromOtherSite(request.headers)) refuseUpgrade(stream, '403 Forbidden');
+      if (isFromOtherSite(config, request.headers)) refuseUpgrade(stream, '403 Forbidden');
       else if (!isForCluster(config, request.headers)) refuseUpgrade(stream, '421 Misdirected Request');
       else upgrade(request, stream, head);
     });
@@ -145,8 +145,9 @@ export class HttpServer {
     });
     const match = found.find(({ route }) => route.method === (method === 'HEAD' ? 'GET' : method));
     const rawBody = await readBody(request, match?.route.maxBodyBytes ?? MAX_BODY_BYTES);
-    if (isFromOtherSite(headers)) {
-      throw new HttpError(403, 'foreign_origin', `Pages from ${headers.origin} can't use this node.`);
+    if (isFromOtherSite(this.#config, headers)) {
+      const message = `${headers.origin ?? headers.host} could be a website. Use localhost, or this node's IP address.`;
+      throw new HttpError(403, 'foreign_origin', message);
     }
     const isTraced = this.#config.tracesClients && headers['x-message-from'] === undefined;
     if (isTraced) this.#trace.client(`${method} ${target}`, rawBody.toString());
@@ -185,11 +186,19 @@ function isForCluster({ clusterId }: Config, headers: IncomingHttpHeaders): bool
 /**
  * Any website can make your browser send requests to this node, but the browser names that site in `Origin`. Only
  * pages from the browser's machine or the node's are welcome, on any port. Other clients don't send the header.
+ *
+ * A site can also point its own name at your machine (DNS rebinding). Then that name is in `Host`.
  */
-function isFromOtherSite({ origin, host = '' }: IncomingHttpHeaders): boolean {
-  if (origin === undefined) return false;
-  const name = LOCAL_ORIGIN.exec(origin)?.[1];
-  return name === undefined || !(LOOPBACK.includes(name) || host.startsWith(`${name}:`));
+function isFromOtherSite(config: Config, { origin, host = '' }: IncomingHttpHeaders): boolean {
+  const name = hostName(host);
+  const isOwnName = name === config.host || name === config.nodeId;
+  if (!isOwnName && !PRIVATE_HOST.test(name)) return true;
+  return origin !== undefined && ![...LOOPBACK, name].includes(hostName(origin));
+}
+
+/** An address without its protocol and port. */
+function hostName(address: string): string {
+  return address.toLowerCase().replace(/^https?:\/\/|:\d+$/g, '');
 }
 
 // @since 6

@@ -53,7 +53,7 @@ class ClientSockets:
         """Listens for both WebSockets and HTTP, and returns the port. Raises OSError if the port is taken."""
 
         def refuse_strangers(connection: ServerConnection, request: Request) -> Response | None:
-            if is_from_other_site(request.headers):
+            if is_from_other_site(config, request.headers):
                 return connection.respond(HTTPStatus.FORBIDDEN, "")
             if not is_for_cluster(config, request.headers):
                 return connection.respond(HTTPStatus.MISDIRECTED_REQUEST, "")

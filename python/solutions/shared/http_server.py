@@ -20,8 +20,8 @@ MAX_BODY_BYTES = 1024 * 1024
 RETRY_AFTER = "1"
 # How long a stopping server waits for requests in progress.
 STOP_GRACE_MS = 1500
-# An origin whose host no website can have as its domain: an IP address, or a name without dots.
-LOCAL_ORIGIN = re.compile(r"https?://([\d.]+|\[[\da-f:]+\]|[\w-]+)(?::\d+)?")
+# Hosts that no website controls: IP addresses, names without dots, private domains, and codespaces.
+PRIVATE_HOST = re.compile(r"[\d.]+|\[[\da-f:.]+\]|[\w-]*|.+\.(localhost|internal|app\.github\.dev)")
 LOOPBACK = ("localhost", "127.0.0.1", "[::1]")
 
 
@@ -148,8 +148,9 @@ class HttpServer:
         method = "GET" if request.method == "HEAD" else request.method
         match = next(((route, params) for route, params in found if route.method == method), None)
         data = await _read_body(request, match[0].max_body_bytes if match else MAX_BODY_BYTES)
-        if is_from_other_site(request.headers):
-            message = f"Pages from {request.headers['origin']} can't use this node."
+        if is_from_other_site(self._config, request.headers):
+            site = request.headers.get("origin", request.host)
+            message = f"{site} could be a website. Use localhost, or this node's IP address."
             raise HttpError(403, "foreign_origin", message)
         is_traced = self._config.traces_clients and "x-message-from" not in request.headers
         if is_traced:
@@ -200,15 +201,23 @@ def is_for_cluster(config: Config, headers: Mapping[str, str]) -> bool:
     return headers.get("x-cluster-id", config.cluster_id) == config.cluster_id
 
 
-def is_from_other_site(headers: Mapping[str, str]) -> bool:
+def is_from_other_site(config: Config, headers: Mapping[str, str]) -> bool:
     """Any website can make your browser send requests to this node, but the browser names that site in `Origin`.
 
     Only pages from the browser's machine or the node's are welcome, on any port. Other clients don't send the header.
+
+    A site can also point its own name at your machine (DNS rebinding). Then that name is in `Host`.
     """
-    if "origin" not in headers:
-        return False
-    local = LOCAL_ORIGIN.fullmatch(headers["origin"])
-    return local is None or not (local[1] in LOOPBACK or headers.get("host", "").startswith(f"{local[1]}:"))
+    name = _host_name(headers.get("host", ""))
+    is_own_name = name in (config.host, config.node_id)
+    if not is_own_name and not PRIVATE_HOST.fullmatch(name):
+        return True
+    return "origin" in headers and _host_name(headers["origin"]) not in (*LOOPBACK, name)
+
+
+def _host_name(address: str) -> str:
+    """An address without its protocol and port."""
+    return re.sub(r"^https?://|:\d+$", "", address.lower())
 
 
 async def _read_body(request: web.BaseRequest, limit: int) -> bytes:

@@ -43,6 +43,27 @@ const OTHER_SITES = [
 ];
 const OWN_PAGES = ['http://localhost:5173', 'http://127.0.0.1', 'https://[::1]:8443'];
 
+const WEBSITES = [
+  'evil.example',
+  'evil.example:8081',
+  'evil.example.:8081',
+  'localhost.evil.example',
+  '127.0.0.1.evil.example',
+  'host.docker.internal.evil.example',
+  'evil.notinternal',
+  'evil-app.github.dev',
+];
+const CODESPACE = 'mine-4001.app.github.dev';
+const OWN_HOSTS = [
+  'LocalHost:8081',
+  'chat.localhost:4001',
+  '192.168.1.5:8081',
+  '[::ffff:192.168.1.5]:8081',
+  'my_course-node1-1:8080',
+  'host.docker.internal:8081',
+  CODESPACE,
+];
+
 /** @returns the status of a request for a WebSocket */
 async function upgrade(node: string, more: Record<string, string>): Promise<number | undefined> {
   const handshake = { connection: 'Upgrade', upgrade: 'websocket', 'sec-websocket-version': '13' };
@@ -108,7 +129,27 @@ describe.for([1, 7])('session %i, with processes in both languages', (session) =
     }
   });
 
+  test("the nodes refuse a website's name in Host, even through the proxy, and accept their own names", async () => {
+    for (const node of [...nodes, ...stack.placement.links.slice(0, 1).map(({ url }) => url)]) {
+      const status = async (headers: Record<string, string>) =>
+        (await call(`${node}/health`, { method: 'GET', headers }).response).status;
+      for (const host of WEBSITES) expect(await status({ host, 'x-message-from': 'dsc' }), host).toBe(403);
+      for (const host of OWN_HOSTS) expect(await status({ host }), host).toBe(200);
+    }
+  });
+
   if (session === 7) {
+    test("a WebSocket needs one of those names, too, and only a codespace's own page gets one", async () => {
+      for (const node of nodes) {
+        for (const host of WEBSITES) expect(await upgrade(node, { host }), host).toBe(403);
+        for (const host of OWN_HOSTS)
+          expect(await upgrade(node, { host, origin: `https://${host}` }), host).toBe(101);
+        // A codespace can also rewrite the origin of its own page.
+        expect(await upgrade(node, { host: CODESPACE, origin: 'http://localhost:4001' })).toBe(101);
+        expect(await upgrade(node, { host: CODESPACE, origin: 'https://evil-80.app.github.dev' })).toBe(403);
+      }
+    });
+
     test("the nodes refuse another site's WebSockets", async () => {
       for (const node of nodes) {
         for (const origin of OTHER_SITES) expect(await upgrade(node, { origin }), origin).toBe(403);
@@ -172,7 +213,7 @@ describe('in Docker', () => {
     return stack;
   }
 
-  test.for(['127.0.0.1', 'localhost', ...(isWindows ? [] : ['a socket'])])(
+  test.for(['127.0.0.1', 'localhost', ...(isWindows ? [] : ['0.0.0.0', 'a socket'])])(
     'with an engine at %s, the nodes and the proxy are published only on loopback',
     async (host) => {
       const engine = await MadeUpEngine.start(

@@ -66,7 +66,9 @@ setInterval(() => showPeople(people), 5000);
 
 /** @param {{ server: string, userId: string, roomId: string }} options */
 function join(options) {
-  const joined = new ChatClient(options);
+  // A page that came over HTTPS, as in a codespace, can open only encrypted WebSockets.
+  const protocol = location.protocol === 'https:' ? 'wss:' : 'ws:';
+  const joined = new ChatClient(options, (url) => new WebSocket(url.replace('ws:', protocol)));
   /**
    * @param {string} type
    * @param {(detail: any) => void} show
