@@ -6,6 +6,7 @@ import { DockerProblem } from './docker/errors.ts';
 import type { BaseLanguage } from './docker/names.ts';
 import type { Guest } from './process/runtime.ts';
 import type { Report, Runtime, RuntimeName } from './runtime.ts';
+import { readStackRecord } from './stack-record.ts';
 
 /** A runtime that works on this machine, and how to create it for a project. */
 export interface RuntimeChoice {
@@ -20,7 +21,7 @@ export interface RuntimeChoice {
 }
 
 export interface RuntimeOptions {
-  /** Undefined picks Docker if it works, and local processes otherwise. */
+  /** Undefined picks Docker if it works on this machine, and local processes otherwise. */
   requested: RuntimeName | undefined;
   /** The stack's home folder. */
   home: string;
@@ -42,9 +43,13 @@ export async function withRuntime<T>(
   const { requested, builds, signal } = options;
   if (requested === 'process') return create(await processes(options, 'you chose it'));
   const { findEngine } = await import('./docker/engine.ts');
-  const engine = await findEngine(process.env);
+  const engine = await findEngine(process.env, requested === 'docker' ? 'any-machine' : 'this-machine');
   if (!engine.found) {
     const { why, fix } = engine;
+    if (engine.isRemote) {
+      const warning = `dsc isn't using Docker, because ${why}. Its whole network could reach your nodes. If that's fine, add --runtime docker.`;
+      return create({ ...(await processes(options, 'Docker is on another machine')), warnings: [warning] });
+    }
     if (requested !== 'docker')
       return create(await processes(options, `no Docker engine is responding (${why})`));
     throw offeringProcesses(
@@ -71,7 +76,7 @@ function offeringProcesses(cause: DockerProblem): DockerProblem {
 
 /**
  * The runtime of a stack that an earlier command started.
- * @throws DockerProblem if its engine isn't responding
+ * @throws DockerProblem if its engine isn't responding, or the settings now name another machine's
  */
 export async function reopenRuntime(name: RuntimeName, project: string, home: string): Promise<Runtime> {
   debug('runtime', `runtime ${name}: the nodes were started with it`);
@@ -80,7 +85,7 @@ export async function reopenRuntime(name: RuntimeName, project: string, home: st
     return new ProcessRuntime(home);
   }
   const { findEngine } = await import('./docker/engine.ts');
-  const engine = await findEngine(process.env);
+  const engine = await findEngine(process.env, 'any-machine');
   if (!engine.found) {
     throw new DockerProblem('The Docker engine that runs your nodes has stopped responding.', {
       code: 'docker-gone',
@@ -88,8 +93,20 @@ export async function reopenRuntime(name: RuntimeName, project: string, home: st
       fix: `${engine.fix} Then dsc chaos restart brings your nodes back. Or run dsc start to go on without Docker, with empty data.`,
     });
   }
+  if (!engine.isLocal && !(await wasStartedOn(engine, home))) {
+    throw new DockerProblem("Your nodes weren't started on this Docker engine.", {
+      code: 'docker-other-machine',
+      why: `It's ${engine.description}, which is another machine.`,
+      fix: 'Set DOCKER_HOST or the Docker context as it was before. To use that machine: dsc start --runtime docker',
+    });
+  }
   const { DockerRuntime } = await import('./docker/runtime.ts');
   return new DockerRuntime(engine, project, home);
+}
+
+async function wasStartedOn({ host, url }: DockerEngine, home: string): Promise<boolean> {
+  const proxy = (await readStackRecord(home))?.placement.control;
+  return proxy !== undefined && [host, new URL(url).hostname].includes(new URL(proxy.url).hostname);
 }
 
 async function docker(

@@ -1,3 +1,4 @@
+import dns from 'node:dns/promises';
 import type Dockerode from 'dockerode';
 import { debugStep, isDebugging } from '../../machine/debug.ts';
 import type { Environment } from './client-config.ts';
@@ -12,7 +13,7 @@ export interface DockerEngine {
   description: string;
   /** See `EngineAddress`. */
   url: string;
-  /** The host name for its published ports. */
+  /** The IP address of its published ports. The provided nodes would take a DNS name for a website's. */
   host: string;
   /** Whether its published ports are on this machine's loopback. */
   isLocal: boolean;
@@ -27,6 +28,8 @@ export interface NoEngine {
   fix: string;
   /** Set if there's an engine that doesn't respond. Its containers might still be running. */
   isSilent?: true;
+  /** Set if the engine is on another machine, so that dsc hasn't contacted it. */
+  isRemote?: true;
 }
 
 /** How long to wait for a sign of life, ms. If no engine is running, the connection fails immediately. */
@@ -37,17 +40,25 @@ const VERSION_WITHIN_MS = 60_000;
 
 const LOOPBACK = '127.0.0.1';
 
+/** The hosts of an engine on this machine. A socket has none. */
+const LOCAL_HOSTS = ['', 'localhost', LOOPBACK, '[::1]', '0.0.0.0'];
+
 /**
  * Finds the engine that the docker command would use; see `engineAddresses` for the order. If a setting names
  * an engine, dsc doesn't try any others.
+ * @param on where it may be. Another machine gets the learner's code, and opens the nodes' ports to its network.
  */
-export async function findEngine(environment: Environment): Promise<DockerEngine | NoEngine> {
+export async function findEngine(
+  environment: Environment,
+  on: 'this-machine' | 'any-machine' = 'this-machine',
+): Promise<DockerEngine | NoEngine> {
   const addresses = await engineAddresses(environment);
   if ('missing' in addresses) return missingContext(addresses);
   const { default: Docker } = await import('dockerode');
   let silent: NoEngine | undefined;
   for (const address of addresses) {
     try {
+      if (on === 'this-machine' && !LOCAL_HOSTS.includes(hostOf(address))) return onAnotherMachine(address);
       return await connect(Docker, address, environment);
     } catch (error) {
       const reason = explain(address, error as NodeJS.ErrnoException);
@@ -82,8 +93,7 @@ async function connect(
   environment: Environment,
 ): Promise<DockerEngine | NoEngine> {
   const url = new URL(address.url);
-  const remoteHost = ['tcp:', 'http:', 'https:', 'ssh:'].includes(url.protocol) ? url.hostname : '';
-  const isLocal = ['', 'localhost', LOOPBACK, '[::1]'].includes(remoteHost);
+  const isLocal = LOCAL_HOSTS.includes(hostOf(address));
   const docker = new Docker(connection(address, url, environment));
   if (isDebugging('docker')) debugCalls(docker);
   await ask(docker, 'ping', PING_WITHIN_MS);
@@ -96,10 +106,21 @@ async function connect(
     product,
     description: `${product} ${version.Version.split('+')[0]} at ${withoutLogin(address.url)}`,
     url: address.url,
-    host: isLocal ? LOOPBACK : remoteHost,
+    host: isLocal ? LOOPBACK : await ipAddressOf(url.hostname),
     isLocal,
     architecture: version.Arch,
   };
+}
+
+/** Empty for a socket. */
+function hostOf({ url }: EngineAddress): string {
+  return /^(tcp|https?|ssh):/i.test(url) ? new URL(url).hostname : '';
+}
+
+/** Ports are published only for IPv4. Without such an address, returns the host itself. */
+async function ipAddressOf(host: string): Promise<string> {
+  const found = await dns.lookup(host, { family: 4 }).catch(() => undefined);
+  return found?.address ?? host;
 }
 
 /** An address as it's shown. People paste dsc's output into bug reports. */
@@ -203,6 +224,12 @@ function explain(address: EngineAddress, error: NodeJS.ErrnoException): NoEngine
         `Run docker version to see if Docker works.${correct}`,
       );
   }
+}
+
+function onAnotherMachine({ source, url }: EngineAddress): NoEngine {
+  const change = source === 'DOCKER_HOST' ? 'unset DOCKER_HOST' : 'choose another Docker context';
+  const why = `${source} says ${withoutLogin(url)}, which is another machine`;
+  return { ...no(why, `For an engine on this one, ${change}.`), isRemote: true };
 }
 
 function missingContext({ missing, present, source }: MissingContext): NoEngine {
