@@ -1,10 +1,11 @@
 /** Turns the logs of several nodes into one, for `dsc logs`. */
+import { LOG_MIGHT_BE_CUT, LOG_WAS_CUT } from '../stack/cut-log.ts';
 import { HEADINGS, isLogHeading, type LogLine, logHeading } from '../stack/runtime.ts';
 import { systemNamed } from '../systems/systems.ts';
 import { parseTrace } from '../systems/trace-line.ts';
 
 /** The headings that matter even if the checks' output is left out. */
-const SHOWN_HEADINGS = [HEADINGS.wiped, HEADINGS.newCode];
+const SHOWN_HEADINGS = [LOG_WAS_CUT, LOG_MIGHT_BE_CUT, HEADINGS.wiped, HEADINGS.newCode];
 
 const MESSAGE_EVENTS = ['send', 'recv', 'timeout'];
 

@@ -52,9 +52,12 @@ export async function run(options: OptionsOf<'logs'>, context: Context): Promise
   for (const line of mergeByTime(earlier)) await show(line);
   showIdle();
   const follow = async (node: string, index: number) => {
-    let alreadyShown = earlier[index]!.length;
+    const alreadyShown = earlier[index]!.map(({ text }) => text);
+    let next = 0;
     for await (const line of stack.logs(node, { follow: true, signal: context.signal })) {
-      if (alreadyShown > 0) alreadyShown -= 1;
+      // Counting lines wouldn't do, because the log might have been cut since.
+      const found = alreadyShown.indexOf(line.text, next);
+      if (found >= 0) next = found + 1;
       else await show(line);
     }
   };

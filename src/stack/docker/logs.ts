@@ -2,6 +2,8 @@ import { setImmediate as eventLoopTurn } from 'node:timers/promises';
 import type Dockerode from 'dockerode';
 import { MAX_BYTES, MAX_LINES } from '../../machine/files/newest-lines.ts';
 import { sleep } from '../../machine/wait.ts';
+import { LOG_MIGHT_BE_CUT, LOG_WAS_CUT } from '../cut-log.ts';
+import { logHeading } from '../runtime.ts';
 import { unless } from './errors.ts';
 
 /**
@@ -27,6 +29,9 @@ const AFTER_GAP = 100;
 /** How many lines to read to estimate their average length. */
 const SAMPLE = 200;
 
+/** With its own fields on each line, this much output can fill one of the two files that `CAPPED_LOG` allows. */
+const LONG_LOG_BYTES = 4_000_000;
+
 /** How many frames to parse in one turn of the event loop. A live check takes a blocked event loop for a pause. */
 const FRAMES_PER_TURN = 1_000;
 
@@ -46,16 +51,23 @@ export async function readLog(
   if (!output) return [];
   const lines: StampedLine[] = [];
   for await (const line of stampedLines([output])) if (line.stamp > (options.since ?? '')) lines.push(line);
-  return lines;
+  const isLong = options.tail === undefined && output.length > LONG_LOG_BYTES;
+  return isLong ? withHeading(LOG_MIGHT_BE_CUT, lines) : lines;
 }
 
-/** A container's output after a stamp. If there's too much, only the newest part. */
+/** A container's output after a stamp. If there's too much, only the newest part, after a heading that says so. */
 export async function readNewest(container: Dockerode.Container, since: string): Promise<StampedLine[]> {
   const last = await readLog(container, { since, tail: SAMPLE });
   if (last.length < SAMPLE) return last;
   const bytes = last.reduce((sum, { text }) => sum + text.length + 1, 0);
   const fitting = Math.min(MAX_LINES, Math.floor((SAMPLE * MAX_BYTES) / bytes));
-  return readLog(container, { since, tail: Math.max(SAMPLE, fitting) });
+  const tail = Math.max(SAMPLE, fitting);
+  const newest = await readLog(container, { since, tail });
+  return newest.length < tail ? newest : withHeading(LOG_WAS_CUT, newest);
+}
+
+function withHeading(words: string, lines: readonly StampedLine[]): StampedLine[] {
+  return [{ stamp: lines[0]!.stamp, text: logHeading(words) }, ...lines];
 }
 
 /** The output after a stamp, and everything that follows until the container exits or the signal aborts. */

@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
 import { type FileHandle, open } from 'node:fs/promises';
 import { sleep } from '../../machine/wait.ts';
+import { logStart } from '../cut-log.ts';
 
 /** How often to check the file for new lines, ms. */
 const FOLLOW_EVERY_MS = 100;
@@ -19,7 +20,7 @@ const LINE_FEED = 10;
 
 export interface FollowedLine {
   text: string;
-  /** Where the line begins in the file, bytes. */
+  /** Where the line begins, bytes. This includes what `cutLog` has deleted. */
   offset: number;
   /** Lines before this one were skipped. */
   afterGap?: boolean;
@@ -27,7 +28,7 @@ export interface FollowedLine {
 
 /**
  * Reads a text file line by line. With `follow`, keeps waiting for new lines until the signal aborts, even if
- * the file is truncated or replaced. A missing file counts as empty. An unfinished last line is returned at
+ * the file is cut, emptied, or replaced. A missing file counts as empty. An unfinished last line is returned at
  * the end.
  */
 export async function* followFile(
@@ -53,6 +54,7 @@ async function* readToItsEnd(
   { follow, signal }: { follow?: boolean; signal?: AbortSignal },
   tail?: number,
 ): AsyncIterable<FollowedLine> {
+  let start = logStart(path);
   let position = 0;
   let rest: Buffer = Buffer.alloc(0);
   let afterGap = false;
@@ -67,6 +69,12 @@ async function* readToItsEnd(
       const { size, ino } = await file.stat();
       inode ??= ino;
       if (ino !== inode) break;
+      // After a cut, the same line is closer to the file's beginning.
+      if (size < position) {
+        const now = logStart(path);
+        if (now > start) position = Math.max(0, Math.min(size, start + position - now));
+        start = now;
+      }
       const isBehind = looks > 0 && size - position > BLOCK_BYTES;
       if (isBehind || size < position) {
         position = isBehind ? await startOfTail(file, AFTER_GAP) : 0;
@@ -87,7 +95,7 @@ async function* readToItsEnd(
           afterGap = true;
         }
         for (const line of lines) {
-          const offset = position - read.length + line.byteOffset - read.byteOffset;
+          const offset = start + position - read.length + line.byteOffset - read.byteOffset;
           yield { text: line.toString('utf8').replace(/\r$/, ''), offset, ...(afterGap && { afterGap }) };
           afterGap = false;
         }
@@ -98,7 +106,7 @@ async function* readToItsEnd(
     if (!follow) break;
     await sleep(FOLLOW_EVERY_MS, signal);
   }
-  if (rest.length > 0) yield { text: rest.toString('utf8'), offset: position - rest.length };
+  if (rest.length > 0) yield { text: rest.toString('utf8'), offset: start + position - rest.length };
 }
 
 /** Splits text into lines. The last one is whatever follows the last newline, and can be empty. */

@@ -2,26 +2,27 @@
  * When the lines of a node's log were printed. Nodes write straight to their files, so unlike in Docker, nothing stamps
  * each line. Instead, the stack's background process notes when a log has grown, in a file next to it.
  */
-import { readdirSync, statSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { appendFile, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { ifMissing } from '../../machine/files/if-missing.ts';
+import { logEnd } from '../cut-log.ts';
 
 /** How often the logs are looked at, ms. A line's time can be late by this much. */
 const LOOK_EVERY_MS = 25;
 
-/** Notes the size of each log in this folder whenever it has changed. */
+/** Notes the size of each log in this folder whenever it has changed. That includes what has been cut. */
 export async function recordLogTimes(folder: string): Promise<never> {
   const sizes = new Map<string, number>();
   const look = async () => {
     for (const name of readdirSync(folder).filter((each) => each.endsWith('.log'))) {
       const log = join(folder, name);
-      const { size } = statSync(log);
+      const size = logEnd(log);
       const earlier = sizes.get(log) ?? 0;
       if (size === earlier) continue;
       sizes.set(log, size);
-      // The log has been emptied.
+      // Someone has emptied the log.
       if (size < earlier) await rm(timesFile(log), { force: true });
       await appendFile(timesFile(log), `${size} ${Date.now()}\n`);
     }

@@ -1,8 +1,9 @@
-import { readdir, stat, truncate } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { ProcessIdentity } from '../../machine/processes/process-control.ts';
 import { killOrphans, processState, stillRuns } from '../../machine/processes/processes.ts';
+import { cutLog } from '../cut-log.ts';
 import { registerStack, unregisterStack } from '../registry.ts';
 import { recordLogTimes } from './log-times.ts';
 import { keyOf, readProcessRecords } from './records.ts';
@@ -11,7 +12,7 @@ import { enforceThrottle } from './throttle.ts';
 /** How often the reaper checks the stack, ms. */
 const REAPER_INTERVAL_MS = 250;
 
-/** Logs with more bytes than this are emptied. */
+/** Logs with more bytes than this are cut. */
 const LOG_CAP = 16 * 2 ** 20;
 
 /** How long to wait for dsc to record this reaper, ms. */
@@ -21,7 +22,7 @@ const RECORDED_WITHIN_MS = 10_000;
  * Looks after a stack's processes until the stack's home folder is removed. Then it kills them and exits.
  * - When a node dies, its child processes are killed, because they could hold its port.
  * - Nodes that are slowed down get only their share of the time.
- * - Logs that grow too large are emptied, so they can't fill the disk.
+ * - Logs that grow too large lose their older lines, so they can't fill the disk.
  * - The times of the logs' lines are noted.
  * - The registry is kept up to date, so `dsc stop --all` finds the stack even after its home has been moved.
  *
@@ -79,10 +80,6 @@ function workingDirectory(): string | undefined {
   }
 }
 
-/** Truncates the files rather than replacing them, because the nodes keep writing to them. */
 async function capLogs(): Promise<void> {
-  for (const name of await readdir('logs')) {
-    const log = join('logs', name);
-    if ((await stat(log)).size > LOG_CAP) await truncate(log);
-  }
+  for (const name of await readdir('logs')) cutLog(join('logs', name), LOG_CAP);
 }

@@ -263,12 +263,12 @@ describe('output', () => {
     const { pid } = await startAndWait('node1', 'prints without end');
     const size = async () => (await stat(join(home, 'logs', 'node1.log'))).size;
     let largest = 0;
-    const isEmptied = async () => {
+    const isCut = async () => {
       const now = await size();
       largest = Math.max(largest, now);
       return now < largest;
     };
-    await until(isEmptied, { withinMs: WITHIN_MS, what: 'the log to be emptied' });
+    await until(isCut, { withinMs: WITHIN_MS, what: 'the log to be cut' });
     expect((await responds('node1')).pid).toBe(pid);
   });
 

@@ -1,6 +1,7 @@
-import { appendFile } from 'node:fs/promises';
+import { appendFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { LOG_WAS_CUT } from '../../../src/stack/cut-log.ts';
 import { HEADINGS, logHeading } from '../../../src/stack/runtime.ts';
 import { startCommand } from '../../support/running-command.ts';
 import { sharedNodes } from '../../support/running-nodes.ts';
@@ -59,4 +60,15 @@ test('--follow adds new lines until Ctrl-C, and repeats none', async () => {
   logs.interrupt();
   expect(await logs.ended).toBe(0);
   expect(logs.output().match(/Before\.|After\./g)).toEqual(['Before.', 'After.']);
+});
+
+test('a full log keeps its newest lines, and says that it was cut', async () => {
+  await print('node2', 'The oldest.', ...Array(300).fill('x'.repeat(60_000)), 'The error of a moment ago.');
+  await expect
+    .poll(async () => (await stat(join(course, '.dsc/logs/node2.log'))).size)
+    .toBeLessThan(10_000_000);
+  const lines = (await run('logs node2')).stdout.trim().split('\n');
+  expect(lines[0]).toBe(`node2 | ${logHeading(LOG_WAS_CUT)}`);
+  expect(lines.at(-1)).toBe('node2 | The error of a moment ago.');
+  expect(lines).not.toContain('node2 | The oldest.');
 });

@@ -1,7 +1,14 @@
 import { PassThrough } from 'node:stream';
 import type Dockerode from 'dockerode';
 import { describe, expect, test, vi } from 'vitest';
-import { followLog, type StampedLine, stampedLines } from '../../../../../src/stack/docker/logs.ts';
+import { LOG_MIGHT_BE_CUT, LOG_WAS_CUT } from '../../../../../src/stack/cut-log.ts';
+import {
+  followLog,
+  readLog,
+  readNewest,
+  type StampedLine,
+  stampedLines,
+} from '../../../../../src/stack/docker/logs.ts';
 
 function frame(channel: number, text: string): Buffer {
   const body = Buffer.from(text);
@@ -65,4 +72,15 @@ test('following ends if the signal aborts while the stream is being opened', asy
   abort.abort();
   expect(await first).toMatchObject({ done: true });
   expect(stream.destroyed).toBe(true);
+});
+
+test.for([
+  { read: readLog, lines: 300, first: 'xxx' },
+  { read: readLog, lines: 5_000, first: LOG_MIGHT_BE_CUT },
+  { read: (container: Dockerode.Container) => readNewest(container, ''), lines: 300, first: 'xxx' },
+  { read: (container: Dockerode.Container) => readNewest(container, ''), lines: 5_000, first: LOG_WAS_CUT },
+])('a log of $lines long lines begins with $first', async ({ read, lines, first }) => {
+  const frames = Array(lines).fill(frame(1, `T1 ${'x'.repeat(1_000)}\n`));
+  const logs = async ({ tail = lines }) => Buffer.concat(frames.slice(-tail));
+  expect((await read({ logs } as unknown as Dockerode.Container))[0]?.text).toContain(first);
 });
