@@ -1,12 +1,12 @@
 /** A class's grades for one assignment. They're saved in `grades.json`, so that a later run can resume. */
 
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as v from 'valibot';
 import { incidentOf } from '../course/workspace/track.ts';
-import { readRecord } from '../machine/files/json-file.ts';
-import { packagePath } from '../machine/package-root.ts';
+import { readText } from '../machine/files/files.ts';
+import { readRecord, refuseNewer } from '../machine/files/json-file.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
+import { dscVersion } from '../machine/version.ts';
 import type { Assignment } from './assignment.ts';
 import { SEEDS } from './judging/judge.ts';
 import { type Grade, GradeSchema } from './points.ts';
@@ -49,19 +49,18 @@ export function isFinal({ status }: Grade): boolean {
 
 /**
  * Loads the rows that an earlier run left in this folder, or starts with none.
- * @throws UserError `other-grades` if it has points for another assignment, or from another version of dsc;
- *   `grades-damaged`
+ * @throws UserError `other-grades` if it has points for another assignment, or from an older dsc;
+ *   `file-newer`; `grades-damaged`
  */
 export async function openGrades(
   folder: string,
   { lesson, track }: Assignment,
   rubric: Rubric,
 ): Promise<Grades> {
-  const { version } = JSON.parse(await readFile(packagePath('package.json'), 'utf8'));
   const session = lesson.number;
   const fromScratch = track.kind === 'from-scratch';
   const grades: Grades = {
-    version,
+    version: dscVersion(),
     session,
     fromScratch,
     incident: incidentOf(track),
@@ -70,7 +69,9 @@ export async function openGrades(
     rubric,
     submissions: [],
   };
-  const earlier = await readRecord(join(folder, GRADES_FILE), GradesSchema, {
+  const file = join(folder, GRADES_FILE);
+  refuseNewer(file, (await readText(file)) ?? '');
+  const earlier = await readRecord(file, GradesSchema, {
     code: 'grades-damaged',
     fix: "dsc hasn't changed anything. Correct the file, or choose another folder with --output.",
   });
@@ -92,7 +93,8 @@ function differenceOf(earlier: Grades, now: Grades): string | undefined {
   if (earlier.session !== now.session) return `They're for session ${earlier.session}.`;
   if (earlier.fromScratch !== now.fromScratch || earlier.incident !== now.incident)
     return "They're for another track.";
-  if (earlier.version !== now.version) return `They're from dsc ${earlier.version}.`;
+  if (earlier.version !== now.version)
+    return `They're from dsc ${earlier.version}, whose verdicts can differ.`;
   const added = now.rubric.find(({ id }) => !earlier.rubric.some((item) => item.id === id));
   return added && `Their weights left out ${added.id}.`;
 }

@@ -6,26 +6,15 @@ import { promisify } from 'node:util';
 import * as v from 'valibot';
 import { readCache } from '../../machine/files/json-file.ts';
 import { packagePath } from '../../machine/package-root.ts';
+import { compareWithOurs } from '../../machine/version.ts';
 import { type DscOrigin, MANIFEST_FILE, ManifestSchema, updateProgress } from './progress.ts';
 
-export interface Versions {
-  /** The version of dsc that set up the workspace. */
-  folder: string;
-  /** The version that's running. */
-  running: string;
-  folderIsOlder: boolean;
-}
-
-/** @returns undefined if the workspace is from this release of dsc, or doesn't say */
-export async function otherVersion(workspace: string): Promise<Versions | undefined> {
+/** @returns the version of dsc that set up the workspace, if that's an earlier release than this one */
+export async function otherVersion(workspace: string): Promise<string | undefined> {
   // Unlike readProgress, this doesn't fail on a damaged file.
   const manifest = await readCache(join(workspace, MANIFEST_FILE), v.pick(ManifestSchema, ['dsc']));
-  if (!manifest?.dsc) return undefined;
-  const folder = manifest.dsc.version;
-  const { version: running } = await manifestOf(packagePath());
-  const release = (version: string) => version.split('-')[0]!;
-  const order = release(folder).localeCompare(release(running), 'en', { numeric: true });
-  return order === 0 ? undefined : { folder, running, folderIsOlder: order < 0 };
+  const version = manifest?.dsc?.version;
+  return version !== undefined && compareWithOurs(version) < 0 ? version : undefined;
 }
 
 /**

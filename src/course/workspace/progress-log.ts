@@ -52,7 +52,12 @@ const LoggedProgressSchema = v.object({
   shipped: v.record(v.string(), v.string()),
 });
 
-export const ProgressChangeSchema = v.object({ at: TimeSchema, ...v.partial(LoggedProgressSchema).entries });
+export const ProgressChangeSchema = v.object({
+  at: TimeSchema,
+  /** The dsc that wrote the line. */
+  version: v.exactOptional(v.string()),
+  ...v.partial(LoggedProgressSchema).entries,
+});
 
 /** One line of the log. */
 export type ProgressChange = v.InferOutput<typeof ProgressChangeSchema>;

@@ -4,9 +4,11 @@ import { isDeepStrictEqual } from 'node:util';
 import * as v from 'valibot';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
 import { readText } from '../../machine/files/files.ts';
+import { refuseNewer } from '../../machine/files/json-file.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { parseJson } from '../../machine/json.ts';
 import { UserError } from '../../machine/user-error.ts';
+import { dscVersion } from '../../machine/version.ts';
 import { LANGUAGES } from '../lessons/languages.ts';
 import { refuseConflictMarkers } from './conflict-markers.ts';
 import {
@@ -38,7 +40,7 @@ const DscOriginSchema = v.object({
 type Manifest = v.InferOutput<typeof ManifestSchema>;
 
 /** The format of the course folders that this dsc reads and writes. */
-const FORMAT = 2;
+export const FORMAT = 2;
 
 export const ManifestSchema = v.object({
   format: v.literal(FORMAT),
@@ -66,7 +68,7 @@ const RENAME_IT = 'rename it, and run dsc start';
 /**
  * Reads `dsc.json` and the log of progress, and never changes them. If they're missing, returns empty progress.
  * @param workspace absolute path
- * @throws UserError `progress-newer` if a newer dsc wrote them, `merge-conflict`, or `progress-damaged`
+ * @throws UserError `file-newer` if a newer dsc wrote them, `merge-conflict`, or `progress-damaged`
  */
 export async function readProgress(workspace: string): Promise<Progress> {
   const stored = (await readManifest(workspace)) ?? inferManifest(workspace);
@@ -120,7 +122,9 @@ async function appendToLog(workspace: string, progress: Progress): Promise<void>
   if (!change) return;
   const file = join(workspace, LOG_FILE);
   const earlier = (await readText(file)) ?? '';
-  await write(file, `${earlier.trimEnd()}\n${JSON.stringify(change)}\n`.trimStart());
+  // A dsc can add to the log without upgrading the folder, so each line says which one did.
+  const line = JSON.stringify({ ...change, version: dscVersion() });
+  await write(file, `${earlier.trimEnd()}\n${line}\n`.trimStart());
 }
 
 async function readManifest(workspace: string): Promise<Manifest | undefined> {
@@ -128,8 +132,7 @@ async function readManifest(workspace: string): Promise<Manifest | undefined> {
   const text = await readText(file);
   if (text === undefined) return undefined;
   refuseConflictMarkers(MANIFEST_FILE, text, 'Keep the newer side');
-  const { format } = parse(text, v.object({ format: v.number() }), MANIFEST_FILE, RENAME_IT);
-  if (format > FORMAT) throw newer(file, format);
+  refuseNewer(file, text, FORMAT);
   return parse(text, ManifestSchema, MANIFEST_FILE, RENAME_IT);
 }
 
@@ -164,22 +167,15 @@ export function inferIncident(workspace: string): string | undefined {
 
 /**
  * @param repair what to do without git, as the end of a sentence
- * @throws UserError `progress-damaged`
+ * @throws UserError `file-newer`, or `progress-damaged`
  */
 function parse<T>(text: string, schema: v.GenericSchema<unknown, T>, name: string, repair: string): T {
   const parsed = parseJson(text, schema);
   if (parsed.problem === undefined) return parsed.value;
+  refuseNewer(name, text, FORMAT);
   throw new UserError(`${name} couldn't be read.`, {
     code: 'progress-damaged',
     why: `${parsed.problem} dsc hasn't changed the file, or your code.`,
     fix: `If it's in git, run git restore ${name} in the course folder. Otherwise, ${repair}.`,
-  });
-}
-
-function newer(file: string, format: number): UserError {
-  return new UserError('This course folder needs a newer dsc.', {
-    code: 'progress-newer',
-    why: `${file} has format ${format}, which this dsc doesn't know, so it leaves the file alone.`,
-    fix: "In the course folder, npx dsc runs the folder's own version.",
   });
 }

@@ -1,14 +1,21 @@
 import { createHash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
-import { mkdir, readdir, realpath } from 'node:fs/promises';
+import { mkdir, readdir, readFile, realpath } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { folderIdentity } from '../../machine/files/files.ts';
-import { readCache } from '../../machine/files/json-file.ts';
+import { readCache, refuseNewer } from '../../machine/files/json-file.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Language } from '../lessons/languages.ts';
 import { writeAssistantFiles } from './assistant-files.ts';
-import { inferIncident, MANIFEST_FILE, ManifestSchema, readProgress, updateProgress } from './progress.ts';
+import {
+  FORMAT,
+  inferIncident,
+  MANIFEST_FILE,
+  ManifestSchema,
+  readProgress,
+  updateProgress,
+} from './progress.ts';
 import { LOG_FILE } from './progress-log.ts';
 
 /** The folder that `dsc start` creates in the current folder. */
@@ -67,10 +74,15 @@ function isWorkspace(directory: string): boolean {
   return has(MANIFEST_FILE) || has(LOG_FILE) || (has('.dsc') && has('compose'));
 }
 
-/** @throws UserError `no-workspace` */
+/** @throws UserError `no-workspace`, or `file-newer` if a newer dsc has set it up, and might store things differently */
 export async function requireWorkspace(from: string): Promise<string> {
   const found = await findWorkspace(from);
-  if (found) return found;
+  if (found) {
+    const manifest = join(found, MANIFEST_FILE);
+    // Some commands work without this file, and the others say what's wrong with it.
+    refuseNewer(manifest, await readFile(manifest, 'utf8').catch(() => ''), FORMAT);
+    return found;
+  }
   const own = await findFromScratch(from);
   throw new UserError("There's no course folder here.", {
     code: 'no-workspace',

@@ -204,8 +204,8 @@ test.each(['start', 'reset'])(
   async (command) => {
     const workspace = await courseFrom('99.0.0');
     const { stderr, exitCode } = await dsc([command, 'session-1', '--yes'], workspace);
-    expect([exitCode, stderr]).toEqual([2, expect.stringContaining('99.0.0, which is newer')]);
-    expect((await readProgress(workspace)).dsc?.version).toBe('99.0.0');
+    expect([exitCode, stderr]).toEqual([3, expect.stringContaining('is from a newer dsc')]);
+    expect(await readFile(join(workspace, 'dsc.json'), 'utf8')).toContain('99.0.0');
   },
 );
 

@@ -60,7 +60,7 @@ test('from scratch, reset asks about the whole program', async () => {
   expect(Object.values(await readTree(join(course, 'backups')))).toContain(MINE);
 });
 
-describe('in a folder from another version of dsc', () => {
+describe('in a folder from an older dsc', () => {
   async function courseFrom(version: string): Promise<string> {
     const course = await courseIn(await temporaryFolder(), '1');
     await writeTree(course, { [RETRY]: MINE });
@@ -88,13 +88,5 @@ describe('in a folder from another version of dsc', () => {
     answerWith(true, true);
     expect(await atKeyboard(['reset'], course).ended).toBe(0);
     expect((await dsc(['list'], course)).stderr).toBe('');
-  });
-
-  test("even --yes doesn't replace a newer version's files", async () => {
-    const course = await courseFrom('999.0.0');
-    const { exitCode, stderr } = await dsc(['reset', '--yes'], course);
-    expect(exitCode).toBe(2);
-    expect(stderr).toContain('newer than this one');
-    expect(await read(course, RETRY)).toBe(MINE);
   });
 });

@@ -47,7 +47,7 @@ test("a newer dsc's file is refused and left unchanged", async () => {
   const folder = await temporaryFolder();
   const text = '{"format":3,"languages":"new"}';
   await writeFile(join(folder, 'dsc.json'), text);
-  const refused = { code: 'progress-newer', why: expect.stringContaining('format 3') };
+  const refused = { code: 'file-newer', why: expect.stringContaining('format 3') };
   await expect(readProgress(folder)).rejects.toMatchObject(refused);
   await expect(updateProgress(folder, () => {})).rejects.toMatchObject(refused);
   expect(await readFile(join(folder, 'dsc.json'), 'utf8')).toBe(text);
