@@ -47,7 +47,7 @@ export async function withRuntime<T>(
   if (!engine.found) {
     const { why, fix } = engine;
     if (engine.isRemote) {
-      const warning = `dsc isn't using Docker, because ${why}. Its whole network could reach your nodes. If that's fine, add --runtime docker.`;
+      const warning = `dsc isn't using Docker, because ${why}. To run your nodes there, where its whole network can reach them, add --runtime docker.`;
       return create({ ...(await processes(options, 'Docker is on another machine')), warnings: [warning] });
     }
     if (requested !== 'docker')

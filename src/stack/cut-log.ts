@@ -35,10 +35,10 @@ export function cutLog(log: string, limit: number): void {
     const kept = newest.subarray(newest.indexOf('\n') + 1);
     const deleted = logStart(log) + size - kept.length;
     const heading = Buffer.from(`${logHeading(`${LOG_WAS_CUT} (${deleted} bytes)`)}\n`);
-    const end = writeSync(file, Buffer.concat([heading, kept]), { position: 0 });
+    const end = writeAt(file, 0, Buffer.concat([heading, kept]));
     // The node might have printed more in the meantime.
     const added = readAt(file, size, Math.min(fstatSync(file).size - size, limit / 4));
-    ftruncateSync(file, end + writeSync(file, added, { position: end }));
+    ftruncateSync(file, writeAt(file, end, added));
   } finally {
     closeSync(file);
   }
@@ -50,13 +50,18 @@ export function logStart(log: string): number {
   const file = openSync(log, 'r');
   const [first = ''] = String(readAt(file, 0, HEADING_BYTES)).split('\n');
   closeSync(file);
-  const deleted = first.includes(LOG_WAS_CUT) ? /\((\d+) bytes\)/.exec(first)?.[1] : undefined;
+  const deleted = first.includes(LOG_WAS_CUT) ? /\d+/.exec(first)?.[0] : undefined;
   return deleted === undefined ? 0 : Number(deleted) - `${first}\n`.length;
 }
 
 /** The position of whatever is printed next. */
 export function logEnd(log: string): number {
   return (statSync(log, { throwIfNoEntry: false })?.size ?? 0) + logStart(log);
+}
+
+/** @returns where the bytes end */
+function writeAt(file: number, position: number, bytes: Buffer): number {
+  return position + writeSync(file, bytes, 0, bytes.length, position);
 }
 
 function readAt(file: number, position: number, length: number): Buffer {

@@ -147,23 +147,29 @@ test("npx dsc gets a deleted clone back at the same commit, and dsc.json doesn't
   await run(upstream, 'npm', 'install');
   await commitAll(upstream);
   await execa('git', ['clone', upstream, clone]);
+  const recorded = async () => JSON.parse(await readFile(join(workspace, 'dsc.json'), 'utf8')).dsc;
   const recordWith = async (remote: string) => {
     await execa('git', ['remote', 'set-url', 'origin', remote], { cwd: clone });
     await rm(join(workspace, 'dsc.json'));
     await recordOrigin(workspace, clone);
-    return (await readProgress(workspace)).dsc;
+    return recorded();
   };
   expect(await recordWith('https://me:secret@example.com/dsc')).toMatchObject({
     source: 'https://example.com/dsc',
   });
   expect(await recordWith(upstream)).toMatchObject({ from: 'clone', source: upstream });
-  // Another laptop's copy of the same version doesn't take its place.
-  await execa('git', ['remote', 'set-url', 'origin', 'elsewhere'], { cwd: clone });
-  await recordOrigin(workspace, clone);
   await writeTree(upstream, smallDsc('99.0.0'));
   await commitAll(upstream);
   await rm(clone, { recursive: true });
   expect((await run(workspace, 'npx', 'dsc', 'list')).stdout).toMatch(/^98\.0\.0 in .*my course.*: list$/);
+});
+
+test("another laptop's copy of the same version doesn't take the recorded one's place", async () => {
+  const workspace = await course();
+  const dsc = { version: VERSION, from: 'clone', source: 'elsewhere', hash: 'abc' } as const;
+  await updateProgress(workspace, (progress) => void Object.assign(progress, { dsc }));
+  await recordOrigin(workspace);
+  expect((await readProgress(workspace)).dsc).toEqual(dsc);
 });
 
 async function courseFrom(version: string): Promise<string> {

@@ -2,6 +2,7 @@ import { appendFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { LOG_WAS_CUT } from '../../../src/stack/cut-log.ts';
+import { ProcessRuntime } from '../../../src/stack/process/runtime.ts';
 import { HEADINGS, logHeading } from '../../../src/stack/runtime.ts';
 import { startCommand } from '../../support/running-command.ts';
 import { sharedNodes } from '../../support/running-nodes.ts';
@@ -71,4 +72,13 @@ test('a full log keeps its newest lines, and says that it was cut', async () => 
   expect(lines[0]).toBe(`node2 | ${logHeading(LOG_WAS_CUT)}`);
   expect(lines.at(-1)).toBe('node2 | The error of a moment ago.');
   expect(lines).not.toContain('node2 | The oldest.');
+
+  const before = Date.now();
+  await print('node2', 'After the cut.');
+  const runtime = new ProcessRuntime(join(course, '.dsc'));
+  const lastTime = async () => {
+    for await (const { at } of runtime.logs('node2', { tail: 1 })) return at ?? 0;
+    return 0;
+  };
+  await expect.poll(lastTime).toBeGreaterThanOrEqual(before);
 });

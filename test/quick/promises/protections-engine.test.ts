@@ -85,7 +85,7 @@ test('neither grading nor dsc doctor runs anything there', async () => {
   const engine = await MadeUpEngine.start();
   moveToAnotherMachine();
   const { signal } = new AbortController();
-  const grading = containers('', { compilers: [], additions: undefined, report() {}, warn() {}, signal });
+  const grading = containers('', { compilers: [], additions: '', report() {}, warn() {}, signal });
   await expect(grading).rejects.toMatchObject({ why: expect.stringContaining('another machine') });
   const { stdout } = await dsc(['doctor'], await temporaryFolder(), {
     DOCKER_HOST: process.env.DOCKER_HOST!,

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cutLog, LOG_WAS_CUT } from '../../../../src/stack/cut-log.ts';
 import { ProcessRuntime } from '../../../../src/stack/process/runtime.ts';
+import type { LogLine } from '../../../../src/stack/runtime.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 const LIMIT = 1_000;
@@ -49,7 +50,8 @@ test('lines keep their times', async () => {
   const { runtime, log } = await nodeWithLog(`${OLD}new\n`);
   await writeFile(`${log}.times`, `${OLD.length} 1000\n${OLD.length + 4} 2000\n`);
   cutLog(log, LIMIT);
-  const lines = await Array.fromAsync(runtime.logs('node1', {}));
+  const lines: LogLine[] = [];
+  for await (const line of runtime.logs('node1', {})) lines.push(line);
   expect(lines.slice(-2)).toMatchObject([
     { text: 'an old line', at: 1000 },
     { text: 'new', at: 2000 },
