@@ -124,7 +124,8 @@ async function foldersWithPorts({ workspace, home, composeFile }: SessionTarget)
   const folders = (await readStackRecord(home)) ? [workspace] : [];
   for (const stack of await registeredStacks()) {
     if (stack.home === home || !isInPlace(stack)) continue;
-    const urls = (await unlessDockerFails(urlsOf(stack))) ?? [];
+    // Another folder's problems mustn't stop this command.
+    const urls = (await urlsOf(stack).catch(rethrowIfBug)) ?? [];
     if (urls.some((url) => wanted.includes(new URL(url).port))) folders.push(dirname(stack.home));
   }
   return folders;

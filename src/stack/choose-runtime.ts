@@ -23,6 +23,8 @@ export interface RuntimeChoice {
 export interface RuntimeOptions {
   /** Undefined picks Docker if it works on this machine, and local processes otherwise. */
   requested: RuntimeName | undefined;
+  /** Why processes are requested, unless the learner chose them. */
+  whyProcesses?: string | undefined;
   /** The stack's home folder. */
   home: string;
   /** How the nodes are built. */
@@ -40,8 +42,8 @@ export async function withRuntime<T>(
   options: RuntimeOptions,
   create: (choice: RuntimeChoice) => Promise<T>,
 ): Promise<T> {
-  const { requested, builds, signal } = options;
-  if (requested === 'process') return create(await processes(options, 'you chose it'));
+  const { requested, whyProcesses = 'you chose it', builds, signal } = options;
+  if (requested === 'process') return create(await processes(options, whyProcesses));
   const { findEngine } = await import('./docker/engine.ts');
   const engine = await findEngine(process.env, requested === 'docker' ? 'any-machine' : 'this-machine');
   if (!engine.found) {
@@ -90,7 +92,7 @@ export async function reopenRuntime(name: RuntimeName, project: string, home: st
     throw new DockerProblem('The Docker engine that runs your nodes has stopped responding.', {
       code: 'docker-gone',
       why: engine.why,
-      fix: `${engine.fix} Then dsc chaos restart brings your nodes back. Or run dsc start to go on without Docker, with empty data.`,
+      fix: `${engine.fix} Then dsc chaos restart brings your nodes back. Or run dsc start to go on without Docker. Your data stays there.`,
     });
   }
   if (!engine.isLocal && !(await wasStartedOn(engine, home))) {

@@ -1,5 +1,5 @@
 /** Deletes the learner's data and settings, on processes and in Docker. Remove their nodes first. */
-import { readdir, rm } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { projectName } from '../course/workspace/workspace.ts';
 import { rethrowIfBug } from '../machine/bugs.ts';
@@ -12,39 +12,28 @@ import { knownFolders } from './registry.ts';
 import { removeRemains } from './remove-stacks.ts';
 import { DISKS_FOLDER, type Disk, diskFolder } from './runtime.ts';
 
+type IsWiped = (volume: ProjectVolume) => boolean;
+
 const STILL_IN_DOCKER =
-  'The data in Docker is still there, because no engine is responding. Start Docker, and run this again.';
+  'The data in Docker is still there, because no engine is responding. Start Docker, and try again.';
 
 /**
  * Deletes one disk of a project.
  * @returns a sentence if its data is out of reach
  */
-export async function wipeDisk(home: string, project: string, disk: Disk): Promise<string | undefined> {
-  const hasEngine = await removeVolumes((volume) => volume.project === project && volume.disk === disk);
-  const stays = !hasEngine && (await wasInDocker(home, disk));
-  await removeFolder(join(home, diskFolder(disk)));
-  await rm(lastStartFile(home, disk), { force: true });
-  return stays ? STILL_IN_DOCKER : undefined;
+export function wipeDisk(home: string, project: string, disk: Disk): Promise<string | undefined> {
+  return wipe(home, [disk], (volume) => volume.project === project && volume.disk === disk);
 }
 
 /**
- * Deletes all disks of a course folder, and the volumes that Compose has made for it. A disk that's out of reach keeps
- * its settings.
+ * Deletes all disks of a course folder, and the volumes that Compose has made for it.
  * @returns like `wipeDisk`
  */
 export async function wipeFolder(home: string): Promise<string | undefined> {
+  const names = await readdir(join(home, DISKS_FOLDER)).catch(ifMissing([]));
+  const disks = names.map((name) => basename(name, '.json') as Disk);
   const prefix = projectName(dirname(home), '');
-  const hasEngine = await removeVolumes(({ project }) => project.startsWith(prefix));
-  await removeFolder(join(home, diskFolder('compose')));
-  let stays = false;
-  for (const name of await readdir(join(home, DISKS_FOLDER)).catch(ifMissing([]))) {
-    const isOutOfReach =
-      !hasEngine && name.endsWith('.json') && (await wasInDocker(home, basename(name, '.json') as Disk));
-    if (isOutOfReach) stays = true;
-    else await removeFolder(join(home, DISKS_FOLDER, name));
-  }
-  if (!stays) await removeFolder(join(home, DISKS_FOLDER));
-  return stays ? STILL_IN_DOCKER : undefined;
+  return wipe(home, disks, ({ project }) => project.startsWith(prefix));
 }
 
 /**
@@ -59,22 +48,31 @@ export async function wipeEverything(): Promise<string | undefined> {
     await removeRemains(home);
     stays = (await wipeFolder(home)) ?? stays;
   }
-  await removeVolumes(
-    ({ project, isOwn }) => isOwn || folders.some(({ prefix }) => project.startsWith(prefix)),
-  );
+  const isOurs: IsWiped = ({ project, isOwn }) =>
+    isOwn || folders.some(({ prefix }) => project.startsWith(prefix));
+  await removeVolumes(isOurs, 'any-machine');
   return stays;
 }
 
-async function wasInDocker(home: string, disk: Disk): Promise<boolean> {
-  return (await readLastStart(home, disk).catch(rethrowIfBug))?.runtime === 'docker';
+/** A disk that's out of reach keeps its settings, so that the next wipe knows about it. */
+async function wipe(home: string, disks: readonly Disk[], isWiped: IsWiped): Promise<string | undefined> {
+  const starts = await Promise.all(disks.map((disk) => readLastStart(home, disk).catch(rethrowIfBug)));
+  const inDocker = disks.filter((_, index) => starts[index]?.runtime === 'docker');
+  const hasEngine = await removeVolumes(isWiped, inDocker.length > 0 ? 'any-machine' : 'this-machine');
+  const outOfReach = hasEngine ? [] : inDocker;
+  for (const disk of disks) {
+    await removeFolder(join(home, diskFolder(disk)));
+    if (!outOfReach.includes(disk)) await removeFolder(lastStartFile(home, disk));
+  }
+  return outOfReach.length > 0 ? STILL_IN_DOCKER : undefined;
 }
 
 /** @returns false if no engine responds */
-async function removeVolumes(isWiped: (volume: ProjectVolume) => boolean): Promise<boolean> {
+async function removeVolumes(isWiped: IsWiped, on: 'this-machine' | 'any-machine'): Promise<boolean> {
   const { findEngine } = await import('./docker/engine.ts');
-  const engine = await findEngine(process.env);
+  const engine = await findEngine(process.env, on);
   if (!engine.found) return false;
-  const { removeVolumes } = await import('./docker/disks.ts');
-  await onEngine("deleting the nodes' data", () => removeVolumes(engine, isWiped));
+  const disks = await import('./docker/disks.ts');
+  await onEngine("deleting the nodes' data", () => disks.removeVolumes(engine, isWiped));
   return true;
 }

@@ -146,7 +146,7 @@ export function codeFolder(workspace: string, language: Language): string {
   return join(workspace, language);
 }
 
-/** The folder for state, logs, and data. It can be deleted while no nodes are running. */
+/** The folder for state, logs, and the nodes' data. Git ignores it. */
 export function stateFolder(workspace: string, ...parts: string[]): string {
   return join(workspace, '.dsc', ...parts);
 }

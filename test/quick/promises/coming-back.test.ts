@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { appendFile, mkdir, open, readFile, rm, writeFile } from 'node:fs/promises';
+import { appendFile, mkdir, open, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { cacheFolder } from '../../../src/machine/files/cache-folder.ts';
@@ -7,6 +7,7 @@ import { inodeIdentity } from '../../../src/machine/files/files.ts';
 import { openStack } from '../../../src/session/session-target.ts';
 import { PROJECT_LABEL } from '../../../src/stack/docker/names.ts';
 import { DISKS_LOCK } from '../../../src/stack/process/handover.ts';
+import { recordFile } from '../../../src/stack/stack-record.ts';
 import { writeTree } from '../../support/course-fixture.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { MadeUpEngine } from '../../support/made-up-engine.ts';
@@ -76,7 +77,7 @@ describe('on processes', () => {
     await rm(join(home, 'runtime.json'));
     await run('stop');
     await MadeUpEngine.start();
-    expect(await run('start')).toMatch(/runtime process.*with their earlier data/);
+    expect(await run('start')).toMatch(/runtime process.*your data is there.*with their earlier data/);
     expect(await vnodes()).toBe('7,7,7');
     expect(await run('start --runtime docker')).toMatch(
       /with empty data.*their data: dsc start --runtime process/,
@@ -168,6 +169,22 @@ describe('in Docker', () => {
     expect(withData()).toEqual(NODES);
   });
 
+  test("a newer dsc's record is called that, and left alone", async () => {
+    const { course, run, engine, withData } = await madeUpNodes('3');
+    const file = recordFile(join(course, '.dsc'));
+    const newer = JSON.stringify({ format: 3, nodes: [] });
+    await writeFile(file, newer);
+    for (const command of ['status', 'doctor', 'start', 'stop --wipe']) {
+      const { stdout, stderr } = await run(command);
+      expect(`${stdout}${stderr}`.replace(/\s+/g, ' '), command).toContain('stack.json is from a newer dsc');
+    }
+    vi.stubEnv('TMPDIR', await temporaryFolder());
+    expect((await run('stop --all')).exitCode).toBe(0);
+    expect(engine.containers.size).toBe(0);
+    expect(await readFile(file, 'utf8')).toBe(newer);
+    expect(withData()).toEqual(NODES);
+  });
+
   test("Compose can't mistake a session's volumes for its own", async () => {
     const { engine } = await madeUpNodes('3');
     for (const labels of engine.volumes.values()) expect(labels).not.toHaveProperty([PROJECT_LABEL]);
@@ -191,7 +208,7 @@ describe('in Docker', () => {
     await run('stop');
     expect((await run('stop --wipe')).stdout).toContain('No nodes were running. Deleted the data');
     expect(engine.volumes.size).toBe(0);
-    expect(existsSync(join(course, '.dsc', 'disks'))).toBe(false);
+    expect(await readdir(join(course, '.dsc', 'disks'))).toEqual([]);
   });
 
   test("dsc stop --all --wipe reaches stopped and deleted folders, but not another user's volumes", async () => {
@@ -213,6 +230,6 @@ describe('in Docker', () => {
 
     expect((await dsc(['stop', '--all', '--wipe'], await temporaryFolder())).exitCode).toBe(0);
     expect([...engine.volumes.keys()]).toEqual(['theirs', 'shop_data']);
-    expect(existsSync(join(stopped.course, '.dsc', 'disks'))).toBe(false);
+    expect(await readdir(join(stopped.course, '.dsc', 'disks'))).toEqual([]);
   });
 });

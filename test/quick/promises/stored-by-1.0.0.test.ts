@@ -9,6 +9,7 @@ import { folderIdentity } from '../../../src/machine/files/files.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { freePorts } from '../../../src/stack/ports.ts';
 import { recordFile } from '../../../src/stack/stack-record.ts';
+import { readTree } from '../../support/course-fixture.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { MadeUpEngine } from '../../support/made-up-engine.ts';
 import type { StatusOutput } from '../../support/outputs.ts';
@@ -73,7 +74,15 @@ test('progress, quizzes, and replays', async () => {
   const { stored, run } = await oldCourse('process');
   const listed = JSON.parse(await readFile(join(stored, 'process-list.json'), 'utf8'));
   expect(JSON.parse((await run('list --json')).stdout.replaceAll(stored, '/home/ann'))).toEqual(listed);
-  expect((await run('replay --json')).stdout).toContain('"verdict":"pass"');
+  expect((await run('replay --list')).stdout).toMatch(/session 1 +pass$/);
+});
+
+test("grades open, and aren't mixed with this version's", async () => {
+  const folder = join((await oldCourse('process')).stored, 'class');
+  const before = await readTree(folder);
+  const { stderr } = await dsc(['grade', '1', 'submissions/*', '--no-container'], folder);
+  expect(stderr).toContain("They're from dsc 1.0.0");
+  expect(await readTree(folder)).toEqual(before);
 });
 
 test('on processes, the data and the settings stay with their session', async () => {
