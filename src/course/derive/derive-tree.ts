@@ -3,10 +3,11 @@ import { join, posix, sep } from 'node:path';
 import { packagePath } from '../../machine/package-root.ts';
 import { exerciseFile, type Language, languageOfFile } from '../lessons/languages.ts';
 import type { Project } from '../lessons/lesson.ts';
-import { loadLesson } from '../lessons/sessions.ts';
+import { loadLesson, loadLessons } from '../lessons/sessions.ts';
 import { anchorNames, derive, isExercise, snippet, type View } from './derive.ts';
 import { loadExerciseTexts } from './exercise-texts.ts';
 import { fileOfImport, importsAtTop } from './imports.ts';
+import { asStandIn } from './stand-in.ts';
 
 /** Folders that every session includes, no matter which system it's about. */
 const ALWAYS = new Set(['shared', 'data']);
@@ -27,7 +28,7 @@ const derived = new Map<string, Promise<Tree>>();
 /**
  * All files of one session in one language: the top-level files, `shared/`, and the part of its system that it needs.
  * That's the code that the system's `main` imports, directly or indirectly, and every file that isn't code, such as a page for
- * browsers.
+ * browsers. In a starter, the exercise files of earlier sessions are stand-ins.
  *
  * @param source the folder that has the solutions. Trees from this package's own are derived only once.
  * @returns content by path (with `/`), relative to the learner's code folder, sorted by path
@@ -74,7 +75,18 @@ async function deriveFrom(source: string, language: Language, view: View): Promi
     tree.set(path, content);
   }
   dropUnusedCode(tree, system, language);
+  if (view.kind === 'starter') await markStandIns(tree, view.session, language);
   return tree;
+}
+
+async function markStandIns(tree: Map<string, string>, session: number, language: Language): Promise<void> {
+  const earlier = (await loadLessons()).filter(({ number }) => number < session);
+  for (const [path, text] of tree) {
+    const owner = earlier.find(({ exercises }) =>
+      exercises.some(({ file }) => exerciseFile(file, language) === path),
+    );
+    if (owner) tree.set(path, asStandIn(text, owner.number, language));
+  }
 }
 
 /** Removes the system's code that its `main` doesn't import. */

@@ -36,6 +36,8 @@ export async function codeFiles(
     const shared = isShared ? (await treeOf(furthest)).get(path) : undefined;
     const versions = async () => {
       const all = await Promise.all((isShared ? lessons : related).map(({ number }) => treeOf(number)));
+      // dsc 1.0.0 wrote its stand-ins without a mark.
+      all.push(await deriveTree(language, { session: lesson.number, kind: 'snapshot' }, source));
       return [...new Set(all.flatMap((tree) => tree.get(path) ?? []))];
     };
     files.push({ path: `${language}/${path}`, content: shared ?? text, role: await roleOf(path), versions });

@@ -1,5 +1,6 @@
 /** Decides what becomes of a file that isn't the way dsc left it. */
 import { mergeIfSafe } from '../derive/edited-file.ts';
+import { isStandIn } from '../derive/stand-in.ts';
 import type { Language } from '../lessons/languages.ts';
 import { wordsOf } from '../source/words.ts';
 
@@ -59,7 +60,9 @@ function reconcileProvided({ present, wanted, original, versions, language }: Te
  * Decides what becomes of a file in which the learner writes functions. Nothing that they wrote is ever lost, because
  * `writeFiles` backs up a file before it's `merged` or `replaced`.
  *
- * The first question is whether the file holds any of their work. It doesn't if it has the same words of code as the
+ * A stand-in is provided code for as long as it's wanted. In its own session, it's replaced, even if it was edited.
+ *
+ * For any other file, the first question is whether it holds any of their work. It doesn't if it has the same words of code as the
  * starter, or as what dsc wrote last (`original`), in any order. It then becomes `wanted`, unless it already has that
  * code. It might still have their comments, so it counts as `replaced`, unless it's an exact copy of the starter.
  *
@@ -72,6 +75,7 @@ function reconcileExercise({ functions, starter }: Role & { kind: 'exercise' }, 
   const { present, wanted, original, versions, language } = texts;
   const isSameCode = (one: string, other: string) =>
     distance(wordsOf(one, language), wordsOf(other, language)) === 0;
+  if (isStandIn(present)) return isStandIn(wanted) ? reconcileProvided(texts) : install('replaced', wanted);
   if (present === starter) return install('updated', wanted);
   const untouched = [starter, original].find((text) => text !== undefined && isSameCode(text, present));
   if (untouched === wanted) return { action: 'kept', base: wanted };
@@ -84,7 +88,8 @@ function reconcileExercise({ functions, starter }: Role & { kind: 'exercise' }, 
   }
   const current = nearest(original, versions, language);
   const kept: Reconciled = { action: 'kept', base: original };
-  if (current === original) return kept;
+  // A merge must never put our solution, or its mark, into the learner's file.
+  if (current === original || isStandIn(current)) return kept;
   const withoutMerge = isSameCode(original, current) ? kept : install('replaced', wanted);
   return merged(original, present, current, language) ?? withoutMerge;
 }

@@ -36,7 +36,7 @@ describe.each(LANGUAGES)('in %s', (language) => {
         (all, each) => all.replace(findFunction(tree, each, language)!.text, ''),
         [...tree.values()].join(''),
       );
-    expect(rest(starter)).toBe(rest(ours));
+    expect(rest(starter).replace(/^.*@dsc-stand-in.*\n.*\n\n/gm, '')).toBe(rest(ours));
     const changed = swapped(starter, ours, functions, language);
     for (const each of functions)
       expect(findFunction(changed, each, language)!.text).toBe(findFunction(ours, each, language)!.text);
