@@ -8,6 +8,7 @@ import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
 import { waiting } from '../output/notices.ts';
 import type { OptionsOf } from '../program/program.ts';
+import { chooseSetAside } from '../session/catch-up.ts';
 import { describeChangedFiles, someOf } from '../session/changed-files.ts';
 import { mayWriteFiles } from '../session/upgrade.ts';
 
@@ -19,9 +20,10 @@ export async function run(options: OptionsOf<'reset'>, context: Context): Promis
   const number = chooseSession(options.session, progress.session);
   const lesson = await loadLesson(number);
   if (!(await mayWriteFiles(workspace, options.yes, context))) return ExitCode.ok;
+  const languages = await sessionLanguages(workspace, lesson, progress);
   const work = isWholeProgram
     ? `your whole ${lesson.system} program`
-    : someOf(exercisePaths(lesson, await sessionLanguages(workspace, lesson, progress)));
+    : someOf(exercisePaths(lesson, languages));
   if (
     !options.yes &&
     !(await agreed(`Move ${work} to a backup and start session ${number} over?`, context))
@@ -29,8 +31,14 @@ export async function run(options: OptionsOf<'reset'>, context: Context): Promis
     context.print('Nothing was changed.');
     return ExitCode.ok;
   }
+  const setAside = await chooseSetAside({ workspace, lesson, languages }, options, context);
   const { editedProvidedFiles, reset } = await import('../../course/workspace/scaffold.ts');
-  const written = await withLock(workspace, 'reset', () => reset(workspace, lesson), waiting(context));
+  const written = await withLock(
+    workspace,
+    'reset',
+    () => reset(workspace, lesson, { setAside }),
+    waiting(context),
+  );
   context.say(
     ...describeChangedFiles(written, workspace),
     isWholeProgram

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { UNFINISHED } from '../../course/derive/stand-in.ts';
 import type { PlumbingFiles } from '../../course/workspace/plumbing.ts';
 import type { Scaffolded } from '../../course/workspace/scaffold.ts';
 import { listWords } from '../../systems/display.ts';
@@ -12,10 +13,17 @@ const MOST_NAMED = 4;
  * @param here the course folder's path, as a person would type it
  */
 export function describeChangedFiles(written: Scaffolded, here: string): string[] {
-  const { reformatted, backup, plumbing } = written;
+  const { reformatted, backup, plumbing, setAside, broughtBack } = written;
   const merged = withEdits(written, 'merged');
   const replaced = withEdits(written, 'replaced');
   const sentences: string[] = [];
+  if (setAside.length > 0) {
+    const own = someOf(setAside.map((path) => path + UNFINISHED));
+    sentences.push(
+      `Your nodes run our code instead. Yours comes back when you start its session again. Until then, it's in ${own}.`,
+    );
+  }
+  if (broughtBack.length > 0) sentences.push(`Your own code is back in ${someOf(broughtBack)}.`);
   if (merged.length > 0) sentences.push(`dsc updated ${someOf(merged)}, and kept your changes.`);
   if (replaced.length > 0) {
     sentences.push(

@@ -3,6 +3,7 @@ import { cp, mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readText } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
+import { UNFINISHED } from '../derive/stand-in.ts';
 import { incidentFiles } from '../incidents/files.ts';
 import type { AnyLanguage } from '../lessons/languages.ts';
 import {
@@ -32,6 +33,7 @@ import { type ProgramKind, programKind, programLanguage, projectFiles } from './
 import { type Progress, readProgress, updateProgress } from './progress.ts';
 import { readme } from './readme.ts';
 import { sessionLanguages } from './session-languages.ts';
+import { bringBack, setAside, setAsideNextTo } from './set-aside.ts';
 import { exercisePaths, type Track, trackOf } from './track.ts';
 import { codeFolder, stateFolder } from './workspace.ts';
 import { type GivenFile, removeIfUntouched, type WrittenFiles, writeFiles } from './write-files.ts';
@@ -40,6 +42,8 @@ import { writeProgram } from './write-program.ts';
 export interface ScaffoldOptions {
   /** Moves the files that the learner writes in this session to a backup first. From scratch, that's the whole program. */
   fresh?: boolean;
+  /** The paths of earlier sessions' unfinished files, which our stand-ins replace for now. */
+  setAside?: readonly string[];
   /** What a new program from scratch begins as. Default: a project, if there is one. */
   program?: ProgramKind;
   /** The package's root folder. */
@@ -49,6 +53,9 @@ export interface ScaffoldOptions {
 export interface Scaffolded extends WrittenFiles {
   /** The backup's folder, if anything is in it. */
   backup: string | undefined;
+  setAside: readonly string[];
+  /** The session's own files that had been set aside. */
+  broughtBack: string[];
   /** The learner's changes that have no effect. */
   ignored: IgnoredLine[];
   /** Undefined unless the program is a project. */
@@ -97,9 +104,13 @@ export async function scaffold(
     if (hasSessionsBetween) await removeIfUntouched(workspace, folder);
   }
   if (options.fresh) {
-    for (const path of track.workPaths(lesson, languages)) await backup.move(path);
+    const work = track.workPaths(lesson, languages).flatMap((path) => [path, path + UNFINISHED]);
+    for (const path of work) await backup.move(path);
   }
-  const written = await writeFiles(workspace, files, backup);
+  const unfinished = options.setAside ?? [];
+  for (const path of unfinished) await setAside(workspace, path, backup);
+  const written = await writeFiles(workspace, [...files, ...setAsideNextTo(workspace, files)], backup);
+  const broughtBack = await bringBack(workspace, files, backup);
   let plumbing: PlumbingFiles | undefined;
   if (!track.hasProvidedCode) {
     const language = languageOf(chosen, 0);
@@ -116,7 +127,7 @@ export async function scaffold(
   if (used.includes('typescript')) await fillNodeModules(workspace);
   await writeShims(workspace);
   await rememberInstallation(workspace);
-  return { ...written, ignored, plumbing, backup: backup.folder };
+  return { ...written, setAside: unfinished, broughtBack, ignored, plumbing, backup: backup.folder };
 }
 
 /**
@@ -167,7 +178,7 @@ export async function completeWorkspace(workspace: string, lesson: Lesson): Prom
 export async function reset(
   workspace: string,
   lesson: Lesson,
-  options: { source?: string } = {},
+  options: Pick<ScaffoldOptions, 'setAside' | 'source'> = {},
 ): Promise<Scaffolded> {
   const progress = await readProgress(workspace);
   const chosen = await sessionLanguages(workspace, lesson, progress);

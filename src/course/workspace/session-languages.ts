@@ -1,6 +1,8 @@
 /** Decides which languages a command uses for a session if there's no `--lang`. */
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readText } from '../../machine/files/files.ts';
+import { UNFINISHED } from '../derive/stand-in.ts';
 import { LANGUAGES, type Language } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { loadLessons } from '../lessons/sessions.ts';
@@ -68,6 +70,7 @@ async function editedLanguages(
     for (const path of exercisePaths(lesson, [language])) {
       const text = await readText(join(workspace, path));
       if (text !== undefined && sha256(text) !== shipped[path]) edited.add(language);
+      if (existsSync(join(workspace, path + UNFINISHED))) edited.add(language);
     }
   }
   return [...edited];

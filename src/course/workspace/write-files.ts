@@ -5,6 +5,7 @@ import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.t
 import { readText } from '../../machine/files/files.ts';
 import { readCache } from '../../machine/files/json-file.ts';
 import { withSlashes } from '../../machine/system.ts';
+import { UNFINISHED } from '../derive/stand-in.ts';
 import { languageOfFile } from '../lessons/languages.ts';
 import type { Backup } from './backup.ts';
 import { isOnlyReformatted } from './formatting.ts';
@@ -55,6 +56,7 @@ export async function writeFiles(
   const { shipped } = await readProgress(workspace);
   const originalsFile = stateFolder(workspace, ORIGINALS_FILE);
   const originals = await readOriginals(workspace);
+  const remembered = Object.values(originals);
   const written: WrittenFiles = {
     created: [],
     updated: [],
@@ -69,7 +71,7 @@ export async function writeFiles(
     await mkdir(dirname(target), { recursive: true });
     await removeLeftovers(target);
     const present = await readText(target);
-    const outcome = await decide(file, present, shipped[path], originals[path]);
+    const outcome = await decide(file, present, shipped[path], remembered);
     if (present !== undefined && (outcome.action === 'merged' || outcome.action === 'replaced')) {
       await backup.copy(path);
       const ours = [originals[path] ?? file.content, ...((await file.versions?.()) ?? [])];
@@ -113,24 +115,20 @@ export async function removeIfUntouched(workspace: string, folder: string): Prom
 
 /**
  * @param shipped the hash of what dsc wrote last, on any machine
- * @param remembered what it wrote last on this one
+ * @param remembered what it wrote last on this one, into any file, because setting a file aside changes its path
  */
 async function decide(
   file: GivenFile,
   present: string | undefined,
   shipped: string | undefined,
-  remembered: string | undefined,
+  remembered: readonly string[],
 ): Promise<Reconciled> {
-  const { role } = file;
   const wanted = file.content.replaceAll('\r\n', '\n');
   if (present === undefined) return install('created', wanted);
-  if (present === wanted) {
-    // A learner's solution stays theirs, even if it's the same as ours.
-    const isSolved = role.kind === 'exercise' && wanted !== role.starter;
-    return isSolved ? { action: 'kept' } : { action: 'kept', base: wanted };
-  }
+  if (present === wanted) return { action: 'kept', base: wanted };
   if (sha256(present) === shipped) return install('updated', wanted);
   const versions = [wanted, ...((await file.versions?.()) ?? [])];
-  const original = [remembered, ...versions].find((text) => text !== undefined && sha256(text) === shipped);
-  return reconcile(role, { present, wanted, original, versions, language: languageOfFile(file.path) });
+  const original = [...versions, ...remembered].find((text) => sha256(text) === shipped);
+  const language = languageOfFile(file.path.replace(UNFINISHED, ''));
+  return reconcile(file.role, { present, wanted, original, versions, language });
 }

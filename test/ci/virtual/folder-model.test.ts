@@ -8,6 +8,7 @@ import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { shard } from '../../../accuracy/shard.ts';
 import { solutionOf } from '../../../src/course/derive/derive-tree.ts';
+import { isStandIn, UNFINISHED } from '../../../src/course/derive/stand-in.ts';
 import {
   courseLanguages,
   exerciseFile,
@@ -25,6 +26,7 @@ import { createTemporaryFolder } from '../../../src/machine/files/files.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { createEnvironment, inEnvironment, pythonEnvironment } from '../../../src/machine/python.ts';
 import { codeFolders, findTarget } from '../../../src/session/session-target.ts';
+import { findUnfinished } from '../../../src/session/unfinished-work.ts';
 import { requireUsableCode } from '../../../src/session/usable-code.ts';
 import { codeVersion, listSourceFiles } from '../../../src/stack/code-version.ts';
 import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
@@ -170,7 +172,8 @@ const pull = (side: 'ours' | 'theirs') =>
 
 async function moveTo({ folder, lesson, language }: Place): Promise<void> {
   const work = await learnersWork(folder);
-  await scaffold(folder, lesson, [language]);
+  const setAside = (await findUnfinished(folder, lesson, [language])).map(({ path }) => path);
+  await scaffold(folder, lesson, [language], { setAside });
   expect(await learnersWork(folder)).toEqual(work);
   const files = await readSourceFiles(folder);
   await scaffold(folder, lesson, [language]);
@@ -212,10 +215,14 @@ async function learnersWords(folder: string): Promise<Set<string>> {
   return new Set(files.flatMap(([, text]) => text.match(/mine_\d+/g) ?? []));
 }
 
-/** The exercise files with code by the learner. A backup isn't enough for these: they have to stay where they are. */
+/** The exercise files with code by the learner. A backup isn't enough for these: they have to be in place, or set aside. */
 async function learnersWork(folder: string): Promise<[string, string][]> {
-  const files = await readSourceFiles(folder);
-  return files.filter(([path, text]) => EXERCISES.includes(path) && /mine_\d+ =/.test(text));
+  const files = new Map(await readSourceFiles(folder));
+  return EXERCISES.flatMap((path): [string, string][] => {
+    const versions = [files.get(path) ?? '', files.get(path + UNFINISHED) ?? ''];
+    const own = versions.find((text) => /mine_\d+ =/.test(text) && !isStandIn(text));
+    return own ? [[path, own]] : [];
+  });
 }
 
 async function expectNothingLost({ folder, written, passed }: Laptop): Promise<void> {
@@ -246,7 +253,7 @@ async function expectWorkingCode({ folder, lesson, language }: Place): Promise<v
   // Another session's provided code can load, and pass the function checks, but still break a cluster.
   const words = (text: string) =>
     text
-      .replace(/^.*mine_\d+.*$/gm, '')
+      .replace(/^.*(mine_\d+|@dsc-stand-in.*\n).*$/gm, '')
       .match(/\w+/g)
       ?.sort();
   for (const [path, text] of await solutionOf(language, lesson.number)) {
@@ -307,6 +314,7 @@ const KNOWN_WALKS: [string, number, Language, Step[]][] = [
   ['Prettier, and going back', 8, 'typescript', [format, move(1), pass, move(-1), move(1)]],
   ['going back to the first store', 4, 'typescript', [move(-1)]],
   ['reset, and a clone', 1, 'typescript', [pass, startOver, edit('code', 3), clone]],
+  ['unfinished work, and a clone', 8, 'python', [edit('code', 1), move(1), format, clone, move(-1)]],
   ['Ruff', 6, 'python', [format, move(1)]],
   ['laptops that go opposite ways', 9, 'python', [move(-1), pass, switchLaptop, move(1), pull('theirs')]],
   [

@@ -202,6 +202,8 @@ test.each<[string, number, Language[], string[], string]>([
     merged: [],
     replaced: [],
     reformatted: [],
+    setAside: [],
+    broughtBack: [],
     backup: undefined,
     ignored: [],
   };
