@@ -1,21 +1,28 @@
 import { randomInt } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { deriveTree } from '../course/derive/derive-tree.ts';
+import { isStandIn } from '../course/derive/stand-in.ts';
 import {
   courseLanguages,
+  exerciseFile,
   folderOfNode,
   formatLanguages,
+  type Language,
   parseLanguages,
   parseProgramLanguage,
 } from '../course/lessons/languages.ts';
 import { sessionNumber } from '../course/lessons/sessions.ts';
+import { isOnlyReformatted } from '../course/workspace/formatting.ts';
 import { programKind } from '../course/workspace/programs.ts';
 import { readProgress } from '../course/workspace/progress.ts';
 import { trackOf } from '../course/workspace/track.ts';
 import { findWorkspace } from '../course/workspace/workspace.ts';
+import { readText } from '../machine/files/files.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import type { RuntimeName } from '../stack/runtime.ts';
 import type { Client, Engine, Plan, Verified } from '../verify/engine.ts';
+import type { FunctionCheck } from '../verify/functions/function-check.ts';
 import { isCalled } from '../verify/functions/load-functions.ts';
 import { loadStages } from '../verify/load-checks.ts';
 import { FIRST_DEEP_SEED } from '../verify/seeds.ts';
@@ -78,7 +85,10 @@ export async function planVerify(options: PlanOptions, cwd: string): Promise<Ses
     throw unknownCheck(unknown, number, ids);
   }
   const checks = suite.checks.filter(({ id }) => whole || names.includes(id));
-  const functions = suite.functions.filter((each) => whole || names.some((name) => isCalled(each, name)));
+  const wanted = suite.functions.filter((each) => whole || names.some((name) => isCalled(each, name)));
+  const areOurs = await Promise.all(wanted.map((each) => !solution && isOurs(each, target)));
+  const functions = wanted.filter((_, index) => !areOurs[index]);
+  if (wanted[0] && functions.length + checks.length === 0) throw notTheirs(wanted[0], language);
   const failure = solution ? undefined : await lastFailure(target);
   const seed = options.seed ?? failure?.seed ?? randomInt(FIRST_DEEP_SEED);
   return {
@@ -93,6 +103,27 @@ export async function planVerify(options: PlanOptions, cwd: string): Promise<Ses
     runtime,
     phases: phasesOf(options),
   };
+}
+
+/** Whether all nodes get a function from a stand-in. One that the learner has edited is judged, because it might be wrong. */
+async function isOurs({ file }: FunctionCheck, { lesson, languages, code }: SessionTarget): Promise<boolean> {
+  for (const language of courseLanguages(languages)) {
+    const path = exerciseFile(file, language);
+    const text = (await readText(join(code[language], path))) ?? '';
+    if (!isStandIn(text)) return false;
+    const starter = await deriveTree(language, { session: lesson.number, kind: 'starter' });
+    if (!isOnlyReformatted(text, starter.get(path)!)) return false;
+  }
+  return true;
+}
+
+function notTheirs({ id, file }: FunctionCheck, language: Language): UserError {
+  return new UserError(`Your nodes run our ${id}, so there's nothing of yours to judge.`, {
+    code: 'other-session',
+    why: "It's from an earlier session, which you've skipped or set aside.",
+    fix: `To write your own, start the session that's named at the top of ${join(language, exerciseFile(file, language))}`,
+    exitCode: ExitCode.usage,
+  });
 }
 
 async function sessionAndNames({ session, check, only = [] }: PlanOptions, cwd: string) {
