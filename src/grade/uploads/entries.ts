@@ -11,7 +11,7 @@ const MAX_DEPTH = 32;
 
 /** What macOS adds to zip files, and dsc's own files, which grading never uses. */
 const IGNORED =
-  /^(__MACOSX|\._.*|dsc\.json|dsc-progress\.jsonl|run-dsc\.js|dsc-\d+\.\d+\.\d+.{0,9}\.tgz|(docker-)?compose\.ya?ml)$/;
+  /^(__MACOSX|\._.*|dsc\.json|run-dsc\.js|dsc-\d+\.\d+\.\d+.{0,9}\.tgz|(docker-)?compose\.ya?ml)$/;
 
 /** A file that hasn't been read yet. */
 export interface Entry {

@@ -9,7 +9,7 @@ export type NoteVersions = (paths: readonly string[], usual: string) => void;
 /** Words that say what a copy is, rather than whose. */
 const NOT_A_NAME = new Set(
   [
-    'draft final old new latest copy backup bak first second version attempt fixed original',
+    'draft final old new latest copy backup bak first second version attempt fixed original unfinished',
     'typescript ts python py js node go java rust',
     'dsc course work src code homework solution my session on call oncall from scratch',
     'zip tar gz tgz json txt',

@@ -130,6 +130,7 @@ describe('links are never followed', () => {
     const folder = await folderWith({ 'work.zip': Buffer.from(zipSync({ 'retry.ts': [...link] })) });
     expect(await read(folder)).toEqual({
       files: new Map(),
+      logs: new Map(),
       skipped: [{ path: 'work.zip/retry.ts', why: 'a link' }],
     });
   });

@@ -1,0 +1,352 @@
+/** Trying a session is never worse than skipping it, and our code never counts as the learner's. */
+import { existsSync } from 'node:fs';
+import { appendFile, cp, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { zipSync } from 'fflate';
+import { describe, expect, test } from 'vitest';
+import { deriveTree, solutionOf } from '../../../src/course/derive/derive-tree.ts';
+import { isStandIn } from '../../../src/course/derive/stand-in.ts';
+import type { Language } from '../../../src/course/lessons/languages.ts';
+import { loadLesson } from '../../../src/course/lessons/sessions.ts';
+import { readProgress, sessionProgress, updateProgress } from '../../../src/course/workspace/progress.ts';
+import { type ScaffoldOptions, scaffold } from '../../../src/course/workspace/scaffold.ts';
+import { sessionLanguages } from '../../../src/course/workspace/session-languages.ts';
+import { sha256 } from '../../../src/course/workspace/shipped-hash.ts';
+import { exercisePaths, GUIDED } from '../../../src/course/workspace/track.ts';
+import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
+import { loadAssignment } from '../../../src/grade/assignment.ts';
+import { listOnDisk } from '../../../src/grade/uploads/entries.ts';
+import { ownersAmong } from '../../../src/grade/uploads/several-people.ts';
+import { readSubmission } from '../../../src/grade/uploads/submission.ts';
+import { planVerify } from '../../../src/session/plan.ts';
+import { findUnfinished } from '../../../src/session/unfinished-work.ts';
+import { readTree, SOURCE, writeTree } from '../../support/course-fixture.ts';
+import { dsc } from '../../support/dsc.ts';
+import { commit, git, solve } from '../../support/learner.ts';
+import { reformatted } from '../../support/restyle.ts';
+import { edit } from '../../support/submissions.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
+
+const FILE = 'consensus/election.ts';
+const ELECTION = `typescript/${FILE}`;
+const ASIDE = `${ELECTION}.unfinished`;
+const COMMIT = 'typescript/consensus/commit.ts';
+const STARTER = (await deriveTree('typescript', { session: 8, kind: 'starter' })).get(FILE)!;
+const SOLUTION = (await solutionOf('typescript', 8)).get(FILE)!;
+
+/** A learner in this folder, who accepts our code whenever dsc offers it. */
+function learnerIn(folder: string, languages: Language[] = ['typescript']) {
+  const read = (path: string) => readFile(join(folder, path), 'utf8');
+  return {
+    folder,
+    read,
+    has: (path: string) => existsSync(join(folder, path)),
+    format: async (path: string) =>
+      writeFile(join(folder, path), await reformatted(await read(path), 'typescript')),
+    /** Leaves a syntax error at the end of a file. @returns its new text */
+    async begin(path: string) {
+      await appendFile(join(folder, path), 'if (mine\n');
+      return read(path);
+    },
+    async start(session: number, options: ScaffoldOptions = {}) {
+      const lesson = await loadLesson(session);
+      const setAside = (await findUnfinished(folder, lesson, languages)).map(({ path }) => path);
+      return scaffold(folder, lesson, languages, { setAside, ...options });
+    },
+    async pass(session: number) {
+      const lesson = await loadLesson(session);
+      await solve(folder, lesson, 'typescript');
+      for (const path of exercisePaths(lesson, ['typescript']))
+        await appendFile(join(folder, path), '// mine\n');
+      await updateProgress(folder, (progress) => {
+        const passed = { passedAt: new Date().toISOString(), passedIn: ['ts'] };
+        Object.assign(sessionProgress(progress, session), passed);
+      });
+    },
+  };
+}
+
+type Learner = ReturnType<typeof learnerIn>;
+
+async function learnerInSession(session: number, languages: Language[] = ['typescript']): Promise<Learner> {
+  const learner = learnerIn(await createWorkspace(await temporaryFolder(), languages), languages);
+  await learner.start(session);
+  return learner;
+}
+
+/** Makes session 8's file what dsc 1.0.0 wrote for someone who had skipped it. */
+async function removeMark({ folder }: Learner): Promise<void> {
+  await writeFile(join(folder, ELECTION), SOLUTION);
+  await updateProgress(folder, ({ shipped }) => {
+    shipped[ELECTION] = sha256(SOLUTION);
+  });
+  await rm(join(folder, '.dsc'), { recursive: true });
+}
+
+describe('unfinished work', () => {
+  test.each<[number, number, Language]>([
+    [4, 5, 'python'],
+    [6, 7, 'typescript'],
+    [8, 10, 'python'],
+    [9, 10, 'typescript'],
+  ])('from session %d makes way for session %d, and comes back (%s)', async (earlier, later, language) => {
+    const learner = await learnerInSession(earlier, [language]);
+    const [path = ''] = exercisePaths(await loadLesson(earlier), [language]);
+    const mine = await learner.begin(path);
+    expect(await learner.start(later)).toMatchObject({ setAside: [path], backup: undefined });
+    const skipped = await learnerInSession(later, [language]);
+    expect(await readTree(join(learner.folder, language))).toMatchObject(
+      await readTree(join(skipped.folder, language)),
+    );
+
+    expect(await learner.start(earlier)).toMatchObject({ broughtBack: [path], backup: undefined });
+    expect(await learner.read(path)).toBe(mine);
+    expect(learner.has(`${path}.unfinished`)).toBe(false);
+  });
+
+  test('from two sessions comes back one session at a time, and stays in use once it has passed', async () => {
+    const learner = await learnerInSession(8);
+    const eight = await learner.begin(ELECTION);
+    await learner.start(9);
+    const nine = await learner.begin(COMMIT);
+    expect((await learner.start(10)).setAside).toEqual([COMMIT]);
+    expect((await learner.start(8)).broughtBack).toEqual([ELECTION]);
+    expect(await learner.read(ELECTION)).toBe(eight);
+
+    await learner.pass(8);
+    const finished = await learner.read(ELECTION);
+    expect(await learner.start(9)).toMatchObject({ setAside: [], broughtBack: [COMMIT], backup: undefined });
+    expect([await learner.read(ELECTION), await learner.read(COMMIT)]).toEqual([finished, nine]);
+  });
+
+  test("isn't a starter that was only formatted, or work on a system that the session doesn't run", async () => {
+    const learner = await learnerInSession(3);
+    await learner.begin('typescript/store/partitioned/ring.ts');
+    expect((await learner.start(5)).setAside).toEqual([]);
+    await learner.start(8);
+    await learner.format(ELECTION);
+    expect((await learner.start(9)).setAside).toEqual([]);
+  });
+
+  test('includes our solution with one wrong operator', async () => {
+    const learner = await learnerInSession(8);
+    await writeFile(join(learner.folder, ELECTION), SOLUTION.replace(' > ', ' < '));
+    expect((await learner.start(9)).setAside).toEqual([ELECTION]);
+  });
+
+  test('includes a session that has passed in the other language, or that was started over', async () => {
+    const learner = await learnerInSession(8, ['typescript', 'python']);
+    await solve(learner.folder, await loadLesson(8), 'python');
+    await learner.begin('python/consensus/election.py');
+    await learner.pass(8);
+    expect((await learner.start(9)).setAside).toEqual(['python/consensus/election.py']);
+    await learner.start(8, { fresh: true });
+    await learner.begin(ELECTION);
+    expect((await learner.start(9)).setAside).toEqual([ELECTION]);
+  });
+
+  test('decides the language of its session', async () => {
+    const learner = await learnerInSession(8, ['python']);
+    await learner.begin('python/consensus/election.py');
+    await learner.start(9);
+    await learnerIn(learner.folder).start(9);
+    const progress = await readProgress(learner.folder);
+    expect(await sessionLanguages(learner.folder, await loadLesson(8), progress)).toEqual(['python']);
+  });
+
+  test('comes back on a second laptop, after CRLF and a formatter', async () => {
+    const learner = await learnerInSession(8);
+    const mine = await learner.begin(ELECTION);
+    await learner.start(9);
+    await rm(join(learner.folder, '.gitattributes'));
+    await commit(learner.folder);
+    const second = learnerIn(await temporaryFolder());
+    await git(second.folder, 'clone', '--config=core.autocrlf=true', learner.folder, '.');
+    await second.format(ELECTION);
+    expect(await second.start(10)).toMatchObject({ setAside: [], replaced: [] });
+    const written = await second.start(8);
+    expect(written.reformatted).toEqual(written.replaced);
+    expect(await second.read(ELECTION)).toBe(mine.replaceAll('\n', '\r\n'));
+  });
+
+  test("gets an upgrade's changes, and our formatted code from before it is still ours", async () => {
+    const source = await temporaryFolder();
+    const file = 'store/replicated/write.ts';
+    const path = `typescript/${file}`;
+    const release = (name: string) =>
+      writeTree(source, {
+        ...SOURCE,
+        [`solutions/${file}`]: `${name}();\n\nkept();\n\n// @exercise 4 write\n${name}Solution();\n`,
+      });
+    const learner = learnerIn(await createWorkspace(await temporaryFolder(), ['typescript']));
+    await release('older');
+    await learner.start(4, { source });
+    await edit(join(learner.folder, path), (text) => `${text}mine();\n`);
+    await learner.start(5, { source, setAside: [path] });
+    await learner.format(path);
+
+    await release('newer');
+    await learner.start(4, { source });
+    expect(await learner.read(path)).toMatch(/^newer\(\);.*not implemented.*mine\(\);\n$/s);
+  });
+
+  test('goes to the backup with --fresh', async () => {
+    const learner = await learnerInSession(8);
+    const mine = await learner.begin(ELECTION);
+    await learner.start(9);
+    const { backup } = await learner.start(8, { fresh: true });
+    expect([await learner.read(ELECTION), await learner.read(`${backup}/${ASIDE}`)]).toEqual([STARTER, mine]);
+  });
+
+  test('is set aside only once, even if two commands have decided to', async () => {
+    const learner = await learnerInSession(8);
+    const mine = await learner.begin(ELECTION);
+    await learner.start(9);
+    await learner.start(9, { setAside: [ELECTION] });
+    expect(await learner.read(ASIDE)).toBe(mine);
+  });
+
+  test('comes back after a crash between its move and the writing of our code', async () => {
+    const learner = await learnerInSession(8);
+    const mine = await learner.begin(ELECTION);
+    await rename(join(learner.folder, ELECTION), join(learner.folder, ASIDE));
+    await learner.start(8);
+    expect(await learner.read(ELECTION)).toBe(mine);
+  });
+
+  test.each([8, 10])(
+    'that was copied back by hand replaces the older file, in session %d',
+    async (session) => {
+      const learner = await learnerInSession(8);
+      const older = await learner.begin(ELECTION);
+      await learner.start(9);
+      await cp(join(learner.folder, ASIDE), join(learner.folder, ELECTION));
+      const newer = await learner.begin(ELECTION);
+      const { backup } = await learner.start(session);
+      await learner.start(8);
+      expect([await learner.read(ELECTION), await learner.read(`${backup}/${ASIDE}`)]).toEqual([
+        newer,
+        older,
+      ]);
+    },
+  );
+
+  test("isn't called a provided file, which could be deleted, if it has a merge conflict", async () => {
+    const learner = await learnerInSession(8);
+    await learner.begin(ELECTION);
+    await learner.start(9);
+    await appendFile(join(learner.folder, ASIDE), '<<<<<<< HEAD\n');
+    expect((await dsc(['verify'], learner.folder)).stderr).toMatch(/merge conflict.*Fix: Keep the code/s);
+  });
+});
+
+describe('our code', () => {
+  test("keeps the learner's edits while it's in use, and then leaves them in the backup", async () => {
+    const learner = await learnerInSession(9);
+    const edited = await learner.begin(ELECTION);
+    expect((await learner.start(10)).setAside).toEqual([]);
+    expect(await learner.read(ELECTION)).toBe(edited);
+    const { backup } = await learner.start(8);
+    expect([await learner.read(ELECTION), await learner.read(`${backup}/${ELECTION}`)]).toEqual([
+      STARTER,
+      edited,
+    ]);
+  });
+
+  test('from dsc 1.0.0 gets its mark, even after a formatter', async () => {
+    const learner = await learnerInSession(9);
+    await removeMark(learner);
+    await learner.format(ELECTION);
+    expect((await learner.start(9)).setAside).toEqual([]);
+    expect(isStandIn(await learner.read(ELECTION))).toBe(true);
+  });
+
+  test("from dsc 1.0.0 doesn't get its mark once the learner has rewritten it", async () => {
+    const learner = await learnerInSession(9);
+    await removeMark(learner);
+    await edit(join(learner.folder, ELECTION), (text) => `${text}mine();\n`);
+    await learner.start(9, { setAside: [] });
+    expect(await learner.read(ELECTION)).toBe(`${SOLUTION}mine();\n`);
+  });
+
+  test("doesn't pass its session, even if it's copied there", async () => {
+    const learner = await learnerInSession(9);
+    const standIn = await learner.read(ELECTION);
+    await learner.start(8);
+    await writeFile(join(learner.folder, ELECTION), standIn);
+    const { exitCode, stderr } = await dsc(['verify', '--simulated'], learner.folder);
+    expect(stderr).toMatch(/election\.ts has our code.*start session-8/s);
+    expect(exitCode).toBe(2);
+  });
+
+  test("isn't judged as the learner's functions in a later session, unless they've changed it", async () => {
+    const learner = await learnerInSession(9);
+    const judged = async (...check: string[]) =>
+      (await planVerify({ check }, learner.folder)).functions.map(({ id }) => id);
+    await learner.format(ELECTION);
+    expect(await judged()).toContain('onAppendEntries');
+    expect(await judged()).not.toContain('becomeFollower');
+    await expect(judged('becomeFollower')).rejects.toThrow('Your nodes run our becomeFollower');
+    await learner.begin(ELECTION);
+    expect(await judged()).toContain('becomeFollower');
+  });
+});
+
+test("last week's code isn't judged with this week's provided code, and the error leads back to it", async () => {
+  const learner = await learnerInSession(8);
+  await learner.pass(8);
+  await learner.start(9);
+  const verify = () => dsc(['verify', '8', 'onRequestVoteResponse', '--simulated'], learner.folder);
+  const { exitCode, stderr } = await verify();
+  expect(stderr).toMatch(/set up for session 9.*start session-8/s);
+  expect(exitCode).toBe(2);
+  await learner.start(8);
+  expect((await verify()).exitCode).toBe(0);
+});
+
+describe('grading session 8 after session 9 has begun', () => {
+  async function graded(place: string) {
+    const assignment = await loadAssignment(await loadLesson(8), GUIDED);
+    const { copies } = await readSubmission({ list: () => listOnDisk(place) }, assignment);
+    expect(copies).toMatchObject([{ doubts: [] }]);
+    const { program, notes } = copies[0]!;
+    return { text: Buffer.from(new Map(program.files).get(FILE)!, 'base64').toString(), notes };
+  }
+
+  test('takes the work that was set aside, from a folder or a zip file', async () => {
+    const learner = await learnerInSession(8);
+    const mine = await learner.begin(ELECTION);
+    await learner.start(9);
+    expect((await graded(learner.folder)).text).toBe(mine);
+
+    const zip = join(await temporaryFolder(), 'work.zip');
+    const ours = await learner.read(ELECTION);
+    await writeFile(
+      zip,
+      zipSync({ 'election.ts': Buffer.from(ours), 'election.ts.unfinished': Buffer.from(mine) }),
+    );
+    expect((await graded(zip)).text).toBe(mine);
+    expect(ownersAmong([ELECTION, ASIDE], FILE)).toEqual([]);
+  });
+
+  test("takes work that has passed, even if it's the same as our solution", async () => {
+    const learner = await learnerInSession(8);
+    await writeFile(join(learner.folder, ELECTION), SOLUTION);
+    await learner.start(9);
+    expect(await graded(learner.folder)).toEqual({ text: SOLUTION, notes: [] });
+  });
+
+  test.each<[string, (learner: Learner) => Promise<unknown>]>([
+    ['as it is', async () => {}],
+    ['with an edit', (learner) => learner.begin(ELECTION)],
+    ['without the log of progress', ({ folder }) => rm(join(folder, 'dsc-progress.jsonl'))],
+    ['from dsc 1.0.0, and formatted', (learner) => removeMark(learner).then(() => learner.format(ELECTION))],
+  ])('takes the starter in place of our code %s, and says so', async (_, change) => {
+    const learner = await learnerInSession(9);
+    await change(learner);
+    expect(await graded(learner.folder)).toEqual({
+      text: STARTER,
+      notes: [`${ELECTION} is the course's own code, so it earns no points.`],
+    });
+  });
+});
