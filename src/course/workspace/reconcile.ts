@@ -62,9 +62,9 @@ function reconcileProvided({ present, wanted, original, versions, language }: Te
  *
  * A stand-in is provided code for as long as it's wanted. In its own session, it's replaced, even if it was edited.
  *
- * For any other file, the first question is whether it holds any of their work. It doesn't if it has the same words of code as the
- * starter, or as what dsc wrote last (`original`), in any order. It then becomes `wanted`, unless it already has that
- * code. It might still have their comments, so it counts as `replaced`, unless it's an exact copy of the starter.
+ * Any other file holds none of their work if it has the same words of code as the starter, or as what dsc wrote last
+ * (`original`), in any order. It then becomes `wanted`, unless it already has that code. It might still have their
+ * comments, so it counts as `replaced`, unless it's an exact copy of the starter.
  *
  * A file with their work stays as it is, unless a new version of the course has changed the text that they began with.
  * That change is merged into their file. If merging isn't safe, the file is kept if the course changed only comments or
