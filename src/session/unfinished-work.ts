@@ -9,6 +9,7 @@ import { isOwnWork } from '../course/workspace/set-aside.ts';
 import { trackOf } from '../course/workspace/track.ts';
 import { codeFolder } from '../course/workspace/workspace.ts';
 import { readText } from '../machine/files/files.ts';
+import { listWords } from '../systems/display.ts';
 import { OwnWork } from '../verify/report/own-work.ts';
 
 export interface UnfinishedFile {
@@ -43,6 +44,17 @@ export async function findUnfinished(
     }
   }
   return found;
+}
+
+/** Says which earlier sessions are in the way. */
+export function describeUnfinished({ number }: Lesson, files: readonly UnfinishedFile[]): string {
+  const earlier = listWords([...new Set(files.map(({ session }) => `session ${session}`))]);
+  return `Session ${number} builds on your code for ${earlier}, which hasn't passed.`;
+}
+
+/** That sentence, and the way to catch up. */
+export function mentionOurs(lesson: Lesson, files: readonly UnfinishedFile[]): string {
+  return `${describeUnfinished(lesson, files)} To use ours for now: dsc start session-${lesson.number}`;
 }
 
 /** Whether the learner has passed a session in this language, and none of its functions is a stub again. */

@@ -1,7 +1,8 @@
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir } from 'node:fs/promises';
 import { join, relative, resolve } from 'node:path';
 import type { ChalkInstance } from 'chalk';
 import { solutionOf } from '../../course/derive/derive-tree.ts';
+import { isStandIn, UNFINISHED } from '../../course/derive/stand-in.ts';
 import { type Language, parseLanguages } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { chooseSession, loadLesson, sessionFolder } from '../../course/lessons/sessions.ts';
@@ -10,7 +11,7 @@ import { readProgress } from '../../course/workspace/progress.ts';
 import { sessionLanguages } from '../../course/workspace/session-languages.ts';
 import { sha256 } from '../../course/workspace/shipped-hash.ts';
 import { exercisePaths, trackOf } from '../../course/workspace/track.ts';
-import { codeFolder, requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
+import { requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { readText, writeTree } from '../../machine/files/files.ts';
 import { ifMissing } from '../../machine/files/if-missing.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
@@ -84,8 +85,9 @@ async function differences(
   const lines: string[] = [];
   for (const [path, content] of tree) {
     if (!path.startsWith(`${system}/`)) continue;
-    const theirs = await readFile(join(codeFolder(workspace, language), path), 'utf8').catch(ifMissing(''));
     const name = `${language}/${path}`;
+    let theirs = (await readText(join(workspace, name))) ?? '';
+    if (isStandIn(theirs)) theirs = (await readText(join(workspace, name + UNFINISHED))) ?? '';
     // Provided code isn't the learner's, and differs only if the folder is set up for another session.
     const isProvided = !exercises.includes(name) && (theirs === '' || sha256(theirs) === shipped[name]);
     if (!isProvided) lines.push(...(await renderDifference(name, theirs, content.toString(), context.paint)));

@@ -1,10 +1,8 @@
 import type { Language } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
-import { findUnfinished } from '../../session/unfinished-work.ts';
-import { listWords } from '../../systems/display.ts';
+import { describeUnfinished, findUnfinished, mentionOurs } from '../../session/unfinished-work.ts';
 import type { Context } from '../context.ts';
-import { unbroken } from '../output/paragraph.ts';
 import type { OptionsOf } from '../program/program.ts';
 
 /**
@@ -20,17 +18,14 @@ export async function chooseSetAside(
   const unfinished = await findUnfinished(workspace, lesson, languages);
   if (unfinished.length === 0) return [];
   const paths = unfinished.map(({ path }) => path);
-  const earlier = listWords([...new Set(unfinished.map(({ session }) => `session ${session}`))]);
-  const situation = `Session ${lesson.number} builds on your code for ${earlier}, which hasn't passed.`;
   const { setUpFor } = await readProgress(workspace);
   const isSetUp = languages.every((language) => setUpFor[`${language}/${lesson.system}`] === lesson.number);
   if (options.solution || (isSetUp && options.session === undefined)) {
-    const command = unbroken(`dsc start session-${lesson.number}`);
-    if (!options.json) context.say(`${situation} To use ours for now: ${command}`, '');
+    if (!options.json) context.say(mentionOurs(lesson, unfinished), '');
     return [];
   }
   if (options.json) return paths;
-  context.say(situation);
+  context.say(describeUnfinished(lesson, unfinished));
   if (options.yes || !context.isTTY) return paths;
   const { default: inquirer } = await import('inquirer');
   const message = 'Use our code for now, and keep yours for later?';

@@ -1,4 +1,4 @@
-import { otherVersion } from '../../course/workspace/dsc-origin.ts';
+import { olderVersion } from '../../course/workspace/dsc-origin.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { shellWord } from '../../machine/shell-word.ts';
@@ -12,7 +12,7 @@ const WHAT_CHANGES = 'An upgrade keeps a copy of every file of yours that it cha
 /** If the course folder is from an older dsc, says so on stderr. */
 export async function mentionOtherVersion(context: Context): Promise<void> {
   const workspace = await currentWorkspace(context);
-  const older = workspace && (await otherVersion(workspace));
+  const older = workspace && (await olderVersion(workspace));
   if (!older) return;
   // `npx dsc` might be the old one.
   const dsc = `node ${shellWord(packagePath('bin', 'dsc.js'))}`;
@@ -41,7 +41,7 @@ export async function mayWriteFiles(
   yes: boolean | undefined,
   context: Context,
 ): Promise<boolean> {
-  const older = await otherVersion(workspace);
+  const older = await olderVersion(workspace);
   if (!older || yes) return true;
   if (!context.isTTY) {
     const why = "dsc asks before it upgrades a folder, but it can't ask without a terminal.";

@@ -10,7 +10,7 @@ import { compareWithOurs } from '../../machine/version.ts';
 import { type DscOrigin, MANIFEST_FILE, ManifestSchema, updateProgress } from './progress.ts';
 
 /** @returns the version of dsc that set up the workspace, if that's an earlier release than this one */
-export async function otherVersion(workspace: string): Promise<string | undefined> {
+export async function olderVersion(workspace: string): Promise<string | undefined> {
   // Unlike readProgress, this doesn't fail on a damaged file.
   const manifest = await readCache(join(workspace, MANIFEST_FILE), v.pick(ManifestSchema, ['dsc']));
   const version = manifest?.dsc?.version;

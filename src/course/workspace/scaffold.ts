@@ -25,7 +25,7 @@ import {
   writeComposeEnvironment,
 } from './compose-folder.ts';
 import { rememberInstallation, withDscCommand, writeShims } from './dsc-command.ts';
-import { otherVersion, recordOrigin } from './dsc-origin.ts';
+import { olderVersion, recordOrigin } from './dsc-origin.ts';
 import { editorFiles, fillNodeModules } from './editor-files.ts';
 import { isOnlyReformatted } from './formatting.ts';
 import type { PlumbingFiles } from './plumbing.ts';
@@ -87,7 +87,7 @@ export async function scaffold(
     progress.session = lesson.number;
   });
   const track = trackOf(progress);
-  const isUpgrade = (await otherVersion(workspace)) !== undefined;
+  const isUpgrade = (await olderVersion(workspace)) !== undefined;
   const parts = isUpgrade ? await presentParts(workspace, progress) : new Map<string, Part>();
   for (const language of languages) parts.set(`${language}/${lesson.system}`, { lesson, language });
   const used = await languagesIn(workspace, track, chosen);
@@ -166,7 +166,7 @@ export async function completeWorkspace(workspace: string, lesson: Lesson): Prom
   if (used.includes('typescript')) await fillNodeModules(workspace);
   await writeShims(workspace);
   await mkdir(stateFolder(workspace), { recursive: true });
-  if (!(await otherVersion(workspace))) await rememberInstallation(workspace);
+  if (!(await olderVersion(workspace))) await rememberInstallation(workspace);
   if (await hasOwnEnvironment(workspace, lesson)) return [];
   return writeComposeEnvironment(workspace, lesson, await sessionLanguages(workspace, lesson, progress));
 }

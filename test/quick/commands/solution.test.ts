@@ -26,7 +26,9 @@ test("notes in the solution's folder are never lost, and --diff writes nothing",
 
 test("a diff for an earlier session leaves out the provided code, which isn't the learner's", async () => {
   const course = await courseIn(await temporaryFolder(), '7');
-  expect((await dsc(['solution', '6', '--diff'], course)).stdout).toContain('your files are the same');
+  const { stdout } = await dsc(['solution', '6', '--diff'], course);
+  const names = ['heartbeat', 'on-close', 'publish', 'rooms'];
+  expect(stdout.match(/[\w-]+(?=\.ts \(yours\))/g)).toEqual(names);
 });
 
 test('solution writes the session and the language that are named, and nothing else', async () => {
