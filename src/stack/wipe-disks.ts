@@ -5,8 +5,8 @@ import { projectName } from '../course/workspace/workspace.ts';
 import { rethrowIfBug } from '../machine/bugs.ts';
 import { removeFolder } from '../machine/files/files.ts';
 import { ifMissing } from '../machine/files/if-missing.ts';
-import type { ProjectVolume } from './docker/disks.ts';
 import { onEngine } from './docker/errors.ts';
+import type { ProjectVolume } from './docker/remove.ts';
 import { lastStartFile, readLastStart } from './last-start.ts';
 import { knownFolders } from './registry.ts';
 import { removeRemains } from './remove-stacks.ts';
@@ -72,7 +72,7 @@ async function removeVolumes(isWiped: IsWiped, on: 'this-machine' | 'any-machine
   const { findEngine } = await import('./docker/engine.ts');
   const engine = await findEngine(process.env, on);
   if (!engine.found) return false;
-  const disks = await import('./docker/disks.ts');
-  await onEngine("deleting the nodes' data", () => disks.removeVolumes(engine, isWiped));
+  const docker = await import('./docker/remove.ts');
+  await onEngine("deleting the nodes' data", () => docker.removeVolumes(engine, isWiped));
   return true;
 }

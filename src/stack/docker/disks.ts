@@ -3,20 +3,11 @@ import type { Service } from '../compose/model.ts';
 import type { Disk, DiskFile } from '../runtime.ts';
 import { filesIn } from './data.ts';
 import type { DockerEngine } from './engine.ts';
-import { unless } from './errors.ts';
 import { listVolumes } from './listing.ts';
-import { ownedByThisUser, PROJECT_LABEL, ROLE_LABEL } from './names.ts';
+import { ROLE_LABEL } from './names.ts';
 
 /** The disk's name, at the end of a volume's. */
 const DISK_SUFFIX = /-dsc-(scratch|temporary|session-\d+)$/;
-
-/** A volume that dsc or Compose has made. */
-export interface ProjectVolume {
-  project: string;
-  disk: Disk;
-  /** Whether dsc has made it for this user, on this machine. */
-  isOwn: boolean;
-}
 
 /** The same service, with this disk's volumes. */
 export function onDisk(service: Service, disk: Disk): Service {
@@ -27,19 +18,6 @@ export function onDisk(service: Service, disk: Disk): Service {
 
 export function diskOfVolume(name: string): Disk {
   return (DISK_SUFFIX.exec(name)?.[1] ?? 'compose') as Disk;
-}
-
-/** Removes the chosen volumes, which no container may be using. */
-export async function removeVolumes(
-  engine: DockerEngine,
-  isChosen: (volume: ProjectVolume) => boolean,
-): Promise<void> {
-  for (const label of ['dsc.project', PROJECT_LABEL]) {
-    const chosen = (await listVolumes(engine, [label])).filter(({ Name, Labels }) =>
-      isChosen({ project: Labels[label]!, disk: diskOfVolume(Name), isOwn: ownedByThisUser(Labels) }),
-    );
-    await Promise.all(chosen.map(({ Name }) => unless([404], engine.docker.getVolume(Name).remove({}))));
-  }
 }
 
 /**

@@ -1,10 +1,11 @@
+import type Dockerode from 'dockerode';
 import { until } from '../../machine/wait.ts';
-import { isKept } from '../runtime.ts';
+import { type Disk, isKept } from '../runtime.ts';
 import { diskOfVolume } from './disks.ts';
 import type { DockerEngine } from './engine.ts';
 import { statusOf, unless } from './errors.ts';
 import { type ListedImage, listContainers, listImages, listNetworks, listVolumes } from './listing.ts';
-import { names, PROJECT_LABEL } from './names.ts';
+import { names, ownedByThisUser, PROJECT_LABEL } from './names.ts';
 
 /** How long to wait for the engine to remove a container, ms. */
 const REMOVAL_MS = 30_000;
@@ -44,6 +45,33 @@ export async function removeProject(engine: DockerEngine, project: string): Prom
     // reuses it.
     if (isLast) break;
   }
+}
+
+/** A volume that dsc or Compose has made. */
+export interface ProjectVolume {
+  project: string;
+  disk: Disk;
+  /** Whether dsc has made it for this user, on this machine. */
+  isOwn: boolean;
+}
+
+/** Removes the chosen volumes, and first their projects' containers, because even a stopped one holds on to its volumes. */
+export async function removeVolumes(
+  engine: DockerEngine,
+  isChosen: (volume: ProjectVolume) => boolean,
+): Promise<void> {
+  const projectOf = ({ Labels }: Dockerode.VolumeInspectInfo) =>
+    Labels['dsc.project'] ?? Labels[PROJECT_LABEL]!;
+  const all = await found(['dsc.project', PROJECT_LABEL], (label) => listVolumes(engine, label));
+  const chosen = all.filter((volume) =>
+    isChosen({
+      project: projectOf(volume),
+      disk: diskOfVolume(volume.Name),
+      isOwn: ownedByThisUser(volume.Labels),
+    }),
+  );
+  for (const project of new Set(chosen.map(projectOf))) await removeProject(engine, project);
+  await Promise.all(chosen.map(({ Name }) => unless([404], engine.docker.getVolume(Name).remove({}))));
 }
 
 /** Removes the images that dsc or Compose built for a project. The base images and the build cache stay. */

@@ -9,7 +9,9 @@ import type { DiskFile } from '../runtime.ts';
 export async function* filesIn(folder: string): AsyncIterable<[path: string, content: Buffer]> {
   for (const entry of await readdir(folder, { recursive: true, withFileTypes: true }).catch(ifMissing([]))) {
     const file = join(entry.parentPath, entry.name);
-    if (entry.isFile()) yield [withSlashes(relative(folder, file)), await readFile(file)];
+    // A running node can delete a file at any moment.
+    const content = entry.isFile() && (await readFile(file).catch(ifMissing(undefined)));
+    if (content) yield [withSlashes(relative(folder, file)), content];
   }
 }
 

@@ -30,15 +30,25 @@ export async function killIfExposed(
   node: string,
   url: string,
 ): Promise<'private' | 'exposed' | 'other-program'> {
-  if (!(await isOpenElsewhere(url))) return 'private';
+  if (!(await isOpenAt(otherAddresses(), url))) return 'private';
   await runtime.kill(node);
-  return (await isOpenElsewhere(url)) ? 'other-program' : 'exposed';
+  return (await isOpenAt(otherAddresses(), url)) ? 'other-program' : 'exposed';
 }
 
-async function isOpenElsewhere(url: string): Promise<boolean> {
+/** Whether a node is running, but doesn't listen where it should. It might then be exposed on a port of its own. */
+export async function isAstray(runtime: Runtime, node: string, url: string): Promise<boolean> {
+  const { status } = await runtime.state(node);
+  return status === 'running' && !(await isOpenAt([new URL(url).hostname], url));
+}
+
+/** Without link-local addresses, which each need their interface's name. */
+function otherAddresses(): string[] {
   const addresses = Object.values(networkInterfaces()).flatMap((list) => list ?? []);
-  const outside = addresses.filter(({ family, internal }) => family === 'IPv4' && !internal);
-  const hosts = [OTHER_LOOPBACK, ...outside.map(({ address }) => address)];
+  const outside = addresses.filter(({ internal, scopeid }) => !internal && !scopeid);
+  return [OTHER_LOOPBACK, ...outside.map(({ address }) => address)];
+}
+
+async function isOpenAt(hosts: readonly string[], url: string): Promise<boolean> {
   const port = Number(new URL(url).port);
   return (await Promise.all(hosts.map((host) => acceptsConnection(host, port)))).includes(true);
 }

@@ -148,13 +148,15 @@ test('without a majority, kill-leader kills no one, and says which node to bring
   expect(await faults()).toHaveLength(2);
 });
 
-test('if no one is elected, kill-leader names the fault that might be in the way', async () => {
+test('if no one is elected, kill-leader names the fault that might be in the way, or else --wipe', async () => {
   const { run } = await madeUpNodes('8');
   await run('chaos isolate node2');
   expect(await run('chaos kill-leader')).toMatchObject({
     exitCode: 5,
     stderr: expect.stringMatching(/No node was elected.*node2 isolated.*dsc chaos heal/s),
   });
+  await run('chaos heal');
+  expect((await run('chaos kill-leader')).stderr).toContain('dsc start --wipe');
 });
 
 test("in the queue, kill-leader kills the broker, and then a node that's still running", async () => {

@@ -39,12 +39,12 @@ test("start keeps the nodes' data, and moves the learner's code only with --fres
   expect(Object.values(await readTree(join(course, 'backups')))).toContain(MINE);
 });
 
-test('--set overrides a variable in the shell, and the next start resets both', async () => {
+test('--set overrides a variable in the shell, and --wipe resets both', async () => {
   const { course } = await courseWithData();
   await dsc(['start', '--set', 'VNODES=7'], course, { VNODES: '9', MODE: 'ap' });
   expect((await status(course)).settings.node2).toEqual({ VNODES: '7', MODE: 'ap' });
 
-  await start(course);
+  await dsc(['start', '--wipe'], course);
   expect((await status(course)).settings).toEqual({});
 });
 

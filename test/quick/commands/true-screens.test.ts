@@ -51,5 +51,5 @@ test('a slow message that was handled twice is marked, and top says when its tab
 
 test.each(['stop', 'start', 'next'])('the help of %s says what happens to the data', async (command) => {
   const { stdout } = await dsc([command, '--help'], '.');
-  expect(stdout.replace(/\s+/g, ' ')).toMatch(/deletes? (their|your nodes') data|without any earlier data/);
+  expect(stdout.replace(/\s+/g, ' ')).toMatch(/data and settings stay|with their data and settings/);
 });

@@ -200,6 +200,17 @@ describe('in Docker', () => {
     expect(await target.run('start')).toMatch(/with empty data.*dsc start --runtime docker/);
   });
 
+  test('a wipe removes containers that were left behind while Docker was down', async () => {
+    const target = await courseWithProgram(3);
+    const engine = await MadeUpEngine.start();
+    await target.start('--runtime docker');
+    engine.reboot();
+    const noEngine = { DOCKER_HOST: `unix://${await temporaryFolder()}/no-engine.sock` };
+    expect((await dsc(['start'], target.workspace, noEngine)).exitCode).toBe(0);
+    await target.run('stop --wipe');
+    expect(engine.volumes.size).toBe(0);
+  });
+
   test('dsc stop --wipe deletes the volumes of all sessions and systems, even if no nodes are running', async () => {
     const { course, run, engine, status } = await madeUpNodes('3');
     const { project } = await status();

@@ -17,19 +17,20 @@ vi.mock(import('node:os'), async (original) => ({
 const EXPLANATION = /was stopped, because it listens on every interface.*?HOST/gs;
 
 /** Runs each command with this server, and expects it to fail and to leave no node running. */
-async function expectStopped(server: string, commands: string[]) {
+async function expectStopped(server: string, commands: string[], explanation = EXPLANATION) {
   const { run, code } = await programWith({ 'main.ts': NODE_SERVER }, 'process');
   expect((await run('start')).exitCode).toBe(0);
   await writeTree(code, { 'main.ts': server });
   for (const command of commands) {
     const { stdout, stderr, exitCode } = await run(...command.split(' '));
-    expect(`${stdout}${stderr}`.replace(/\s+/g, ' ').match(EXPLANATION), command).toHaveLength(1);
+    expect(`${stdout}${stderr}`.replace(/\s+/g, ' ').match(explanation), command).toHaveLength(1);
     expect(exitCode, command).toBe(1);
     const { nodes } = json<StatusOutput>(await run('status', '--json'));
     expect(
       nodes.map(({ state }) => state.status),
       command,
     ).not.toContain('running');
+    expect((await run('status')).stdout, command).not.toContain("dsc didn't kill it");
   }
 }
 
@@ -44,8 +45,16 @@ test.runIf(isLinux)('a restart, verify, and start all stop a server that ignores
 
 test.runIf(isLinux)("they also stop a server whose /health isn't right yet", () => {
   const server = "http.createServer((_, response) => response.end('hello')).listen(process.env.PORT);";
-  return expectStopped(`import http from 'node:http';\n${server}`, ['start', 'verify']);
+  return expectStopped(`import http from 'node:http';\n${server}`, ['start', 'verify --live']);
 });
+
+test.runIf(isLinux)('and one that has chosen a port of its own', () =>
+  expectStopped(
+    NODE_SERVER.replace('Number(PORT), HOST', '0'),
+    ['start', 'verify --live'],
+    /It was told to use/g,
+  ),
+);
 
 test.runIf(isLinux).for([
   { host: '127.0.0.1', isNode: true, found: 'private' },
