@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
+  howToRepeat,
   mask,
   parseTranscript,
   shownText,
@@ -131,7 +132,7 @@ describe('a fence', () => {
 });
 
 describe('a transcript', () => {
-  const text = '+ npx dsc start session-1\n% sleep 1\n$ dsc a\none\n\ntwo\n$ dsc b\n';
+  const text = '+ npx dsc start session-1 --wipe\n% sleep 1\n$ dsc a\none\n\ntwo\n$ dsc b\n';
 
   test('can be read and written', () => {
     const transcript = parseTranscript('x', text);
@@ -149,7 +150,7 @@ describe('a transcript', () => {
 
   test('can describe a command in words, and show only its output', () => {
     const told =
-      "+ npx dsc start session-6\n$ dsc a\n(output)\n(Bob's terminal shows:)\n% cat bob.txt\nhello\n% sleep 1\n";
+      "+ npx dsc start session-6 --solution\n$ dsc a\n(output)\n(Bob's terminal shows:)\n% cat bob.txt\nhello\n% sleep 1\n";
     const transcript = parseTranscript('x', told);
     expect(shownText(transcript)).toBe("$ dsc a\n(output)\n(Bob's terminal shows:)\nhello");
     expect(transcript.commands.map(({ output }) => output)).toEqual(['(output)', 'hello', '']);
@@ -158,16 +159,38 @@ describe('a transcript', () => {
 
   test('shows a wait between its commands, but not one that only prepares them', () => {
     const waits =
-      '+ npx dsc start session-4\n# Wait for node1.\n% until a\n$ dsc a\n# Wait for node2.\n% until b\n$ dsc b\n';
+      '+ npx dsc start session-4 --solution\n# Wait for node1.\n% until a\n$ dsc a\n# Wait for node2.\n% until b\n$ dsc b\n';
     expect(shownText(parseTranscript('x', waits))).toBe('$ dsc a\n(Wait for node2.)\n$ dsc b');
   });
 
   test('is refused with file and line if it has no session, or output before the first command', () => {
     expect(() => parseTranscript('x', '$ a')).toThrow('book/transcripts/x.console:1: ');
-    expect(() => parseTranscript('x', '+ npx dsc start session-1\nout')).toThrow(
+    expect(() => parseTranscript('x', '+ npx dsc start session-1 --wipe\nout')).toThrow(
       'book/transcripts/x.console:2: ',
     );
   });
+
+  test.for(['', ' --set MODE=ap'])(
+    "is refused if its start keeps a reader's data (session-3%s)",
+    (options) => {
+      expect(() => parseTranscript('x', `+ npx dsc start session-3${options}\n$ dsc a`)).toThrow(
+        'book/transcripts/x.console:1: add --solution or --wipe',
+      );
+    },
+  );
+
+  test.for([
+    ['--wipe\n$ dsc a', false],
+    ['--wipe --set MODE=ap\n$ dsc a', true],
+    ['--wipe\n$ dsc chaos restart node1 --set MODE=ap', true],
+  ] as const)(
+    "on a reader's code, says what it deletes, and how to undo its settings (%j)",
+    ([rest, hasSettings]) => {
+      const paragraphs = howToRepeat(parseTranscript('x', `+ npx dsc start session-3 ${rest}`)).split('\n\n');
+      expect(paragraphs[0]).toContain("deletes this session's data and settings");
+      expect(paragraphs.at(-1)!.endsWith('`npx dsc start session-3 --wipe`.')).toBe(hasSettings);
+    },
+  );
 
   test('can differ between runs only in times, ids, and ports', () => {
     const first =
