@@ -62,12 +62,12 @@ async function measureIn(
     const stop = dsc('stop');
     await edit();
     const up = await composeUp();
-    const down = compose('down --volumes');
+    const down = compose('down');
     rounds.push({ start, stop, up, down });
   }
   const compared = [
     ['`dsc start`', 'start', '`docker compose up --build --detach`', 'up', 1],
-    ['`dsc stop`', 'stop', '`docker compose down --volumes`', 'down'],
+    ['`dsc stop`', 'stop', '`docker compose down`', 'down'],
   ] as const;
   return compared.map(([what, ours, peer, theirs, limit]) => ({
     what: `${what}, ${name}`,

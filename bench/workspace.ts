@@ -17,7 +17,7 @@ export async function inWorkspace<T>(
     timed(process.execPath, [DSC, 'start', String(session), ...choices, '--yes', '--no-book', '--json']);
     return await work(workspace);
   } finally {
-    spawnSync(process.execPath, [DSC, 'stop'], { cwd: workspace });
+    spawnSync(process.execPath, [DSC, 'stop', '--wipe'], { cwd: workspace });
     await rm(workspace, { recursive: true, force: true });
   }
 }

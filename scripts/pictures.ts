@@ -88,7 +88,7 @@ async function readme(): Promise<void> {
   await dsc(...start);
   await writeSolution(workspace, SESSION);
   await addBug(workspace, failure);
-  await dsc(...start);
+  await dsc(...start, '--wipe');
   await recordReadme(failure, workspace, home);
   await dsc('stop');
   await rm(workspace, { recursive: true });
@@ -105,7 +105,7 @@ async function startSession(number: number): Promise<string> {
   const start = ['start', `session-${number}`, ...START_OPTIONS];
   await dsc(...start, '--no-book');
   await writeSolution(workspace, number);
-  const said = await dsc(...start);
+  const said = await dsc(...start, '--wipe');
   return /Read: +(http:\/\/[^/]+\/[^/]+)/.exec(said)![1]!;
 }
 

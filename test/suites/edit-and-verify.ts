@@ -2,7 +2,7 @@ import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { leftoversOf, requireEngine } from '../support/docker-stack.ts';
+import { leftoversOf, requireEngine, sessionVolumes } from '../support/docker-stack.ts';
 import { dsc, json } from '../support/dsc.ts';
 import type { StartOutput, VerifyOutput } from '../support/outputs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -34,7 +34,7 @@ const PROGRAMS = {
 /** Tests several rounds of edits with nodes in Docker. */
 export function editAndVerify(language: keyof typeof PROGRAMS): void {
   const { start, check, file, printing } = PROGRAMS[language];
-  test(`in ${language}, every round judges the latest code and rebuilds one layer, and stop leaves nothing`, async () => {
+  test(`in ${language}, every round judges the latest code and rebuilds one layer, and stop leaves only the data`, async () => {
     const engine = await requireEngine();
     const course = await temporaryFolder();
     const run = async (command: string) => {
@@ -42,7 +42,7 @@ export function editAndVerify(language: keyof typeof PROGRAMS): void {
       expect(ran.exitCode, ran.stdout + ran.stderr).toBe(0);
       return ran;
     };
-    onTestFinished(async () => void (await dsc(['stop'], course)));
+    onTestFinished(async () => void (await dsc(['stop', '--wipe'], course)));
     await run(`${start} --runtime docker --yes`);
     let solution = packagePath('accuracy', 'controls', 'elections-in-go');
     const [folder = ''] = file.split('/');
@@ -51,7 +51,7 @@ export function editAndVerify(language: keyof typeof PROGRAMS): void {
       solution = join(course, 'solved', folder);
     }
     await cp(solution, join(course, folder), { recursive: true });
-    const { project } = json<StartOutput>(await run('start --runtime docker --json'));
+    const { project, session } = json<StartOutput>(await run('start --runtime docker --json'));
     const lowerLayers = async () =>
       (await engine.docker.getImage(`${project}-node1`).inspect()).RootFS.Layers?.slice(0, -1);
     const atFirst = await lowerLayers();
@@ -73,6 +73,8 @@ export function editAndVerify(language: keyof typeof PROGRAMS): void {
       expect(broken.stdout).toMatch(/main\.go:\d+:9: undefined: missing/);
     }
     await run('stop');
+    expect(await leftoversOf(engine, project)).toEqual(sessionVolumes(project, session));
+    await run('stop --wipe');
     expect(await leftoversOf(engine, project)).toEqual([]);
   });
 }

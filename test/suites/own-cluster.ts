@@ -1,11 +1,14 @@
-import { globSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { appendFile, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { writeSolution } from '../../src/course/derive/write-solution.ts';
+import { stateFolder } from '../../src/course/workspace/workspace.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
-import { leftoversOf, requireEngine } from '../support/docker-stack.ts';
+import { DISKS_FOLDER, diskFolder } from '../../src/stack/runtime.ts';
+import { readStackRecord } from '../../src/stack/stack-record.ts';
+import { leftoversOf, requireEngine, sessionVolumes } from '../support/docker-stack.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../support/dsc.ts';
 import type { CallOutput, StatusOutput } from '../support/outputs.ts';
 import { temporaryFolder } from '../support/temporary-folder.ts';
@@ -16,7 +19,7 @@ const QUICK_CHECK = 'verify --live --only written-anywhere';
 export async function solvedCourse(session: number, options: string) {
   const course = await temporaryFolder();
   const run = (command: string) => dsc(command.split(' '), course);
-  onTestFinished(async () => void (await run('stop')));
+  onTestFinished(async () => void (await run('stop --wipe')));
   expect(await run(`start ${session} --yes ${options}`)).toMatchObject({ exitCode: 0 });
   await writeSolution(course, session);
   expect(await run('chaos restart all')).toMatchObject({ exitCode: 0 });
@@ -35,16 +38,17 @@ export async function solvedCourse(session: number, options: string) {
 
 /** Tests that the learner's data and settings outlast the checks, however those end. */
 export function ownCluster(runtime: 'process' | 'docker'): void {
-  test(`with runtime ${runtime}, data and settings survive a pass, a failure, Ctrl-C, and kill -9`, async () => {
+  test(`with runtime ${runtime}, data and settings survive a pass, a failure, Ctrl-C, kill -9, and a stop`, async () => {
     const { course, run, status, spawn } = await solvedCourse(3, `--runtime ${runtime} --set VNODES=32`);
     await run('chaos restart node2 --set MODE=ap');
     await expect.poll(async () => (await run('call node1 PUT /mine value:=1')).stderr).toContain('-> 200');
     // Unlike dsc call, this doesn't wait for the checks.
-    const keysOfNode1 = async () => {
-      const response = await fetch(`${(await status()).nodes[0]!.url}/_local`);
+    const keysAt = async (url: string) => {
+      const response = await fetch(`${url}/_local`);
       const entries = (await response.json()) as { key: string }[];
       return entries.map(({ key }) => key);
     };
+    const keysOfNode1 = async () => keysAt((await status()).nodes[0]!.url);
     const expectAsItWas = async (after: string) => {
       const ask = (request: string) => async () => json<CallOutput>(await run(`call ${request} --json`)).body;
       expect(await status(), after).toMatchObject({
@@ -59,7 +63,12 @@ export function ownCluster(runtime: 'process' | 'docker'): void {
     };
     const interrupt = async (signal: NodeJS.Signals) => {
       const verify = spawn('verify --live --only bad-day');
-      await expect.poll(async () => (await keysOfNode1()).some((key) => key !== 'mine')).toBe(true);
+      const checksHaveWritten = async () => {
+        const { placement } = (await readStackRecord(stateFolder(course)))!;
+        return (await keysAt(placement.nodes.node1!)).some((key) => key !== 'mine');
+      };
+      await expect.poll(checksHaveWritten).toBe(true);
+      await expect(keysOfNode1(), "the learner's port is closed").rejects.toThrow('fetch failed');
       expect((await run('status')).stdout).toContain('The checks are using your nodes');
       verify.kill(signal);
       await verify;
@@ -80,7 +89,7 @@ export function ownCluster(runtime: 'process' | 'docker'): void {
     await writeFile(main, `if (process.env.VNODES === '32') throw new Error('Unknown record');\n${code}`);
     expect(await run(QUICK_CHECK)).toMatchObject({
       exitCode: 0,
-      stderr: expect.stringMatching(/Unknown record.*To start empty.*dsc start session-3/s),
+      stderr: expect.stringMatching(/Unknown record.*To start empty.*dsc start session-3 --wipe/s),
     });
     await writeFile(main, `if (process.env.VNODES !== '32') throw new Error('A bug');\n${code}`);
     expect(await run(QUICK_CHECK)).toMatchObject({ exitCode: 1 });
@@ -89,8 +98,15 @@ export function ownCluster(runtime: 'process' | 'docker'): void {
     const { project } = await status();
     await writeFile(main, code);
     await interrupt('SIGKILL');
-    expect((await run('stop')).stdout).toContain('deleted their data');
+    expect((await run('stop')).stdout).toContain('They keep their data and settings');
+    expect(existsSync(stateFolder(course, diskFolder('scratch')))).toBe(false);
+    if (runtime === 'docker')
+      expect(await leftoversOf(await requireEngine(), project)).toEqual(sessionVolumes(project, 3));
+    expect((await run('start')).stdout).toContain('with their earlier data');
+    await expectAsItWas('a stop');
+
+    expect((await run('stop --wipe')).stdout).toContain('Deleted the data and settings');
     if (runtime === 'docker') expect(await leftoversOf(await requireEngine(), project)).toEqual([]);
-    expect(globSync('.dsc/*data', { cwd: course })).toEqual([]);
+    expect(existsSync(stateFolder(course, DISKS_FOLDER))).toBe(false);
   });
 }

@@ -64,7 +64,7 @@ export function walkthrough(session: Session, lang: 'ts' | 'py', runtime: Runtim
     });
 
     afterAll(async () => {
-      await spawnDsc(['stop'], workspace);
+      await spawnDsc(['stop', '--wipe'], workspace);
       await rm(dirname(workspace), { recursive: true });
     });
 

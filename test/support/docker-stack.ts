@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { type BaseImages, ensureBaseImages } from '../../src/stack/docker/base-images.ts';
+import { removeVolumes } from '../../src/stack/docker/disks.ts';
 import { type DockerEngine, findEngine } from '../../src/stack/docker/engine.ts';
 import { DockerRuntime } from '../../src/stack/docker/runtime.ts';
 import { freePorts } from '../../src/stack/ports.ts';
@@ -70,8 +71,19 @@ export class DockerProject {
 
   async remove(): Promise<void> {
     await this.runtime.remove();
+    await removeData(this.engine, this.project);
     await rm(this.home, { recursive: true, force: true });
   }
+}
+
+/** Deletes the volumes that outlast a project's nodes. */
+export function removeData(engine: DockerEngine, project: string): Promise<void> {
+  return removeVolumes(engine, (volume) => volume.project === project);
+}
+
+/** The names of the volumes on which three nodes keep a session's data. */
+export function sessionVolumes(project: string, session: number): string[] {
+  return NODES.map((node) => `${project}_${node}-data-dsc-session-${session}`);
 }
 
 /** The names of a project's containers, networks, volumes, and images. */

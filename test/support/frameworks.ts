@@ -43,7 +43,7 @@ export async function writeProgram(name: Framework, course: string, runtime = 'p
 /** The same in a temporary folder, whose nodes are stopped at the end of the test. */
 export async function courseWith(name: Framework, runtime = 'process'): Promise<string> {
   const course = await temporaryFolder();
-  onTestFinished(async () => void (await dsc(['stop'], course)));
+  onTestFinished(async () => void (await dsc(['stop', '--wipe'], course)));
   await writeProgram(name, course, runtime);
   return course;
 }

@@ -49,7 +49,7 @@ export const COMPILED_WITH_TSC = {
 export async function programWith(files: Record<string, string>, runtime: string, lang = 'ts') {
   const course = await temporaryFolder();
   const run = (...words: string[]) => dsc(words, course);
-  onTestFinished(async () => void (await run('stop')));
+  onTestFinished(async () => void (await run('stop', '--wipe')));
   const { exitCode, stderr } = await run(
     'start',
     '1',

@@ -21,7 +21,7 @@ async function variablesOf(workspace: string): Promise<string[]> {
 test("the nodes use the learner's Compose file and .env, and dsc names the lines that it ignores", async () => {
   const workspace = join(await temporaryFolder(), 'course');
   onTestFinished(async () => void (await dsc(['stop'], workspace)));
-  // A variable of the shell would last until the next start, and override the one in .env.
+  // A variable of the shell would be kept as a setting, and override the one in .env.
   const env = { CHAT1_PORT: undefined };
   expect((await dsc([...START, '--dir', workspace], '/tmp', env)).exitCode).toBe(0);
   const [port] = await freePorts(1);

@@ -13,6 +13,9 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const START = ['start', 'session-1', '--runtime', 'process', '--yes'];
 
+/** A file on a node's disk. */
+const MINE = '.dsc/disks/session-1/node1/mine';
+
 let environment: Record<string, string>;
 
 beforeEach(async () => {
@@ -69,27 +72,30 @@ test("start, status, and stop name the nodes that run in the course's other fold
   expect(await said(['stop'], workspace)).toBe('Nothing was running.');
 });
 
-test('only dsc start and dsc stop delete data from another machine, and they say so', async () => {
+test('only --wipe deletes data from another machine', async () => {
   const { workspace } = await startedCourse();
   const record = join(workspace, '.dsc', 'stack.json');
   const foreign = JSON.stringify({ ...JSON.parse(await readFile(record, 'utf8')), folder: 'elsewhere-1-0' });
-  const files = { 'stack.json': foreign, 'data/node1/mine': 'mine' };
+  const files = { '.dsc/stack.json': foreign, [MINE]: 'mine' };
   await run(['stop'], workspace);
-  await writeTree(join(workspace, '.dsc'), files);
+  await writeTree(workspace, files);
 
+  const notice = 'last started on another machine';
   for (const words of [['status'], ['chaos', 'restart', 'all']])
-    expect((await run(words, workspace)).stderr).toContain('data is from another machine');
+    expect((await run(words, workspace)).stderr).toContain(notice);
   const whileLocked = await withLock(workspace, 'verify', () => run(['status'], workspace));
-  expect(whileLocked.stderr).toContain('data is from another machine');
-  expect((await run(['doctor'], workspace)).stdout).toMatch(/from\s+another\s+machine/);
+  expect(whileLocked.stderr).toContain(notice);
+  await run(['doctor'], workspace);
   expect((await run(['verify', '--live', 'says-it-is-there'], workspace)).exitCode).toBe(0);
-  expect(await readTree(join(workspace, '.dsc'))).toMatchObject(files);
+  expect(await readTree(workspace)).toMatchObject(files);
 
-  const notice = /Deleted the earlier nodes' data, which is from\s+another\s+machine/;
-  expect((await run(START, workspace)).stderr).toMatch(notice);
+  expect((await run(START, workspace)).stdout).toContain('with their earlier data');
   await run(['stop'], workspace);
-  await writeTree(join(workspace, '.dsc'), files);
-  expect((await run(['stop'], workspace)).stdout).toMatch(notice);
+  await writeFile(record, foreign);
+  await run(['stop'], workspace);
+  expect(await readFile(join(workspace, MINE), 'utf8')).toBe('mine');
+  await run(['stop', '--wipe'], workspace);
+  expect(existsSync(join(workspace, MINE))).toBe(false);
 });
 
 test("if all of dsc's records are damaged, its commands say so, and can still stop the nodes", async () => {
@@ -104,10 +110,10 @@ test("if all of dsc's records are damaged, its commands say so, and can still st
     exitCode: 3,
     stderr: expect.stringMatching(/stack\.json couldn't be read[\s\S]*dsc start/),
   });
-  await writeTree(workspace, { '.dsc/data/node1/mine': 'mine' });
+  await writeTree(workspace, { [MINE]: 'mine' });
   const doctor = await run(['doctor'], workspace);
   expect(doctor.stdout).toMatch(/stopped dsc-\w+-messaging, because .* damaged/);
-  expect(existsSync(join(workspace, '.dsc/data/node1/mine'))).toBe(true);
+  expect(existsSync(join(workspace, MINE))).toBe(true);
   expect(processesBelow(workspace)).toEqual([]);
 });
 

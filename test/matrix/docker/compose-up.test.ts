@@ -27,7 +27,7 @@ test('after docker compose up has replaced a container, dsc tells the truth abou
   onTestFinished(async () => {
     watching.abort();
     await compose('down --rmi local --timeout 0');
-    await run('stop');
+    await run('stop --wipe');
   });
   await run('chaos isolate node3');
   await run('chaos kill node1');
@@ -94,7 +94,7 @@ test('a stack that only Compose can start is described by its containers', async
   const workspace = await temporaryFolder();
   const run = (command: string) => dsc([...command.split(' '), '--json'], workspace);
   const start = 'start 1 --runtime docker --yes';
-  onTestFinished(async () => void (await run('stop')));
+  onTestFinished(async () => void (await run('stop --wipe')));
   expect(await run(start)).toMatchObject({ exitCode: 0 });
   await run('stop');
   const cwd = join(workspace, 'compose', '00-messages');

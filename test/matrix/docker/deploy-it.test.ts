@@ -109,7 +109,7 @@ test("a project's learner hears that the guided course's nodes have the ports", 
 async function follow(session: number, language: string) {
   const workspace = await temporaryFolder();
   const start = ['start', String(session), '--lang', language, '--runtime', 'process', '--yes'];
-  onTestFinished(async () => void (await dsc(['stop'], workspace)));
+  onTestFinished(async () => void (await dsc(['stop', '--wipe'], workspace)));
   expect(await dsc(start, workspace)).toMatchObject({ exitCode: 0 });
   await writeSolution(workspace, session);
   const target = await findTarget(workspace);

@@ -34,7 +34,7 @@ describe('a project', () => {
     await stack.remove();
   });
 
-  test('can be taken down with docker compose, and then dsc removes the rest', async () => {
+  test('can be taken down with docker compose, which leaves its disks, and then dsc removes the rest', async () => {
     const stack = await project.stack();
     await stack.run(NODES);
     const down = await compose(project, 'down', '-v', '-t', '1');
@@ -42,12 +42,13 @@ describe('a project', () => {
     expect(await project.runtime.states()).toEqual({});
     const left = (await project.leftovers()).filter((name) => !/-node\d/.test(name));
     const { project: name } = project;
-    expect(left).toEqual([`/${name}-proxy`, `${name}-compiled`, `${name}-proxy`]);
+    const disks = NODES.map((node) => `${name}_${node}-data-dsc-temporary`);
+    expect(left).toEqual([`/${name}-proxy`, `${name}-compiled`, `${name}-proxy`, ...disks]);
     await project.runtime.remove();
     expect(await project.leftovers()).toEqual([]);
   });
 
-  test('that docker compose started is recognized, and its nodes can be killed and started', async () => {
+  test('that docker compose started is recognized, its nodes can be killed and started, and its data stays', async () => {
     await compose(project, 'up', '-d', '--build');
     const { runtime } = project;
     const model = await readCompose(COMPOSE_FILE, { environment: { ...process.env, ...project.variables } });
@@ -63,7 +64,7 @@ describe('a project', () => {
     await runtime.start(model, model.services[0]!, { nodes: {}, links: [], moved: [] });
     await until(responds, { withinMs: 20_000, what: 'node1 to respond again' });
     await runtime.remove();
-    expect(await project.leftovers()).toEqual([]);
+    expect(await project.leftovers()).toEqual(NODES.map((node) => `${project.project}_${node}-data`));
   });
 
   test('uses another port if its own is taken, and says so', async () => {

@@ -50,7 +50,7 @@ test("when Docker stops during dsc verify, it's the machine's fault, and dsc cle
     env,
   );
   expect(started.exitCode).toBe(0);
-  onTestFinished(async () => void (await dsc(['stop'], workspace)));
+  onTestFinished(async () => void (await dsc(['stop', '--wipe'], workspace)));
 
   const verifying = execa(
     process.execPath,

@@ -2,6 +2,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { writeTree } from '../../../src/machine/files/files.ts';
+import { DISKS_FOLDER } from '../../../src/stack/runtime.ts';
 import { COMPILED_PROGRAM } from '../../support/compiled-program.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc, json } from '../../support/dsc.ts';
@@ -37,7 +38,7 @@ test('cheats earn nothing, and hostile code costs only itself', async () => {
     await writeSubmission(join(cwd, name), { session: 6, append });
   // A live node that could signal its judge, or read our solution, would lose its points.
   const probe = `for (const reach of [() => process.kill(process.ppid, 0), () => process.getBuiltinModule('fs').readdirSync('/opt/dsc')])
-    if (process.env.DATA_DIR?.includes('.dsc/data')) try { reach(); process.exit(1); } catch {}`;
+    if (process.env.DATA_DIR?.includes('.dsc/${DISKS_FOLDER}')) try { reach(); process.exit(1); } catch {}`;
   await writeSubmission(join(cwd, 'honest'), { session: 6, solved: Infinity, append: probe });
   const planted = {
     'typescript/chat/main.ts': `export * from '${cwd}/honest/typescript/chat/main.ts';`,

@@ -8,7 +8,7 @@ import { TEST_ENVIRONMENT } from '../../support/dsc.ts';
 
 reboot('docker');
 
-test('verify keeps the volumes that docker compose down leaves, and start and stop delete them', async () => {
+test("the volumes of docker compose are separate from the session's, and only stop --wipe deletes them", async () => {
   const { course, run, status } = await solvedCourse(3, '--runtime docker');
   const { project } = await status();
   const compose = (command: string) =>
@@ -17,22 +17,23 @@ test('verify keeps the volumes that docker compose down leaves, and start and st
       env: { ...TEST_ENVIRONMENT, NODE1_PORT: '0', NODE2_PORT: '0', NODE3_PORT: '0' },
     });
   const call = (request: string) => async () => (await run(`call node1 ${request}`)).stderr;
+  await expect.poll(call('PUT /b value=mine')).toContain('-> 200');
   await run('stop');
   await compose('up --build --detach');
   await expect.poll(call('PUT /a value=mine')).toContain('-> 200');
+  await expect.poll(call('GET /b')).toContain('-> 404');
   await compose('down --timeout 0');
 
   expect(await run('verify --live --only written-anywhere')).toMatchObject({ exitCode: 0 });
-  await compose('up --detach');
-  await expect.poll(call('GET /a')).toContain('-> 200');
-  await compose('down --timeout 0');
-
   expect(await run('start 3')).toMatchObject({ exitCode: 0 });
   await expect.poll(call('GET /a')).toContain('-> 404');
+  await expect.poll(call('GET /b')).toContain('-> 200');
+  expect(await run('start 3 --wipe')).toMatchObject({ exitCode: 0 });
+  await expect.poll(call('GET /b')).toContain('-> 404');
 
   await run('stop');
   await compose('up --build --detach');
-  await compose('down --timeout 0');
-  expect((await run('stop')).stdout).toContain('deleted their data');
+  await expect.poll(call('GET /a')).toContain('-> 200');
+  expect((await run('stop --wipe')).stdout).toContain('Deleted the data');
   expect(await leftoversOf(await requireEngine(), project)).toEqual([]);
 });

@@ -2,7 +2,7 @@ import { cp, open, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { DockerRuntime } from '../../../src/stack/docker/runtime.ts';
-import { requireEngine } from '../../support/docker-stack.ts';
+import { removeData, requireEngine } from '../../support/docker-stack.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import type { StartOutput, StatusOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -25,7 +25,10 @@ test("containers stay with a renamed course folder, and are found after it's del
     onTestFinished(() => held.close());
   }
   const engine = await requireEngine();
-  onTestFinished(() => new DockerRuntime(engine, project, folder).remove());
+  onTestFinished(async () => {
+    await new DockerRuntime(engine, project, folder).remove();
+    await removeData(engine, project);
+  });
   const states = async () => {
     const { nodes } = json<StatusOutput>(await run(['status', '--json'], moved));
     return nodes.map((node) => node.state.status);

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { until } from '../../../src/machine/wait.ts';
 import { ProcessRuntime } from '../../../src/stack/process/runtime.ts';
+import { diskFolder } from '../../../src/stack/runtime.ts';
 import { Stack } from '../../../src/stack/stack.ts';
 import type { Check } from '../../../src/verify/check.ts';
 import { writeTree } from '../../support/course-fixture.ts';
@@ -71,7 +72,7 @@ test('a node that loses its port while starting is restarted on another one', as
   };
   await until(starts, { withinMs: 20_000, what: 'node1 to start' });
   await foreignProgram(lost);
-  await writeFile(join(home, 'data', 'node1', 'listen'), '');
+  await writeFile(join(home, diskFolder('temporary'), 'node1', 'listen'), '');
   await running;
   expect(portOf(stack, 'node1')).not.toBe(lost);
   expect(await stack.health('node1')).toMatchObject({ id: 'node1' });

@@ -19,7 +19,7 @@ afterAll(() => rig?.stop());
 
 beforeEach(async () => {
   setNetwork('healthy', 'healthy');
-  await shell(`dsc stop --all; docker system prune --all --force
+  await shell(`dsc stop --all --wipe; docker system prune --all --force
     rm -rf course .docker/config.json .cache/dsc/failed-pulls; mkdir course`);
 });
 

@@ -115,7 +115,7 @@ test("on Podman, dsc runs a session, and deletes nothing of anyone else's, whate
   await appendFile(dockerfile, 'RUN ["node", "-e", "throw 6 * 7"]\n');
   expect((await dsc(['start'], workspace, env)).stderr).toMatch(/doesn't build.*\b42\b/s);
 
-  await run('stop --all');
+  await run('stop --all --wipe');
   const inAMonth = Date.now() / 1000 + 30 * 24 * 3600;
   await removeOldImages((await findEngine(env)) as DockerEngine, inAMonth);
   // Which base image is there depends on whether this machine can reach a registry.

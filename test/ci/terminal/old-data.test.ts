@@ -7,12 +7,11 @@ import type { StatusOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { dscInTerminal } from '../../support/terminal.ts';
 
-const NOTE = /Code that hadn't passed ran on your nodes' data\. To start empty: (npx )?dsc start/;
+const NOTE = /Your nodes keep their earlier data\. To start empty: (npx )?dsc start --wipe/;
 
-test("a bug's damage outlives its fix, until the loop has said so and begins with empty nodes", async () => {
+test("a bug's damage outlives its fix, and the loop names the command that deletes it", async () => {
   const course = await temporaryFolder();
   const run = (command: string) => dsc(command.split(' '), course);
-  const code = async () => json<StatusOutput>(await run('status --json')).code;
   onTestFinished(async () => void (await run('stop')));
   await run('start 9 --yes --runtime process');
   await writeSolution(course, 9);
@@ -31,24 +30,25 @@ test("a bug's damage outlives its fix, until the loop has said so and begins wit
   };
   await expect.poll(() => Promise.all(nodes.map(isDamaged))).toContain(true);
   await run('chaos heal');
-  expect(await code()).toBe('yours');
 
-  const logs = async () =>
-    (await Promise.all(nodes.map(async ({ url }) => (await fetch(`${url}/log`)).text()))).join();
+  const logs = async () => {
+    let all = '';
+    for (const { name } of nodes) all += (await run(`call ${name} GET /log`)).stdout;
+    return all;
+  };
   await writeFile(file, correct);
   const { type, shown, ended } = dscInTerminal([], course, 200);
   // On a busy machine, a whole pass can take longer than one wait allows.
   for (const progress of ['On live nodes, 1 of', 'On live nodes, 3 of']) await shown(progress);
   const passed = await shown('Enter send the requests');
   expect(passed).toMatch(NOTE);
-  expect(passed).toContain("Enter first deletes your nodes' data");
-  expect(await code()).toBe('suspect-data');
+  expect(passed).not.toContain('Enter first');
   expect(await logs()).toContain('"old"');
 
+  expect((await run('start --wipe')).stdout).toContain('with empty data');
   type('\r');
-  expect(await shown('Press Enter')).toMatch(/with empty data.*"index": \d\b/s);
+  expect(await shown('Press Enter')).toMatch(/"index": \d\b/);
   expect(await logs()).not.toContain('"old"');
-  expect(await code()).toBe('yours');
   type('\r');
   expect(await shown('Enter predict')).not.toContain('Enter first');
   type('\r');
