@@ -14,7 +14,8 @@ export function liveIncident(id: string): void {
     onTestFinished(async () => void (await dsc(['stop'], folder)));
     await reproduce(folder, id);
     for (const kind of ['broken', 'passed']) {
-      await dsc(['start', '--runtime', 'process'], folder);
+      // What the bug has written would otherwise outlive its fix.
+      await dsc(['start', '--wipe', '--runtime', 'process'], folder);
       const { outcome, steps } = json<ScenarioOutput>(
         await dsc(['scenario', 'scenario.txt', '--live', '--json'], folder),
       );

@@ -61,7 +61,7 @@ testOnDisk('on a full disk dsc says what it could not write, and does what needs
     text: expect.stringMatching(/^A message reaches its peer[\s\S]*disk is full/),
   });
   expect(list).toMatchObject({ code: 0 });
-  expect(stop).toMatchObject({ code: 0, text: 'Nothing was running.\n' });
+  expect(stop).toMatchObject({ code: 0, text: 'Nothing was running here.\n' });
 });
 
 testOnDisk('in a read-only folder a report is refused before the work for it begins', async () => {

@@ -69,7 +69,7 @@ test("start, status, and stop name the nodes that run in the course's other fold
   for (const command of ['status', 'stop', 'stop', 'status'])
     expect(await said([command], workspace)).toContain(runningIn(project));
   expect(await said(['stop'], project)).not.toContain('still running');
-  expect(await said(['stop'], workspace)).toBe('Nothing was running.');
+  expect(await said(['stop'], workspace)).toBe('Nothing was running here.');
 });
 
 test('only --wipe deletes data from another machine', async () => {

@@ -16,6 +16,7 @@ import { registeredStacks } from '../../../src/stack/registry.ts';
 import type { Runtime } from '../../../src/stack/runtime.ts';
 import { Stack } from '../../../src/stack/stack.ts';
 import { NodeDidNotStart } from '../../../src/stack/startup/node-did-not-start.ts';
+import { filesBelow } from '../../support/files-below.ts';
 import { writeSmallCluster } from '../../support/small-cluster.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -382,7 +383,7 @@ describe('removing', () => {
     const proxy = (await readProcessRecords(home)).find(({ service }) => service === 'dsc-proxy')!;
     await runtime.remove();
     await Promise.all([one.pid, one.child!, two.pid, proxy.pid].map(gone));
-    expect(await readdir(home)).toEqual([]);
+    expect(await filesBelow(home)).toEqual([]);
     expect(await runtime.states()).toEqual({});
     await runtime.remove();
   });
@@ -501,7 +502,7 @@ describe('a stack', () => {
     await stack.remove();
     await Promise.all(pids.map(gone));
     expect(await reopen(home)).toBeUndefined();
-    expect(await readdir(home)).toEqual([]);
+    expect(await filesBelow(home)).toEqual([]);
     expect(await registeredStacks()).toEqual([]);
     expect(await stack.proxyResponds()).toBe(false);
   });

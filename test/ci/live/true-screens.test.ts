@@ -317,8 +317,8 @@ test('a commit that a wipe has lost stays marked, also in dsc status, until all 
   const { run, stack, model, violations } = await watch(10, { settings: {} });
   const inStatus = async () =>
     json<StatusOutput>(await run('status --json')).violations.map(({ text }) => text);
-  // dsc start has emptied all disks at once, which explains nothing.
-  expect(new Set(Object.values((await stack.history())!.wipedAt)).size).toBe(1);
+  // Starting with empty disks isn't a wipe, and explains nothing.
+  expect((await stack.history())!.wipedAt).toEqual({});
   const leader = leaderAmong(await stack.status())!.node;
   const [wiped, behind] = stack.services.filter((node) => node !== leader);
   await run(`chaos kill ${behind}`);

@@ -40,7 +40,7 @@ test("containers stay with a renamed course folder, and are found after it's del
   expect((await run(['chaos', 'restart', 'node1'], moved)).exitCode).toBe(0);
 
   await cp(moved, copy, { recursive: true });
-  expect((await run(['stop'], copy)).stdout).toBe('Nothing was running.');
+  expect((await run(['stop'], copy)).stdout).toBe('Nothing was running here.');
   expect(await states()).toEqual(['running', 'running', 'running']);
 
   await rm(moved, { recursive: true });

@@ -10,7 +10,9 @@ const NOTE = 'keep their earlier data';
 test('a pass empties disks that have only terms and votes', async () => {
   const { run, status } = await solvedCourse(8, '--runtime process');
   await expect.poll(async () => (await status()).nodes.map(({ health }) => health?.role)).toContain('leader');
-  expect(await run('verify')).toMatchObject({ exitCode: 0, stdout: expect.not.stringContaining(NOTE) });
+  const { exitCode, stdout } = await run('verify');
+  expect(exitCode, stdout).toBe(0);
+  expect(stdout).not.toContain(NOTE);
   expect((await run('logs')).stdout).toContain(HEADINGS.wiped);
 });
 
