@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { appendFile, readFile, writeFile } from 'node:fs/promises';
+import { appendFile, readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
@@ -107,6 +107,6 @@ export function ownCluster(runtime: 'process' | 'docker'): void {
 
     expect((await run('stop --wipe')).stdout).toContain('Deleted the data and settings');
     if (runtime === 'docker') expect(await leftoversOf(await requireEngine(), project)).toEqual([]);
-    expect(existsSync(stateFolder(course, DISKS_FOLDER))).toBe(false);
+    expect(await readdir(stateFolder(course, DISKS_FOLDER))).toEqual([]);
   });
 }
