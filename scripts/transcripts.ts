@@ -21,9 +21,12 @@ import { portVariable } from '../src/course/workspace/compose-folder.ts';
 import { scaffold } from '../src/course/workspace/scaffold.ts';
 import { createWorkspace } from '../src/course/workspace/workspace.ts';
 import { packagePath } from '../src/machine/package-root.ts';
+import { IF_OLD_DATA } from '../src/stack/stack.ts';
 
 /** The time limit for a command, ms. No command in the book takes this long. */
 const COMMAND_WITHIN_MS = 60_000;
+
+const ADVICE_ON_DATA = IF_OLD_DATA.replace('dsc start', 'npx dsc start');
 
 const { values: args, positionals } = parseArgs({
   options: {
@@ -113,7 +116,9 @@ async function runTranscript({ name, session, start, commands }: Transcript): Pr
     for (const { command, shown } of commands) {
       const typed = replacePorts(command, real);
       if (!shown) await must(typed, workspace);
-      const output = shown ? shortened((await run(typed, workspace)).all.trimEnd()) : '';
+      const printed = shown ? (await run(typed, workspace)).all : '';
+      // With `--solution`, dsc has no advice about the reader's data.
+      const output = shortened(printed.replace(ownCode === start ? '' : ADVICE_ON_DATA, '').trimEnd());
       const back = new Map([...real].map(([wanted, got]) => [got, wanted]));
       outputs.push(replacePorts(output, back).replaceAll(workspace, 'dsc-course'));
     }

@@ -108,7 +108,8 @@ quiz:
         right: true
         why: Nothing differs, so nothing is removed. And this message says nothing about entries 2 and 3.
     try:
-      command: npx dsc start session-9 --solution --set ELECTION_MIN_MS=600000 --set ELECTION_MAX_MS=600000
+      start: npx dsc start session-9 --solution --set ELECTION_MIN_MS=600000 --set ELECTION_MAX_MS=600000
+      command: npx dsc call node2 POST /raft type=AppendEntries term:=5 from=node1 to=node2 data.prevLogIndex:=0 data.prevLogTerm:=0 data.entries.0.index:=1 data.entries.0.term:=5 data.entries.0.command:=null data.leaderCommit:=0
       transcript: old-message
       shows: '"matchIndex": 1'
 
@@ -174,6 +175,7 @@ quiz:
       - text: "0"
         why: The heartbeat passes the test. The node has entry 2 from term 5.
     try:
-      command: npx dsc start session-9 --solution --set ELECTION_MIN_MS=600000 --set ELECTION_MAX_MS=600000
+      start: npx dsc start session-9 --solution --set ELECTION_MIN_MS=600000 --set ELECTION_MAX_MS=600000
+      command: npx dsc call node2 POST /raft type=AppendEntries term:=6 from=node3 to=node2 data.prevLogIndex:=2 data.prevLogTerm:=5 data.entries:="[]" data.leaderCommit:=3
       transcript: careful-heartbeat
       shows: '"commitIndex": 2'

@@ -53,6 +53,8 @@ function checkExperiment({ try: experiment, line }: Question, { sources, report 
     report(`no output in ${fileOf(experiment.transcript)} shows ${experiment.shows}`, line);
   } else if (!commandsOf(recorded).some((command) => command.includes(experiment.command))) {
     report(`${fileOf(experiment.transcript)} does not run "${experiment.command}"`, line);
+  } else if (experiment.start && experiment.start !== recorded.start) {
+    report(`${fileOf(experiment.transcript)} does not begin with "${experiment.start}"`, line);
   }
 }
 
@@ -73,10 +75,15 @@ function questionHtml(question: Question, number: number): string {
     ...options.map((option, index) => optionHtml(id, option, index)),
     '<details class="answer"><summary>Answer</summary>',
     ...options.map(whyHtml),
-    ...(question.try ? [`<p>Try it: <code>${escapeHtml(question.try.command)}</code></p>`] : []),
+    ...(question.try ? [experimentHtml(question.try)] : []),
     '</details>',
     '</fieldset>',
   ].join('\n');
+}
+
+function experimentHtml({ start, command }: NonNullable<Question['try']>): string {
+  const first = start ? `<code>${escapeHtml(start)}</code>, and then ` : '';
+  return `<p>Try it: ${first}<code>${escapeHtml(command)}</code></p>`;
 }
 
 function optionHtml(id: string, { text }: Option, index: number): string {

@@ -185,8 +185,10 @@ function explain(question: Question, answer: string, context: Context): string[]
           // The prompt has removed the options from the screen.
           item(`   ${paint.green('✔')} ${right}) `, `**${text}** ${why}`, context),
         ];
-  if (question.try)
-    lines.push(paint.dim(paragraph('     ', `Try it: ${question.try.command}`, context.width)));
+  const { start, command } = question.try ?? {};
+  const dimmed = (text: string) => paint.dim(paragraph('     ', text, context.width));
+  if (command) lines.push(dimmed(`Try it: ${start ?? command}`));
+  if (start) lines.push(dimmed(`Then: ${command}`));
   return [...lines, ''];
 }
 

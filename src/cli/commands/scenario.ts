@@ -35,7 +35,8 @@ export async function run(
     progress.step(`playing ${file} ${live ? 'on your running nodes' : 'in virtual time'}`);
     return (live ? playLive : playSimulated)({ target, file, scenario, seed, signal: context.signal });
   };
-  if (live) await warnAboutCode(await requireOwnNodes(context), context);
+  const nodes = live && (await requireOwnNodes(context));
+  if (nodes) await warnAboutCode(nodes, context);
   const playing = withLock(target.workspace, 'scenario', play, waiting(context));
   const { played, outcome } = await playing.finally(() => progress.stop());
   const problems = played.flatMap(({ problem }) => problem ?? []);
@@ -44,6 +45,7 @@ export async function run(
     context.print(...playedLines(played, context));
     const remarks = [...problems, ...endingOf(outcome)];
     if (live) remarks.push('Its faults are undone, except that killed nodes stay dead.');
+    if (nodes && outcome.kind === 'broken') remarks.push(...nodes.stack.adviceOnData);
     if (remarks.length > 0) context.say('', ...remarks);
   }
   const verdict = verdictOf(outcome) ?? 'inconclusive';

@@ -1,5 +1,4 @@
 import type { Election, ElectionWatch } from '../../session/faults/election.ts';
-import { IF_OLD_DATA } from '../../stack/stack.ts';
 import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
 import { seconds } from '../output/rows.ts';
@@ -55,7 +54,7 @@ function resultWords({ result }: Election): string {
     case 'not-watched':
       return `The others' election timeouts are ${seconds(result.electionMinMs)} or more, so dsc doesn't wait for a new leader.`;
     case 'no-leader':
-      return `No node took over within ${seconds(result.watchedMs)}. To keep watching, run dsc top. ${IF_OLD_DATA}`;
+      return `No node took over within ${seconds(result.watchedMs)}. To keep watching, run dsc top.`;
   }
 }
 

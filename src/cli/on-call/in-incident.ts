@@ -13,7 +13,7 @@ import { documentLines } from './documents.ts';
 /** The commands that are allowed, each with its allowed options. */
 const ALLOWED: Partial<Record<CommandName, readonly string[]>> = {
   verify: ['watch', 'json', 'reporter', 'output'],
-  start: ['runtime', 'yes', 'fresh', 'set', 'book', 'json'],
+  start: ['runtime', 'yes', 'fresh', 'wipe', 'set', 'book', 'json'],
   hint: [],
   solution: [],
 };

@@ -58,6 +58,8 @@ const OptionSchema = v.object({
 });
 
 const ExperimentSchema = v.object({
+  /** The transcript's `dsc start --solution`, if the command would do lasting harm to a reader's own nodes. */
+  start: v.exactOptional(TextSchema),
   /** The dsc command that tests it. */
   command: TextSchema,
   /** The transcript (`book/transcripts/`) that proves the right answer. */

@@ -157,6 +157,8 @@ test('if no one is elected, kill-leader names the fault that might be in the way
   });
   await run('chaos heal');
   expect((await run('chaos kill-leader')).stderr).toContain('dsc start --wipe');
+  await run('start --solution');
+  expect((await run('chaos kill-leader')).stderr, "ours don't use that data").not.toContain('--wipe');
 });
 
 test("in the queue, kill-leader kills the broker, and then a node that's still running", async () => {

@@ -10,6 +10,7 @@ import { courseIn } from '../../support/course-folder.ts';
 import { courseMidway } from '../../support/course-midway.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { fix, reproduce } from '../../support/incidents.ts';
+import { MadeUpEngine } from '../../support/made-up-engine.ts';
 import type { VerifyOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
@@ -78,6 +79,18 @@ test("oncall takes the current session's ticket, and keeps the learner's scenari
     const { stderr } = await dsc(words.split(' '), folder);
     expect(stderr, words).toContain("That doesn't work in an incident's folder.");
   }
+});
+
+test("an incident's nodes keep their data, too, until --wipe", async () => {
+  const { course } = await courseMidway();
+  await dsc(['oncall'], course);
+  const engine = await MadeUpEngine.start();
+  const start = async (...words: string[]) =>
+    (await dsc(['start', '--runtime', 'docker', ...words], join(course, 'on-call/session-3'))).stdout;
+  await start();
+  for (const labels of engine.volumes.values()) labels.content = 'mine';
+  expect(await start()).toContain('with their earlier data');
+  expect(await start('--wipe')).toContain('with empty data');
 });
 
 test("--lang chooses the incident's language, which it keeps until the next --lang", async () => {
