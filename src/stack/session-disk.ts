@@ -21,11 +21,12 @@ export async function diskOf(home: string, session: number): Promise<Disk> {
  * If dsc 1.0 has left data, notes its session and its settings. Call this before the stack's record is removed, and
  * before the folder changes its session.
  * @returns the session; undefined if there's no such data
+ * @throws UserError `file-newer`
  */
 export async function assignSharedDisk(home: string): Promise<number | undefined> {
+  const found = await readAnyRecord(home);
   const assigned = (await readLastStart(home, 'compose').catch(rethrowIfBug))?.session;
   if (assigned !== undefined) return assigned;
-  const found = await readAnyRecord(home);
   const record = found?.disk === 'compose' ? found : undefined;
   if (!record && !existsSync(join(home, diskFolder('compose')))) return undefined;
   const { runtime = 'process', folder = '', settings = {}, nodeSettings = {} } = record ?? {};

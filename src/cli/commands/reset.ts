@@ -2,9 +2,10 @@ import { chooseSession, loadLesson } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
 import { sessionLanguages } from '../../course/workspace/session-languages.ts';
 import { exercisePaths, trackOf } from '../../course/workspace/track.ts';
-import { requireWorkspace } from '../../course/workspace/workspace.ts';
+import { requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { assignSharedDisk } from '../../stack/session-disk.ts';
 import type { Context } from '../context.ts';
 import { waiting } from '../output/notices.ts';
 import type { OptionsOf } from '../program/program.ts';
@@ -32,6 +33,7 @@ export async function run(options: OptionsOf<'reset'>, context: Context): Promis
     return ExitCode.ok;
   }
   const setAside = await chooseSetAside({ workspace, lesson, languages }, options, context);
+  await assignSharedDisk(stateFolder(workspace));
   const { editedProvidedFiles, reset } = await import('../../course/workspace/scaffold.ts');
   const written = await withLock(
     workspace,

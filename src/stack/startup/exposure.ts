@@ -11,12 +11,68 @@ const WITHIN_MS = 500;
 /** On Linux and Windows, this reaches a server that listens on every interface, even while there's no network. */
 const OTHER_LOOPBACK = '127.0.0.2';
 
-export class NodesExposed extends NodeDidNotStart {
-  constructor(nodes: readonly string[]) {
-    const what = 'was stopped, because it listens on every interface';
-    const detail = 'Other machines might have been able to connect.';
-    const fix = 'Give your server the address in the environment variable HOST, along with PORT.';
-    super(nodes.map((node) => ({ node, what, detail, fix })));
+const EXPOSED = {
+  what: 'was stopped, because it listens on every interface',
+  detail: 'Other machines might have been able to connect.',
+  fix: 'Give your server the address in the environment variable HOST, along with PORT.',
+  isExposed: true,
+} as const;
+
+/** What the guard needs to know and do. */
+export interface GuardedNodes {
+  runtime: Runtime;
+  url(name: string): string;
+  start(name: string): Promise<void>;
+  stop(name: string): Promise<void>;
+}
+
+/** Looks at one stack's processes after each start, for as long as one command runs. */
+export class ExposureGuard {
+  /** Whether it has stopped a node because of where that listens. */
+  hasStoppedServer = false;
+  readonly #nodes: GuardedNodes;
+  /** URLs that needn't be looked at again, which can take `WITHIN_MS` each time. */
+  readonly #trusted = new Set<string>();
+
+  constructor(nodes: GuardedNodes) {
+    this.#nodes = nodes;
+  }
+
+  /**
+   * @param ready settles once these nodes respond, or have failed to
+   * @throws NodeDidNotStart if one listens on every interface; otherwise, what `ready` does
+   */
+  async afterStart(names: readonly string[], ready: Promise<void>): Promise<void> {
+    const { runtime, url } = this.#nodes;
+    try {
+      await ready.finally(() => this.#stopExposed(names));
+    } catch (error) {
+      if (!(error instanceof NodeDidNotStart)) throw error;
+      for (const name of names) if (await isAstray(runtime, name, url(name))) await this.#stop(name);
+      throw error;
+    }
+    for (const name of names) this.#trusted.add(url(name));
+  }
+
+  async #stopExposed(names: readonly string[]): Promise<void> {
+    const { runtime, url, start } = this.#nodes;
+    const unknown = names.filter((name) => !this.#trusted.has(url(name)));
+    const found = await Promise.all(unknown.map((name) => killIfExposed(runtime, name, url(name))));
+    const exposed = unknown.filter((_, index) => found[index] === 'exposed');
+    if (exposed.length > 0) {
+      // The others run the same code, but might not be listening yet.
+      for (const name of names) await this.#stop(name);
+      throw new NodeDidNotStart(exposed.map((node) => ({ node, ...EXPOSED })));
+    }
+    for (const name of unknown.filter((_, index) => found[index] === 'other-program')) {
+      this.#trusted.add(url(name));
+      await start(name);
+    }
+  }
+
+  #stop(name: string): Promise<void> {
+    this.hasStoppedServer = true;
+    return this.#nodes.stop(name);
   }
 }
 
@@ -36,7 +92,7 @@ export async function killIfExposed(
 }
 
 /** Whether a node is running, but doesn't listen where it should. It might then be exposed on a port of its own. */
-export async function isAstray(runtime: Runtime, node: string, url: string): Promise<boolean> {
+async function isAstray(runtime: Runtime, node: string, url: string): Promise<boolean> {
   const { status } = await runtime.state(node);
   return status === 'running' && !(await isOpenAt([new URL(url).hostname], url));
 }

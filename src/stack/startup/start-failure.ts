@@ -17,6 +17,8 @@ export interface StartFailure {
   healthCheck?: { request: string; reason: string; responded?: boolean };
   /** Set if nothing went wrong in the program: it just ended, or doesn't serve /health yet. */
   isMissing?: true;
+  /** Set if dsc has stopped it, because it listens on every interface. */
+  isExposed?: true;
   /** Set if the node's earlier data or settings could be the cause. */
   hadEarlierData?: true;
   /** A sentence that applies only to this node: where it was told to listen, or how much it prints. */
@@ -43,7 +45,8 @@ export function isLoadFailure({ error, healthCheck, isSilentExit, hadEarlierData
 const IN_TEXT = /^(Syntax|Indentation|Tab|Import|ModuleNotFound|Name|Reference)Error: (?!.*\bJSON\b)/s;
 
 /** Whether the node would have failed with any data. */
-export function isDueToCode({ error }: StartFailure): boolean {
+export function isDueToCode({ error, isExposed }: StartFailure): boolean {
+  if (isExposed) return true;
   return error !== undefined && (IN_TEXT.test(error.message) || error.fix !== undefined);
 }
 

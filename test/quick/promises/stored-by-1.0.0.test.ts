@@ -113,7 +113,8 @@ describe('in Docker', () => {
   test('stopped nodes keep it through another session, until --wipe', async () => {
     const { engine, run, mounted, settings } = await oldCourseInDocker();
     engine.reboot();
-    await run('start 4 --yes');
+    await run('reset 4 --yes');
+    await run('start');
     expect(mounted()).not.toContain('mine');
     await run('start 3 --yes');
     expect(mounted()).toEqual(ALL_MINE);
