@@ -7,7 +7,7 @@ import { ExitCode, UserError } from '../machine/user-error.ts';
 import { type Context, changed, processContext } from './context.ts';
 import { BrokenPipe } from './program/interruption.ts';
 import { buildProgram, type CommandName, type Dispatch, type OptionsOf } from './program/program.ts';
-import { currentWorkspace, mentionOtherVersion } from './session/upgrade.ts';
+import { currentWorkspace, mentionOlderVersion } from './session/upgrade.ts';
 
 debugPrograms();
 
@@ -86,7 +86,7 @@ async function downloadsInUse(): Promise<string[]> {
 
 async function beforeCommand(context: Context, { saysVersion }: { saysVersion: boolean }): Promise<void> {
   if (process.versions.pnp) throw underYarn();
-  if (saysVersion) await mentionOtherVersion(context);
+  if (saysVersion) await mentionOlderVersion(context);
 }
 
 async function requireOwnFolder(context: Context): Promise<void> {

@@ -10,7 +10,7 @@ import { paragraph, unbroken } from '../output/paragraph.ts';
 const WHAT_CHANGES = 'An upgrade keeps a copy of every file of yours that it changes.';
 
 /** If the course folder is from an older dsc, says so on stderr. */
-export async function mentionOtherVersion(context: Context): Promise<void> {
+export async function mentionOlderVersion(context: Context): Promise<void> {
   const workspace = await currentWorkspace(context);
   const older = workspace && (await olderVersion(workspace));
   if (!older) return;

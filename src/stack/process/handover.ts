@@ -12,7 +12,7 @@ import { type LockOptions, withLock } from '../../machine/files/lock.ts';
 import { DISKS_FOLDER } from '../runtime.ts';
 import { filesIn } from './disks.ts';
 
-/** A command waits longer than it takes for the lock of a machine that was switched off to go quiet. */
+/** If a machine was switched off, its lock goes quiet after a minute, so commands wait longer than that. */
 export const DISKS_LOCK = {
   name: '.disks.lock',
   notice: "Another machine's nodes are still using the data in this folder.",
@@ -21,9 +21,9 @@ export const DISKS_LOCK = {
 } satisfies LockOptions;
 
 /**
- * Removes the records of all machines' processes, and returns once none of those can write to a disk anymore. This
- * machine's have to be dead already.
- * @throws UserError `workspace-busy` if another machine's keep running
+ * Removes every machine's process records, and returns once no other machine can write to the disks. Kill this
+ * machine's processes first.
+ * @throws UserError `workspace-busy` if another machine's nodes keep running
  */
 export async function takeOverDisks(home: string): Promise<void> {
   const owners = await readdir(join(home, 'run')).catch(ifMissing([]));

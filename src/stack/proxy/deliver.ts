@@ -1,5 +1,5 @@
 import { Agent, request as httpRequest, type IncomingMessage } from 'node:http';
-import { endToEnd, hasHeader, withHeader } from './headers.ts';
+import { endToEnd, hasHeader, headerValue, withHeader } from './headers.ts';
 import { lookup } from './resolve.ts';
 
 /** Larger bodies are refused. Nodes have smaller limits, so callers normally hit those first. */
@@ -96,9 +96,9 @@ export function readBody(incoming: IncomingMessage): Promise<Buffer> {
 }
 
 function forwardedHeaders(target: URL, { headers, method, body }: WholeRequest): string[] {
-  const host = headers.find((_, index) => index % 2 === 1 && headers[index - 1]!.toLowerCase() === 'host');
+  const host = headerValue(headers, 'host') ?? '';
   // A website's name stays, so that the node can refuse it (DNS rebinding).
-  const forwarded = withHeader(endToEnd(headers), 'Host', host && /\.[a-z]/i.test(host) ? host : target.host);
+  const forwarded = withHeader(endToEnd(headers), 'Host', /\.[a-z]/i.test(host) ? host : target.host);
   const framed = hasHeader(forwarded, 'content-length');
   if (framed || (body.length === 0 && METHODS_WITHOUT_BODY.has(method))) return forwarded;
   return [...forwarded, 'Content-Length', String(body.length)];

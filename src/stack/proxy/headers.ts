@@ -30,9 +30,15 @@ export function withHeader(headers: readonly string[], name: string, value: stri
   return [name, value, ...without(headers, (other) => other === name.toLowerCase())];
 }
 
+/** The first value of a header; undefined if there's none. @param name in lowercase */
+export function headerValue(headers: readonly string[], name: string): string | undefined {
+  const at = headers.findIndex((other, index) => index % 2 === 0 && other.toLowerCase() === name);
+  return at < 0 ? undefined : headers[at + 1];
+}
+
 /** @param name in lowercase */
 export function hasHeader(headers: readonly string[], name: string): boolean {
-  return headers.some((other, index) => index % 2 === 0 && other.toLowerCase() === name);
+  return headerValue(headers, name) !== undefined;
 }
 
 /** Every message gets here, and `flat` is many times slower than a loop. @param isDropped gets names in lowercase */

@@ -28,10 +28,10 @@ export interface GuardedNodes {
 
 /** Looks at one stack's processes after each start, for as long as one command runs. */
 export class ExposureGuard {
-  /** Whether it has stopped a node because of where that listens. */
+  /** Whether it has stopped a node for listening in the wrong place. */
   hasStoppedServer = false;
   readonly #nodes: GuardedNodes;
-  /** URLs that needn't be looked at again, which can take `WITHIN_MS` each time. */
+  /** URLs that have been checked. Checking one again could take `WITHIN_MS`. */
   readonly #trusted = new Set<string>();
 
   constructor(nodes: GuardedNodes) {
@@ -97,7 +97,7 @@ async function isAstray(runtime: Runtime, node: string, url: string): Promise<bo
   return status === 'running' && !(await isOpenAt([new URL(url).hostname], url));
 }
 
-/** Without link-local addresses, which each need their interface's name. */
+/** The machine's addresses besides 127.0.0.1. Link-local ones are left out, because they need an interface's name. */
 function otherAddresses(): string[] {
   const addresses = Object.values(networkInterfaces()).flatMap((list) => list ?? []);
   const outside = addresses.filter(({ internal, scopeid }) => !internal && !scopeid);
