@@ -23,6 +23,29 @@ export const typescript: Variant[] = [
   preVoteAsAFlag,
   staysWithItsLeader,
   {
+    id: 'late-heartbeat',
+    style: 'sends one more heartbeat after it has been replaced, with its old term and the new commit index',
+    file: 'consensus/core.ts',
+    replace: [
+      [
+        '/**\n * All of Raft:',
+        'let led: { term: number; commitIndex: number } | undefined;\n\n/**\n * All of Raft:',
+      ],
+      [
+        '  applyCommitted(node, effects);\n',
+        `  applyCommitted(node, effects);
+  const { commitIndex } = node;
+  if (node.state === 'leader') led = { term: node.currentTerm, commitIndex };
+  else if (led && commitIndex > led.commitIndex + 3) {
+    const data = { prevLogIndex: 0, prevLogTerm: 0, entries: [], leaderCommit: commitIndex, round: 0 };
+    for (const to of node.peers) effects.send.push({ type: 'AppendEntries', term: led.term, from: node.id, to, data });
+    led = undefined;
+  }
+`,
+      ],
+    ],
+  },
+  {
     id: 'reads-through-the-log',
     style: "writes an entry for every read, and responds when it's applied",
     file: API,

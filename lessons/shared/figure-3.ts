@@ -40,6 +40,17 @@ interface SentEntry {
   step: Step;
 }
 
+interface Commit {
+  step: Step;
+  /** Epoch ms. */
+  sentAt: number;
+  /**
+   * Whether its sender already knew a later term's leader. A thread that sends to one peer can wake up with its old
+   * term, and with a commit index that's about the later leader's log.
+   */
+  isLate: boolean;
+}
+
 /** What happened in a term, as far as the nodes' messages show. */
 class Term {
   leader: string | undefined;
@@ -52,12 +63,27 @@ class Term {
   /** The entries that the leader sent, by index, and the first message that had them. */
   readonly entries = new Map<number, SentEntry>();
   /** Each index that the leader reported as committed, and the first message that did. Oldest first. */
-  readonly commits = new Map<number, Step>();
-  /** By node: the highest index up to which its log is known to match the leader's. */
-  readonly confirmed = new Map<string, number>();
+  readonly commits = new Map<number, Commit>();
+  /** Each time that a node said how far its log matches the leader's, and when it did, epoch ms. */
+  readonly confirmations: { node: string; index: number; at: number }[] = [];
+  /** By node: when it first sent or got one of the leader's messages, epoch ms. */
+  readonly #reachedAt = new Map<string, number>();
 
-  confirm(node: string, index: number): void {
-    this.confirmed.set(node, Math.max(index, this.confirmed.get(node) ?? 0));
+  reach(node: string, at: number): void {
+    this.#reachedAt.set(node, Math.min(at, this.#reachedAt.get(node) ?? at));
+  }
+
+  hasReached(node: string, by: number): boolean {
+    return (this.#reachedAt.get(node) ?? Infinity) <= by;
+  }
+
+  /** The highest index that a majority of `size` nodes, with the leader, had confirmed by this time, epoch ms. */
+  majorityIndex(size: number, by = Infinity): number {
+    const highest = new Map<string, number>();
+    for (const { node, index, at } of this.confirmations) {
+      if (at <= by) highest.set(node, Math.max(index, highest.get(node) ?? 0));
+    }
+    return [...highest.values()].sort((a, b) => b - a)[Math.floor(size / 2) - 1] ?? 0;
   }
 }
 
@@ -80,13 +106,15 @@ export async function expectFigure3(
     return terms.get(number)!;
   };
   for (const sent of await context.proxy.messages({ path })) {
-    const { body, response: returned, sentAt, respondedAt, returnedAt } = sent;
+    const { body, response: returned, sentAt, deliveredAt, respondedAt, returnedAt } = sent;
     const message = parseJson(body);
     const response = parseJson(returned);
     if (!message) {
       // It's too long for the proxy to record, so only the response shows which entries were confirmed.
-      if (response?.data?.success === true)
-        termOf(response.term).confirm(response.from, response.data.matchIndex);
+      if (response?.data?.success !== true) continue;
+      const term = termOf(response.term);
+      term.reach(sent.to, deliveredAt!);
+      term.confirmations.push({ node: sent.to, index: response.data.matchIndex, at: respondedAt! });
       continue;
     }
     // A pre-vote binds no node, and it can name a term that no node has entered.
@@ -125,8 +153,13 @@ export async function expectFigure3(
     term.takeover ??= takeover;
     term.claimedAt ??= sentAt;
     const commitIndex = data.leaderCommit ?? data.commitIndex;
-    if (!term.commits.has(commitIndex))
-      term.commits.set(commitIndex, requestOf(sent, `committed up to entry ${commitIndex}`));
+    term.reach(from, sentAt);
+    if (deliveredAt !== null) term.reach(to, deliveredAt);
+    if (!term.commits.has(commitIndex)) {
+      const step = requestOf(sent, `committed up to entry ${commitIndex}`);
+      const isLate = [...terms].some(([other, later]) => other > number && later.hasReached(from, sentAt));
+      term.commits.set(commitIndex, { step, sentAt, isLate });
+    }
     let previous = { index: data.prevLogIndex ?? data.prevIndex, term: data.prevLogTerm ?? data.prevTerm };
     for (const entry of data.entries ?? []) {
       const step = requestOf(sent, entryWords(entry.index, entry));
@@ -143,7 +176,8 @@ export async function expectFigure3(
         term.entries.set(entry.index, { entry, step });
       previous = entry;
     }
-    if (response?.data?.success === true) term.confirm(to, previous.index);
+    if (response?.data?.success === true)
+      term.confirmations.push({ node: to, index: previous.index, at: respondedAt! });
   }
   const inOrder = [...terms].sort(([a], [b]) => a - b);
   expectLeadersComplete(context, inOrder);
@@ -192,8 +226,8 @@ function expectLeadersComplete(context: CheckContext, terms: readonly [number, T
         conclusive: true,
       }));
       if (known) continue;
-      const [, commit] = [...commits].find(([upTo]) => index <= upTo) ?? [];
-      if (commit) committed.set(index, { entry, step, by: number, commit });
+      const [, commit] = [...commits].find(([upTo, { isLate }]) => index <= upTo && !isLate) ?? [];
+      if (commit) committed.set(index, { entry, step, by: number, commit: commit.step });
     }
   }
 }
@@ -202,12 +236,11 @@ function expectLeadersComplete(context: CheckContext, terms: readonly [number, T
 function expectMajorities(context: CheckContext, terms: readonly [number, Term][]): void {
   const size = context.services.length;
   const isMajority = (nodes: readonly unknown[]) => nodes.length > size / 2;
-  /** The highest index that any majority has confirmed so far. */
-  let safe = FIRST_ENTRIES;
-  for (const [
-    place,
-    [number, { leader, takeover, claimedAt, votes, confirmed, commits }],
-  ] of terms.entries()) {
+  /** The highest index that a majority has confirmed in the terms so far. */
+  let confirmed = FIRST_ENTRIES;
+  for (const [place, [number, term]] of terms.entries()) {
+    const { leader, takeover, claimedAt, votes, confirmations, commits } = term;
+    confirmed = Math.max(confirmed, term.majorityIndex(size));
     if (!leader) continue;
     const inTime = votes.filter(({ candidate, at }) => candidate === leader && at <= claimedAt!);
     const voters = [...new Set(inTime.map(({ voter }) => voter))];
@@ -223,14 +256,11 @@ function expectMajorities(context: CheckContext, terms: readonly [number, Term][
       invariant: ELECTED_BY_MAJORITY,
       conclusive: true,
     }));
-    for (const index of confirmed.values()) {
-      if (isMajority([leader, ...[...confirmed.values()].filter((other) => other >= index)])) {
-        safe = Math.max(safe, index);
-      }
-    }
     // In sessions 4 and 5, nodes also confirm entries in other ways.
-    if (confirmed.size === 0) continue;
-    for (const [commitIndex, step] of commits) {
+    if (confirmations.length === 0) continue;
+    for (const [commitIndex, { step, sentAt, isLate }] of commits) {
+      const byThen = isLate ? terms.map(([, each]) => each.majorityIndex(size, sentAt)) : [];
+      const safe = Math.max(confirmed, ...byThen);
       context.expect(commitIndex <= safe, () => ({
         expected: `${leader}, which leads in term ${number}, commits only what more than half of ${size} nodes have: up to entry ${safe}`,
         seen: `it told the others that everything up to entry ${commitIndex} was committed`,
