@@ -1,6 +1,7 @@
 import { existsSync } from 'node:fs';
+import { solutionOf } from '../src/course/derive/derive-tree.ts';
 import { LANGUAGES, type Language } from '../src/course/lessons/languages.ts';
-import { sessionFolder } from '../src/course/lessons/sessions.ts';
+import { loadLesson, loadLessons, sessionFolder } from '../src/course/lessons/sessions.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 
 /** Text to replace in a session's complete solution. */
@@ -58,6 +59,20 @@ async function alterationsOf<Kind extends Alteration>(folder: string, session: n
   if (!existsSync(path)) return [];
   const lists = (await import(path)) as Record<Language, Kind[]>;
   return LANGUAGES.flatMap((language) => lists[language].map((each) => ({ ...each, session, language })));
+}
+
+/** The same alteration in its system's later sessions, unless their solution lacks the text that it replaces. */
+export async function inLaterSessions<Kind extends Alteration>(alteration: Of<Kind>): Promise<Of<Kind>[]> {
+  const { system } = await loadLesson(alteration.session);
+  const later: Of<Kind>[] = [];
+  for (const lesson of await loadLessons()) {
+    if (lesson.system !== system || lesson.number <= alteration.session) continue;
+    const files = await solutionOf(alteration.language, lesson.number);
+    const fits = ({ file, replace }: Alteration) =>
+      replace.every(([text]) => files.get(file)?.split(text).length === 2);
+    if (byFile(alteration).every(fits)) later.push({ ...alteration, session: lesson.number });
+  }
+  return later;
 }
 
 /** An alteration for each file that this one changes. */

@@ -1,4 +1,4 @@
-import { deriveTree } from '../src/course/derive/derive-tree.ts';
+import { deriveTree, solutionOf } from '../src/course/derive/derive-tree.ts';
 import { exerciseFile, LANGUAGES } from '../src/course/lessons/languages.ts';
 import type { CheckInfo } from '../src/verify/check.ts';
 import type { FunctionCheck } from '../src/verify/functions/function-check.ts';
@@ -47,6 +47,27 @@ export async function leadsOf(session: number, catches: Catches): Promise<Map<st
   return leads;
 }
 
+/** The mutants of a session that change a function that learners write. */
+export async function mutantsInExercises(session: number): Promise<Of<Mutant>[]> {
+  const found: Of<Mutant>[] = [];
+  for (const mutant of await mutantsOf(session)) {
+    const files = await solutionOf(mutant.language, session);
+    const functions = await loadFunctions(session, mutant.language);
+    if (changedFunctions(mutant, functions, files).some(({ exercise }) => exercise)) found.push(mutant);
+  }
+  return found;
+}
+
+function changedFunctions(
+  mutant: Of<Mutant>,
+  functions: readonly FunctionCheck[],
+  files: ReadonlyMap<string, string>,
+): FunctionCheck[] {
+  const changed = changedNames(mutant, files.get(mutant.file)!);
+  const isInFile = ({ file }: FunctionCheck) => exerciseFile(file, mutant.language) === mutant.file;
+  return functions.filter((each) => isInFile(each) && changed.includes(each.id));
+}
+
 function leadOf(
   mutant: Of<Mutant>,
   failure: FunctionCheck | CheckInfo,
@@ -55,7 +76,7 @@ function leadOf(
 ): Lead | undefined {
   const fileOf = ({ file }: FunctionCheck) => exerciseFile(file, mutant.language);
   const changed = changedNames(mutant, files.get(mutant.file)!);
-  const wrong = functions.filter((each) => fileOf(each) === mutant.file && changed.includes(each.id));
+  const wrong = changedFunctions(mutant, functions, files);
   const exercises = wrong.flatMap(({ exercise }) => exercise ?? []);
   const isMate = ({ exercise }: FunctionCheck) => exercise !== undefined && exercises.includes(exercise);
   if ('testCases' in failure) {

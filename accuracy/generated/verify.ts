@@ -1,6 +1,7 @@
 import { exerciseFile } from '../../src/course/lessons/languages.ts';
 import { loadFunctions } from '../../src/verify/functions/load-functions.ts';
 import { isFailure } from '../../src/verify/outcome.ts';
+import { FIXED_INPUTS } from '../../src/verify/pool/jobs.ts';
 import type { Mutant, Of } from '../alteration.ts';
 import { sideBySide } from '../batch.ts';
 import type { Fates } from '../results.ts';
@@ -43,7 +44,13 @@ function countFates(fates: ReadonlyMap<Of<Mutant>, Fate>): Map<string, Fates> {
 async function fateOf(mutant: Of<Mutant>): Promise<Fate> {
   const { session, language, file, mistake } = mutant;
   if (EQUIVALENT.some((each) => each.file === file && each.change === mistake)) return 'equivalent';
-  const run = { session, languages: [language], alteration: mutant, untilFailure: true };
+  const run = {
+    session,
+    languages: [language],
+    alteration: mutant,
+    untilFailure: true,
+    inputs: FIXED_INPUTS,
+  };
   const functions = await loadFunctions(session, language);
   // The changed function's own check usually catches the mutant, so run it first.
   const changed = functions.filter((each) => exerciseFile(each.file, language) === file);

@@ -11,8 +11,8 @@ import type { CallResults, Thrown } from '../test-case.ts';
 import { formatCall } from './call-text.ts';
 import { type Counterexample, findCounterexample } from './counterexample.ts';
 
-/** With a fixed seed, the example stays the same from save to save. */
-const STEADY = { seed: 1, inputs: 50, half: undefined, shrinksAtStub: true } as const;
+/** These are all fixed inputs, so the example stays the same from save to save. */
+const STEADY = { inputs: 50, half: undefined, shrinksAtStub: true } as const;
 
 /**
  * Like `findCounterexample`. If a function that's begun reaches a stub, this prefers an input that shows a real

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { type Catch, leadsOf } from '../../../../accuracy/catches.ts';
+import { nameOf } from '../../../../accuracy/alteration.ts';
+import { type Catch, leadsOf, mutantsInExercises } from '../../../../accuracy/catches.ts';
 import { readCatches } from '../../../../accuracy/results.ts';
 import { availableSessions } from '../../../../src/course/lessons/sessions.ts';
 
@@ -11,6 +12,13 @@ test('for nearly all mutants, the first failure leads to the mistake', async () 
   const leads = await Promise.all((await availableSessions()).map((session) => leadsOf(session, catches)));
   const misleading = [...catches.keys()].filter((name) => !leads.some((each) => each.has(name)));
   expect(1 - misleading.length / catches.size, misleading.join('\n')).toBeGreaterThanOrEqual(MIN_SHARE);
+});
+
+test('no mistake in an exercise takes the deeper search or live nodes to catch', async () => {
+  const catches = await readCatches();
+  const names = (await Promise.all((await availableSessions()).map(mutantsInExercises))).flat().map(nameOf);
+  expect(names).toContain('2 python expiry-keeps-the-raise');
+  expect(names.filter((name) => catches.get(name)?.isDeep || catches.get(name)?.isLive)).toEqual([]);
 });
 
 test.each<[string, Catch, string | undefined]>([
