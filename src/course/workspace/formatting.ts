@@ -4,7 +4,7 @@
 const TOKEN = /\w+|[^\s\w'"`(){},;|\\]/g;
 
 /** Our own files, up to the empty line after their last import. */
-const THROUGH_IMPORTS = /^[\s\S]*^(import|from) [\s\S]*?\n\n/m;
+const THROUGH_IMPORTS = /(?<![\s\S])[\s\S]*^(import|from) [\s\S]*?\n\n/m;
 
 /**
  * Whether a text is one of ours in another layout. Its imports can be in another order, but a new comment is an edit.

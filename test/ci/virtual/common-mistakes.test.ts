@@ -40,3 +40,15 @@ describe.each(repeats(LANGUAGES))('a slip in %s', (language) => {
     },
   );
 });
+
+test("a table of 2,000 rows beside a function doesn't keep its slip from being explained", async () => {
+  const [session, id, text, by] = COMMON_MISTAKES.typescript.find(([, , text]) => text.includes('await'))!;
+  const check = (await loadFunctions(session, 'typescript')).find((each) => each.id === id)!;
+  const table = `export const SAMPLES = [\n${'  Object({ term: 1, index: 2 }),\n'.repeat(2_000)}];\n`;
+  const hintsWith = async (rest: string) => {
+    const change = { file: `${check.file}.ts`, by: (source: string) => source.replaceAll(text, by) + rest };
+    const { results } = await judgeFunctions(await writtenSolution(session, { change }), [check], workers);
+    return outcomeAs('wrong-function', results[0]).hints;
+  };
+  expect(await hintsWith(table)).toEqual(await hintsWith(''));
+});
