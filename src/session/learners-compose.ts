@@ -40,17 +40,9 @@ const WITHOUT_EFFECT: Record<RuntimeName, Record<string, string>> = {
   docker: NEVER_USED,
   process: {
     ...Object.fromEntries(
-      [
-        'cap_drop',
-        'entrypoint',
-        'init',
-        'mem_limit',
-        'pids_limit',
-        'read_only',
-        'security_opt',
-        'tmpfs',
-        'user',
-      ].map((key) => [key, 'it works only in containers (--runtime docker)']),
+      ['cap_drop', 'entrypoint', 'init', 'pids_limit', 'read_only', 'security_opt', 'tmpfs', 'user'].map(
+        (key) => [key, 'it works only in containers (--runtime docker)'],
+      ),
     ),
     ...NEVER_USED,
     HOST: 'local processes listen on 127.0.0.1',

@@ -45,6 +45,7 @@ export const SMALL_PROGRAMS = {
   'build-submission': 'src/grade/sandboxes/build.ts',
   'debugged-call': 'src/verify/functions/calling/debugged-call.ts',
   'sigterm-preload': 'src/machine/processes/sigterm-preload.ts',
+  'stuck-preload': 'src/machine/processes/stuck-preload.ts',
 };
 
 const PROGRAMS = { ...LARGE_PROGRAMS, ...SMALL_PROGRAMS };

@@ -1,12 +1,13 @@
-import { execFileSync } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { isLinux } from '../system.ts';
-import type { ProcessControl, ProcessState } from './process-control.ts';
+import type { ProcessControl, ProcessIdentity, ProcessState } from './process-control.ts';
 
 /** Linux and macOS: each background process leads a process group, which stands in for a container. */
 export const posix: ProcessControl = {
   inspect: isLinux ? inspectProc : inspectPs,
   ...(!isLinux && { exists }),
+  memoryOf: isLinux ? async (leaders) => leaders.map(memoryInProc) : memoryInPs,
   stoppable: (environment) => environment,
   kill: ({ pid }) => signal(-pid, 'SIGKILL'),
   pause: ({ pid }) => signal(-pid, 'SIGSTOP'),
@@ -70,6 +71,24 @@ export function inspectPs(pid: number): ReturnType<ProcessControl['inspect']> {
     // `ps` fails if there's no such process.
     return undefined;
   }
+}
+
+/** Leaves out files, which nodes share. */
+function memoryInProc({ pid }: ProcessIdentity): number {
+  try {
+    const kilobytes =
+      readFileSync(`/proc/${pid}/status`, 'utf8').match(/(?<=^(RssAnon|VmSwap):\s+)\d+/gm) ?? [];
+    return kilobytes.reduce((sum, each) => sum + Number(each) * 1024, 0);
+  } catch {
+    return 0;
+  }
+}
+
+export async function memoryInPs(leaders: readonly ProcessIdentity[]): Promise<number[]> {
+  const args = ['-o', 'pid=,rss=', '-p', leaders.map(({ pid }) => pid).join()];
+  // `ps` fails if there's no such process.
+  const table = await new Promise<string>((resolve) => execFile('ps', args, (_, stdout) => resolve(stdout)));
+  return leaders.map(({ pid }) => Number(new RegExp(`^ *${pid} +(\\d+)`, 'm').exec(table)?.[1] ?? 0) * 1024);
 }
 
 function stateOf(letter: string): ProcessState {

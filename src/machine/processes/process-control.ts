@@ -18,6 +18,7 @@ export interface ProcessControl {
   inspect(pid: number): { startedAt: string; state: ProcessState } | undefined;
   /** A shortcut for systems where `inspect` is slow. */
   exists?(pid: number): boolean;
+  memoryOf(leaders: readonly ProcessIdentity[]): Promise<number[]>;
   stoppable(environment: NodeJS.ProcessEnv): NodeJS.ProcessEnv;
   kill(leader: ProcessIdentity): void;
   pause(leader: ProcessIdentity): void;

@@ -53,6 +53,11 @@ export function stillRuns(identity: ProcessIdentity): boolean {
   return control.exists?.(identity.pid) ?? processState(identity) !== 'gone';
 }
 
+/** The bytes of memory that each process uses; 0 if it's gone. */
+export function memoryOf(identities: readonly ProcessIdentity[]): Promise<number[]> {
+  return control.memoryOf(identities);
+}
+
 /** Ends the process at once, as SIGKILL does. */
 export function kill(identity: ProcessIdentity): void {
   if (processState(identity) !== 'gone') control.kill(identity);

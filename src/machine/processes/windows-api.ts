@@ -23,6 +23,8 @@ export interface WindowsProcess {
   /** Waits up to this many ms for the process to end. */
   hasEnded(withinMs: number): boolean;
   isSuspended(): boolean;
+  /** In bytes. */
+  memory(): number;
   /** Each call needs its own `resume`. */
   suspend(): void;
   resume(): void;
@@ -60,6 +62,12 @@ export function withProcess<T>(
         call.NtQueryInformationThread(thread[0], THREAD_SUSPEND_COUNT, count, count.byteLength, null);
         call.CloseHandle(thread[0]);
         return count[0]! > 0;
+      },
+      memory() {
+        // PROCESS_MEMORY_COUNTERS, from psapi.h. Its third word is WorkingSetSize.
+        const counters = new BigUint64Array(9);
+        call.K32GetProcessMemoryInfo(handle, counters, counters.byteLength);
+        return Number(counters[2]);
       },
       suspend: () => call.NtSuspendProcess(handle),
       resume: () => call.NtResumeProcess(handle),
@@ -111,6 +119,7 @@ function load() {
     OpenProcess: kernel.func('void *OpenProcess(uint32, int, uint32)'),
     CloseHandle: kernel.func('int CloseHandle(void *)'),
     GetProcessTimes: kernel.func('int GetProcessTimes(void *, void *, void *, void *, void *)'),
+    K32GetProcessMemoryInfo: kernel.func('int K32GetProcessMemoryInfo(void *, void *, uint32)'),
     WaitForSingleObject: kernel.func('uint32 WaitForSingleObject(void *, uint32)'),
     TerminateProcess: kernel.func('int TerminateProcess(void *, uint32)'),
     NtSuspendProcess: native.func('int NtSuspendProcess(void *)'),

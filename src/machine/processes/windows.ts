@@ -1,10 +1,8 @@
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { constants } from 'node:os';
-import { delimiter, join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { programFile } from '../bundle/programs.ts';
+import { join } from 'node:path';
 import { cacheFolder } from '../files/cache-folder.ts';
-import { packagePath } from '../package-root.ts';
+import { withPreload } from './preload.ts';
 import type { ProcessControl, ProcessIdentity } from './process-control.ts';
 import { Access, listProcesses, type WindowsProcess, withProcess } from './windows-api.ts';
 
@@ -30,15 +28,15 @@ export const windows: ProcessControl = {
       if (found.hasEnded(0)) return { startedAt, state: 'gone' };
       return { startedAt, state: found.isSuspended() ? 'paused' : 'running' };
     }),
-  stoppable({ NODE_OPTIONS = '', PYTHONPATH, ...others }) {
+  async memoryOf(leaders) {
+    const all = listProcesses();
+    const bytesOf = ({ pid }: ProcessIdentity) =>
+      withProcess(pid, TO_INSPECT, (found) => found.memory()) ?? 0;
+    return leaders.map((leader) => familyOf(leader, all).reduce((sum, member) => sum + bytesOf(member), 0));
+  },
+  stoppable(environment) {
     mkdirSync(sigtermFolder(), { recursive: true });
-    const preload = pathToFileURL(programFile('sigterm-preload'));
-    return {
-      ...others,
-      DSC_SIGTERM_FOLDER: sigtermFolder(),
-      NODE_OPTIONS: `${NODE_OPTIONS} --import=${preload}`.trim(),
-      PYTHONPATH: [packagePath('python', 'preload'), PYTHONPATH].filter(Boolean).join(delimiter),
-    };
+    return withPreload('sigterm-preload', { ...environment, DSC_SIGTERM_FOLDER: sigtermFolder() });
   },
   kill(leader) {
     const family = familyOf(leader);

@@ -1,12 +1,12 @@
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import type { ProcessIdentity } from '../../machine/processes/process-control.ts';
 import { killOrphans, processState, stillRuns } from '../../machine/processes/processes.ts';
 import { cutLog } from '../cut-log.ts';
 import { registerStack, unregisterStack } from '../registry.ts';
 import { recordLogTimes } from './log-times.ts';
-import { keyOf, readProcessRecords } from './records.ts';
+import { enforceMemoryLimits } from './memory.ts';
+import { keyOf, type ProcessRecord, readProcessRecords } from './records.ts';
 import { enforceThrottle } from './throttle.ts';
 
 /** How often the reaper checks the stack, ms. */
@@ -22,6 +22,7 @@ const RECORDED_WITHIN_MS = 10_000;
  * Looks after a stack's processes until the stack's home folder is removed. Then it kills them and exits.
  * - When a node dies, its child processes are killed, because they could hold its port.
  * - Nodes that are slowed down get only their share of the time.
+ * - Nodes that take too much memory are killed.
  * - Logs that grow too large lose their older lines, so they can't fill the disk.
  * - The times of the logs' lines are noted.
  * - The registry is kept up to date, so `dsc stop --all` finds the stack even after its home has been moved.
@@ -30,13 +31,14 @@ const RECORDED_WITHIN_MS = 10_000;
  * @param project the stack's name in the registry
  */
 export async function runReaper(project: string): Promise<never> {
-  const running = new Map<string, ProcessIdentity>();
+  const running = new Map<string, ProcessRecord>();
   // After a reboot, the earlier nodes' ids can belong to other programs, which mustn't be killed as orphans.
   const earlier = (await readProcessRecords('.')).filter((record) => processState(record) === 'gone');
   const ended = new Set(earlier.map(keyOf));
   const enforcing = new Set<string>();
   let isRecorded = false;
   void recordLogTimes('logs');
+  void enforceMemoryLimits('.', () => [...running.values()]);
   for (let waitedMs = 0; ; waitedMs += REAPER_INTERVAL_MS) {
     await pause(REAPER_INTERVAL_MS);
     const home = workingDirectory();

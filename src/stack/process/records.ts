@@ -36,7 +36,8 @@ export function keyOf({ pid, startedAt }: ProcessIdentity): string {
   return `${pid} ${startedAt}`;
 }
 
-function recordsFolder(home: string): string {
+/** It also has the other files about this machine's processes. */
+export function recordsFolder(home: string): string {
   return join(home, 'run', folderIdentity(home) ?? 'nowhere');
 }
 

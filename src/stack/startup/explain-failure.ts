@@ -34,9 +34,9 @@ export async function explainExit(
   state: NodeState,
 ): Promise<StartFailure> {
   const { name } = node.service;
-  const what = describeOutOfMemory(state);
-  if (what) return { node: name, what, fix: USE_LESS_MEMORY };
   const { lines, code, error } = await readOutput(node);
+  const what = describeOutOfMemory(state);
+  if (what) return { node: name, what, ...(error && { error }), fix: USE_LESS_MEMORY, isOutOfMemory: true };
   const printed = (error ? withoutErrors(lines) : lines).slice(-MAX_PRINTED);
   if (error) return { node: name, what: "didn't start", error, ...(printed.length > 0 && { printed }) };
   const how = `exited right after it started${describeExit(state)}`;
@@ -58,8 +58,9 @@ export async function explainTrouble(
   health: Health & { ok: false },
   trouble: Trouble | undefined,
 ): Promise<StartFailure> {
-  const { service, url } = node;
-  const { error } = await readOutput(node);
+  const { runtime, service, url } = node;
+  const trace = health.responded ? undefined : await runtime.askWhereStuck?.(service.name);
+  const { error } = await readOutput(trace?.length ? { service, output: async () => trace } : node);
   const detail = health.responded ? undefined : await describeListening(node);
   return {
     node: service.name,
@@ -70,8 +71,8 @@ export async function explainTrouble(
       reason: health.reason,
       ...(health.responded && { responded: true }),
     },
-    ...(error ? { error } : { isMissing: true }),
-    ...(health.responded && !error && { fix: 'Respond with status 200 and a JSON object.' }),
+    ...(error && { error }),
+    ...(health.responded && !error && { isMissing: true, fix: 'Respond with status 200 and a JSON object.' }),
   };
 }
 

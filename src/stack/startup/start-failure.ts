@@ -15,8 +15,10 @@ export interface StartFailure {
   isSilentExit?: true;
   /** For a running node: dsc's request, and the response. */
   healthCheck?: { request: string; reason: string; responded?: boolean };
-  /** Set if nothing went wrong in the program: it just ended, or doesn't serve /health yet. */
+  /** Set if nothing went wrong in the program: it just ended, or has no route for /health yet. */
   isMissing?: true;
+  /** Set if its memory limit killed it. Then `error` only says where it was stuck. */
+  isOutOfMemory?: true;
   /** Set if dsc has stopped it, because it listens on every interface. */
   isExposed?: true;
   /** Set if the node's earlier data or settings could be the cause. */
@@ -37,8 +39,9 @@ export interface FoldedFailure {
 }
 
 /** Whether the node stopped at an error in its code, so that it doesn't matter which node it is. */
-export function isLoadFailure({ error, healthCheck, isSilentExit, hadEarlierData }: StartFailure): boolean {
-  return error !== undefined && !healthCheck && !isSilentExit && !hadEarlierData;
+export function isLoadFailure(failure: StartFailure): boolean {
+  const { error, healthCheck, isSilentExit, isOutOfMemory, hadEarlierData } = failure;
+  return error !== undefined && !healthCheck && !isSilentExit && !isOutOfMemory && !hadEarlierData;
 }
 
 /** Errors in a program's text. In Node, parsing damaged JSON throws a SyntaxError, too. */

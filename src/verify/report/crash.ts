@@ -63,7 +63,8 @@ async function describeCrash(
     if (state.status !== 'exited' || record.stopped.has(node)) continue;
     const expected = `${node} keeps running`;
     const outOfMemory = describeOutOfMemory(state);
-    if (outOfMemory) return { invariant: FITS_IN_MEMORY, expected, seen: `it ${outOfMemory}` };
+    if (outOfMemory)
+      return { invariant: FITS_IN_MEMORY, expected, seen: `it ${outOfMemory}`, error: lastOf(node) };
     const seen = `it exited on its own${describeExit(state)}`;
     const error = lastOf(node);
     const { hint } = error && isBadValue(error) ? HANDLES_REQUESTS : KEEPS_RUNNING;

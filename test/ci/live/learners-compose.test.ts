@@ -29,7 +29,7 @@ test("the nodes use the learner's Compose file and .env, and dsc names the lines
   await appendFile(join(folder, '.env'), `CHAT1_PORT=${port}\nHEARTBEAT_MS=50\nCHAT1_PROT=1\n`);
   const compose = await readFile(join(folder, 'docker-compose.yml'), 'utf8');
   const edited = compose
-    .replace('mem_limit: 256m', 'mem_limit: 64m\n  restart: always')
+    .replace('pids_limit: 512', 'pids_limit: 64\n  restart: always')
     .replaceAll(/PEERS: .*/g, '$&,chat3=http://127.0.0.1:1')
     .replace('NODE_ID: chat2', 'NODE_ID: chat2\n      MINE: "7"');
   await writeFile(join(folder, 'docker-compose.yml'), edited);
@@ -47,7 +47,7 @@ test("the nodes use the learner's Compose file and .env, and dsc names the lines
   const started = await dsc(START, workspace, env);
   expect(started.stdout).toContain(`http://127.0.0.1:${port}`);
   expect(started.stdout).toMatch(
-    /docker-compose\.yml:9: "mem_limit: 64m" is ignored: it works only in containers/,
+    /docker-compose\.yml:10: "pids_limit: 64" is ignored: it works only in containers/,
   );
   expect(started.stdout).toContain('"restart: always" is ignored');
   expect(started.stdout).toContain('.env:7: "CHAT1_PROT=1" is ignored');

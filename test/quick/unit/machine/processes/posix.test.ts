@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, onTestFinished, test } from 'vitest';
-import { inspectPs } from '../../../../../src/machine/processes/posix.ts';
+import { inspectPs, memoryInPs } from '../../../../../src/machine/processes/posix.ts';
 import { isWindows } from '../../../../../src/machine/system.ts';
 
 test.runIf(!isWindows)('ps tells whether a process is running, paused, or gone', async () => {
@@ -20,4 +20,12 @@ test.runIf(!isWindows)('ps tells whether a process is running, paused, or gone',
   child.kill('SIGKILL');
   await once(child, 'exit');
   expect(inspect()).toBeUndefined();
+});
+
+test.runIf(!isWindows)('ps tells how many bytes each process uses', async () => {
+  const gone = spawn(process.execPath, ['-e', '']);
+  await once(gone, 'exit');
+  const [none, own] = await memoryInPs([gone.pid!, process.pid].map((pid) => ({ pid, startedAt: '' })));
+  expect(none).toBe(0);
+  expect(own! / process.memoryUsage.rss()).toBeCloseTo(1, 0);
 });

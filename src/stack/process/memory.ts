@@ -1,0 +1,65 @@
+/**
+ * Keeps local processes from taking the machine's memory. Node and the JVM size their heaps by the machine, so they use
+ * more than in a container. That's why `mem_limit` counts only once all nodes together use a lot.
+ */
+import { appendFile, mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import * as v from 'valibot';
+import { readCache } from '../../machine/files/json-file.ts';
+import { kill, memoryOf, pause } from '../../machine/processes/processes.ts';
+import { type ProcessRecord, recordsFolder } from './records.ts';
+import { askWhereStuck } from './stuck.ts';
+
+const SHARED_BYTES = 2 ** 30;
+
+/** How often to measure, and how often once half of that is used, ms. */
+const EVERY_MS = { usually: 250, nearLimit: 25 };
+
+const LimitSchema = v.object({ bytes: v.optional(v.number()), isExceeded: v.boolean() });
+
+/** Call it before each start of a node. @param home the stack's folder @param bytes undefined for no limit */
+export async function writeMemoryLimit(
+  home: string,
+  service: string,
+  bytes: number | undefined,
+): Promise<void> {
+  await mkdir(recordsFolder(home), { recursive: true });
+  await writeFile(fileOf(home, service), JSON.stringify({ bytes, isExceeded: false }));
+}
+
+/** @returns the node's limit, if that's what killed its latest process */
+export async function readExceededBytes(home: string, service: string): Promise<number | undefined> {
+  const limit = await readCache(fileOf(home, service), LimitSchema);
+  return limit?.isExceeded ? limit.bytes : undefined;
+}
+
+/** @param running the nodes that are running right now */
+export async function enforceMemoryLimits(home: string, running: () => ProcessRecord[]): Promise<never> {
+  for (;;) {
+    const nodes = running();
+    const used = await memoryOf(nodes);
+    const total = used.reduce((sum, bytes) => sum + bytes, 0);
+    // A full or read-only disk must not stop the reaper.
+    if (total > SHARED_BYTES) await Promise.allSettled(nodes.map((node, n) => enforce(home, node, used[n]!)));
+    await sleep(total > SHARED_BYTES / 2 ? EVERY_MS.nearLimit : EVERY_MS.usually);
+  }
+}
+
+async function enforce(home: string, node: ProcessRecord, usedBytes: number): Promise<void> {
+  const file = fileOf(home, node.service);
+  const { bytes = Infinity } = (await readCache(file, LimitSchema)) ?? {};
+  if (usedBytes <= bytes) return;
+  try {
+    const trace = await askWhereStuck(home, node.service);
+    pause(node);
+    await appendFile(join(home, 'logs', `${node.service}.log`), ['', ...trace, ''].join('\n'));
+    await writeFile(file, JSON.stringify({ bytes, isExceeded: true }));
+  } finally {
+    kill(node);
+  }
+}
+
+function fileOf(home: string, service: string): string {
+  return join(recordsFolder(home), `memory-${service}.json`);
+}
