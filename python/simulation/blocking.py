@@ -16,6 +16,10 @@ from simulation.unsimulated import Guard
 
 # How long it takes to pass work to a thread and get its result back, in s.
 HANDOVER_S = 1e-4
+# How long a node can go without running its event loop, in s.
+MAX_BLOCKED_S = 10
+# After this much of that time, in s, its sleeps end without the simulation, so that the limit comes before a check's.
+RUNS_AHEAD_AFTER_S = 1
 
 
 class Job:
@@ -62,6 +66,10 @@ class BlockingCalls:
         self._guard = guard
         self._syncs = itertools.count(1)
         self.is_disk_failing = False
+        self.blocked_s = 0.0
+        """How long the main thread has slept since its event loop last ran."""
+        self.on_blocked: Callable[[], object] = lambda: None
+        """Called by a sleep that takes this beyond MAX_BLOCKED_S."""
         # The job whose code is running.
         self._job: Job | None = None
 
@@ -100,6 +108,13 @@ class BlockingCalls:
             if self._job.blocked_s > HANDOVER_S:
                 self._guard.notice("a thread that keeps running")
             self._job.blocked_s += seconds
+            return
+        is_ahead = self.blocked_s > RUNS_AHEAD_AFTER_S
+        self.blocked_s += seconds
+        if self.blocked_s > MAX_BLOCKED_S:
+            self.on_blocked()
+        if is_ahead:
+            self._clock.now += seconds
         else:
             self._channel.block(until=self._clock.now + seconds)
 

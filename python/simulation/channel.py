@@ -39,7 +39,7 @@ positive ones if the node opened them, and negative ones if it accepted them.
     ["exit", code]                               the process has ended; a negative code is the signal that ended it
     ["unsimulated", what, file, line, details]   the program used something that isn't simulated, and has ended; file
                                                  and line are null if it wasn't the learner's code. The details are
-                                                 optional: {"hasBlocked": true, "package": "httpx"}
+                                                 optional: {"hasBlocked": true, "runaway": "loop", "package": "httpx"}
     ["unsupported", what, file, line]            the same, but it would be simulated on a system that can fork
 """
 

@@ -74,6 +74,7 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
 
     def select(self, timeout: float | None) -> list[Any]:
         self.rounds += 1
+        self._blocking.blocked_s = 0
         self._busy_rounds = self._busy_rounds + 1 if timeout == 0 else 0
         self._clock.now += SPINNING_ROUND_S if self._busy_rounds > SPINNING_ROUNDS else ROUND_S
         now = self._clock.now

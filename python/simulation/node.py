@@ -27,13 +27,14 @@ from simulation.event_loop import VirtualEventLoop
 from simulation.functions import Functions
 from simulation.identity import number_objects
 from simulation.loading import find_shadowing, forget_modules, load_in_advance
+from simulation.memory import find_leak
 from simulation.other_loops import replace_loops
 from simulation.output import Output
 from simulation.packages import direct_package, package_of
 from simulation.sources import use_sources
 from simulation.unsimulated import Guard
 from simulation.values import NotCallable, read_floats
-from simulation.watchdog import MAX_CPU_S, Limits, OnStuck, Watchdog
+from simulation.watchdog import MAX_CPU_S, Limits, OnRunaway, Runaway, Watchdog
 
 if TYPE_CHECKING:
     from simulation.random_runs.player import Player
@@ -42,6 +43,8 @@ _end_process = os._exit
 _raise_real_signal = signal.raise_signal
 
 BLOCKS = "a call that blocks outside the simulation"
+TOO_SLOW = "a computation that takes seconds"
+TOO_LARGE = "more memory than a simulation has"
 SHADOWS = "a module with the same name as one that dsc needs"
 
 # How much CPU time one list of test cases can take, in s. The watchdog goes first, because it names the line.
@@ -60,7 +63,7 @@ class Node:
         self._guard = Guard()
         self._blocking = BlockingCalls(self._clock, self._channel, self._guard)
         self._entropy = Entropy()
-        self._output = Output(self._guard)
+        self._output = Output(self._guard, self._channel)
         self._shadowing: str | None = None
         self._modules: Sequence[str] = ()
         self._is_loading = False
@@ -103,12 +106,14 @@ class Node:
     def load(self, outbox: IO[bytes]) -> None:
         """Loads the modules for all nodes. Ends the process if each node has to do that itself."""
 
-        def give_up(_: object) -> NoReturn:
+        def give_up(*_: object) -> NoReturn:
             _end_process(0)
 
         watchdog = Watchdog(self._channel, outbox, give_up, give_up)
+        # Each node will wait for as long as it's allowed to.
+        watchdog.max_idle_checks //= 10
         watchdog.start()
-        self._guard.report = self._output.print = give_up
+        self._guard.report = self._output.receiver = give_up
         self._is_loading = True
         if not load_in_advance(self._modules, self._clock, self._entropy):
             give_up(None)
@@ -152,12 +157,13 @@ class Node:
         os.environ.clear()
         os.environ.update(env)
         sys.argv = [f"{main}.py", *args]
-        self._output.print = self._channel.print
+        self._output.receiver = self._channel.print
         if "DATA_DIR" in env:
             self._guard.own_paths.append(os.path.abspath(env["DATA_DIR"]))
 
     def _watch_node(self, outbox: IO[bytes]) -> None:
-        self._watch(outbox, self._report_endless, lambda *why: self._end("unsimulated", *why))
+        self._watch(outbox, self._report_runaway, lambda *why: self._end("unsimulated", *why))
+        self._blocking.on_blocked = lambda: self._report_runaway("blocks", sys._getframe())
         if self._shadowing:
             self._end("unsimulated", SHADOWS, self._shadowing, 1)
 
@@ -201,7 +207,7 @@ class Node:
         os.makedirs(os.environ["DATA_DIR"], exist_ok=True)
         self._guard.own_paths.append(os.environ["DATA_DIR"])
         functions = Functions(self._clock, self._entropy)
-        self._output.print = functions.print
+        self._output.receiver = functions.print
         self._skip_prompts(functions)
         player: Player | None = None
 
@@ -217,9 +223,9 @@ class Node:
             answer(**why)
             self._stop()
 
-        def report_endless(frame: FrameType | None) -> NoReturn:
+        def report_endless(kind: Runaway, frame: FrameType | None) -> NoReturn:
             if self._is_loading:
-                self._guard.notice("a module that never finishes loading")
+                give_up(unsimulated=self._describe_runaway(kind, frame))
             if player and frame:
                 functions.outcomes = [player.interrupt(frame)]
             give_up(endless=self._learners_place(frame))
@@ -232,7 +238,7 @@ class Node:
                 from simulation.random_runs.player import Player
 
                 host = Host(self._folder, self._clock, self._entropy, self._channel)
-                self._output.print = host.print
+                self._output.receiver = host.print
                 forget_modules(self._folder)
                 player = Player(host, adapter)
             functions.outcomes = [player.play(**run)]
@@ -248,7 +254,7 @@ class Node:
             if self._shadowing:
                 give_up(unsimulated=(SHADOWS, self._shadowing, 1))
             # A loop that lets time pass, like one with `time.sleep` or `asyncio.sleep(0)`, always ends its turn.
-            watchdog.limit(TEST_CASES_CPU_S, lambda _: self._guard.notice("a computation that takes seconds"))
+            watchdog.limit(TEST_CASES_CPU_S, lambda _: self._guard.notice(TOO_SLOW))
             self._channel.open(Alone())
             try:
                 if test_cases and "randomRun" in test_cases[0]:
@@ -280,12 +286,13 @@ class Node:
         builtins.input = lambda *_: skip("input()")
         sys.addaudithook(skip_pdb)
 
-    def _watch(self, outbox: IO[bytes], on_endless: OnStuck, leave: Callable[..., NoReturn]) -> Limits:
+    def _watch(self, outbox: IO[bytes], on_endless: OnRunaway, leave: Callable[..., NoReturn]) -> Limits:
         """Starts the watchdog and the guard.
 
         Args:
-            leave: Called with what isn't simulated, and the file and line that use it. Details can follow:
-                `hasBlocked` if it took the watchdog to find that out, and `package` if it happened inside one.
+            on_endless: Called for a turn that keeps computing, or taking memory.
+            leave: Called with what isn't simulated, and the file and line that use it. The details in
+                `channel` can follow.
         """
 
         def report(what: str, **details: object) -> NoReturn:
@@ -293,16 +300,28 @@ class Node:
                 details["package"] = package
             leave(what, *self._learners_place(sys._getframe()), *([details] if details else []))
 
-        def on_busy(frame: FrameType | None) -> None:
-            # A real thread wouldn't hold up the others.
-            report("a thread that keeps running") if self._blocking.is_in_thread else on_endless(frame)
+        def on_runaway(kind: Runaway, frame: FrameType | None) -> None:
+            # A real thread wouldn't hold up the others, and it could end the main thread's wait.
+            if kind == "blocks" and self._blocking.is_in_thread:
+                report(BLOCKS, hasBlocked=True)
+            if kind == "blocks":
+                report(BLOCKS, runaway=kind)
+            if self._blocking.is_in_thread:
+                report("a thread that keeps running")
+            on_endless(kind, frame)
 
-        watchdog = self._start_watchdog(outbox, on_busy, lambda _: report(BLOCKS, hasBlocked=True))
+        def on_large() -> None:
+            if leak := find_leak(self._is_learners):
+                leave(TOO_LARGE, self._within_folder(leak[0]), leak[1], {"runaway": "memory"})
+
+        watchdog = self._start_watchdog(outbox, on_runaway, on_large)
         self._guard.report = report
         return watchdog
 
-    def _start_watchdog(self, outbox: IO[bytes], on_busy: OnStuck, on_blocked: OnStuck) -> Limits:
-        watchdog = Watchdog(self._channel, outbox, on_busy, on_blocked)
+    def _start_watchdog(
+        self, outbox: IO[bytes], on_runaway: OnRunaway, on_large: Callable[[], object]
+    ) -> Limits:
+        watchdog = Watchdog(self._channel, outbox, on_runaway, on_large)
         watchdog.start()
         return watchdog
 
@@ -333,20 +352,25 @@ class Node:
     def _stop(self) -> NoReturn:
         _end_process(0)
 
-    def _report_endless(self, frame: FrameType | None) -> NoReturn:
-        frames = [each for each in traceback.extract_stack(frame) if self._is_learners(each.filename)]
-        lines = ["Traceback (most recent call last):\n", *traceback.format_list(frames)]
-        print(*lines, "EndlessLoop: this kept running without waiting for anything", sep="")
-        self._exit(1)
+    def _report_runaway(self, kind: Runaway, frame: FrameType | None) -> NoReturn:
+        self._end("unsimulated", *self._describe_runaway(kind, frame))
+
+    def _describe_runaway(self, kind: Runaway, frame: FrameType | None) -> tuple[Any, ...]:
+        """The arguments of the action "unsimulated". A large package can take seconds to load, which isn't a bug."""
+        details = {"hasBlocked": True} if self._running_package(frame) else {"runaway": kind}
+        return TOO_SLOW, *self._learners_place(frame), details
 
     def _learners_place(self, frame: FrameType | None) -> tuple[str, int] | tuple[None, None]:
         """The innermost line of the learner's code that led to this frame."""
         while frame is not None:
             file = frame.f_code.co_filename
             if self._is_learners(file):
-                return file.removeprefix(self._folder + os.sep).replace(os.sep, "/"), frame.f_lineno
+                return self._within_folder(file), frame.f_lineno
             frame = frame.f_back
         return None, None
+
+    def _within_folder(self, file: str) -> str:
+        return file.removeprefix(self._folder + os.sep).replace(os.sep, "/")
 
     def _running_package(self, frame: FrameType | None) -> str | None:
         """The learner's package that led to this frame, unless their own code is nearer to it."""

@@ -8,20 +8,32 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
+from simulation.channel import Channel
 from simulation.unsimulated import OTHER_FILE, Guard
 
 STANDARD_STREAMS = (1, 2, "/dev/stdout", "/dev/stderr")
 # A file that's overwritten might hold a node's state, unless its name ends like this.
 DEBUG_ENDINGS = (".log", ".out", "debug.txt", "log.txt")
+# How many characters of one turn's output are kept. With more, a loop that prints would use up the memory.
+MAX_AT_ONCE = 1_000_000
 
 
 class Output:
     """Collects stdout, stderr, and debug files. The streams never change, because loggers hold on to them."""
 
-    def __init__(self, guard: Guard) -> None:
-        self.print: Callable[[str], object] = lambda _: None
+    def __init__(self, guard: Guard, channel: Channel) -> None:
+        self.receiver: Callable[[str], object] = lambda _: None
         """Gets all text."""
         self._guard = guard
+        self._channel = channel
+        self._turn = self._printed = 0
+
+    def print(self, text: str) -> None:
+        if self._turn != self._channel.turns:
+            self._turn, self._printed = self._channel.turns, 0
+        if self._printed <= MAX_AT_ONCE:
+            self._printed += len(text)
+            self.receiver(text if self._printed <= MAX_AT_ONCE else f"{text}\n")
 
     def install(self) -> None:
         real_open, real_write = io.open, os.write

@@ -1,4 +1,4 @@
-"""Ends a node that never finishes its turn. The simulation is paused until then."""
+"""Ends a node that never finishes its turn, or keeps taking memory. The simulation is paused until then."""
 
 import os
 import signal
@@ -7,9 +7,11 @@ import time
 import traceback
 from collections.abc import Callable
 from types import FrameType
-from typing import IO, Protocol
+from typing import IO, Literal, Protocol
 
+from simulation.blocking import MAX_BLOCKED_S
 from simulation.channel import Channel
+from simulation.memory import MAX_MB, MB, used_mb
 
 if sys.platform != "win32":
     import resource
@@ -19,19 +21,23 @@ _cpu_time = time.process_time
 _write, _end_process = os.write, os._exit
 
 # Time between two checks of the node, in s.
-EVERY_S = 0.25
+EVERY_S = 0.1
 # How much CPU time a turn can take, in s.
 MAX_CPU_S = 3
 # While a library computes, Python can't run this watchdog. In that case, the system ends the
 # process after this much CPU time, in s.
 LAST_CPU_S = 6
+# For the same reason, Linux refuses memory beyond this, in MB. Python then raises a MemoryError.
+LAST_MB = 768
 # A turn is blocked if this many checks in a row find that it hasn't computed. Counting checks is safer than
 # measuring time: a process that's suspended, or waiting for a busy CPU, doesn't get to make any.
-MAX_IDLE_CHECKS = 40
+MAX_IDLE_CHECKS = round(MAX_BLOCKED_S / EVERY_S)
 # Less CPU time than this between two checks, in s, is the watchdog's own.
 IDLE_CPU_S = 0.002
 
+Runaway = Literal["loop", "blocks", "memory"]
 OnStuck = Callable[[FrameType | None], object]
+OnRunaway = Callable[[Runaway, FrameType | None], object]
 
 
 class Limits(Protocol):
@@ -45,27 +51,35 @@ class Limits(Protocol):
 class Watchdog:
     """Checks on the running node now and then, without slowing it down."""
 
-    def __init__(self, channel: Channel, outbox: IO[bytes], on_endless: OnStuck, on_blocked: OnStuck) -> None:
+    def __init__(
+        self, channel: Channel, outbox: IO[bytes], on_runaway: OnRunaway, on_large: Callable[[], object]
+    ) -> None:
         """
         Args:
             outbox: The pipe to dsc. It gets spaces during a long turn, because dsc can't stop while it's reading.
-            on_endless: Called with the frame that never stops computing.
-            on_blocked: Called with the frame that's waiting for something outside the simulation.
+            on_runaway: Called with the frame that keeps a turn from ending.
+            on_large: Called at each check, once many turns together have taken too much memory.
         """
         self._channel = channel
         self._outbox = outbox.fileno()
-        self._on_endless = on_endless
-        self._on_blocked = on_blocked
+        self._on_runaway = on_runaway
+        self._on_large = on_large
+        self._first_mb = used_mb()
+        self._is_looking = False
         # The current turn, and the CPU time when the watchdog first and last saw it.
         self._turn = -1
         self._first_cpu_s = self._last_cpu_s = 0.0
         self._idle_checks = 0
-        # The calls that were running at the last check, once a turn has taken suspiciously long.
+        self.max_idle_checks = MAX_IDLE_CHECKS
+        # The calls that were running at the last check, innermost first.
         self._calls: list[FrameType] = []
         # The CPU time at which the current work must be done, and what to call if it isn't.
         self._limit: tuple[float, OnStuck] | None = None
 
     def start(self) -> None:
+        if sys.platform == "linux":
+            _, hard = resource.getrlimit(resource.RLIMIT_DATA)
+            resource.setrlimit(resource.RLIMIT_DATA, (LAST_MB * MB if hard < 0 else hard, hard))
         signal.signal(signal.SIGALRM, self._look)
         signal.setitimer(signal.ITIMER_REAL, EVERY_S, EVERY_S)
 
@@ -84,27 +98,51 @@ class Watchdog:
         self._limit = None
 
     def _look(self, _: int, frame: FrameType | None) -> None:
+        # The next check can come before this one has ended.
+        if self._is_looking:
+            return
+        self._is_looking = True
+        try:
+            self._check(frame)
+        finally:
+            self._is_looking = False
+
+    def _check(self, frame: FrameType | None) -> None:
         cpu_s = _cpu_time()
         _, hard = resource.getrlimit(resource.RLIMIT_CPU)
         resource.setrlimit(resource.RLIMIT_CPU, (int(cpu_s) + LAST_CPU_S, hard))
-        if not self._channel.is_listening:
-            try:
-                _write(self._outbox, b" ")
-            except OSError:
-                _end_process(0)
         if self._channel.is_listening or self._channel.turns != self._turn:
             self._turn, self._first_cpu_s, self._idle_checks = self._channel.turns, cpu_s, 0
             self._calls = []
         else:
             self._idle_checks = self._idle_checks + 1 if cpu_s - self._last_cpu_s < IDLE_CPU_S else 0
-            calls = [call for call, _ in traceback.walk_stack(frame)]
-            if cpu_s - self._first_cpu_s > MAX_CPU_S:
-                # The innermost call can be a helper that the loop uses.
-                self._on_endless(next((call for call in calls if call in self._calls), frame))
-            elif self._idle_checks >= MAX_IDLE_CHECKS:
-                self._on_blocked(frame)
-            elif cpu_s - self._first_cpu_s > MAX_CPU_S / 2:
-                self._calls = calls
+            self._check_turn(cpu_s - self._first_cpu_s, frame)
         self._last_cpu_s = cpu_s
+        if not self._channel.is_listening:
+            try:
+                _write(self._outbox, b" ")
+            except OSError:
+                _end_process(0)
+            # Within a long turn, tracing would only slow down the next check, which names the loop.
+            if self._is_large() and not self._calls:
+                self._on_large()
         if self._limit and cpu_s > self._limit[0]:
             self._limit[1](frame)
+
+    def _check_turn(self, used_s: float, frame: FrameType | None) -> None:
+        """Checks a turn that was already running at the last check."""
+        calls = [call for call, _ in traceback.walk_stack(frame)]
+        # The innermost call can be a helper that a loop uses.
+        lasting = next((call for call in calls if call in self._calls), None)
+        self._calls = calls
+        # If only the event loop has lasted, many callbacks share the turn.
+        is_shared = lasting is not None and lasting.f_globals.get("__package__") == "asyncio"
+        if used_s > MAX_CPU_S:
+            self._on_runaway("loop", frame if is_shared else lasting)
+        elif self._idle_checks >= self.max_idle_checks:
+            self._on_runaway("blocks", frame)
+        elif lasting and self._is_large():
+            self._on_large() if is_shared else self._on_runaway("memory", lasting)
+
+    def _is_large(self) -> bool:
+        return used_mb() - self._first_mb > MAX_MB

@@ -101,11 +101,15 @@ class End(unittest.TestCase):
 
     def test_comes_to_endless_loops(self) -> None:
         code = "def forever():\n    while True: len('x')\n\nforever()"
-        ended, output = outcome(code)
-        self.assertEqual(ended, ["exit", 1])
-        self.assertRegex(
-            output, r"^Traceback.*\n(.*\n)*  File \"/.*main.py\", line 2, in forever\n.*\nEndlessLoop: "
-        )
+        self.assertEqual(outcome(code)[0][2:], ["main.py", 2, {"runaway": "loop"}])
+
+    def test_comes_to_loops_that_sleep(self) -> None:
+        code = "import time\nwhile True: time.sleep(0.3)"
+        self.assertEqual(outcome(code)[0][2:], ["main.py", 2, {"runaway": "blocks"}])
+
+    def test_comes_to_loops_that_take_memory(self) -> None:
+        code = "kept = []\nwhile True: kept.append([0] * 100)"
+        self.assertEqual(outcome(code)[0][2:], ["main.py", 2, {"runaway": "memory"}])
 
 
 class Unsimulated(unittest.TestCase):

@@ -73,4 +73,11 @@ export { EPOCH } from './world/clock.ts';
 export { SimulatedProcess } from './world/process.ts';
 export { type CompiledProgram, PARAMETERS, type Surroundings } from './world/program-process.ts';
 export type { Scheduled } from './world/scheduler.ts';
-export { type LeavingDetails, LeftSimulation, type Place, type Unsimulated, World } from './world/world.ts';
+export {
+  type LeavingDetails,
+  LeftSimulation,
+  type Place,
+  type Runaway,
+  type Unsimulated,
+  World,
+} from './world/world.ts';

@@ -379,10 +379,7 @@ export interface VirtualFaults {
 }
 
 /** What a check context can do only in virtual time. */
-export interface Simulation extends Pick<CheckContext, 'leavesOut' | 'afterMessages'>, VirtualFaults {
-  /** The first node that has run into an endless loop, if any. */
-  stuckNode(): string | undefined;
-}
+export type Simulation = Pick<CheckContext, 'leavesOut' | 'afterMessages'> & VirtualFaults;
 
 /** What every kind of check has: the property that it tests, and help for when it fails. */
 export interface CheckInfo {

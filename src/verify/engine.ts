@@ -20,7 +20,7 @@ export interface Target extends AnyCode {
   track: Track;
 }
 
-export interface Plan extends VerifyRequest {
+export interface Plan extends VerifyRequest, Pick<RunOptions, 'afterRunaway'> {
   target: Target;
   functions: readonly FunctionCheck[];
   /** Decides all random choices of the run. */

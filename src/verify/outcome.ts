@@ -61,8 +61,13 @@ export interface NotStarted extends Mismatch {
   evidence: string[];
 }
 
+interface MayRunAway {
+  /** Set if the code never stopped computing, waiting, or taking memory. */
+  hasRunAway?: true;
+}
+
 /** A function gave a wrong result when dsc called it directly. */
-export interface WrongFunction extends Mismatch {
+export interface WrongFunction extends Mismatch, MayRunAway {
   kind: 'wrong-function';
   /** What `expected` and `seen` are about: `Wrong result from majorityIndex([3, 1, 2])`. */
   title: string;
@@ -77,7 +82,7 @@ export interface WrongFunction extends Mismatch {
 }
 
 /** Running nodes broke the check's property. */
-export interface BrokenProperty extends Mismatch {
+export interface BrokenProperty extends Mismatch, MayRunAway {
   kind: 'broken';
   evidence: string[];
   /** Operations that contradict each other, for `drawHistory`. Empty unless the check is about linearizability. */
@@ -249,6 +254,10 @@ export function verdictOf(outcome: Outcome): Verdict | undefined {
 
 export function isFailure(outcome: Outcome): outcome is Failure {
   return statusOf(outcome) === 'fail';
+}
+
+export function hasRunAway(outcome: Outcome): boolean {
+  return 'hasRunAway' in outcome;
 }
 
 /** Whether the check was judged, and didn't pass. */

@@ -10,7 +10,7 @@ import type { NoteEvent } from '../systems/events.ts';
 import type { Check, CheckInfo, Invariant, Simulation, Stage } from './check.ts';
 import type { TimeoutScale } from './context/timeout-scale.ts';
 import type { BrokenProperty, Outcome, ToBuild, ToWrite } from './outcome.ts';
-import { blameOf, causeOf, NOT_REACHED, withoutEvidence } from './outcome.ts';
+import { blameOf, causeOf, hasRunAway, NOT_REACHED, withoutEvidence } from './outcome.ts';
 import { findEmptyMethod } from './report/empty-method.ts';
 import { helpWith } from './report/help.ts';
 import { locateError, locateStub } from './report/locate-error.ts';
@@ -49,6 +49,8 @@ export interface RunOptions extends NodeCode {
   seed: number;
   /** Continue after the first check that doesn't pass. */
   all: boolean;
+  /** What `all` does once the code has run away. Each further check could take seconds. Default: it stops. */
+  afterRunaway?: 'stop' | 'continue';
   /** For live nodes: whether the same code has passed these checks in virtual time. */
   hasPassedInVirtualTime?: boolean;
   onEvent: (event: VerifyEvent) => void;
@@ -213,7 +215,7 @@ async function asLeftover(traced: TracedError, options: RunOptions): Promise<Out
   return { ...failure, invariant, error: await locateError(traced, options) };
 }
 
-function endsRun({ id, outcome }: CheckResult, { checks, all }: RunOptions): boolean {
+function endsRun({ id, outcome }: CheckResult, { checks, all, afterRunaway }: RunOptions): boolean {
   const position = checks.findIndex((check) => check.id === id);
   const cause = causeOf(outcome);
   switch (cause.kind) {
@@ -230,6 +232,6 @@ function endsRun({ id, outcome }: CheckResult, { checks, all }: RunOptions): boo
       return !all || cause.cause === 'machine';
     case 'wrong-function':
     case 'broken':
-      return !all;
+      return !all || (hasRunAway(cause) && afterRunaway !== 'continue');
   }
 }

@@ -46,6 +46,7 @@ export function judgeFunctions(
     checks: [],
     seed,
     all: true,
+    afterRunaway: 'continue',
     onEvent: () => {},
     signal,
     workers,

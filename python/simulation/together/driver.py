@@ -35,16 +35,14 @@ from simulation.dataclass_speed import speed_up_definitions
 from simulation.event_loop import VirtualEventLoop
 from simulation.functions import Chances
 from simulation.loading import load_packages
-from simulation.node import TEST_CASES_CPU_S, Node
+from simulation.node import TEST_CASES_CPU_S, TOO_SLOW, Node
 from simulation.together.process import Process, Processes
 from simulation.together.rewriting import CHECK, RUN, compile_module
 from simulation.together.stepping import SteppedLoop, Turns, run_in_steps
 from simulation.together.supervisor import Supervisor
 from simulation.unsimulated import CHANGES
-from simulation.watchdog import OnStuck
+from simulation.watchdog import OnRunaway
 
-# How many characters a process can print during one request. The rest is dropped.
-MAX_OUTPUT = 1_000_000
 # Garbage is collected between worlds, and whenever there are this many new objects.
 MAX_NEW_OBJECTS = 500_000
 
@@ -134,8 +132,7 @@ class SharedNode(Node):
     def __init__(self, processes: Processes, supervisor: Supervisor) -> None:
         self._processes, self._supervisor = processes, supervisor
         self._turns: Turns | None = None
-        self._on_busy: OnStuck = lambda _: None
-        self._room = MAX_OUTPUT
+        self._on_runaway: OnRunaway = lambda *_: None
         processes.replace_signals()
         super().__init__()
         self._chances = Chances()
@@ -149,13 +146,11 @@ class SharedNode(Node):
 
     def become(self, process: Process) -> None:
         self._processes.switch(process, self._is_learners)
-        self._room = MAX_OUTPUT
 
     def start_node(self, main: str, **start: Any) -> Respond:
         """Returns a function that takes a turn. The arguments are those of `run`."""
         turns = self._turns = Turns(self.leave)
         self._begin(main, **start)
-        self._limit_output()
         self._channel.open(turns)
         self._channel.is_listening = True
         program: Any = None
@@ -163,7 +158,7 @@ class SharedNode(Node):
         def resume() -> None:
             nonlocal program
             self._channel.is_listening = False
-            self._supervisor.limit(TEST_CASES_CPU_S, lambda _: self.leave("a computation that takes seconds"))
+            self._supervisor.limit(TEST_CASES_CPU_S, lambda _: self.leave(TOO_SLOW))
             with contextlib.suppress(Ended):
                 if program:
                     events, turns.events = turns.events, []
@@ -185,7 +180,6 @@ class SharedNode(Node):
         """Returns a function that takes a line of `perform`'s inbox."""
         outbox = io.BytesIO()
         take = self._prepare_calls(outbox, epoch)
-        self._limit_output()
 
         def respond(message: Any) -> str:
             outbox.seek(outbox.truncate(0))
@@ -206,7 +200,7 @@ class SharedNode(Node):
             if self._learners_place(frame)[0]:
                 raise Ended
         elif not self._channel.is_listening:
-            self._supervisor.look(self._channel, self._on_busy, frame, self._learners_place(frame))
+            self._supervisor.look(self._channel, self._on_runaway, frame, self._learners_place(frame))
 
     def leave(self, what: str) -> NoReturn:
         """Ends a program for something that only a process of its own could do."""
@@ -245,13 +239,11 @@ class SharedNode(Node):
         super()._load_for_functions()
         self._processes.check_alive()
 
-    def _start_watchdog(self, outbox: IO[bytes], on_busy: OnStuck, on_blocked: OnStuck) -> Supervisor:
-        self._on_busy = on_busy
+    def _start_watchdog(
+        self, outbox: IO[bytes], on_runaway: OnRunaway, on_large: Callable[[], object]
+    ) -> Supervisor:
+        self._on_runaway = on_runaway
         return self._supervisor
-
-    def _report_endless(self, frame: FrameType | None) -> NoReturn:
-        self._room = MAX_OUTPUT
-        super()._report_endless(frame)
 
     def _end(self, *action: Any) -> NoReturn:
         self._processes.check_alive()
@@ -260,18 +252,6 @@ class SharedNode(Node):
     def _stop(self) -> NoReturn:
         self._processes.current.kill()
         raise Ended
-
-    def _limit_output(self) -> None:
-        print_all = self._output.print
-
-        def print_some(text: str) -> None:
-            if self._room > 0:
-                print_all(text[: self._room])
-                self._room -= len(text)
-                if self._room <= 0:
-                    print_all("\n(dsc left out some output here, because there was too much.)\n")
-
-        self._output.print = print_some
 
     def _change_folder(self, path: Any) -> None:
         if os.path.abspath(path) != self._folder:

@@ -4,7 +4,8 @@ from time import process_time
 from types import FrameType
 
 from simulation.channel import Channel
-from simulation.watchdog import MAX_CPU_S, OnStuck
+from simulation.memory import MAX_MB, used_mb
+from simulation.watchdog import MAX_CPU_S, OnRunaway, OnStuck
 
 # A slow laptop's Python counts this far in LAPTOP_S. A slower machine gets up to MAX_SLOWNESS times as much time.
 COUNT, LAPTOP_S, MAX_SLOWNESS = 500_000, 0.03, 20
@@ -16,7 +17,7 @@ class Supervisor:
     """Something has to call `look` every EVERY_S, or more often, with the frame that's running."""
 
     def __init__(self) -> None:
-        self._last_s = self._turn_s = 0.0
+        self._last_s = self._turn_s = self._first_mb = 0.0
         self.suspects: set[object] = set()
         """The places where this program has been stuck."""
         self.begin()
@@ -35,7 +36,7 @@ class Supervisor:
     def lift_limit(self) -> None:
         self._limit = None
 
-    def look(self, channel: Channel, on_endless: OnStuck, frame: FrameType | None, place: object) -> None:
+    def look(self, channel: Channel, on_runaway: OnRunaway, frame: FrameType | None, place: object) -> None:
         """`place` is the line of the learner's code that led to the frame."""
         is_first = self._turn < 0
         passed_s = 0 if is_first else process_time() - self._last_s
@@ -45,7 +46,11 @@ class Supervisor:
         limit_s = MAX_CPU_S * (SHARE_OF_SUSPECTS if place in self.suspects else 1)
         if self._exceeds(self._turn_s, limit_s):
             self.suspects.add(place)
-            on_endless(frame)
+            on_runaway("loop", frame)
+        if is_first:
+            self._first_mb = used_mb()
+        elif used_mb() - self._first_mb > MAX_MB:
+            on_runaway("memory", frame)
         if self._limit and self._exceeds(self._total_s, self._limit[0]):
             self._limit[1](frame)
         self._last_s = process_time()

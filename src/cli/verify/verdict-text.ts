@@ -1,7 +1,7 @@
 import { replayAddress } from '../../book/server/served-book.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Inconclusive, Outcome, ToWrite } from '../../verify/outcome.ts';
-import { blameOf, causeOf, isFailure, statusOf, verdictOf } from '../../verify/outcome.ts';
+import { blameOf, causeOf, hasRunAway, isFailure, statusOf, verdictOf } from '../../verify/outcome.ts';
 import {
   countWords,
   inconclusiveWords,
@@ -211,16 +211,18 @@ function endOfChecklist(result: VerifyResult, { paint, width }: SummaryOptions):
   }
   const later = checkStatuses.filter((checkStatus) => checkStatus === 'not-reached').length;
   if (!first || standsAlone(first) || later === 0) return [''];
-  // Problems with the environment, and nodes that don't start, can end even a run with --all.
+  // Problems with the environment, nodes that don't start, and code that runs away can end even a run with --all.
   const couldGoOn = !result.results.some(
-    ({ outcome }) => verdictOf(outcome) === 'environment' || causeOf(outcome).kind === 'not-started',
+    ({ outcome }) =>
+      verdictOf(outcome) === 'environment' || causeOf(outcome).kind === 'not-started' || hasRunAway(outcome),
   );
   const more = `${later} more will run once this check passes${couldGoOn ? ' (or now, with --all)' : ''}`;
   return [paint.dim(paragraph('  · ', more, width)), ''];
 }
 
 function stageAgainRow(check: CheckResult, result: VerifyResult, options: SummaryOptions): string {
-  const replay = options.run && check.outcome.kind === 'broken' ? options.paint.dim(' (or dsc replay)') : '';
+  const hasReplay = options.run && check.outcome.kind === 'broken' && !isWithoutRun(check);
+  const replay = hasReplay ? options.paint.dim(' (or dsc replay)') : '';
   return row('Again', sameRun(check, result, options) + replay, options);
 }
 
@@ -275,9 +277,13 @@ function debugRow({ id }: CheckResult, { session, seed }: VerifyResult, options:
   return [row('Debug', commandLine('verify', { ...typed, check: [id], debug: true }), options)];
 }
 
+function isWithoutRun({ outcome }: CheckResult): boolean {
+  return outcome.kind === 'broken' && outcome.timeline.participants.length === 0;
+}
+
 function replayRows(check: CheckResult, options: SummaryOptions): string[] {
   const { run, book, paint } = options;
-  if (!run) return [];
+  if (!run || isWithoutRun(check)) return [];
   const replay = row('Replay', `dsc replay ${paint.dim('(step by step)')}`, options);
   return book ? [replay, row('', replayAddress(book, run, check), options)] : [replay];
 }

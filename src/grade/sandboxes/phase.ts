@@ -143,7 +143,16 @@ async function judgeSuite(
   const engine = new Engine(phase === 'live' ? undefined : new Workers(THREADS));
   const verified = await engine
     .verify(
-      { target, functions, checks, seed, phases: phase, whole: false, all: !isWholeSystem },
+      {
+        target,
+        functions,
+        checks,
+        seed,
+        phases: phase,
+        whole: false,
+        all: !isWholeSystem,
+        afterRunaway: 'continue',
+      },
       { signal: new AbortController().signal, withNodes: (judge) => onLiveNodes(target, sandbox, judge) },
     )
     .finally(() => engine.close());

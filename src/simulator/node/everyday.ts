@@ -12,7 +12,7 @@ import { FLAGS } from '../world/open-file.ts';
 import { notSimulated, type ProgramProcess } from '../world/program-process.ts';
 import { membersOf } from './boundary.ts';
 
-type Node = ProgramProcess & { folder: string };
+type Node = ProgramProcess & { folder: string; block(what: string): never };
 type Operation<Result = unknown> = (...args: unknown[]) => Result;
 type Operations = Record<string, Operation>;
 
@@ -67,13 +67,26 @@ export function processOf(node: Node, common: Record<string, unknown>, moduleOf:
 /** How many characters a node can print. They're all kept in memory. */
 const MAX_OUTPUT = 200_000_000;
 
+/** How many characters of one event's output are kept. With more, a loop that prints would use up the memory. */
+const MAX_OUTPUT_AT_ONCE = 1_000_000;
+
+/** How long a call can block a node, virtual ms. */
+const MAX_BLOCKED_MS = 10_000;
+
 /** A stream into the node's log. Each write is a line of its own, so that it can't damage a trace line. */
 function outputOf(node: Node): Writable {
   let printed = 0;
-  const write = (data: string | Uint8Array, ...rest: unknown[]) => {
+  let latest = { event: -1, printedBefore: 0 };
+  const keep = (data: string | Uint8Array) => {
+    if (latest.event !== node.scheduler.count)
+      latest = { event: node.scheduler.count, printedBefore: printed };
+    if (printed - latest.printedBefore > MAX_OUTPUT_AT_ONCE) return;
     printed += data.length;
     if (printed > MAX_OUTPUT) node.leave('more output than a simulation can handle');
     node.print(typeof data === 'string' ? data : Buffer.from(data).toString());
+  };
+  const write = (data: string | Uint8Array, ...rest: unknown[]) => {
+    keep(data);
     const done = rest.at(-1);
     if (typeof done === 'function') process.nextTick(done);
     return true;
@@ -162,7 +175,7 @@ export function performanceOf({ now, timeOrigin }: Performance): object {
 export function atomicsOf(node: Node): object {
   const wait = (array: Int32Array, index: number, value: number, ms = Number.POSITIVE_INFINITY) => {
     if (Atomics.wait(array, index, value, 0) === 'not-equal') return 'not-equal';
-    if (!Number.isFinite(ms)) node.leave('Atomics.wait without a timeout');
+    if (!(ms <= MAX_BLOCKED_MS)) node.block('Atomics.wait');
     node.scheduler.now += Math.max(0, ms);
     return 'timed-out';
   };

@@ -127,6 +127,19 @@ export class NodeProcess extends ProgramProcess {
     return super.leave(what);
   }
 
+  /** Ends the run, because the program blocks for longer than any node may. */
+  block(what: string): never {
+    const cause = this.#causeOf(currentPlaces());
+    this.world.unsimulated ??= {
+      node: this.name,
+      what,
+      ...cause,
+      runaway: 'blocks',
+      printed: this.lastLines,
+    };
+    return this.leave(what);
+  }
+
   /** The learner's innermost line, and the package that's running inside of it, if any. @param calls innermost first */
   #causeOf(calls: readonly Place[]): Pick<Unsimulated, 'place' | 'package'> {
     const place = calls.find(({ file }) => !packageOf(file));

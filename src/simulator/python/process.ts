@@ -156,7 +156,9 @@ export class PythonProcess extends SimulatedProcess implements SimulatedNode {
 
   #leave(why: Omit<Unsimulated, 'node'>, file: string | null, line: number | null): void {
     this.#hasExited = true;
-    this.#world.unsimulated ??= { node: this.name, ...why, ...(file && line && { place: { file, line } }) };
+    const place = file && line && { place: { file, line } };
+    const printed = why.runaway && { printed: this.lastLines };
+    this.#world.unsimulated ??= { node: this.name, ...why, ...place, ...printed };
     this.end(null, 'SIGKILL');
   }
 

@@ -1,5 +1,8 @@
 import type { Owner, Scheduled, Scheduler } from './scheduler.ts';
 
+/** How many of its last lines are shown if a program runs away. */
+const LAST_LINES = 4;
+
 /** How a process ended. A killed process has a signal but no exit code. */
 export interface Exit {
   exitCode: number | null;
@@ -92,6 +95,10 @@ export class SimulatedProcess implements Owner {
       this.output.push(line);
       this.printedAt.push(this.scheduler.now);
     }
+  }
+
+  get lastLines(): string[] {
+    return this.output.slice(-LAST_LINES);
   }
 
   /** Handles an error that its program didn't catch. */

@@ -16,7 +16,7 @@ export interface Owner {
   readonly name: string;
   readonly isAlive: boolean;
   readonly isPaused: boolean;
-  /** When it's done computing, virtual ms. Its next events have to wait until then, even if that's never. */
+  /** When it's done computing, virtual ms. Its next events have to wait until then. */
   busyUntil: number;
   /** How long each of its events keeps it busy, ms. */
   readonly eventMs: number;
@@ -122,7 +122,7 @@ export class Scheduler {
       const event = this.#heap[0];
       if (event === undefined || event.at > until) return undefined;
       const { owner, run } = event;
-      const isDropped = !run || owner?.isAlive === false || owner?.busyUntil === Number.POSITIVE_INFINITY;
+      const isDropped = !run || owner?.isAlive === false;
       const isLate = owner !== undefined && owner.busyUntil > event.at;
       if (!isDropped && !owner?.isPaused && !isLate) return event;
       this.#pop();

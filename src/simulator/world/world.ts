@@ -10,6 +10,9 @@ export interface Place {
   line: number;
 }
 
+/** The ways in which code can run away: it never stops computing, waiting, or taking memory. */
+export type Runaway = 'loop' | 'blocks' | 'memory';
+
 /** Something that a program did outside the simulation. */
 export interface Unsimulated {
   node: string;
@@ -21,13 +24,17 @@ export interface Unsimulated {
   isPlatformLimit?: true;
   /** Set if it took seconds of real waiting to find this out. */
   hasBlocked?: true;
+  /** Set if it's a bug on live nodes, too, so that they needn't be asked. */
+  runaway?: Runaway;
+  /** The last lines that a program printed before it ran away. */
+  printed?: string[];
   place?: Place;
   /** Set if it happened inside a package: the one that the learner knows, rather than one that it depends on. */
   package?: string;
 }
 
 /** What Python reports about that, besides what it was and where. */
-export type LeavingDetails = Pick<Unsimulated, 'hasBlocked' | 'package'>;
+export type LeavingDetails = Pick<Unsimulated, 'hasBlocked' | 'runaway' | 'package'>;
 
 /** A program did something that isn't simulated, so it can only be judged on live nodes. */
 export class LeftSimulation extends Error {
@@ -55,11 +62,6 @@ export class World {
   unsimulated: Unsimulated | undefined;
   /** The run is given up once its `work` is above this. */
   maxWork = Infinity;
-  /**
-   * Events during which a node got stuck in an earlier run, by event number. When this run reaches such an
-   * event, its value becomes the node's name, and the node does nothing more.
-   */
-  readonly endless = new Map<number, string | undefined>();
 
   readonly #starts = new Map<string, number>();
 

@@ -72,6 +72,7 @@ export async function judgeFunctionJob(
       // Only a failure needs the parsers, which take a moment to load.
       const { diagnose } = await import('./explaining/diagnose.ts');
       const explained = await diagnose(check, found, { ...judging, functions, libraryWith }, setup);
+      if (found.outcome.calls.some(({ endless }) => endless)) explained.outcome.hasRunAway = true;
       return judged({
         ...explained,
         prints: explained.prints ?? (shortest && { ...shortest, origin: 'for another input' }),

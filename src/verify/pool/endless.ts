@@ -1,9 +1,9 @@
-import { type Debugger, type Profiler, type Runtime, Session } from 'node:inspector';
+import { type Debugger, type HeapProfiler, type Profiler, type Runtime, Session } from 'node:inspector';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Worker } from 'node:worker_threads';
 import type { Place, Program } from '../../simulator/index.ts';
 import { placeIn } from '../../simulator/node/stack-traces.ts';
-import { PRINTED_LINES } from './jobs.ts';
+import { type Hang, RUNNING_NODE } from './jobs.ts';
 
 /** How long to look for the place, ms. Some threads in a loop don't even respond to the inspector. */
 const FOUND_WITHIN_MS = 10_000;
@@ -13,13 +13,17 @@ const REMIND_EVERY_MS = 100;
 /** How long to wait for the debugger to pause a thread, in ms. A thread that runs only microtasks never pauses. */
 const HALTS_WITHIN_MS = 3_000;
 
-/** A call that hasn't returned after this many ms has the loop. */
-const RETURNS_WITHIN_MS = 500;
+/** A call that hasn't returned after this many ms has the loop. Meanwhile, the loop can take more memory. */
+const RETURNS_WITHIN_MS = 150;
+const RESPONDS_WITHIN_MS = 1_000;
 const MAX_STEPS = 10;
 
-const PROFILED_FOR_MS = 200;
+const PROFILED_FOR_MS = 100;
 /** On a busy machine, the first profiles can be empty. */
-const MAX_PROFILES = 10;
+const MAX_PROFILES = 20;
+
+/** A function that keeps this many bytes within `PROFILED_FOR_MS` has a leak. */
+const LEAK_BYTES = 4 * 2 ** 20;
 
 /**
  * Node's inspector in the threads that judge checks. It responds even while a thread is stuck in a loop, but
@@ -60,23 +64,46 @@ export class Inspector {
     if (thread === undefined) return undefined;
     const find = async () =>
       (await this.#haltedLine(thread, program)) ?? (await this.#busiestLine(thread, program));
-    // A thread in a loop can overlook a message until the next one arrives.
-    const reminder = setInterval(() => this.#call(thread, 'Runtime.getIsolateId'), REMIND_EVERY_MS).unref();
+    const reminder = this.#remind(thread);
     const line = await Promise.race([find(), sleep(FOUND_WITHIN_MS, undefined, { ref: false })]);
     clearInterval(reminder);
     return line === undefined ? undefined : placeIn(program, line);
   }
 
-  /** The last lines that a thread's running node has printed. Empty if the thread doesn't say. */
-  async findPrinted({ threadId }: Worker): Promise<string[]> {
-    const params = { expression: `${PRINTED_LINES}()`, returnByValue: true };
+  /** The node that a thread is running. Empty if there's none, or if the thread doesn't say. */
+  async findNode({ threadId }: Worker): Promise<Pick<Hang, 'node' | 'printed'>> {
+    const params = { expression: `${RUNNING_NODE}()`, returnByValue: true };
     const asked = this.#call<Runtime.EvaluateReturnType>(
       this.#threads.get(threadId)!,
       'Runtime.evaluate',
       params,
     );
-    const answer = await Promise.race([asked, sleep(RETURNS_WITHIN_MS, undefined, { ref: false })]);
-    return answer?.result?.value ?? [];
+    const answer = await Promise.race([asked, sleep(RESPONDS_WITHIN_MS, undefined, { ref: false })]);
+    return answer?.result?.value ?? {};
+  }
+
+  /**
+   * Watches what a thread allocates for a moment, and then collects its garbage.
+   * @returns where the function begins that has kept the most; undefined if that's little, or not in `program`
+   */
+  async findLeak({ threadId }: Worker, program: Program | undefined): Promise<Place | undefined> {
+    const thread = this.#threads.get(threadId)!;
+    const reminder = this.#remind(thread);
+    await this.#call(thread, 'HeapProfiler.startSampling');
+    await sleep(PROFILED_FOR_MS);
+    const stopped = await this.#call<HeapProfiler.StopSamplingReturnType>(
+      thread,
+      'HeapProfiler.stopSampling',
+    );
+    clearInterval(reminder);
+    const [largest] = keptBy(stopped.profile.head).sort((a, b) => b.bytes - a.bytes);
+    const isLeak = program && largest!.bytes > LEAK_BYTES && largest!.caller.url.endsWith(program.file);
+    return isLeak ? placeIn(program, largest!.caller.lineNumber + 1) : undefined;
+  }
+
+  /** A thread in a loop can overlook a message until the next one arrives. */
+  #remind(thread: string): NodeJS.Timeout {
+    return setInterval(() => this.#call(thread, 'Runtime.getIsolateId'), REMIND_EVERY_MS).unref();
   }
 
   /**
@@ -136,4 +163,13 @@ export class Inspector {
   #event<Content>(name: number | string): Promise<Content> {
     return new Promise((resolve) => this.#waiting.set(name, resolve as (content: unknown) => void));
   }
+}
+
+/** The bytes of each call in a profile. Those of built-in functions, which have no URL, count for their caller. */
+function keptBy(
+  { callFrame, selfSize, children }: HeapProfiler.SamplingHeapProfileNode,
+  outer = callFrame,
+): { caller: Runtime.CallFrame; bytes: number }[] {
+  const caller = callFrame.url ? callFrame : outer;
+  return [{ caller, bytes: selfSize }, ...children.flatMap((child) => keptBy(child, caller))];
 }

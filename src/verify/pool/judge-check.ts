@@ -12,10 +12,9 @@ import type { Check, Simulation } from '../check.ts';
 import { attemptCheck, attemptLongRun } from '../context/attempt.ts';
 import { VIRTUAL_TIMEOUT_SCALE } from '../context/timeout-scale.ts';
 import { isFailure } from '../outcome.ts';
-import { printsIn } from '../report/prints.ts';
 import type { Attempt, VerifyEvent } from '../run.ts';
 import { FIRST_DEEP_SEED } from '../seeds.ts';
-import { type Hang, type Job, type JobResult, leftSimulation, type NodeProgram, type Setup } from './jobs.ts';
+import { type Job, type JobResult, leftSimulation, type NodeProgram, type Setup } from './jobs.ts';
 import { pollView } from './poll-views.ts';
 
 /** Runs a check once, in a new simulated world. The same seed gives the same run, down to the last byte. */
@@ -26,12 +25,11 @@ export async function judgeCheck(
   makeNode: MakeNode,
   counter: Int32Array<ArrayBuffer>,
 ): Promise<JobResult> {
-  const { seed, record, endless = [], only, size, isLongRun, polls = [], maxWork = Infinity } = job;
+  const { seed, record, only, size, isLongRun, polls = [], maxWork = Infinity } = job;
   const { check, model, smallerSizes } = sized(given, seed, size, setup.model);
   const began = realNow();
   const world = new World(seed, counter, check.world === 'rough');
   world.maxWork = maxWork;
-  for (const { event } of endless) world.endless.set(event, undefined);
   const cluster = new SimulatedCluster(world, model, makeNode);
   const events: VerifyEvent[] = [];
   const steps: string[] = [];
@@ -44,7 +42,6 @@ export async function judgeCheck(
   const simulation: Simulation = {
     leavesOut,
     afterMessages,
-    stuckNode: () => [...world.endless.values()].find(Boolean),
     skip(ms) {
       skippedMs += ms;
       world.scheduler.skip(ms);
@@ -73,18 +70,14 @@ export async function judgeCheck(
   };
   const attempted = await cluster.run(attempt).catch(liveOnly);
   const { outcome } = attempted;
-  // An endless loop explains more than the rest of the evidence, so it comes first.
-  if ('evidence' in outcome) outcome.evidence.unshift(...describeEndless(world, endless));
   const recording = (record || isFailure(outcome)) && { recording: cluster.recording() };
-  // A hang is known by its event's number, which polls would change.
-  const rows = outcome.kind === 'broken' && endless.length === 0 ? outcome.timeline.rows : [];
+  const rows = outcome.kind === 'broken' ? outcome.timeline.rows : [];
   const withPolls = rows.length > 0 && {
     withPolls: { ...job, polls: [...new Set(rows.map(({ at }) => at))] },
   };
   const ms = realNow() - began;
   return {
     ...attempted,
-    prints: printsIn(endless.flatMap(({ printed = [] }) => printed)) ?? attempted.prints,
     ms,
     virtualMs: world.scheduler.now - skippedMs,
     work: world.work,
@@ -105,17 +98,6 @@ function sized(check: Check, seed: number, wanted: number | undefined, usual: Co
   const model = withNodes(usual, size);
   const smallerSizes = [...new Set(sizes)].filter((each) => each < size).sort((a, b) => a - b);
   return { check: { ...check, services: model.services.map(({ name }) => name) }, model, smallerSizes };
-}
-
-/**
- * Says where nodes were stuck in a loop.
- * @param known events that an earlier run has traced to a place in the code
- */
-function describeEndless({ endless }: World, known: readonly Hang[]): string[] {
-  return [...endless].flatMap(([event, node]) => {
-    const place = known.find((each) => each.event === event)?.place;
-    return node ? [`${node} is stuck in a loop${place ? `: ${place.file}:${place.line}` : ''}`] : [];
-  });
 }
 
 /** Turns `LeftSimulation` into a `not-judged` outcome, because only live nodes can judge such a program. */

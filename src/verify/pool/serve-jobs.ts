@@ -21,7 +21,7 @@ import { judgeFunctionJob } from '../functions/judge-job.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { loadProjectStages } from '../load-checks.ts';
 import type { FromWorker, Job, JobResult, NodeProgram, Setup, ToWorker } from './jobs.ts';
-import { PRINTED_LINES, withoutSimulator } from './jobs.ts';
+import { RUNNING_NODE, withoutSimulator } from './jobs.ts';
 import { judgeCheck } from './judge-check.ts';
 import { inMainThread } from './main-thread.ts';
 
@@ -34,9 +34,6 @@ interface Ready {
 }
 
 type LoadChecks = (session: number) => Promise<Check[]>;
-
-/** How many of the last lines are kept if a node prints in an endless loop. */
-const MOST_LINES = 4;
 
 let loadChecks: LoadChecks;
 
@@ -72,7 +69,10 @@ export function serveJobs(load: LoadChecks): void {
   process.on('rejectionHandled', () => {});
   // If a node never returns, the inspector calls this.
   Object.assign(globalThis, {
-    [PRINTED_LINES]: () => (runningNode() as NodeProcess).output.slice(-MOST_LINES),
+    [RUNNING_NODE]() {
+      const node = runningNode() as NodeProcess | undefined;
+      return node && { node: node.name, printed: node.lastLines };
+    },
   });
   stopClockForFiles();
   onLeaving((by) => send({ type: 'left', by }));

@@ -1,7 +1,7 @@
 import { Worker } from 'node:worker_threads';
 import { programFile } from '../../machine/bundle/programs.ts';
 import { compileCache } from '../../machine/files/cache-folder.ts';
-import type { Program } from '../../simulator/index.ts';
+import type { Place, Program } from '../../simulator/index.ts';
 import { Inspector } from './endless.ts';
 import type { Hang, ToWorker } from './jobs.ts';
 import { serveCalls } from './main-thread.ts';
@@ -17,6 +17,15 @@ let inspector: Inspector | undefined;
 
 /** How many threads are running. */
 let running = 0;
+
+/** What a thread has used so far. */
+export interface Usage {
+  cpuMs: number;
+  /** Its memory, including garbage. */
+  mb: number;
+  /** As in a `Hang`. */
+  event: number;
+}
 
 /** A worker thread that runs `serveJobs`. It takes `ToWorker` messages, and emits `FromWorker` messages. */
 export class Thread extends Worker {
@@ -55,10 +64,18 @@ export class Thread extends Worker {
     super.postMessage(message);
   }
 
-  /** The CPU time that it has used, ms. */
-  async cpuMs(): Promise<number> {
+  /** This works during a loop, but not during a call that blocks. @throws Error if the thread has ended */
+  async usage(): Promise<Usage> {
     // Node 23 and the first versions of 24 can only measure all threads together.
-    return ((await this.cpuUsage?.())?.user ?? process.cpuUsage().user / running) / 1_000;
+    const cpuMs = ((await this.cpuUsage?.())?.user ?? process.cpuUsage().user / running) / 1_000;
+    const heap = await this.getHeapStatistics?.();
+    const bytes = heap ? heap.used_heap_size + heap.external_memory : process.memoryUsage.rss() / running;
+    return { cpuMs, mb: bytes / 2 ** 20, event: Atomics.load(this.#counter, 0) };
+  }
+
+  /** See `Inspector.findLeak`. */
+  findLeak(program: Program | undefined): Promise<Place | undefined> {
+    return inspector!.findLeak(this, program);
   }
 
   /** Where it hangs. @param program the learner's code that it runs */
@@ -67,7 +84,8 @@ export class Thread extends Worker {
     return {
       event: Atomics.load(this.#counter, 0),
       callsBegun: Atomics.load(this.#counter, 1),
-      ...(place && { place, printed: await inspector!.findPrinted(this) }),
+      ...(place && { place }),
+      ...(await inspector!.findNode(this)),
     };
   }
 }

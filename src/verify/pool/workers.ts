@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
-import type { Unsimulated } from '../../simulator/index.ts';
+import type { Program, Runaway, Unsimulated } from '../../simulator/index.ts';
+import { hasRunAway } from '../outcome.ts';
 import {
   type FromWorker,
   type Hang,
@@ -9,10 +10,9 @@ import {
   type NodeProgram,
   type Setup,
 } from './jobs.ts';
+import { ranAway } from './runaway.ts';
 import { Thread } from './thread.ts';
-
-/** A thread that uses this much CPU time without responding is stuck in an endless loop, ms. */
-const STUCK_AFTER_MS = 2_000;
+import { type Alarm, Watchdog } from './watchdog.ts';
 
 /**
  * A thread that's silent for this long without using the CPU is waiting for something that never happens, ms. It's the
@@ -20,8 +20,16 @@ const STUCK_AFTER_MS = 2_000;
  */
 const BLOCKED_AFTER_MS = 60_000;
 
-/** How often to check whether a thread is still responding, ms. */
-const PING_EVERY_MS = 250;
+type Done = Extract<FromWorker, { type: 'done' }>;
+
+type Stuck = Hang & { runaway: Runaway };
+
+/** What the jobs of one setup have found out about its code. */
+interface Findings {
+  /** Set once a job has blocked. The others would probably each take as long to find that out. */
+  blocked: { by?: Unsimulated };
+  runaway: AbortController;
+}
 
 /** The lanes of the jobs running in this process. A lane picks the CPU that a job's Python nodes are pinned to. */
 const busyLanes = new Set<number>();
@@ -36,8 +44,7 @@ export class Workers {
   readonly #waiting: PromiseWithResolvers<Thread>[] = [];
   readonly #blockedAfterMs: number;
   #setup: Setup | undefined;
-  /** Set once a job of this code has blocked. The others would probably each take as long to find that out. */
-  #blocked: { by?: Unsimulated } = {};
+  #found: Findings = { blocked: {}, runaway: new AbortController() };
   #isClosed = false;
 
   /** @param count by default, one for each processor */
@@ -51,9 +58,14 @@ export class Workers {
   /** Sets the code and the session for all jobs that follow. Earlier jobs that haven't begun are rejected. */
   setUp(setup: Setup): void {
     this.#setup = setup;
-    this.#blocked = {};
+    this.#found = { blocked: {}, runaway: new AbortController() };
     this.#rejectWaiting('the workers got other code before this job began');
     for (const worker of this.#all) worker.postMessage({ type: 'setup', setup });
+  }
+
+  /** Aborts once the current code has run away in any job. It takes seconds to find that out again. */
+  get runaway(): AbortSignal {
+    return this.#found.runaway.signal;
   }
 
   /** Completes a setup that had no cluster, so that checks can be judged, too. */
@@ -74,18 +86,28 @@ export class Workers {
       this.#release(worker);
       throw signal.reason;
     }
+    const setup = this.#setup!;
+    const { blocked, runaway } = this.#found;
     const endless = [...(job.endless ?? [])];
+    const finish = (result: JobResult) => {
+      const { unsimulated } = result;
+      if (unsimulated?.hasBlocked) blocked.by = unsimulated;
+      const final = unsimulated?.runaway ? ranAway(unsimulated.runaway, unsimulated, setup) : result;
+      if (hasRunAway(final.outcome)) runaway.abort();
+      return final;
+    };
     try {
       for (;;) {
-        if (this.#blocked.by) return stopped(job, this.#blocked.by);
-        const outcome = await this.#run(worker, { ...job, endless });
-        if ('result' in outcome) return outcome.result;
+        if (blocked.by) return stopped(job, blocked.by);
+        const outcome = await this.#run(worker, { ...job, endless }, programOf(job, setup));
+        if ('result' in outcome) return finish(outcome.result);
         worker = this.#replace(worker);
-        if ('what' in outcome) return stopped(job, outcome);
-        if (endless.some(({ event }) => event === outcome.event)) {
-          const { place } = outcome;
-          return stopped(job, { node: CODE, what: TOO_SLOW, ...(place && { place }) });
-        }
+        if ('what' in outcome) return finish(stopped(job, outcome));
+        const isRepeat = endless.some(({ event }) => event === outcome.event);
+        // Only a test case or a random run has more to show than the line. Before the first, the code is loading.
+        const hasStory = (job.isFunction || job.isProtocol) && outcome.event > 0;
+        if (isRepeat || !hasStory) return finish(stopped(job, stuckAt(outcome, job)));
+        runaway.abort();
         // The same seed leads to the same event. This time, its node just stops there.
         endless.push(outcome);
       }
@@ -120,62 +142,40 @@ export class Workers {
   }
 
   /** Runs a job. @returns the event during which a node hangs, if one does, or why the job can't be finished */
-  #run(worker: Thread, job: Job): Promise<Extract<FromWorker, { type: 'done' }> | Hang | Unsimulated> {
+  #run(worker: Thread, job: Job, program: Program | undefined): Promise<Done | Stuck | Unsimulated> {
     return new Promise((resolve, reject) => {
       const lane = takeLane();
-      const blocked = this.#blocked;
+      const watchdog = new Watchdog(worker, program, this.#blockedAfterMs);
       let left: Unsimulated | undefined;
-      /** Since the last ping that hasn't been answered: how many polls there were, and the thread's CPU time, ms. */
-      let silence: { polls: number; firstCpuMs?: number; cpuMs: number } | undefined;
+      let isSettled = false;
       const settle = () => {
+        isSettled = true;
         busyLanes.delete(lane);
-        clearInterval(pings);
+        watchdog.stop();
         worker.off('message', handle);
         worker.off('error', fail);
         worker.off('exit', exit);
       };
       const handle = (message: FromWorker) => {
-        if (message.type === 'pong') silence = undefined;
+        if (message.type === 'pong') watchdog.hear();
         else if (message.type === 'left') left = message.by;
         else if (message.type === 'failed') fail(message.error);
         else {
           settle();
-          if (message.result.unsimulated?.hasBlocked) blocked.by = message.result.unsimulated;
           resolve(message);
         }
       };
       const fail = (error: unknown) => {
         settle();
-        if (Object(error).code === 'ERR_WORKER_OUT_OF_MEMORY') resolve({ node: CODE, what: TOO_LARGE });
+        if (Object(error).code === 'ERR_WORKER_OUT_OF_MEMORY') resolve(TOO_LARGE);
         else reject(error);
       };
       const exit = () => fail(new Error('a thread ended in the middle of a job'));
-      const pings = setInterval(() => {
-        if (!silence) worker.postMessage({ type: 'ping' });
-        silence ??= { polls: 0, cpuMs: 0 };
-        const since = silence;
-        // Count polls rather than elapsed time, so that a suspended computer isn't taken for a hang.
-        const isBlocked = ++since.polls * PING_EVERY_MS > this.#blockedAfterMs;
-        const noteCpu = (ms: number) => {
-          since.firstCpuMs ??= ms;
-          since.cpuMs = ms - since.firstCpuMs;
-        };
-        // This fails if the thread has just ended, which `exit` reports.
-        worker.cpuMs().then(noteCpu, () => {});
-        if (since.cpuMs <= STUCK_AFTER_MS && !isBlocked) return;
+      void watchdog.alarm.then((alarm) => {
+        if (isSettled) return;
         settle();
-        if (left) return resolve(left);
-        if (!isBlocked) return void this.#findEndless(worker, job).then(resolve, reject);
-        // A thread that couldn't report its CPU time can't report its line, either.
-        const found = since.firstCpuMs === undefined ? undefined : this.#findEndless(worker, job);
-        Promise.resolve(found).then((at) => {
-          const what = `a call that blocks for more than ${this.#blockedAfterMs / 1_000} s`;
-          blocked.by = { node: CODE, what, ...(at?.place && { place: at.place }) };
-          resolve(blocked.by);
-        }, reject);
-      }, PING_EVERY_MS);
-      // A thread that has ended in the meantime never responds.
-      pings.unref();
+        resolve(left ?? this.#explain(alarm, worker, program));
+      });
       worker.on('message', handle);
       worker.on('error', fail);
       worker.on('exit', exit);
@@ -183,10 +183,18 @@ export class Workers {
     });
   }
 
-  #findEndless(worker: Thread, { isFunction, isProtocol }: Job): Promise<Hang> {
-    const { functions, cluster } = this.#setup ?? {};
-    if (isFunction) return worker.findEndless(functions?.own);
-    return worker.findEndless(isProtocol ? cluster?.protocol : cluster?.program);
+  async #explain(alarm: Alarm, worker: Thread, program: Program | undefined): Promise<Stuck | Unsimulated> {
+    const blocks = `a call that blocks for more than ${this.#blockedAfterMs / 1_000} s`;
+    if (alarm.kind === 'frozen') return { node: CODE, what: blocks, hasBlocked: true };
+    if (alarm.kind === 'leak') {
+      const { place } = alarm;
+      return place ? { node: CODE, what: TOO_LARGE.what, place, runaway: 'memory' } : TOO_LARGE;
+    }
+    const hang = await worker.findEndless(program);
+    const place = hang.place && { place: hang.place };
+    if (alarm.kind === 'blocked') return { node: CODE, what: blocks, ...place, hasBlocked: true };
+    if (alarm.kind === 'slow') return { node: CODE, what: TOO_SLOW, ...place, hasBlocked: true };
+    return { ...hang, runaway: alarm.kind };
   }
 
   #replace(worker: Thread): Thread {
@@ -217,7 +225,23 @@ const CODE = 'A node';
 /** The code isn't stuck, but it does so much that judging it here takes too long. */
 const TOO_SLOW = 'a computation that takes seconds';
 
-const TOO_LARGE = 'more memory than a simulation has';
+const TOO_LARGE: Unsimulated = { node: CODE, what: 'more memory than a simulation has', hasBlocked: true };
+
+/** The learner's TypeScript that a job runs. */
+function programOf({ isFunction, isProtocol }: Job, { functions, cluster }: Setup): Program | undefined {
+  if (isFunction) return functions?.own;
+  return isProtocol ? cluster?.protocol : cluster?.program;
+}
+
+/** If no node is running, it's dsc's own work that takes so long, and the learner isn't to blame. */
+function stuckAt(
+  { node, place, printed = [], runaway }: Stuck,
+  { isFunction, isProtocol }: Job,
+): Unsimulated {
+  if (!node && !place) return { node: CODE, what: TOO_SLOW };
+  const name = isFunction || isProtocol ? CODE : (node ?? CODE);
+  return { node: name, what: TOO_SLOW, ...(place && { place }), printed, runaway };
+}
 
 /** The result of a job whose thread had to be stopped. */
 function stopped({ isFunction }: Job, unsimulated: Unsimulated): JobResult {

@@ -44,6 +44,7 @@ export function explainViolation(
     settings: '',
     output: [],
     timeline: timelineOf(violation, isAbout, eventOf),
+    ...(violation.rule === 'no-endless-loop' && { hasRunAway: true }),
     ...(place && { blame: { place: `${join(code[language], place.file)}:${place.line}` } }),
   };
   const notes = violation.events.filter((event) => event.type !== 'message');

@@ -5,7 +5,7 @@ import { describeCodeError } from '../../stack/startup/start-failure.ts';
 import { FRAME, type LogEvent, messageEvent, type NodeEvent, traceEvent } from '../../systems/events.ts';
 import { MessageReader } from '../../systems/message-reader.ts';
 import { parseTrace } from '../../systems/trace-line.ts';
-import type { Explanation, FailureDetails, Simulation } from '../check.ts';
+import type { Explanation, FailureDetails } from '../check.ts';
 import type { CheckRecord, ClientMessage } from '../context/check-record.ts';
 import type { StackContext } from '../context/context.ts';
 import type { PropertyBroken } from '../context/endings.ts';
@@ -50,7 +50,7 @@ export async function explain(
   const lines = [...outputs].flatMap(([node, texts]) => texts.map((text) => ({ node, text })));
   const printed = lines.map(({ text }) => text);
   const unwritten = stubsIn([how.seen]) ?? stubsIn(printed);
-  const { impact, shownBy } = (await findDeadNode(context, simulation)) ?? how;
+  const { impact, shownBy } = (await findDeadNode(context)) ?? how;
   const messageReader = new MessageReader(lesson.system, lesson.number);
   const outcome: BrokenProperty = {
     kind: 'broken',
@@ -87,15 +87,8 @@ export async function explain(
   return { ...crash, outcome, asStage, unwritten, looksMissing: isMissing && looksMissing(record) };
 }
 
-/** A node that hangs or has crashed. That's the harm then, whatever the check was waiting for. */
-async function findDeadNode(
-  { services, record, stack }: StackContext,
-  simulation: Simulation | undefined,
-): Promise<Explanation | undefined> {
-  const stuck = simulation?.stuckNode();
-  if (stuck) {
-    return { impact: `${stuck} hangs in an endless loop`, shownBy: [lookAt(stuck, 'is stuck in a loop')] };
-  }
+/** A node that has crashed. That's the harm then, whatever the check was waiting for. */
+async function findDeadNode({ services, record, stack }: StackContext): Promise<Explanation | undefined> {
   for (const node of services.filter((each) => !record.stopped.has(each))) {
     const state = await stack.state(node);
     if (state.status !== 'exited') continue;
@@ -151,9 +144,8 @@ export function explainStart(error: NodeDidNotStart): Attempt {
   const outcome: NotStarted = { kind: 'not-started', ...describeStartFailure(error), nodes: error.failures };
   const [first] = error.failures;
   if (!first?.isMissing) return { outcome };
-  const { node, what, healthCheck, detail } = first;
-  const did = healthCheck?.responded ? 'responds with' : "doesn't respond:";
-  const seen = `${node} ${healthCheck ? `${did} ${healthCheck.reason}` : what}. ${detail ?? ''}`.trimEnd();
+  const { node, what, healthCheck } = first;
+  const seen = `${node} ${healthCheck ? `responds with ${healthCheck.reason}` : what}.`;
   return { outcome: { ...outcome, seen }, looksMissing: true };
 }
 
@@ -185,11 +177,15 @@ export async function findTrouble(context: StackContext): Promise<string[]> {
     }
     const printed = lines.reduce((sum, line) => sum + line.length + 1, 0);
     const flood = printed > MUCH_OUTPUT && (await stack.flood(node));
-    if (flood) return [`${node} is printing nonstop (${flood})`];
+    const withPlace = async (trouble: string) => {
+      const place = await stack.whereStuck(node);
+      return place ? [trouble, `${node} is stuck at ${place.name}:${place.line}`] : [trouble];
+    };
+    if (flood) return withPlace(`${node} is printing nonstop (${flood})`);
     if (state.status !== 'running') return [];
     const health = await askHealth(stack.url(node), HANGS_AFTER_MS);
     if (health.ok || health.responded) return [];
-    return [`${node} is running, but isn't even responding to GET /health (${health.reason})`];
+    return withPlace(`${node} is running, but isn't even responding to GET /health (${health.reason})`);
   });
   return (await Promise.all(found)).flat();
 }

@@ -9,7 +9,7 @@ import type { FunctionCheck } from '../functions/function-check.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { sameName } from '../functions/names.ts';
 import { loadChecks, loadImpactRuns } from '../load-checks.ts';
-import { type BrokenProperty, blameOf, NOT_REACHED, verdictOf } from '../outcome.ts';
+import { type BrokenProperty, blameOf, hasRunAway, NOT_REACHED, verdictOf } from '../outcome.ts';
 import type { Code } from '../pool/code.ts';
 import { Copies } from '../pool/copies.ts';
 import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
@@ -109,6 +109,7 @@ export async function findImpact(options: ImpactOptions): Promise<Impact | NoImp
         functions: [...new Set([named, ...functions])],
         checks: [],
         all: true,
+        afterRunaway: 'continue' as const,
         othersInputs: OTHERS_INPUTS,
       };
       const { results } = await verifySimulated({ ...search, ...calls, track: GUIDED, onEvent() {} });
@@ -246,6 +247,7 @@ async function bestRun(
     onRun();
     const result = await running[index]!;
     budget.work -= result.work ?? 0;
+    if (hasRunAway(result.outcome)) break;
     if (result.unsimulated && !result.unsimulated.isLoop && index === 0) return 'unclear';
     // A bug can flood one run with messages and still show in another. Such runs are slow, so settle for what we have.
     if (result.unsimulated && best) break;

@@ -1,4 +1,4 @@
-import { isFailure } from '../outcome.ts';
+import { hasRunAway, isFailure } from '../outcome.ts';
 import type { FinishedJob, Job, JobResult } from '../pool/jobs.ts';
 
 /**
@@ -21,12 +21,13 @@ export async function shrink(
   let spentMs = 0;
   const run = async (job: Job): Promise<FinishedJob> => {
     const result = await judge(job);
-    spentMs += result.virtualMs;
+    // Code that runs away takes seconds each time, and leaves no run to show.
+    spentMs += hasRunAway(result.outcome) ? Infinity : result.virtualMs;
     return { job, result };
   };
   /** Runs the jobs in parallel, and returns the first one in the list that shows the bug. */
   const firstWithBug = async (jobs: Job[]) =>
-    (await Promise.all(jobs.map(run))).find(({ result }) => showsBug(result));
+    (await Promise.all(jobs.map(run))).find(({ result }) => showsBug(result) && !hasRunAway(result.outcome));
 
   let shortest = failed;
   for (const size of failed.result.smallerSizes ?? []) {

@@ -2,14 +2,14 @@ import { UserError } from '../../machine/user-error.ts';
 import type { Check } from '../check.ts';
 import type { FunctionCheck } from '../functions/function-check.ts';
 import type { Inconclusive, NotJudged } from '../outcome.ts';
-import { causeOf, isFailure, NOT_REACHED } from '../outcome.ts';
+import { causeOf, hasRunAway, isFailure, NOT_REACHED } from '../outcome.ts';
 import { type FinishedJob, type JobResult, LIVE_ONLY } from '../pool/jobs.ts';
 import { readLaunch } from '../pool/launch.ts';
 import { prepareCode } from '../pool/prepare.ts';
 import type { CheckResult, VerifyResult } from '../result.ts';
 import type { RunOptions } from '../run.ts';
 import { type Judge, judgeInOrder } from '../run.ts';
-import { type Batch, dispatchJobs, isReview, judgeDeepSeeds } from './dispatch-jobs.ts';
+import { type Batch, type Dispatched, dispatchJobs, isReview, judgeDeepSeeds } from './dispatch-jobs.ts';
 import { unlessOurGap } from './our-gap.ts';
 import type { Reference } from './reference.ts';
 import { shrink } from './shrink.ts';
@@ -73,7 +73,7 @@ function virtualJudge(
 ): Judge<FunctionCheck | Check> {
   const { checks, all, signal, onFailure } = options;
   const review = new AbortController();
-  let jobs: Promise<FinishedJob>[] | undefined;
+  let jobs: Dispatched[] | undefined;
   let doesNotStart = false;
   const isUnfinished = (earlier: readonly CheckResult[]) =>
     !all && checks.length > 0 && earlier.some(({ outcome }) => outcome.kind === 'to-write');
@@ -85,7 +85,7 @@ function virtualJudge(
       isUnfinished(earlier) && ('testCases' in check ? isReview(check, options) : check !== checks[0]),
     async judge(check, earlier) {
       jobs ??= await dispatchJobs(options, { all: over, review: AbortSignal.any([over, review.signal]) });
-      let finished = await unlessAborted(jobs[allChecks.indexOf(check)]!, signal);
+      let finished = await unlessAborted(jobs[allChecks.indexOf(check)]!(), signal);
       if (
         options.track.search === 'deep' &&
         'deepSeeds' in check &&
@@ -128,6 +128,7 @@ async function confirmed(
   options: SimulatedOptions,
 ): Promise<JobResult> {
   if (failed.result.unsimulated) return unlessOurGap(failed, options);
+  if (hasRunAway(failed.result.outcome)) return failed.result;
   const { reference, workers, track, signal, checks } = options;
   const { randomRuns } = checks.find(({ id }) => id === failed.job.id) ?? {};
   if (randomRuns && failed.result.outcome.kind === 'broken') {

@@ -3,9 +3,7 @@ import { execa } from 'execa';
 import { afterAll, expect, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { pythonEnvironment } from '../../../src/machine/python.ts';
-import { statusOf } from '../../../src/verify/outcome.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
-import { evidenceOf } from '../../../src/verify/report/wording.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import { simulatedSolution } from '../../support/virtual-time.ts';
 
@@ -109,17 +107,12 @@ test('a server on threads can only be judged live, even if it starts while its m
   });
 });
 
-test("once a line has blocked, the other jobs don't wait for it again", async () => {
-  const impatient = '__import__("simulation.watchdog").watchdog.MAX_IDLE_CHECKS = 2';
-  const { unsimulated } = await judgeWith(`${impatient}; __import__("queue").SimpleQueue().get()`);
+test("once a thread has blocked, the other jobs don't wait for it again", async () => {
+  const { unsimulated } = await judgeWith(
+    'await asyncio.to_thread(lambda: __import__("queue").SimpleQueue().get())',
+  );
   expect(unsimulated).toMatchObject({ hasBlocked: true, place: { file: FILE } });
   expect(await workers.judge({ id: 'adds-up', seed: 1 })).toMatchObject({ unsimulated, ms: 0 });
-});
-
-test('an endless loop is a failure that names its line', async () => {
-  const { outcome } = await judgeWith('while True: pass');
-  expect(statusOf(outcome)).toBe('fail');
-  expect(evidenceOf(outcome).join('\n')).toContain(FILE);
 });
 
 test('what a node logs is in the timeline of a failure, and so is its last, unfinished line', async () => {

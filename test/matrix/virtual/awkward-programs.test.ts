@@ -6,10 +6,9 @@ import { expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
-import { type BrokenProperty, statusOf } from '../../../src/verify/outcome.ts';
+import { statusOf } from '../../../src/verify/outcome.ts';
 import type { JobResult } from '../../../src/verify/pool/jobs.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
-import { evidenceOf } from '../../../src/verify/report/wording.ts';
 import { firstToExplain } from '../../../src/verify/result.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
@@ -108,27 +107,13 @@ test.each(['1', 'backoff'])('verify %s fails if a type is imported as a value', 
   });
 });
 
-test('dsc names the line of a loop without end', async () => {
-  const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), ['typescript']);
-  await writeSolution(workspace, 1);
-  const path = join(workspace, 'typescript/messaging/node.ts');
-  const source = (await readFile(path, 'utf8')).replace("case 'echo':", "case 'echo': for (;;);");
-  await writeFile(path, source);
-  const line = source.split('\n').findIndex((text) => text.includes('for (;;);')) + 1;
-  const run = await dsc(['verify', '--simulated', '--only', 'echo-comes-back', '--json'], workspace);
-  const { outcome } = json<VerifyOutput>(run).results[0] as { outcome: BrokenProperty };
-  expect(outcome.evidence[0]).toBe(`node2 is stuck in a loop: messaging/node.ts:${line}`);
-  expect(outcome.timeline.rows).not.toEqual([]);
-});
-
 test.each([
   'for (;;) await null;',
   'const again = () => process.nextTick(again); again();',
   'const again = () => queueMicrotask(again); again();',
 ])('a node that is stuck in a loop fails: %s', async (does) => {
   const { outcome } = await judge(does);
-  expect(statusOf(outcome)).toBe('fail');
-  expect(evidenceOf(outcome)[0]).toMatch(/^node\d is stuck in a loop/);
+  expect(outcomeAs('broken', { outcome }).seen).toMatch(/^node\d is stuck in a loop/);
 });
 
 test('a storm of messages can only be judged live', async () => {

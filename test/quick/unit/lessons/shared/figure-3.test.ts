@@ -7,6 +7,15 @@ import { CheckProxy } from '../../../../../src/verify/context/check-proxy.ts';
 
 const ENTRIES = Array.from({ length: 200 }, (_, n) => ({ index: n + 1, term: 1, command: null }));
 
+interface Exchange {
+  from: string;
+  to: string;
+  term: number;
+  entries?: object[];
+  leaderCommit?: number;
+  arrives?: boolean;
+}
+
 /** The messages of a cluster that node1 leads. */
 class Messages {
   readonly #record = new MessageRecord();
@@ -24,7 +33,7 @@ class Messages {
   }
 
   /** A leader's message at this time, in ms. If it `arrives`, the follower confirms its entries. */
-  exchange(at: number, { from, to, term, entries = [], leaderCommit = 0, arrives = true }) {
+  exchange(at: number, { from, to, term, entries = [], leaderCommit = 0, arrives = true }: Exchange) {
     const data = { prevLogIndex: 0, prevLogTerm: 0, entries, leaderCommit };
     const body = JSON.stringify({ type: 'AppendEntries', term, from, to, data });
     const sent = this.#record.enter({ from, to, method: 'POST', path: '/raft' }, Buffer.from(body), at);
@@ -69,7 +78,7 @@ describe('node1 has entries 4 and 5 alone, and node2 then commits others in thei
   function judge(leaderCommit: number, claimedAt: number, isNode1CutOff = false) {
     const messages = new Messages();
     const old = { from: 'node1', to: 'node3', term: 1 };
-    const sent = [
+    const sent: [number, Exchange][] = [
       [10, { ...old, entries: ENTRIES.slice(0, 3) }],
       [20, { ...old, entries: ENTRIES.slice(0, 5), arrives: false }],
       [30, { from: 'node2', to: 'node1', term: 2, arrives: !isNode1CutOff }],

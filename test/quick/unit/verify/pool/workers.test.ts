@@ -7,13 +7,14 @@ import { Workers } from '../../../../../src/verify/pool/workers.ts';
 const startThread = vi.hoisted(() => vi.fn<new () => object>());
 vi.mock('../../../../../src/verify/pool/thread.ts', () => ({ Thread: startThread }));
 
+const IDLE = { cpuMs: 0, mb: 0, event: 0 };
 const JOB = { id: 'bad-day', seed: 1 };
 
 /** Never finishes a job. */
 class SilentThread extends EventEmitter {
   postMessage(): void {}
 
-  cpuMs = async () => 0;
+  usage = async () => IDLE;
 
   async terminate(): Promise<void> {
     this.emit('exit', 1);
@@ -28,13 +29,14 @@ class HoardingThread extends Worker {
     super(hoards, { eval: true, resourceLimits: { maxOldGenerationSizeMb: 16 } });
   }
 
-  cpuMs = async () => 0;
+  usage = async () => IDLE;
 }
 
 /** One thread, with a job that it's running and another that's waiting for it. */
 function busyWorkers() {
   startThread.mockReset().mockImplementation(SilentThread);
   const workers = new Workers(1);
+  workers.setUp({} as Setup);
   const threads = startThread.mock.instances as SilentThread[];
   const messageOf = (job: Promise<unknown>) => job.catch((error: Error) => error.message);
   return { workers, threads, running: messageOf(workers.judge(JOB)), waiting: messageOf(workers.judge(JOB)) };
@@ -58,6 +60,7 @@ test('a thread that exits rejects its job, and is replaced', async () => {
 test('a thread that runs out of memory costs only its verdict', async () => {
   startThread.mockReset().mockImplementation(HoardingThread);
   const workers = new Workers(1);
+  workers.setUp({} as Setup);
   const { outcome } = await workers.judge(JOB).finally(() => workers.close());
   expect(outcome).toMatchObject({ reason: 'not-simulated', why: expect.stringContaining('more memory') });
 });
