@@ -33,7 +33,7 @@ export async function askHealth(url: string, timeoutMs: number, clusterId?: stri
   } catch (error) {
     if (!(error instanceof NoResponse)) throw error;
     const reason = error.kind === 'timeout' ? `no response within ${timeoutMs} ms` : SILENCE[error.kind];
-    return { ok: false, responded: false, reason };
+    return { ok: false, responded: false, reason: error.arrived ?? reason };
   }
 }
 

@@ -68,6 +68,17 @@ test.each([
   expect(requests).toHaveLength(1);
 });
 
+test.each([
+  ['end', `${OK}Content-Length: 9\r\n\r\nhalf`, 'a 200 arrived, but only 4 of 9 bytes of its body: half'],
+  ['write', `${OK}Content-Length: 9\r\n\r\nhalf`, 'a 200 arrived, but only 4 of 9 bytes of its body: half'],
+  ['end', 'pong\n', 'this arrived, which isn\'t valid HTTP: "pong\\n"'],
+] as const)('the error says what arrived: %s %j', async (how, text, arrived) => {
+  const { url } = await server((socket) => socket[how](text));
+  const request = () => httpRequest('GET', url, { timeoutMs: 200 }).catch((error) => error.arrived);
+  // On a busy machine, the time can be up before anything has arrived.
+  await expect.poll(request).toBe(arrived);
+});
+
 test('only a refused connection means that nothing happened', async () => {
   const free = createServer().listen(0, '127.0.0.1');
   await once(free, 'listening');
