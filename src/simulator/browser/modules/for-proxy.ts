@@ -10,6 +10,10 @@ export const createServer = fromModule('http', 'createServer');
 export const request = fromModule('http', 'request');
 export class Agent {}
 
+// Pages run only our own code, whose headers are valid.
+export function validateHeaderName(): void {}
+export function validateHeaderValue(): void {}
+
 // Never used in a page: names are ports there, and no check plays a node.
 export const lookup = undefined;
 export class FakePeerCalls {
