@@ -24,6 +24,8 @@ export interface NodeResponse {
  * been carried out.
  */
 export interface Silence {
+  /** See `NoResponse.arrived`. */
+  arrived?: string | undefined;
   /** Which of the check's requests it belongs to. */
   seq: number;
   kind: 'refused' | 'timeout' | 'broken';

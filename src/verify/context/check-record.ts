@@ -22,6 +22,8 @@ export class CheckRecord {
   readonly stopped = new Set<string>();
   /** The nodes whose disks have failed, and that are therefore right to exit. */
   readonly failedDisks = new Set<string>();
+  /** The latest successful response whose body isn't JSON. To a check, such a body only lacks its fields. */
+  malformed: ClientMessage | undefined;
   /** Whether the check has injected a fault. Asking a node to shut down isn't one. */
   hasFaults = false;
   /** How much virtual time was skipped, ms. */

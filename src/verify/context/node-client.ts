@@ -10,6 +10,9 @@ import { PropertyBroken, TooLate } from './endings.ts';
 /** Maps each `Silence.kind` to the proxy's name for that outcome. */
 const OUTCOMES = { refused: 'unreachable', timeout: 'abandoned', broken: 'reset' } as const;
 
+/** The types of a web page's files. All other bodies have to be JSON. */
+const PAGE = /html|javascript|css/;
+
 /**
  * A node as a client sees it. Each call is one request on its own connection, and is kept for the timeline.
  */
@@ -54,7 +57,7 @@ export class RecordingClient implements NodeClient {
     const Broken = silence.kind === 'timeout' ? TooLate : PropertyBroken;
     throw new Broken({
       expected: `${this.name} responds to ${method} ${path}`,
-      seen: responseWords(message),
+      seen: silence.arrived ?? responseWords(message),
       impact: `a client's ${method} ${path} to ${this.name} ${describeSilence(silence)}`,
       shownBy: [message],
       evidence: body === undefined ? [] : [`request: ${JSON.stringify(body)}`],
@@ -107,20 +110,22 @@ export class RecordingClient implements NodeClient {
         outcome: 'responded',
       });
       const ms = performance.now() - began;
-      return {
-        response: { seq: message.seq, status, headers, body: text === '' ? null : parseBody(text), ms },
-      };
+      const parsed = text === '' ? null : parseBody(text);
+      const isPage = PAGE.test(headers['content-type'] ?? '') && !/^[{[]/.test(text);
+      if (parsed === text && status < 300 && !isPage) this.#record.malformed = message;
+      return { response: { seq: message.seq, status, headers, body: parsed, ms } };
     } catch (error) {
       if (!(error instanceof NoResponse)) throw error;
       if (error.kind === 'aborted') this.#signal.throwIfAborted();
       const kind = error.kind === 'aborted' ? 'timeout' : error.kind;
       Object.assign(message, { returnedAt: now(), outcome: OUTCOMES[kind] });
-      return { silence: { seq: message.seq, kind, ms: performance.now() - began } };
+      return { silence: { seq: message.seq, kind, ms: performance.now() - began, arrived: error.arrived } };
     }
   }
 }
 
-function describeSilence({ kind, ms }: Silence): string {
+function describeSilence({ kind, ms, arrived }: Silence): string {
+  if (arrived) return 'gets no complete response';
   if (kind === 'timeout') return `gets no response within ${(ms / 1000).toFixed(1)} s`;
   return kind === 'refused' ? 'finds nothing listening there' : 'ends with a broken connection';
 }

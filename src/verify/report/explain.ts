@@ -55,7 +55,7 @@ export async function explain(
   const outcome: BrokenProperty = {
     kind: 'broken',
     expected: how.expected,
-    seen: how.seen,
+    seen: withMalformed(how.seen, record),
     ...(impact && { impact }),
     ...(how.inWords && { inWords: how.inWords }),
     ...(how.hints && { hints: how.hints }),
@@ -85,6 +85,14 @@ export async function explain(
   const asStage = { invariant: how.invariant, ...crash.asStage };
   const isMissing = trouble.length === 0 && !asStage.invariant && !crash.error && !crash.stub;
   return { ...crash, outcome, asStage, unwritten, looksMissing: isMissing && looksMissing(record) };
+}
+
+/** Adds a body that isn't JSON to what a check has seen. If that's the last one, the check has seen nothing else of it. */
+function withMalformed(seen: string, { malformed, messages }: CheckRecord): string {
+  if (!malformed) return seen;
+  const { to, method, path, response } = malformed;
+  const words = `the body of ${to}'s response to ${method} ${path} isn't JSON: ${response}`;
+  return malformed === messages.at(-1) ? words : `${seen}; ${words}`;
 }
 
 /** A node that has crashed. That's the harm then, whatever the check was waiting for. */
