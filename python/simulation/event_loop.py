@@ -5,7 +5,9 @@ import itertools
 import os
 import signal
 import socket
+from collections import Counter, defaultdict, deque
 from collections.abc import Callable
+from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from typing import Any
 
@@ -25,6 +27,11 @@ SPINNING_ROUNDS = 100_000
 SPINNING_ROUND_S = 2e-4
 # After this much virtual time without waiting, in s, the other nodes get their turn.
 LONGEST_TURN_S = 1e-3
+# The most threads that an executor has by default. Python would count the CPUs, and a seed has to mean the same
+# on every machine.
+DEFAULT_THREADS = 32
+
+ThreadPoolExecutor.__init__.__defaults__ = (DEFAULT_THREADS, "", None, ())
 
 
 class VirtualEventLoop(asyncio.BaseEventLoop):
@@ -53,6 +60,10 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
         self._syncing: dict[int, Callable[[], object]] = {}
         # Connections that have no transport yet, by the socket that a program made for them.
         self._connected: dict[socket.socket, tuple[int, int, int]] = {}
+        self._executor = ThreadPoolExecutor()
+        # For each executor, how many jobs it has that haven't ended, and those that are waiting for a thread.
+        self._jobs: Counter[Any] = Counter()
+        self._waiting: defaultdict[Any, deque[Callable[[], None]]] = defaultdict(deque)
         self.set_task_factory(lambda loop, work, **options: Task(work, loop=loop, **options))
 
     def create_future(self) -> asyncio.Future[Any]:
@@ -205,12 +216,24 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
     def run_in_executor(  # type: ignore[override]
         self, executor: Any, func: Callable[..., Any], *args: Any
     ) -> asyncio.Future[Any]:
+        executor = executor or self._executor
+        if not isinstance(executor, ThreadPoolExecutor):
+            self._guard.notice(f"a {type(executor).__name__}")
+        if getattr(executor, "_initializer", None):
+            self._guard.notice("an executor with an initializer")
+        if executor._shutdown:
+            raise RuntimeError("cannot schedule new futures after shutdown")
         future = self.create_future()
-        self.call_soon(self._run_job, future, partial(func, *args))
+        run = partial(self._run_job, executor, future, partial(func, *args))
+        self._jobs[executor] += 1
+        if self._jobs[executor] > executor._max_workers:
+            self._waiting[executor].append(run)
+        else:
+            self.call_soon(run)
         return future
 
     def set_default_executor(self, executor: Any) -> None:
-        """Does nothing, because no executor's threads are used."""
+        self._executor = executor
 
     def add_signal_handler(  # type: ignore[override]
         self, sig: int, callback: Callable[..., Any], *args: Any
@@ -244,15 +267,15 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
         self.call_soon(protocol.connection_made, transport)
         return transport
 
-    def _run_job(self, future: asyncio.Future[Any], code: Callable[[], Any]) -> None:
+    def _run_job(self, executor: Any, future: asyncio.Future[Any], code: Callable[[], Any]) -> None:
         """Runs a thread's code at this instant. Its result arrives when the thread would have finished."""
         if future.done():
-            return
+            return self._end_job(executor, future, None, None)
         job = Job()
         try:
-            settle = partial(_settle, future, self._blocking.run(job, code), None)
+            settle = partial(self._end_job, executor, future, self._blocking.run(job, code), None)
         except Exception as error:
-            settle = partial(_settle, future, None, error)
+            settle = partial(self._end_job, executor, future, None, error)
         if not job.synced:
             self.call_later(job.blocked_s, settle)
         elif job.blocked_s == HANDOVER_S:
@@ -260,6 +283,15 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
         else:
             synced = partial(self.call_later, job.blocked_s, settle)
             self._syncing[self._blocking.sync(job.synced)] = synced
+
+    def _end_job(
+        self, executor: Any, future: asyncio.Future[Any], result: Any, error: Exception | None
+    ) -> None:
+        """Delivers a job's result, and gives its thread to the next one."""
+        _settle(future, result, error)
+        self._jobs[executor] -= 1
+        if self._waiting[executor]:
+            self.call_soon(self._waiting[executor].popleft())
 
 
 def _settle(future: asyncio.Future[Any], result: Any, error: str | Exception | None) -> None:

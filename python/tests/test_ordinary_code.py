@@ -135,6 +135,28 @@ EVERYDAY = {
         except TimeoutError: print('late')
         """,
     ),
+    "executors": (
+        """
+        from concurrent.futures import ThreadPoolExecutor
+        def nap(n): time.sleep(0.03 - n / 100); return n
+        async def in_order(executor):
+            jobs = [asyncio.get_running_loop().run_in_executor(executor, nap, n) for n in range(3)]
+            ended = []
+            for n, job in enumerate(jobs): job.add_done_callback(lambda _, n=n: ended.append(n))
+            await asyncio.gather(*jobs)
+            return ended
+        """,
+        """
+        loop = asyncio.get_running_loop()
+        with ThreadPoolExecutor(1) as one:
+            print(await in_order(one))
+            first, second = loop.run_in_executor(one, nap, 0), loop.run_in_executor(one, print, 'canceled')
+            second.cancel(); print(await first, await loop.run_in_executor(one, nap, 1))
+        try: await in_order(one)
+        except RuntimeError as error: print(error)
+        loop.set_default_executor(ThreadPoolExecutor(1)); print(await in_order(None))
+        """,
+    ),
     "classes": (
         """
         import dataclasses, enum, functools, typing

@@ -85,8 +85,9 @@ function outsideOf(folder: string) {
   const read = (path: string) => (statSync(path).isFile() ? readFileSync(path) : undefined);
   // To a simulated node, a file that dsc can't read doesn't exist.
   return {
-    read: (path: string) => orUndefined(() => read(resolve(folder, path))),
-    list: (path: string) => orUndefined(() => readdirSync(resolve(folder, path))),
+    resolve: (path: string) => resolve(folder, path),
+    read: (path: string) => orUndefined(() => read(path)),
+    list: (path: string) => orUndefined(() => readdirSync(path)),
   };
 }
 

@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { DirectRequest } from '../world/exchange.ts';
 import type { Network, WholeResponse } from '../world/network.ts';
 import type { SimulatedProcess } from '../world/process.ts';
@@ -6,6 +7,8 @@ import type { SimulatedProcess } from '../world/process.ts';
 const WITHOUT_BODY = [204, 205, 304];
 const REDIRECTS = [301, 302, 303, 307, 308];
 const MAX_REDIRECTS = 20;
+/** Node refuses to send these headers. */
+const FORBIDDEN = ['transfer-encoding', 'keep-alive', 'upgrade', 'expect'];
 
 /** The `fetch` of a process. Each request has a connection of its own. */
 export function fetchOf(network: Network, process: SimulatedProcess): typeof fetch {
@@ -14,12 +17,14 @@ export function fetchOf(network: Network, process: SimulatedProcess): typeof fet
     // The request's own signal stops following this one once the request has been garbage collected.
     const signal = init?.signal ?? request.signal;
     const { method } = request;
-    const { host, port, pathname, search } = new URL(request.url);
+    const { protocol, host, port, pathname, search } = new URL(request.url);
     const body = Buffer.from(await request.arrayBuffer());
     const length =
       request.body && !request.headers.has('content-length') ? ['content-length', `${body.length}`] : [];
     const headers = ['host', host, ...[...request.headers].flat(), ...length];
     signal.throwIfAborted();
+    const refused = protocol === 'http:' ? FORBIDDEN.find((name) => request.headers.has(name)) : protocol;
+    if (refused) throw new TypeError('fetch failed', { cause: new Error(`${refused} is not supported`) });
     const { promise, resolve, reject } = Promise.withResolvers<WholeResponse>();
     const outgoing = { method, url: pathname + search, headers, body };
     const exchange = new DirectRequest(network, process, outgoing, {
@@ -53,9 +58,14 @@ function responseOf(
   { status, statusText, headers, body, isStalled }: WholeResponse,
   signal: AbortSignal,
 ): Response {
-  const start = (stream: ReadableStreamDefaultController) =>
-    signal.addEventListener('abort', () => stream.error(signal.reason));
-  const content = isStalled ? new ReadableStream({ start }) : new Uint8Array(body);
+  const pull = async (stream: ReadableStreamDefaultController) => {
+    if (isStalled && !signal.aborted) await once(signal, 'abort');
+    signal.throwIfAborted();
+    stream.enqueue(new Uint8Array(body));
+    stream.close();
+  };
+  // Nothing is pulled until the program reads the body.
+  const content = new ReadableStream({ pull }, { highWaterMark: 0 });
   const response = new Response(WITHOUT_BODY.includes(status) ? null : content, {
     status,
     statusText,

@@ -169,7 +169,7 @@ export class NodeProcess extends ProgramProcess {
     const moduleOf = ((name: string) =>
       loaded.get(name) ?? loaded.set(name, load(name)).get(name)) as ModuleOf;
     // A live node's folder exists, too, even while it's empty.
-    (modules.fs!.mkdirSync as (path: unknown) => void)(Object(common.env).DATA_DIR ?? '/data');
+    this.world.disk.folders.add(Object(common.env).DATA_DIR ?? '/data');
     const own = processOf(this, common, moduleOf);
     Object.assign(modules, smallModulesOf(this, moduleOf), moreFilesOf(this, modules, moduleOf));
     modules.http = moreHttpOf(this, modules.http as never);

@@ -1,4 +1,4 @@
-import type { Transport } from '../../stack/http.ts';
+import { IncompleteResponse, type Transport } from '../../stack/http.ts';
 import { hasHeader } from '../../stack/proxy/headers.ts';
 import { DirectRequest } from '../world/exchange.ts';
 import type { SimulatedProcess } from '../world/process.ts';
@@ -21,15 +21,18 @@ export function transportOf({ network }: World, host: SimulatedProcess): Transpo
         headers: rawHeaders(headers, url),
         body: typeof body === 'string' ? Buffer.from(body) : body,
       };
+      let incomplete: IncompleteResponse | undefined;
       const exchange = new DirectRequest(network, host, request, {
         failed: reject,
         responded({ status, headers, body, isStalled }) {
-          if (!isStalled) resolve({ status, headers: byName(headers), body });
+          const response = { status, headers: byName(headers), body };
+          if (isStalled) incomplete = new IncompleteResponse(response);
+          else resolve(response);
         },
       });
       signal.addEventListener('abort', () => {
         exchange.abandon();
-        reject(signal.reason);
+        reject(incomplete ?? signal.reason);
       });
       exchange.send(Number(url.port));
     });

@@ -103,7 +103,7 @@ export class ServerConnection implements Connection {
 
   abort(): void {
     // Does nothing if a response has been sent.
-    this.#arrived.breakOff();
+    this.#arrived.breakOff(this.#sent);
   }
 
   pause(): void {}

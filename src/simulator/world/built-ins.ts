@@ -61,6 +61,8 @@ function abortSignalOf(
   setTimeout: (callback: () => void, ms: number) => { unref(): void },
 ): typeof AbortSignal {
   const timeout = (ms: number) => {
+    // Node throws an error for anything but a whole number of 32 bits.
+    if (ms !== ms >>> 0) real.AbortSignal.timeout(ms);
     const controller = new AbortController();
     setTimeout(() => {
       controller.abort(new DOMException('The operation was aborted due to timeout', 'TimeoutError'));

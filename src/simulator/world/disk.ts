@@ -28,6 +28,8 @@ export function writeAt(file: StoredFile, bytes: Uint8Array, position: number): 
 export class Disk {
   /** By absolute path. */
   readonly files = new Map<string, StoredFile>();
+  /** The folders that were created, by absolute path. Those that a file is in exist, too. */
+  readonly folders = new Set<string>();
   /** By node: up to how much longer each of its syncs takes, ms. */
   readonly slowMs = new Map<string, number>();
   /** The nodes whose syncs fail. */
@@ -71,6 +73,7 @@ export class Disk {
 
   wipe(folder: string): void {
     for (const path of this.below(folder).keys()) this.files.delete(`${folder}/${path}`);
+    for (const path of this.folders) if (path.startsWith(`${folder}/`)) this.folders.delete(path);
   }
 
   /** @returns a function that puts the files back as they are now */
@@ -80,8 +83,10 @@ export class Disk {
       content: Buffer.from(content),
       synced,
     }));
+    const folders = [...this.folders].filter((path) => path.startsWith(`${folder}/`));
     return () => {
       this.wipe(folder);
+      for (const path of folders) this.folders.add(path);
       for (const { path, ...file } of copies) this.files.set(`${folder}/${path}`, file);
     };
   }

@@ -1,13 +1,18 @@
 import type { Disk } from './disk.ts';
-import { systemError } from './network.ts';
+import { nodeError, systemError } from './network.ts';
 import { lettersOf, newFile, OpenFile } from './open-file.ts';
 import type { SimulatedProcess } from './process.ts';
 
 /** How long an operation takes if it doesn't wait for the disk, ms. */
 const QUICK_MS = 0.02;
 
+const MAX_NAME_BYTES = 255;
+const COPYFILE_EXCL = 1;
+
 /** Files that aren't in the simulated world, such as the program's own. They can only be read. */
 export interface OutsideFiles {
+  /** Makes a path absolute, and removes any `..`. Programs in pages have only such paths anyway. */
+  resolve?(path: string): string;
   /** @returns undefined if there's no such file */
   read(path: string): Buffer | undefined;
   /** @returns undefined if there's no such folder */
@@ -38,11 +43,19 @@ export function filesOf(
     name.endsWith('sync') ||
     (/^(write|append)/.test(name) &&
       ((options as Options)?.flush ||
-        lettersOf((options as Options)?.flag ?? '').includes('s') ||
+        lettersOf((options as Options)?.flag ?? 'w').includes('s') ||
         descriptors.get((file as Handle)?.fd ?? (file as number))?.syncs));
+  const closed = new Set<unknown>();
+  /** Checks a call when it's made. An operation that has begun isn't affected by a later `close`. */
+  const begin = (name: string, [file]: unknown[]) => {
+    const descriptor = (file as Handle)?.fd ?? file;
+    if (closed.has(descriptor)) throw systemError('EBADF', name);
+    if (name === 'close') closed.add(descriptor);
+  };
   const later = (name: string, run: Operation) => {
     return (...args: unknown[]) =>
       new Promise<unknown>((resolve, reject) => {
+        begin(name, args);
         process.after(waitsForDisk(name, args) ? disk.syncMs(process.name) : QUICK_MS, () => {
           try {
             resolve(run(...args));
@@ -53,19 +66,14 @@ export function filesOf(
       });
   };
   const handleOf = (fd: number) => {
-    const methods = [
-      'readFile',
-      'appendFile',
-      'writeFile',
-      'close',
-      'truncate',
-      'stat',
-      'sync',
-      'datasync',
-    ].map((name) => [name, (promises[`f${name}`] ?? promises[name])!.bind(null, fd)]);
+    const methods = ['readFile', 'appendFile', 'writeFile', 'truncate', 'stat', 'sync', 'datasync'].map(
+      (name) => [name, (promises[`f${name}`] ?? promises[name])!.bind(null, fd)],
+    );
+    const close = async () => void (closed.has(fd) || (await promises.close!(fd)));
     return {
       ...Object.fromEntries(methods),
       fd,
+      close,
       write: async (buffer: Data, ...rest: unknown[]) => ({
         bytesWritten: await promises.write!(fd, buffer, ...rest),
         buffer,
@@ -79,7 +87,7 @@ export function filesOf(
           target?.length >= 0 ? [target, ...rest] : [target?.buffer, target];
         return { bytesRead: await promises.read!(fd, buffer, ...range), buffer };
       },
-      [Symbol.asyncDispose]: async () => {},
+      [Symbol.asyncDispose]: close,
     };
   };
   const promises: Record<string, Operation> = {};
@@ -91,10 +99,14 @@ export function filesOf(
     };
     promises[name] = later(name, run);
     fs[name] = (...args: unknown[]) => {
-      const callback = args.pop() as (error: unknown, ...results: unknown[]) => void;
+      const callback = name === 'close' && args.length === 1 ? () => {} : (args.pop() as Operation);
+      if (typeof callback !== 'function') throw wrongType('cb', 'a function');
       later(name, run)(...args).then((result) => callback(null, result, args[1]), callback);
     };
     fs[`${name}Sync`] = (...args: unknown[]) => {
+      if (/^(write|append)File$/.test(name) && typeof args[1] !== 'string' && !ArrayBuffer.isView(args[1]))
+        throw wrongType('data', 'a string or a Buffer');
+      begin(name, args);
       // A line for a debug file mustn't change what a function does.
       if (waitsForDisk(name, args)) process.scheduler.now += disk.syncMs(process.name, true);
       return run(...args);
@@ -115,26 +127,41 @@ export function filesOf(
 }
 
 /** The operations on paths and file descriptors. */
-function operationsOf({ files }: Disk, outside: OutsideFiles, more?: typeof housekeepingOf) {
+function operationsOf({ files, folders }: Disk, outside: OutsideFiles, more?: typeof housekeepingOf) {
   const descriptors = new Map<number, OpenFile>();
-  /** Folders that might still be empty. */
-  const folders = new Set<string>();
+  const pathOf = (given: unknown) => normalPath(given, outside);
   const isFolder = (path: string) =>
+    path === '' ||
     folders.has(path) ||
     [...files.keys(), ...folders].some((other) => other.startsWith(`${path}/`)) ||
     outside.list(path) !== undefined;
   const contentOf = (path: string) => files.get(path)?.content ?? outside.read(path);
+  /** @throws Error unless a file can have this path */
+  const requireRoom = (syscall: string, path: string) => {
+    const parent = parentOf(path);
+    if (!isFolder(parent)) throw refused(contentOf(parent) ? 'ENOTDIR' : 'ENOENT', syscall, path);
+    if (Buffer.byteLength(path.split('/').at(-1)!) > MAX_NAME_BYTES)
+      throw refused('ENAMETOOLONG', syscall, path);
+    if (isFolder(path)) throw refused('EISDIR', syscall, path);
+  };
+  const mkdir = (path: string, isRecursive: boolean) => {
+    if (contentOf(path) || (!isRecursive && isFolder(path))) throw refused('EEXIST', 'mkdir', path);
+    if (isRecursive && !isFolder(parentOf(path))) mkdir(parentOf(path), true);
+    if (!isFolder(path)) requireRoom('mkdir', path);
+    folders.add(path);
+  };
   const open = (given: unknown, mode: string | number = 'r') => {
     const flags = lettersOf(mode);
     const path = pathOf(given);
     let file = files.get(path);
-    if (file && flags.includes('x')) throw systemError('EEXIST', 'open', ` ${path}`);
+    if (file && flags.includes('x')) throw refused('EEXIST', 'open', path);
     if (!file && flags.includes('r')) {
       const content = outside.read(path);
       // A folder can be opened, too, but only to be synced.
-      if (content === undefined && !isFolder(path)) throw missing('open', path);
+      if (content === undefined && !isFolder(path)) throw refused('ENOENT', 'open', path);
       file = { ...newFile(), content: content ?? Buffer.alloc(0) };
     } else if (!file) {
+      requireRoom('open', path);
       file = newFile();
       files.set(path, file);
     }
@@ -150,14 +177,14 @@ function operationsOf({ files }: Disk, outside: OutsideFiles, more?: typeof hous
   };
   /** @param given a path, a descriptor, or a `FileHandle` */
   const opened = (given: unknown, flag: string | number) =>
-    fileOf(typeof given === 'number' ? given : ((given as Handle).fd ?? open(given, flag)));
+    fileOf(typeof given === 'number' ? given : ((given as Handle)?.fd ?? open(given, flag)));
   const writing = (flag: string) => (given: unknown, data: Data, options?: Encoding) => {
     const file = opened(given, (options as Options)?.flag ?? flag);
     file.write(bytesOf(data, options));
     if ((options as Options)?.flush) file.sync();
   };
   const operations = {
-    ...more?.({ files, outside, folders, isFolder, contentOf }),
+    ...more?.({ files, outside, folders, isFolder, contentOf, pathOf, requireRoom }),
     open,
     close: (_descriptor: number) => {},
     read: (descriptor: number, target: Uint8Array, ...rest: unknown[]) =>
@@ -169,29 +196,33 @@ function operationsOf({ files }: Disk, outside: OutsideFiles, more?: typeof hous
     fdatasync: (descriptor: number) => fileOf(descriptor).sync(),
     fstat: (descriptor: number) => statOf(fileOf(descriptor).file.content.length, false),
     ftruncate: (descriptor: number, length?: number) => fileOf(descriptor).truncate(length),
-    mkdir: (path: unknown) => void folders.add(pathOf(path)),
-    readFile: (given: unknown, options?: Encoding) =>
-      decoded(opened(given, (options as Options)?.flag ?? 'r').rest(), options),
+    mkdir: (path: unknown, options?: { recursive?: boolean }) => mkdir(pathOf(path), !!options?.recursive),
+    readFile: (given: unknown, options?: Encoding) => {
+      if (typeof given === 'string' && !files.has(given) && isFolder(pathOf(given)))
+        throw refused('EISDIR', 'read', given);
+      return decoded(opened(given, (options as Options)?.flag ?? 'r').rest(), options);
+    },
     writeFile: writing('w'),
     appendFile: writing('a'),
     truncate: (path: unknown, length?: number) => fileOf(open(path, 'r+')).truncate(length),
     access: (given: unknown) => {
       const path = pathOf(given);
-      if (!contentOf(path) && !isFolder(path)) throw missing('access', path);
+      if (!contentOf(path) && !isFolder(path)) throw refused('ENOENT', 'access', path);
     },
     stat: (given: unknown) => {
       const path = pathOf(given);
       const content = contentOf(path);
-      if (!content && !isFolder(path)) throw missing('stat', path);
+      if (!content && !isFolder(path)) throw refused('ENOENT', 'stat', path);
       return statOf(content?.length ?? 0, !content);
     },
   };
   return { operations, descriptors };
 }
 
-interface Tree extends Pick<Disk, 'files'> {
+interface Tree extends Pick<Disk, 'files' | 'folders'> {
   outside: OutsideFiles;
-  folders: Set<string>;
+  pathOf(given: unknown): string;
+  requireRoom(syscall: string, path: string): void;
   isFolder(path: string): boolean;
   contentOf(path: string): Buffer | undefined;
 }
@@ -203,48 +234,68 @@ export function housekeepingOf({
   folders,
   isFolder,
   contentOf,
+  pathOf,
+  requireRoom,
 }: Tree): Record<string, (...args: never[]) => unknown> {
+  /** The files and folders at or below a path. */
+  const treeAt = (path: string) =>
+    [...files.keys(), ...folders].filter((other) => `${other}/`.startsWith(`${path}/`));
+  const readdir = (given: unknown) => {
+    const path = pathOf(given);
+    if (!isFolder(path)) throw refused(contentOf(path) ? 'ENOTDIR' : 'ENOENT', 'scandir', path);
+    const names = treeAt(path).flatMap((other) => other.slice(path.length + 1).split('/')[0] || []);
+    return [...new Set([...names, ...(outside.list(path) ?? [])])].sort();
+  };
   return {
+    readdir,
     rename: (from: unknown, to: unknown) => {
       const old = pathOf(from);
       const path = pathOf(to);
-      const moved = [...files].filter(([other]) => `${other}/`.startsWith(`${old}/`));
-      if (folders.delete(old)) folders.add(path);
-      else if (moved.length === 0) throw missing('rename', old);
-      for (const [other, file] of moved) {
+      const moved = treeAt(old);
+      if (moved.length === 0) throw refused('ENOENT', 'rename', old);
+      if (files.has(old) || !isFolder(path)) requireRoom('rename', path);
+      else if (readdir(path).length > 0) throw refused('ENOTEMPTY', 'rename', path);
+      for (const other of moved) {
+        const file = files.get(other);
         files.delete(other);
-        files.set(path + other.slice(old.length), file);
+        folders.delete(other);
+        if (file) files.set(path + other.slice(old.length), file);
+        else folders.add(path + other.slice(old.length));
       }
     },
-    copyFile: (from: unknown, to: unknown) => {
+    copyFile: (from: unknown, to: unknown, mode = 0) => {
       const content = contentOf(pathOf(from));
-      if (!content) throw missing('copyfile', pathOf(from));
-      files.set(pathOf(to), { ...newFile(), content: Buffer.from(content) });
+      const path = pathOf(to);
+      if (!content) throw refused('ENOENT', 'copyfile', pathOf(from));
+      if (mode & COPYFILE_EXCL && contentOf(path)) throw refused('EEXIST', 'copyfile', path);
+      requireRoom('copyfile', path);
+      files.set(path, { ...newFile(), content: Buffer.from(content) });
     },
-    unlink: (path: unknown) => {
-      if (!files.delete(pathOf(path))) throw missing('unlink', pathOf(path));
+    unlink: (given: unknown) => {
+      const path = pathOf(given);
+      if (!files.delete(path)) throw refused(isFolder(path) ? 'EISDIR' : 'ENOENT', 'unlink', path);
     },
     rm: (given: unknown, options: { force?: boolean; recursive?: boolean } = {}) => {
       const path = pathOf(given);
-      const inside = options.recursive
-        ? [...files.keys()].filter((other) => other.startsWith(`${path}/`))
-        : [];
-      const found = [...inside, path].filter((each) => files.delete(each));
-      if (found.length === 0 && !folders.delete(path) && !options.force) throw missing('rm', path);
-    },
-    readdir: (given: unknown) => {
-      const path = pathOf(given);
-      const inside = [...files.keys()].filter((other) => other.startsWith(`${path}/`));
-      const names = inside.map((other) => other.slice(path.length + 1).split('/')[0]!);
-      const listed = outside.list(path);
-      if (!isFolder(path)) throw missing('scandir', path);
-      return [...new Set([...names, ...(listed ?? [])])].sort();
+      const found = treeAt(path);
+      if (!options.recursive && isFolder(path)) throw refused('ERR_FS_EISDIR', 'rm', path);
+      if (found.length === 0 && !options.force) throw refused('ENOENT', 'rm', path);
+      for (const each of found) if (!files.delete(each)) folders.delete(each);
     },
   };
 }
 
-function missing(syscall: string, path: string): Error {
-  return systemError('ENOENT', syscall, `: no such file or directory '${path}'`);
+function refused(code: string, syscall: string, path: string): Error {
+  return systemError(code, syscall, `${code === 'ENOENT' ? ': no such file or directory' : ''} '${path}'`);
+}
+
+function wrongType(argument: string, type: string): Error {
+  return nodeError('ERR_INVALID_ARG_TYPE', `The "${argument}" argument must be ${type}.`);
+}
+
+/** The root is the empty text. */
+function parentOf(path: string): string {
+  return path.slice(0, Math.max(0, path.lastIndexOf('/')));
 }
 
 /** Reads the arguments `(offset, length, position)`, which can also be one object. Each can be null. */
@@ -270,14 +321,15 @@ function writeTo(file: OpenFile, data: Data, rest: unknown[]): number {
  * A path with `/`. On Windows, `path.join` turns `/data/node1` into `\data\node1`, and `path.resolve` adds a
  * drive. All of these must name the same file, or a crash would miss it.
  */
-function pathOf(given: unknown): string {
+function normalPath(given: unknown, { resolve = (path) => path }: OutsideFiles): string {
   const isUrl = given instanceof URL;
+  if (!isUrl && typeof given !== 'string' && !ArrayBuffer.isView(given)) throw wrongType('path', 'a string');
   const written = isUrl
     ? decodeURIComponent((given.host && `//${given.host}`) + given.pathname)
     : String(given);
-  return written
+  if (written.includes('\0')) throw nodeError('ERR_INVALID_ARG_VALUE', "A path can't have null bytes");
+  return resolve(written.replaceAll('\\', '/').replace(/^\/(?=[a-z]:)/i, ''))
     .replaceAll('\\', '/')
-    .replace(/^\/(?=[a-z]:)/i, '')
     .replace(/^[a-z]:(?=\/data\/)/i, '')
     .replace(/(?<=.)\/\.?(?=\/|$)/g, '');
 }

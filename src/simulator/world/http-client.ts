@@ -1,11 +1,13 @@
+import { validateHeaderName } from 'http';
 import { DirectRequest } from './exchange.ts';
 import { addHeaders, HttpConnection, IncomingMessage, OutgoingMessage } from './http-message.ts';
 import { CLOSED, SEND } from './internal.ts';
-import type { Network, WholeResponse } from './network.ts';
+import { type Network, nodeError, type WholeResponse } from './network.ts';
 import type { SimulatedProcess } from './process.ts';
 import { abortError } from './timers.ts';
 
 export interface RequestOptions {
+  protocol?: string | null;
   method?: string;
   path?: string;
   port?: number | string | null;
@@ -39,6 +41,7 @@ export class ClientRequest extends OutgoingMessage {
     onResponse?: (response: IncomingMessage) => void,
   ) {
     super({ autoDestroy: false, emitClose: false });
+    validate(options);
     this.#network = network;
     this.#process = process;
     this.method = (options.method ?? 'GET').toUpperCase();
@@ -101,7 +104,7 @@ export class ClientRequest extends OutgoingMessage {
     this.socket.emit('connect');
   }
 
-  #responded({ status, statusText, headers, body, isStalled }: WholeResponse): void {
+  #responded({ status, statusText, headers, body, isStalled, hasExcess }: WholeResponse): void {
     if (this.destroyed) return;
     if (!isStalled) this.setTimeout(0);
     const response = new IncomingMessage(this.socket, headers, body, isStalled);
@@ -114,5 +117,20 @@ export class ClientRequest extends OutgoingMessage {
     });
     // If the program doesn't read the response, it's dropped, as in Node.
     if (!this.emit('response', response)) response.resume();
+    if (hasExcess)
+      this.emit('error', nodeError('HPE_INVALID_CONSTANT', 'Parse Error: Expected HTTP/', Error));
   }
+}
+
+/** @throws what Node's `http.request` does */
+function validate({ protocol, method, path, timeout = 0 }: RequestOptions): void {
+  if (protocol && protocol !== 'http:')
+    throw nodeError('ERR_INVALID_PROTOCOL', `Protocol "${protocol}" not supported. Expected "http:"`);
+  if (/[^!-\xff]/.test(path ?? ''))
+    throw nodeError('ERR_UNESCAPED_CHARACTERS', 'Request path contains unescaped characters');
+  if (typeof timeout !== 'number') throw nodeError('ERR_INVALID_ARG_TYPE', '"timeout" must be a number');
+  if (!(timeout >= 0 && timeout < Infinity))
+    throw nodeError('ERR_OUT_OF_RANGE', `"timeout" is out of range. Received ${timeout}`, RangeError);
+  // A method has the same syntax as a header's name.
+  if (method) validateHeaderName(method);
 }

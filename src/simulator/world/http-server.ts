@@ -1,6 +1,14 @@
-import { addHeaders, HttpConnection, IncomingMessage, OutgoingMessage, withLength } from './http-message.ts';
+import { validateHeaderValue } from 'http';
+import {
+  addHeaders,
+  HttpConnection,
+  IncomingMessage,
+  OutgoingMessage,
+  refuseIfSent,
+  withLength,
+} from './http-message.ts';
 import { ACCEPT, CLOSED, OPEN, SEND, SERVE, TRACK } from './internal.ts';
-import type { ArrivedRequest, Network } from './network.ts';
+import { type ArrivedRequest, type Network, nodeError } from './network.ts';
 import type { SimulatedProcess } from './process.ts';
 import { Server } from './server.ts';
 import type { Socket } from './socket.ts';
@@ -26,11 +34,21 @@ export class ServerResponse extends OutgoingMessage {
   }
 
   writeHead(status: number, ...rest: unknown[]): this {
-    this.statusCode = status;
+    refuseIfSent(this, 'write');
+    if (!(status >= 100 && status < 1000))
+      throw nodeError('ERR_HTTP_INVALID_STATUS_CODE', `Invalid status code: ${status}`, RangeError);
+    this.statusCode = status | 0;
     if (typeof rest[0] === 'string') this.statusMessage = rest.shift() as string;
+    validateHeaderValue('statusMessage', this.statusMessage ?? '');
     addHeaders(this, rest[0]);
     this.headersSent = true;
     return this;
+  }
+
+  override end(...args: unknown[]): this {
+    // Node calls this method, too, and libraries hook into it.
+    if (!this.headersSent) this.writeHead(this.statusCode);
+    return super.end(...(args as []));
   }
 
   writeContinue(): void {}

@@ -60,8 +60,8 @@ function readArguments(args: unknown[]): { options: ConnectOptions; onResponse?:
   const [url] = args;
   const options: ConnectOptions = {};
   if (typeof url === 'string' || url instanceof URL) {
-    const { hostname, port, pathname, search } = new URL(url);
-    Object.assign(options, { hostname, port, path: pathname + search });
+    const { protocol, hostname, port, pathname, search } = new URL(url);
+    Object.assign(options, { protocol, hostname, port, path: pathname + search });
   }
   const given = args.find((arg) => typeof arg === 'object' && arg !== null && !(arg instanceof URL));
   return { options: { ...options, ...(given as ConnectOptions) }, ...(onResponse && { onResponse }) };

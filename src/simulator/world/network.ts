@@ -21,14 +21,16 @@ export interface WholeResponse {
   body: Buffer;
   /** Whether the body is shorter than its Content-Length, so that the client waits for the rest forever. */
   isStalled?: boolean;
+  /** Whether more bytes follow the body, because its Content-Length is too small. */
+  hasExcess?: boolean;
 }
 
 /** A request that has arrived at a server. */
 export interface ArrivedRequest {
   readonly request: WholeRequest;
   respond(response: WholeResponse): void;
-  /** Closes the connection without a response. */
-  breakOff(): void;
+  /** Closes the connection without a response. @param sent what the server has sent in place of one */
+  breakOff(sent?: string): void;
   /** Called if the client hangs up before it gets the response. */
   onAbandoned: () => void;
 }
@@ -109,6 +111,11 @@ export class Network {
   freePort(): number {
     return ++this.#lastPort;
   }
+}
+
+/** An error like Node's own: `ERR_INVALID_ARG_TYPE`. */
+export function nodeError(code: string, message: string, Kind: ErrorConstructor = TypeError): Error {
+  return Object.assign(new Kind(message), { code });
 }
 
 /**

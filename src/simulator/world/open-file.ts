@@ -1,4 +1,5 @@
 import { type StoredFile, writeAt } from './disk.ts';
+import { nodeError, systemError } from './network.ts';
 
 const EMPTY = Buffer.alloc(0);
 
@@ -7,17 +8,19 @@ export class OpenFile {
   readonly file: StoredFile;
   /** Whether each write waits for the disk. */
   readonly syncs: boolean;
-  readonly #appends: boolean;
+  readonly #flags: string;
   #position = 0;
 
+  /** @param flags from `lettersOf` */
   constructor(file: StoredFile, flags: string) {
     this.file = file;
-    this.#appends = flags.includes('a');
+    this.#flags = flags;
     this.syncs = flags.includes('s');
   }
 
   /** Everything from the current position on. */
   rest(): Buffer {
+    this.#require('<', 'EBADF', 'read');
     const rest = Buffer.from(this.file.content.subarray(this.#position));
     this.#position = this.file.content.length;
     return rest;
@@ -25,6 +28,7 @@ export class OpenFile {
 
   /** @returns how many bytes were read */
   read(target: Uint8Array, offset = 0, length = target.length - offset, position?: number | null): number {
+    this.#require('<', 'EBADF', 'read');
     const from = position ?? this.#position;
     const bytes = this.file.content.subarray(from, from + length);
     target.set(bytes, offset);
@@ -34,8 +38,9 @@ export class OpenFile {
 
   /** @returns how many bytes were written */
   write(bytes: Uint8Array, position?: number | null): number {
+    this.#require('>', 'EBADF', 'write');
     const { content } = this.file;
-    const at = this.#appends ? content.length : (position ?? this.#position);
+    const at = this.#flags.includes('a') ? content.length : (position ?? this.#position);
     writeAt(this.file, bytes, at);
     if (position == null) this.#position = at + bytes.length;
     if (this.syncs) this.sync();
@@ -43,6 +48,7 @@ export class OpenFile {
   }
 
   truncate(length = 0): void {
+    this.#require('>', 'EINVAL', 'ftruncate');
     const missing = length - this.file.content.length;
     if (missing > 0) writeAt(this.file, Buffer.alloc(missing), this.file.content.length);
     else this.file.content = this.file.content.subarray(0, length);
@@ -50,6 +56,10 @@ export class OpenFile {
 
   sync(): void {
     this.file.synced = this.file.content;
+  }
+
+  #require(access: '<' | '>', code: string, syscall: string): void {
+    if (!this.#flags.includes(access)) throw systemError(code, syscall);
   }
 }
 
@@ -63,11 +73,20 @@ export const FLAGS = {
   O_SYNC: 1_052_672,
 };
 
-/** Flags as letters: `r` must exist, `x` must not, `w` is emptied, `a` appends, and `s` syncs each write. */
+/**
+ * Flags as letters: `r` must exist, `x` must not, `w` is emptied, `a` appends, `s` syncs each write, `<` can be read,
+ * and `>` can be written.
+ * @throws TypeError if Node has no such flags
+ */
 export function lettersOf(flags: string | number): string {
-  if (typeof flags === 'string') return flags;
-  // O_CREAT is the opposite of `r`. The other bits follow it.
-  return [...'rx-wa-s'].filter((_, bit) => (flags ^ 64) & (64 << bit)).join('');
+  if (typeof flags === 'number') {
+    // O_CREAT is the opposite of `r`. The other bits follow it.
+    const letters = [...'rx-wa-s'].filter((_, bit) => (flags ^ 64) & (64 << bit));
+    return letters.join('') + ['<', '>', '<>'][flags & 3];
+  }
+  if (!/^(rs?|sr|wx?|xw|a[xs]?|[xs]a)\+?$/.test(flags))
+    throw nodeError('ERR_INVALID_ARG_VALUE', `The argument 'flags' is invalid. Received '${flags}'`);
+  return flags.endsWith('+') ? `${flags}<>` : flags + (flags.includes('r') ? '<' : '>');
 }
 
 export function newFile(): StoredFile {

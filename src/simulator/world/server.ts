@@ -1,6 +1,6 @@
 import { EventEmitter } from 'events';
 import { ACCEPT, OPEN, SERVE, TRACK } from './internal.ts';
-import { type ArrivedRequest, type Listener, type Network, systemError } from './network.ts';
+import { type ArrivedRequest, type Listener, type Network, nodeError, systemError } from './network.ts';
 import type { SimulatedProcess } from './process.ts';
 import type { Socket } from './socket.ts';
 
@@ -28,6 +28,8 @@ export class Server extends EventEmitter {
   }
 
   listen(...args: unknown[]): this {
+    if (this.listening)
+      throw nodeError('ERR_SERVER_ALREADY_LISTEN', 'The server is already listening.', Error);
     const [first] = args;
     const wanted = typeof first === 'object' && first !== null ? (first as { port?: number }).port : first;
     const onListening = args.findLast((value) => typeof value === 'function') as (() => void) | undefined;

@@ -1,3 +1,4 @@
+import { nodeError } from './network.ts';
 import type { SimulatedProcess } from './process.ts';
 import type { Scheduled } from './scheduler.ts';
 
@@ -19,6 +20,7 @@ class Timer {
   readonly #repeats: boolean;
   #event: Scheduled | undefined;
   #isBackground = false;
+  #isCleared = false;
 
   constructor(process: SimulatedProcess, fire: () => void, ms: number, repeats: boolean) {
     this.#process = process;
@@ -28,8 +30,13 @@ class Timer {
     this.refresh();
   }
 
+  static isImmediate(timer: Timer): boolean {
+    return timer.#ms === IMMEDIATE_MS;
+  }
+
   refresh(): this {
-    this.close();
+    if (this.#isCleared) return this;
+    if (this.#event) this.#event.run = undefined;
     this.#event = this.#process.after(this.#ms, () => {
       this.#event = undefined;
       if (this.#repeats) this.refresh();
@@ -40,7 +47,7 @@ class Timer {
 
   close(): this {
     if (this.#event) this.#event.run = undefined;
-    this.#event = undefined;
+    this.#isCleared = true;
     return this;
   }
 
@@ -82,14 +89,14 @@ interface Timers {
  */
 export function timersOf(process: SimulatedProcess) {
   const numbered = new Map<number, Timer>();
-  let last = 0;
   const start = (callback: Callback, ms: number, args: unknown[], repeats: boolean) => {
     if (typeof callback !== 'function')
       throw new TypeError('The "callback" argument must be of type function.');
     const timer = new Timer(process, () => callback(...args), ms, repeats);
     // Adds a timer to this table only if the program uses it as a number.
+    let id: number | undefined;
     const toNumber = () => {
-      const id = ++last;
+      id ??= numbered.size + 1;
       numbered.set(id, timer);
       return id;
     };
@@ -97,7 +104,7 @@ export function timersOf(process: SimulatedProcess) {
   };
   const clear = (timer: unknown) => {
     const found = timer instanceof Timer ? timer : numbered.get(Number(timer));
-    found?.close();
+    if (found && !Timer.isImmediate(found)) found.close();
   };
   const timerCalled =
     (name: 'sleep' | 'setTimeout' | 'setInterval') =>
@@ -111,7 +118,7 @@ export function timersOf(process: SimulatedProcess) {
     setImmediate: (callback: Callback, ...args: unknown[]) => start(callback, IMMEDIATE_MS, args, false),
     clearTimeout: clear,
     clearInterval: clear,
-    clearImmediate: clear,
+    clearImmediate: (timer) => (timer as Timer | undefined)?.close(),
   };
   const promises = promisesOf({ ...timers, setTimeout: timerCalled('sleep') });
   // What `util.promisify` returns for them.
@@ -126,9 +133,11 @@ function delay(ms: unknown): number {
   return wanted >= 1 && wanted <= LONGEST_MS ? wanted : 1;
 }
 
-function promisesOf({ setTimeout, setInterval, setImmediate, clearTimeout }: Timers) {
+function promisesOf({ setTimeout, setInterval, setImmediate }: Timers) {
   const wait = <T>(ms?: number, value?: T, options?: { signal?: AbortSignal }) =>
-    waitFor((done) => setTimeout(done, ms), value, options);
+    ms === undefined || typeof ms === 'number'
+      ? waitFor((done) => setTimeout(done, ms), value, options)
+      : Promise.reject(nodeError('ERR_INVALID_ARG_TYPE', 'The "delay" argument must be of type number.'));
   const waitFor = <T>(
     start: (done: () => void) => Timer,
     value?: T,
@@ -136,7 +145,7 @@ function promisesOf({ setTimeout, setInterval, setImmediate, clearTimeout }: Tim
   ) =>
     new Promise<T | undefined>((resolve, reject) => {
       const abort = () => {
-        clearTimeout(timer);
+        timer.close();
         reject(abortError(signal));
       };
       const timer = start(() => {
@@ -164,7 +173,7 @@ function promisesOf({ setTimeout, setInterval, setImmediate, clearTimeout }: Tim
         });
       }
     } finally {
-      clearTimeout(timer);
+      timer.close();
     }
   }
   return {

@@ -12,33 +12,21 @@ import { PARAMETERS } from '../../../../../src/simulator/world/program-process.t
 import { TypeScriptLibrary } from '../../../../../src/verify/functions/calling/typescript-library.ts';
 import { NotCallable } from '../../../../../src/verify/functions/test-case.ts';
 import { folderWith, simulate } from '../../../../support/simulated-node.ts';
+import { SMALL_PROGRAMS } from '../../../../support/small-programs.ts';
 
 const require = createRequire(import.meta.url);
 
 const SLEEP = "import { setTimeout as sleep } from 'node:timers/promises';";
 const FS = "import fs from 'node:fs';";
 
+test.each(SMALL_PROGRAMS)(
+  'a simulated node prints what a real one does: $code',
+  async ({ program, printed }) => {
+    expect(await simulate(await folderWith(program))).toBe(printed);
+  },
+);
+
 test.each([
-  ["import { two } from './helper.ts'; console.log(two);", '2'],
-  [
-    "console.log((await import('./helper.ts')).two, (await import('node:os')).EOL.at(-1) === '\\n');",
-    '2 true',
-  ],
-  ["import settings from './settings.json' with { type: 'json' }; console.log(settings.limit);", '3'],
-  ["import tiny from 'tiny'; console.log(tiny());", 'b'],
-  [
-    "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url); console.log(require('./settings.json').limit, require('tiny')());",
-    '3 b',
-  ],
-  [`${FS} console.log(fs.readFileSync(import.meta.dirname + '/settings.json').length);`, '14'],
-  [
-    `${FS} console.log(fs.existsSync('app/settings.json'), fs.existsSync(process.cwd() + '/app'));`,
-    'true true',
-  ],
-  ['const { filename, main } = import.meta; console.log(filename.slice(-7), main);', 'main.ts false'],
-  ["console.log('import.meta.url', /import.meta/.source);", 'import.meta.url import.meta'],
-  ['class NotLeader { static make = () => new NotLeader(); } console.log(NotLeader.name);', 'NotLeader'],
-  ["import { two as other } from './helper.ts'; function two() {} console.log(two.name, other);", 'two 2'],
   [
     `${SLEEP} performance.mark('a'); await sleep(50); console.log(Math.round(performance.measure('m', 'a').duration), performance.getEntriesByType('mark').length);`,
     '50 1',
@@ -67,22 +55,12 @@ test.each([
     'const t = Date.now(); Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 200); console.log(Date.now() - t);',
     '200',
   ],
-  ['globalThis.verbose ??= 1; verbose++; debugger; console.log(globalThis.verbose);', '2'],
-  [
-    "import { AsyncLocalStorage } from 'node:async_hooks'; const s = new AsyncLocalStorage(); s.run(4, () => setTimeout(() => console.log(s.getStore()), 5));",
-    '4',
-  ],
   [
     "import { once } from 'node:events'; await once(AbortSignal.timeout(500), 'abort'); console.log(Math.round(process.uptime() * 10), process.memoryUsage().rss > 0);",
     '5 true',
   ],
   ["import { Server } from 'node:http'; new Server().listen(80, () => console.log('up'));", 'up'],
   ["export const fs = require('node:fs');", expect.stringMatching(/^ReferenceError: require is not defined/)],
-  ["try { await import('optional'); } catch { console.log('without'); }", 'without'],
-  [
-    `${FS} fs.writeFileSync('d/a', ''); fs.copyFileSync('d/a', 'd/b'); fs.renameSync('d/b', 'd/c'); fs.rmSync('d/a'); console.log(...fs.readdirSync('d'));`,
-    'c',
-  ],
   [
     "const é = 1, n = 2; if (!n) é = 0; n ??= 3; console.log('so far');\nn++;",
     expect.stringMatching(/^so far\nTypeError: Assignment to constant variable.\n.*\n.*main.ts:2:/),
@@ -91,13 +69,8 @@ test.each([
     "import { two } from './helper.ts'; two = 3;",
     expect.stringMatching(/^TypeError: Assignment to constant/),
   ],
-  [
-    `${FS} const { env } = process; try { process.loadEnvFile(); } catch (e) { env.A = e.code; } fs.writeFileSync('.env', 'A=1\\nB=2'); process.loadEnvFile(); console.log(env.A, env.B);`,
-    'ENOENT 2',
-  ],
-  [`${FS} console.log(fs.readdirSync(process.env.DATA_DIR));`, '[]'],
   ['undeclared = 1;', expect.stringMatching(/^ReferenceError: undeclared is not defined/)],
-])('a simulated node does what a real one would: %s', async (code, printed) => {
+])('a simulated node has virtual clocks, and one log for all that it prints: %s', async (code, printed) => {
   expect(await simulate(await folderWith(code))).toEqual(printed);
 });
 
@@ -118,7 +91,7 @@ test.each([
   [`${STREAM} { flush: true }).end('ab').on('close', done));`, 'ab'],
   [`${STREAM} { flags: 'as' }).write('ab', done));`, 'oldab'],
   [
-    "fs.writeFileSync('/data/new/a', 'ab', { flush: true }); fs.renameSync('/data/new', '/data/node1');",
+    "fs.mkdirSync('/data/new'); fs.writeFileSync('/data/new/a', 'ab', { flush: true }); fs.rmSync(path); fs.renameSync('/data/new', '/data/node1');",
     'ab',
   ],
   ["fs.writeFileSync('/data/node1//./a', 'ab', { flush: true });", 'ab'],
@@ -154,11 +127,6 @@ test.each([
     "net.createServer((far) => setTimeout(() => far.write('a'), 200)).listen(82); net.connect(82).setTimeout(300, say('idle'));",
     'idle 5',
   ],
-  [
-    `${REDIRECT} const r = await fetch(url, { method: 'PUT', body: 'x' }); console.log(r.url, await r.text());`,
-    'http://a:81/b x',
-  ],
-  [`${REDIRECT} console.log((await fetch(url, { redirect: 'manual' })).status);`, '307'],
   [
     `${REDIRECT} const agent = new http.Agent({ maxSockets: 1 }); http.get(url, { agent }, () => http.get(url, { agent }, say('ok')));`,
     'ok 0',
@@ -214,6 +182,30 @@ test.each([
   await expect(simulate(await folderWith(`${FS}\n${code}`))).rejects.toMatchObject({
     by: { node: 'node1', what, place: { file: 'app/main.ts', line: 2 } },
   });
+});
+
+test.each([
+  ["http.request({ method: 'PUT', headers: { 'content-length': 1 } }).end('ü');", 'Content-Length'],
+  ["http.request({ method: 'PUT', headers: { 'content-length': 3 } }).end('ü');", 'Content-Length'],
+  ["http.request({ method: 'DELETE' }).end('{}');", 'Content-Length'],
+  ["fetch('http://a', { method: 'PUT', headers: { 'content-length': '1' }, body: 'ü' });", 'Content-Length'],
+  ["http.get({ path: '/Zürich' });", 'percent-encoded'],
+  ["http.get({ method: 'VOTE' });", 'the method VOTE'],
+  ["http.get({ headers: { token: 'x'.repeat(20_000) } });", 'headers of more than'],
+])('a request that a real server might refuse leaves the simulation: %s', async (code, words) => {
+  await expect(simulate(await folderWith(`import http from 'node:http'; ${code}`))).rejects.toMatchObject({
+    by: { node: 'node1', what: expect.stringContaining(words) },
+  });
+});
+
+test('an empty folder survives a restart, but not a wipe', async () => {
+  const world = new World(1);
+  const folder = await folderWith(
+    `${FS} console.log(fs.readdirSync('/data/node1').length); fs.mkdirSync('/data/node1/a', { recursive: true });`,
+  );
+  expect([await simulate(folder, world), await simulate(folder, world)]).toEqual(['0', '1']);
+  world.disk.wipe('/data/node1');
+  expect(await simulate(folder, world)).toBe('0');
 });
 
 /** The functions that a program gets from the real Node, although their module or global is replaced. */

@@ -34,6 +34,11 @@ test('a response can come in chunks, or end with its connection', () => {
   expect(readResponse(`${head}\r\nabc`, 'GET', true)?.body.toString()).toBe('abc');
 });
 
+test.each(['HTTP/1.1 OK', '200 OK', 'HTTP/1.1 200 OK\r\nno colon', 'HTTP/1.1 200 OK\r\nKey: a\nb'])(
+  'a response that begins with %j is malformed',
+  (head) => expect(readResponse(`${head}\r\n\r\n{}`, 'GET', true)).toBeUndefined(),
+);
+
 test("what isn't a plain request is left to a real connection", () => {
   expect(readRequest('GET /ws HTTP/1.1\r\nUpgrade: websocket\r\n\r\n')).toBe('other');
   expect(readRequest('hello\n')).toBe('other');

@@ -101,6 +101,7 @@ test('a crash leaves what was synced, even after a rename', async () => {
   const { fs } = filesOf(start(world, 'node1'), world.disk, NO_FILES, housekeepingOf) as unknown as {
     fs: typeof import('node:fs');
   };
+  fs.mkdirSync('/data/node1', { recursive: true });
   const log = fs.openSync('/data/node1/log.new', 'a');
   fs.appendFileSync(log, 'safe');
   fs.fsyncSync(log);
