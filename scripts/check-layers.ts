@@ -64,8 +64,8 @@ const RULES: readonly Rule[] = [
   {
     files: 'src/simulator/world/*',
     forbidden: ['node:*', 'src/*'],
-    except: ['src/simulator/world/*', 'src/stack/proxy/random.ts'],
-    why: 'world/ also runs in a web page, which has only the package `events`, and our own `stream` and `util`',
+    except: ['src/simulator/world/*', 'src/stack/proxy/random.ts', 'src/stack/proxy/headers.ts'],
+    why: 'world/ also runs in a web page, which has only the package `events`, and our own `http`, `stream`, and `util`',
   },
   {
     files: 'lessons/*',
