@@ -1,4 +1,4 @@
-import type { Check, CheckContext } from '../../../src/verify/authoring.ts';
+import type { Check, CheckContext, Invariant } from '../../../src/verify/authoring.ts';
 import { CLOCK_GRAIN_MS, type Grant, Queue } from '../queue.ts';
 import { failing } from '../settings.ts';
 
@@ -8,6 +8,12 @@ const BASE_MS = Number(failing.BACKOFF_BASE_MS);
 const MAX_MS = Number(failing.BACKOFF_MAX_MS);
 /** A pause may always be this much too long, on any machine. */
 const ALWAYS_ALLOWED_MS = 300;
+
+const CURRENT_LEASE_ONLY: Invariant = {
+  property: "Only a task's current lease can complete it",
+  hint: "The task's lease number now has two digits. How does your code compare a report's lease with the current one?",
+  chapter: 'promises/workqueue.md#holder',
+};
 
 interface Pause {
   id: string;
@@ -91,8 +97,9 @@ async function expectOldLeasesRefused(context: CheckContext, queue: Queue, curre
       expected: `completing ${id} under ${leaseId} gets a 409, because the current lease is ${current.leaseId}`,
       seen: `it got a ${status}`,
       about: { values: [leaseId, current.leaseId] },
+      invariant: CURRENT_LEASE_ONLY,
       hints: [
-        "The task's lease number now has two digits. How does your code compare a report's lease with the current one?",
+        CURRENT_LEASE_ONLY.hint,
         'A report counts only if its whole leaseId equals that of the current lease.',
       ],
     });
