@@ -8,6 +8,8 @@ import { SessionClient } from '../../store/session-client.ts';
 import { withElections } from '../../store/settings.ts';
 
 const FRESH: readonly Level[] = ['session', 'quorum', 'strong'];
+/** It has more bytes than characters. */
+const VALUE = 'Zürich';
 
 export const check: Check = {
   id: 'levels-agree',
@@ -26,7 +28,7 @@ export const check: Check = {
     const client = new SessionClient(context);
     for (const node of NODES) {
       const key = context.unique('level');
-      await client.write(node, key, 'new');
+      await client.write(node, key, VALUE);
       context.expect(client.token !== undefined, {
         expected: 'the response to every write has an X-Session-Token header',
         seen: `PUT /${key} at ${node} had none`,
@@ -34,10 +36,10 @@ export const check: Check = {
       const why = `written at ${node} just before`;
       for (const other of NODES) {
         for (const level of FRESH) {
-          await client.expectValue(other, key, 'new', why, { level });
+          await client.expectValue(other, key, VALUE, why, { level });
         }
-        await client.expectValue(other, key, 'new', why);
-        await expectEventually(context, other, key, 'new');
+        await client.expectValue(other, key, VALUE, why);
+        await expectEventually(context, other, key, VALUE);
       }
     }
     const missing = context.unique('never-written');

@@ -30,7 +30,7 @@ export const check: Check = {
           [alice, bob],
           [bob, alice],
         ] as const) {
-          const message = await speaker.say(room, `${speaker.user} ${round}`);
+          const message = await speaker.say(room, `Grüße ${round} from ${speaker.user}`);
           const heard = await listener.upTo(room, message.sequenceNumber);
           context.expectEqual(heard.at(-1), message, `the message that ${listener.who} gets`);
         }

@@ -27,7 +27,7 @@ export const check: Check = {
     const cluster = new RaftCluster(context);
     const { node: leader } = await cluster.leader({ withinMs: 8 * ELECTION_MAX_MS });
     const first = await command(context, leader, context.unique('first'), 1);
-    const second = await command(context, leader, context.unique('second'), { two: [2, null] });
+    const second = await command(context, leader, context.unique('second'), { two: ['Zürich', null] });
     context.expect(second.index > first.index && first.index >= 2, {
       expected:
         'the first command has index 2 or higher (1 is the entry that the leader wrote itself), and the second a higher one',
@@ -43,7 +43,7 @@ export const check: Check = {
     );
     context.expectEqual(
       log[second.index - 1]?.command?.value,
-      { two: [2, null] },
+      { two: ['Zürich', null] },
       `the value in entry ${second.index} of all logs`,
       { about: { fields: { index: second.index } } },
     );
