@@ -21,7 +21,7 @@ export interface Declaration extends Span {
   signature: string;
   /** Its docstring on one line. It can be empty. */
   doc: string;
-  /** Those that have a plain name and a type. */
+  /** Without `self`, and without those that collect the rest. */
   parameters: Parameter[];
   /** The names of the types that it extends. */
   bases: string[];
@@ -29,8 +29,11 @@ export interface Declaration extends Span {
 }
 
 export interface Parameter {
+  /** Empty if it's destructured. */
   name: string;
+  /** It can be empty. */
   type: string;
+  isOptional: boolean;
 }
 
 /** An import statement, or one module of Python's `import a, b`. */

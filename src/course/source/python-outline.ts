@@ -176,10 +176,11 @@ class Reader {
     });
   }
 
-  #parameter([name, colon, ...rest]: readonly Token[]): Parameter | undefined {
-    if (!name || colon?.text !== ':') return undefined;
-    const [type = []] = split(rest, ({ text, nesting }) => text === '=' && nesting === name.nesting);
-    return { name: name.text, type: this.#text(type) };
+  #parameter([name, ...rest]: readonly Token[]): Parameter | undefined {
+    if (!name || !NAME.test(name.text) || name.text === 'self') return undefined;
+    const equals = rest.findIndex(({ text, nesting }) => text === '=' && nesting === name.nesting);
+    const type = this.#text(rest.slice(1, equals < 0 ? undefined : equals));
+    return { name: name.text, type, isOptional: equals >= 0 };
   }
 
   #commentAbove({ offset }: Token): string {

@@ -122,11 +122,16 @@ class Reader {
   }
 
   #parameters(list: SyntaxNode | null): Parameter[] {
-    return (list?.getChildren('TypeAnnotation') ?? []).flatMap((annotation) => {
-      const name = before(annotation)?.name === 'Optional' ? before(before(annotation)) : before(annotation);
-      if (name?.name !== 'VariableDefinition') return [];
-      return { name: this.#text(name), type: inOneLine(this.#text(annotation).slice(':'.length)) };
-    });
+    const parameters: Parameter[] = [];
+    for (const node of childrenOf(list)) {
+      const last = parameters.at(-1);
+      const name = node.name === 'VariableDefinition' ? this.#text(node) : '';
+      if (node.name === 'Spread') break;
+      if (name || node.name.endsWith('Pattern')) parameters.push({ name, type: '', isOptional: false });
+      if (last && node.name === 'TypeAnnotation') last.type = inOneLine(this.#text(node).slice(':'.length));
+      if (last && (node.name === 'Optional' || node.name === 'Equals')) last.isOptional = true;
+    }
+    return parameters;
   }
 
   #docAbove({ prevSibling }: SyntaxNode): string {

@@ -70,6 +70,8 @@ export async function judgeFunctionJob(
           ? new PythonLibrary(python!, changed)
           : new TypeScriptLibrary(await rebuild(setup, changed), counter, hanging);
       // Only a failure needs the parsers, which take a moment to load.
+      const { requireSignatures } = await import('./explaining/changed-signature.ts');
+      await requireSignatures(found.testCase, language, setup);
       const { diagnose } = await import('./explaining/diagnose.ts');
       const explained = await diagnose(check, found, { ...judging, functions, libraryWith }, setup);
       if (found.outcome.calls.some(({ endless }) => endless)) explained.outcome.hasRunAway = true;
@@ -85,7 +87,7 @@ export async function judgeFunctionJob(
     if (!(error instanceof NotCallable)) throw error;
     const why = `dsc can't call ${check.id} separately: ${error.message}.`;
     const next =
-      "Keep the starter code's files, names, and parameters, and use the helpers that the task names. Give any new parameter or field a default value.";
+      "Keep the starter code's files, names, and signatures, and use the helpers that the task names. Give any new parameter or field a default value.";
     return judged({ outcome: { kind: 'not-judged', reason: 'not-callable', why, next } });
   }
 }
