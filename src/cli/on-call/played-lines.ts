@@ -1,10 +1,11 @@
-import { basename, dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { CHANGES_FILE, POSTMORTEM_FILE, SCENARIO_FILE } from '../../course/incidents/files.ts';
 import type { IncidentReport, PlayedStep } from '../../verify/scenario/scenario-plan.ts';
 import { cut } from '../output/cut.ts';
 import { inline } from '../output/inline.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
 import { stacked } from '../output/rows.ts';
+import { shownPath } from '../output/shown-path.ts';
 
 /** A response is cut to this many columns, unless the output is verbose. */
 const RESULT_COLUMNS = 200;
@@ -43,11 +44,11 @@ export function playedLines(played: readonly PlayedStep[], { paint, width, verbo
 export function incidentLines(
   { folder, phase, played, text }: IncidentReport,
   crash: readonly string[],
-  options: Options & { hasKeys?: boolean },
+  options: Options & { hasKeys?: boolean; shownPath(path: string): string },
 ): string[] | undefined {
   const { paint, width, hasKeys } = options;
   const say = (words: string) => paragraph('', inline(words, paint), width);
-  const pathOf = (file: string) => shownInIncident(folder, file);
+  const pathOf = (file: string) => options.shownPath(join(folder, file));
   if (phase === 'solved') {
     const next = `Answer the three questions in ${pathOf(POSTMORTEM_FILE)}. Then compare your answers with ours, and with a real case.`;
     return [
@@ -60,7 +61,7 @@ export function incidentLines(
   if (!text) return undefined;
   const where =
     phase === 'fix'
-      ? `The files are in ${pathOf('')}${hasKeys ? '' : `, and the recent changes in its ${CHANGES_FILE}`}.`
+      ? `The files are in ${folderWords(pathOf(''))}${hasKeys ? '' : `, and the recent changes in its ${CHANGES_FILE}`}.`
       : `Edit ${pathOf(SCENARIO_FILE)}. It runs on last night's code.`;
   const color = phase === 'reproduce' ? paint.yellow : paint.cyan;
   const verdict = text.split('\n\n').map((each) => color(say(each)));
@@ -68,12 +69,12 @@ export function incidentLines(
 }
 
 /** What to do about the ticket now, and in which file. Undefined once the incident is solved. */
-export function nextAction({ folder, phase }: IncidentReport): string | undefined {
-  const scenario = shownInIncident(folder, SCENARIO_FILE);
+export function nextAction({ folder, phase }: IncidentReport, cwd: string): string | undefined {
+  const scenario = shownPath(cwd, join(folder, SCENARIO_FILE));
   return {
     reproduce: `To reproduce it, add faults and requests to ${scenario}.`,
     narrow: `To narrow it down, remove faults from ${scenario}.`,
-    fix: `To fix it, edit the code in ${shownInIncident(folder, '')}.`,
+    fix: `To fix it, edit the code in ${folderWords(shownPath(cwd, folder))}.`,
     solved: undefined,
   }[phase];
 }
@@ -83,7 +84,6 @@ export function isShortened(played: readonly PlayedStep[]): boolean {
   return played.some(({ result = '' }) => cut(result, RESULT_COLUMNS) !== result);
 }
 
-/** Enough of a file's path to find it from anywhere: `on-call/session-4/scenario.txt`. */
-function shownInIncident(folder: string, file: string): string {
-  return join(basename(dirname(folder)), basename(folder), file);
+function folderWords(path: string): string {
+  return path === '.' ? 'this folder' : path;
 }
