@@ -19,13 +19,15 @@ export interface Passed {
   unseen?: string;
 }
 
-/** A function that still has the line from its starter or skeleton that throws "not implemented". */
+/** A function that still has a line that throws "not implemented": from its starter or skeleton, or the learner's own. */
 export interface Stub {
   name: string;
   /** An absolute path and that line. */
   place: string | undefined;
   /** Whether the learner has written anything in the function. */
   isBegun: boolean;
+  /** What to do about that line, if the function is begun. */
+  advice?: string;
 }
 
 /** The run reached a stub. */
@@ -126,6 +128,8 @@ export interface Inconclusive {
   next: string;
   /** The `UserError`'s code, if there was one. */
   code?: string;
+  /** An exception that might explain it. */
+  error?: NodeError | undefined;
 }
 
 /**
@@ -176,7 +180,7 @@ export interface Mismatch {
 export interface Blame {
   /** An absolute path, and usually a line. */
   place: string;
-  /** A sentence that says how dsc knows. There's none if the place is in the function that was called. */
+  /** How dsc knows, if the place isn't in the function that was called, or that the function is defined twice. */
   proof?: string;
   /** The function to correct, and where the book explains it. There's none if the mistake is in provided code. */
   culprit?: { id: string; chapter: string };
@@ -278,6 +282,10 @@ export function causeOf(outcome: Outcome): Exclude<Outcome, ToBuild> {
 /** The id of the function whose bug is worth showing in a cluster. A crash would only happen there again. */
 export function impactCulpritOf(outcome: Outcome): string | undefined {
   return outcome.kind === 'wrong-function' && !outcome.hasCrashed ? outcome.blame.culprit?.id : undefined;
+}
+
+export function errorOf(outcome: Outcome): NodeError | undefined {
+  return 'error' in outcome ? outcome.error : undefined;
 }
 
 export function blameOf(outcome: Outcome): Blame | undefined {

@@ -137,6 +137,13 @@ export function firstHintOf({
   return outcome.hints || !outcome.blame ? nudge : undefined;
 }
 
+/** The command that has more help than `firstHintOf`; undefined if there's no more. */
+export function hintCommandOf(check: Pick<CheckResult, 'id' | 'outcome' | 'hints'>): string | undefined {
+  const [nudge, where] = check.hints;
+  const isFunction = check.outcome.kind === 'wrong-function' || blameOf(check.outcome)?.culprit !== undefined;
+  return isFunction || where || (nudge && !firstHintOf(check)) ? `dsc hint ${subjectOf(check)}` : undefined;
+}
+
 /** The checks that weren't judged, each with its id. */
 export function notJudgedIn({ results }: Pick<VerifyResult, 'results'>): (NotJudged & { id: string })[] {
   return results.flatMap(({ id, outcome }) => (outcome.kind === 'not-judged' ? { id, ...outcome } : []));

@@ -3,13 +3,14 @@ import type { Language, NodeCode } from '../course/lessons/languages.ts';
 import { courseLanguages } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import type { Track } from '../course/workspace/track.ts';
+import { shortened } from '../machine/shortened.ts';
 import type { BareStack } from '../stack/bare-stack.ts';
 import type { ProxyMessage } from '../stack/proxy/protocol.ts';
 import { isLoadFailure } from '../stack/startup/start-failure.ts';
 import type { NoteEvent } from '../systems/events.ts';
 import type { Check, CheckInfo, Invariant, Simulation, Stage } from './check.ts';
 import type { TimeoutScale } from './context/timeout-scale.ts';
-import type { BrokenProperty, Outcome, ToBuild, ToWrite } from './outcome.ts';
+import type { BrokenProperty, Inconclusive, Outcome, ToBuild, ToWrite } from './outcome.ts';
 import { blameOf, causeOf, hasRunAway, NOT_REACHED, withoutEvidence } from './outcome.ts';
 import { findEmptyMethod } from './report/empty-method.ts';
 import { helpWith } from './report/help.ts';
@@ -167,7 +168,7 @@ export function resultOf(check: CheckInfo, outcome: Outcome, languages: NodeCode
     chapter: chapter ?? invariant?.chapter ?? check.chapter,
     hints: invariant ? [invariant.hint, ''] : hints,
     ...(stage && { stage: withNoteIn(courseLanguages(languages), stage) }),
-    outcome,
+    outcome: shortened(outcome),
     ms: 0,
     attempts: 0,
   };
@@ -190,7 +191,9 @@ async function classify(attempt: Attempt, { id, stage }: CheckInfo, options: Run
     return { kind: 'to-build', cause: outcome };
   }
   const toWrite = options.track.hasExercises ? await findToWrite(attempt, options, id) : undefined;
-  if (toWrite || outcome.kind !== 'broken') return toWrite ?? outcome;
+  if (toWrite) return toWrite;
+  if (outcome.kind === 'inconclusive') return withError(outcome, attempt.error ?? attempt.stub, options);
+  if (outcome.kind !== 'broken') return outcome;
   // Without a stage to build, a stub's error is one like any other.
   const traced = attempt.error ?? (stage ? undefined : attempt.stub);
   const error = traced && (await locateError(traced, options));
@@ -204,12 +207,26 @@ async function classify(attempt: Attempt, { id, stage }: CheckInfo, options: Run
   return empty ? { kind: 'to-build', cause: failure, stub: empty } : failure;
 }
 
+/** Running a check again won't help while a node's own code throws. */
+async function withError(
+  outcome: Inconclusive,
+  traced: TracedError | undefined,
+  options: RunOptions,
+): Promise<Inconclusive> {
+  const error = traced && (await locateError(traced, options));
+  // In an incident, an error from code that the learner hasn't touched could give the bug away.
+  if (!error || (!error.place && options.track.kind === 'on-call')) return outcome;
+  if (outcome.cause === 'machine') return { ...outcome, error };
+  return { ...outcome, error, next: `Fix that error first, because it might be the cause. ${outcome.next}` };
+}
+
 /** The failure of a program that passes, but still reaches the `throw` in a function that's begun. */
 async function asLeftover(traced: TracedError, options: RunOptions): Promise<Outcome | undefined> {
-  if (!(await locateStub(traced, options)).isBegun) return undefined;
+  const { advice } = await locateStub(traced, options);
+  if (!advice) return undefined;
   const invariant = {
     property: 'A finished program never reaches "not implemented"',
-    hint: 'Delete that line.',
+    hint: advice,
   };
   const failure = withoutEvidence('no errors from the skeleton', 'one in an earlier stage');
   return { ...failure, invariant, error: await locateError(traced, options) };

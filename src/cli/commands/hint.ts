@@ -156,6 +156,8 @@ export async function hintLines(hint: Hint, isSolution: boolean, context: Contex
   const { check, given, steps } = hint;
   const { paint, width } = context;
   const texts = check.hints.slice(0, given).filter((text) => text !== '');
+  // A stage without hints has its part of the contract.
+  if (texts.length === 0 && check.stage) texts.push(check.stage.task);
   const hints = texts.map((text) => paragraph('  ', inline(text, paint), width));
   const title = paint.bold(paragraph('', inline(check.property, paint), width));
   const lines = stacked([title], hints);

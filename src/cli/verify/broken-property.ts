@@ -1,7 +1,7 @@
 /** Lays out a check's failure. The timeline comes first, so that the verdict is on the screen when the report ends. */
 
 import { drawHistory } from '../../verify/linearizability/draw.ts';
-import type { BrokenProperty, Mismatch, Outcome } from '../../verify/outcome.ts';
+import { type BrokenProperty, errorOf, type Mismatch, type Outcome } from '../../verify/outcome.ts';
 import type { Timeline } from '../../verify/report/timeline.ts';
 import { errorWords, TITLES } from '../../verify/report/wording.ts';
 import { inline } from '../output/inline.ts';
@@ -40,7 +40,7 @@ export function brokenProperty(
 
 /** The error that a node printed, and its place in the learner's code. Empty if there's none. */
 export function errorRows(outcome: Outcome, page: ReportPage): string[] {
-  const error = outcome.kind === 'broken' && outcome.error;
+  const error = errorOf(outcome);
   if (!error) return [];
   const cause = error.cause ? [row('', error.cause, page)] : [];
   return [row('Error', errorWords(error), page), ...whereRow(error.place, page), ...cause];

@@ -1,6 +1,6 @@
 /** Lays out the function that a learner has to write next. */
 import type { Stub, ToWrite } from '../../verify/outcome.ts';
-import { REACHES_STUB, stubVerb } from '../../verify/report/wording.ts';
+import { stubVerb } from '../../verify/report/wording.ts';
 import { inline } from '../output/inline.ts';
 import type { Page } from '../output/paragraph.ts';
 import { FOLD, heightOf, row, stacked } from '../output/rows.ts';
@@ -34,8 +34,8 @@ export function taskToWrite(
 }
 
 /** Where a stub is, and if its function is begun, what to do about it. */
-export function stubRows({ place, isBegun }: Stub, page: StartFailuresPage): string[] {
-  return [...whereRow(place, page), ...(isBegun ? [row('', REACHES_STUB, page)] : [])];
+export function stubRows({ place, advice }: Stub, page: StartFailuresPage): string[] {
+  return [...whereRow(place, page), ...(advice ? [row('', advice, page)] : [])];
 }
 
 function textLines({ text }: TaskDetails, { paint, width }: Page): string[] {

@@ -18,8 +18,8 @@ import {
   factsOf,
   firstHintOf,
   firstToExplain,
+  hintCommandOf,
   notJudgedIn,
-  subjectOf,
   type VerifyResult,
 } from '../../verify/result.ts';
 import { incidentLines } from '../on-call/played-lines.ts';
@@ -291,7 +291,7 @@ function replayRows(check: CheckResult, options: SummaryOptions): string[] {
 function hintRow(check: CheckResult, options: SummaryOptions): string[] {
   const { paint, own, hasKeys } = options;
   const nudge = firstHintOf(check);
-  const command = own && !hasKeys ? `dsc hint ${subjectOf(check)}` : undefined;
+  const command = own && !hasKeys ? hintCommandOf(check) : undefined;
   if (!nudge) return command ? [row('Stuck?', command, options)] : [];
   const more = command ? ` ${paint.dim(`(more: ${command})`)}` : '';
   return [row('Hint', inline(nudge, paint) + more, options)];
@@ -310,6 +310,7 @@ function inconclusive(
     '',
     paragraph('', inconclusiveWords(outcome), width),
     row('Why', outcome.why, page),
+    ...errorRows(outcome, page),
     ...compilerRows(result.typeErrors, Infinity, page),
     row('Next', outcome.next, page),
     row('Again', rerunCommand(result, page.again ?? page.command, page), page),

@@ -60,6 +60,15 @@ export function findDefinition(
   return { name, from, to, line: lineAt(source, nameAt), text, owner: found.scope.owner?.name };
 }
 
+/** A sentence that says where a function is defined; undefined unless that's in more than one place. */
+export function describeDuplicates(source: string, name: string, language: Language): string | undefined {
+  const all = locate(source, name, language, undefined)?.all ?? [];
+  const lines = all.filter(({ kind }) => kind === 'function').map(({ nameAt }) => lineAt(source, nameAt));
+  if (lines.length < 2) return undefined;
+  const times = lines.length === 2 ? 'twice' : `${lines.length} times`;
+  return `${name} is defined ${times}, on lines ${lines.join(' and ')}, and only the last one counts. Keep one of them.`;
+}
+
 /** @returns all declarations of that name in the likeliest scope, such as overloads, and the one that's called */
 function locate(source: string, name: string, language: Language, like: Definition | undefined) {
   const fits = ({ owner }: Scope) => !like || Boolean(owner) === Boolean(like.owner);

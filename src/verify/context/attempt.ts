@@ -1,3 +1,4 @@
+import { rethrowIfBug } from '../../machine/bugs.ts';
 import { asUserError } from '../../machine/system-error.ts';
 import type { UserError } from '../../machine/user-error.ts';
 import { NOT_ON_THIS_SYSTEM } from '../../machine/user-error.ts';
@@ -5,7 +6,7 @@ import { describeExit, describeOutOfMemory } from '../../stack/startup/explain-f
 import { ImageProblem } from '../../stack/startup/image-problem.ts';
 import { NodeDidNotStart } from '../../stack/startup/node-did-not-start.ts';
 import type { Check } from '../check.ts';
-import { findStub } from '../report/crash.ts';
+import { findCrash, findStub } from '../report/crash.ts';
 import { explain, findTrouble } from '../report/explain.ts';
 import { printsOfNodes } from '../report/prints.ts';
 import type { Attempt, Run } from '../run.ts';
@@ -55,6 +56,7 @@ async function attemptWithin(deadlineMs: number, check: Check, run: Run): Promis
     const { kind } = attempt.outcome;
     if (kind === 'broken' || (simulation && kind !== 'not-started'))
       attempt.prints = await printsOfNodes(context);
+    if (kind === 'inconclusive') Object.assign(attempt, await findCrash(context, undefined));
     if (kind === 'passed' && simulation) attempt.stub = await findStub(context);
     await context.end();
     return attempt;
@@ -64,7 +66,11 @@ async function attemptWithin(deadlineMs: number, check: Check, run: Run): Promis
     signal.throwIfAborted();
     // Whatever goes wrong on the machine while judging, explaining, or undoing says nothing about the nodes.
     const refusal = asUserError(error);
-    if (refusal) return environment(refusal);
+    if (refusal)
+      return {
+        ...environment(refusal),
+        error: (await findCrash(context, undefined).catch(rethrowIfBug))?.error,
+      };
     throw error;
   } finally {
     pauses?.stop();

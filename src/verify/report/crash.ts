@@ -5,7 +5,7 @@ import type { Invariant } from '../check.ts';
 import type { StackContext } from '../context/context.ts';
 import type { Mismatch } from '../outcome.ts';
 import type { Attempt } from '../run.ts';
-import { NOT_IMPLEMENTED, stubsIn } from './not-implemented.ts';
+import { isFromStub, NOT_IMPLEMENTED, stubsIn } from './not-implemented.ts';
 import { isBadValue, type TracedError } from './traced-error.ts';
 
 const KEEPS_RUNNING: Invariant = {
@@ -29,14 +29,13 @@ const HANDLES_REQUESTS: Invariant = {
 export async function findCrash(
   context: StackContext,
   notRestarted: string | undefined,
-): Promise<Pick<Attempt, 'asStage' | 'error' | 'stub' | 'stubLines'>> {
+): Promise<Pick<Attempt, 'asStage' | 'error' | 'stub' | 'stubFrames'>> {
   const suspects = context.services.filter((node) => !context.record.failedDisks.has(node));
   const all = (await Promise.all(suspects.map((node) => errorsOf(node, context)))).flat();
-  const bugs = all.filter(({ message }) => !NOT_IMPLEMENTED.test(message));
-  const stubs = all.filter(({ message }) => NOT_IMPLEMENTED.test(message));
-  const stubLines = [...new Set(stubs.flatMap(({ frames }) => frames[0]?.line ?? []))];
+  const bugs = all.filter(({ message }) => !isFromStub(message));
+  const stubs = all.filter(({ message }) => isFromStub(message));
   const { error, ...asStage } = await describeCrash(suspects, bugs, notRestarted, context);
-  return { asStage, error, stub: stubs[0], stubLines };
+  return { asStage, error, stub: stubs[0], stubFrames: stubs.map(({ frames }) => frames) };
 }
 
 /** The first error that a stub has caused in a check that passed. */

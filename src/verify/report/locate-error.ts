@@ -51,13 +51,15 @@ export async function locateError(traced: TracedError, options: Options): Promis
   );
 }
 
-/** The function whose `throw` from a skeleton has caused this error. */
+/** The function whose stub has caused this error. */
 export async function locateStub(traced: TracedError, options: Options): Promise<Stub> {
-  const name = NOT_IMPLEMENTED.exec(traced.message)![1]!;
+  const given = NOT_IMPLEMENTED.exec(traced.message)?.[1];
   const work = await workOf(traced, options);
-  if (!work) return { name, place: undefined, isBegun: false };
+  if (!work) return { name: given ?? 'your code', place: undefined, isBegun: false };
   const place = traced.frames[0]!;
-  return { name, place: pathOf(place, work), isBegun: work.isOwn(place) };
+  const name = given ?? work.statementAt(place)?.within[0] ?? 'your code';
+  const isBegun = work.isOwn(place);
+  return { name, place: pathOf(place, work), isBegun, ...(isBegun && { advice: work.adviceOn(place) }) };
 }
 
 function workOf({ folder, frames }: TracedError, { lesson, track }: Options): Promise<OwnWork> | undefined {

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deriveTree, projectTree } from '../../course/derive/derive-tree.ts';
-import { nameIn, type Sources } from '../../course/derive/our-versions.ts';
+import { describeDuplicates, nameIn, type Sources } from '../../course/derive/our-versions.ts';
 import { brokenDeployment } from '../../course/incidents/deployment.ts';
 import { loadIncident } from '../../course/incidents/incidents.ts';
 import type { Language } from '../../course/lessons/languages.ts';
@@ -74,6 +74,22 @@ export class OwnWork {
   /** Whether a line is in a function that the learner has added or changed. */
   isOwn(place: Place): boolean {
     return this.hasBegun(place.file, this.statementAt(place)?.within[0]);
+  }
+
+  /** What to do about a stub in a function that's begun. It never says to delete a line that the syntax needs. */
+  adviceOn(stub: Place): string {
+    // The braces that TypeScript leaves out have no text.
+    const all = this.statementsIn(stub.file).filter(({ text }) => text !== '');
+    const index = all.findLastIndex(({ line }) => line <= stub.line);
+    const { within = [], depth = 0, text = '' } = all[index] ?? {};
+    const duplicates = describeDuplicates(this.#textOf(stub.file), within[0] ?? '', this.#language);
+    if (duplicates) return duplicates;
+    const neighbors = [all[index - 1], all[index + 1]].filter((each) => each !== undefined);
+    const isLine = !text.includes('\n') && neighbors.every(({ line }) => line !== stub.line);
+    const reaches = 'Your code still reaches "not implemented" there.';
+    if (neighbors.every((neighbor) => neighbor.depth < depth))
+      return `${reaches} Replace it with your code. If it's in a branch that you don't need, delete the whole branch.`;
+    return `${reaches} Delete that ${isLine ? 'line' : 'statement'} to have it checked.`;
   }
 
   #textOf(file: string): string {

@@ -1,9 +1,10 @@
 import { join } from 'node:path';
-import type { NodeCode } from '../../course/lessons/languages.ts';
+import type { Language, NodeCode } from '../../course/lessons/languages.ts';
 import { courseLanguages, exerciseFile } from '../../course/lessons/languages.ts';
-import type { Lesson } from '../../course/lessons/lesson.ts';
+import type { Exercise, Lesson } from '../../course/lessons/lesson.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
 import { taskPlace } from '../../course/lessons/task-place.ts';
+import type { Place } from '../../simulator/index.ts';
 import { loadFunctions } from '../functions/load-functions.ts';
 import { sameName } from '../functions/names.ts';
 import type { ToWrite } from '../outcome.ts';
@@ -13,8 +14,8 @@ import { OwnWork } from './own-work.ts';
 export interface ReachedStubs {
   /** The ids of the exercises whose stubs were called. */
   unwritten?: string[] | undefined;
-  /** The lines of those stubs, as far as they're known. */
-  stubLines?: number[] | undefined;
+  /** The stack trace of each stub's error, as far as it's known. That includes the learner's own stubs. */
+  stubFrames?: Place[][] | undefined;
   /** See `ToWrite.call`. */
   stubCall?: ToWrite['call'];
 }
@@ -26,30 +27,18 @@ export interface ReachedStubs {
  * @returns undefined if the nodes' code has no such stub
  */
 export async function findToWrite(
-  { unwritten: ids, stubLines = [], stubCall }: ReachedStubs,
+  { unwritten: ids = [], stubFrames = [], stubCall }: ReachedStubs,
   { lesson, languages, code }: NodeCode & { lesson: Lesson },
   judged = '',
 ): Promise<ToWrite | undefined> {
-  if (!ids) return undefined;
+  if (ids.length === 0 && stubFrames.length === 0) return undefined;
   const exercises = (await loadLessons())
     .filter(({ number, system }) => system === lesson.system && number <= lesson.number)
     .flatMap(({ number, exercises }) => exercises.map((exercise) => ({ ...exercise, number })));
-  const order = exercises.findIndex(({ id }) => ids.includes(id));
-  const exercise = exercises[order];
-  if (!exercise) return undefined;
-  const { id, file, number } = exercise;
   for (const language of new Set(courseLanguages(languages))) {
-    const path = exerciseFile(file, language);
-    const work = await OwnWork.onStarter(code[language], language, number);
-    const stubs = work.statementsIn(path).filter(({ text }) => NOT_IMPLEMENTED.exec(text)?.[1] === id);
-    // Several functions can share an exercise.
-    const reached = stubs.filter(({ line }) => stubLines.includes(line));
-    const stub = reached.find(({ within }) => within[0] === judged) ?? reached[0] ?? stubs[0];
-    if (!stub) continue;
-    const functions = (await loadFunctions(number, language)).filter(({ exercise }) => exercise === id);
-    // The learner might have moved the stub into a helper.
-    const around = functions.find((each) => stub.within.includes(each.id)) ?? functions[0];
-    if (!around) continue;
+    const found = await findStub(exercises, { ids, traces: stubFrames, judged }, code[language], language);
+    if (!found) continue;
+    const { work, stub, around, order } = found;
     const own = (await loadFunctions(lesson.number, language)).find((each) => sameName(each.id, judged));
     const isOther = own && !sameName(judged, around.id);
     const isAwaited =
@@ -58,18 +47,53 @@ export async function findToWrite(
         exerciseFile(own.file, language),
         judged,
       );
-    const isBegun = work.hasBegun(path, around.id);
+    const isBegun = work.hasBegun(exerciseFile(around.file, language), around.id);
     return {
       kind: 'to-write',
       name: around.id,
       property: around.property,
-      place: `${join(work.folder, path)}:${stub.line}`,
+      place: `${join(work.folder, stub.file)}:${stub.line}`,
       isBegun,
+      ...(isBegun && { advice: work.adviceOn(stub) }),
       ...(isAwaited && { isAwaited }),
       ...(isBegun && !isOther && stubCall && { call: stubCall }),
       chapter: taskPlace(around),
       order,
     };
+  }
+  return undefined;
+}
+
+/** The first exercise whose stub was reached, whether that's the starter's or the learner's own. */
+async function findStub(
+  exercises: readonly (Exercise & { number: number })[],
+  { ids, traces, judged }: { ids: string[]; traces: Place[][]; judged: string },
+  folder: string,
+  language: Language,
+) {
+  for (const [order, { id, file: name, number }] of exercises.entries()) {
+    const file = exerciseFile(name, language);
+    if (!ids.includes(id) && !traces.flat().some((frame) => frame.file === file)) continue;
+    const work = await OwnWork.onStarter(folder, language, number);
+    const written = (await loadFunctions(number, language)).filter(({ exercise }) => exercise);
+    const functionAt = (place: Place) =>
+      written.find((each) => work.statementAt(place)?.within.includes(each.id));
+    const exerciseAt = (place: Place) => NOT_IMPLEMENTED.exec(work.statementAt(place)?.text ?? '')?.[1];
+    for (const frames of traces) {
+      // A stub of the learner's can also be in a helper of their function.
+      const around = frames.map(functionAt).find(Boolean);
+      if (around?.exercise === id && !exerciseAt(frames[0]!))
+        return { work, stub: frames[0]!, around, order };
+    }
+    const stubs = work.statementsIn(file).filter(({ text }) => NOT_IMPLEMENTED.exec(text)?.[1] === id);
+    // Several functions can share an exercise.
+    const reached = stubs.filter(({ line }) => traces.some(([frame]) => frame?.line === line));
+    const found = reached.find(({ within }) => within[0] === judged) ?? reached[0] ?? stubs[0];
+    if (!found || !ids.includes(id)) continue;
+    const stub = { file, line: found.line };
+    // The learner might have moved the stub into a helper.
+    const around = functionAt(stub) ?? written.find(({ exercise }) => exercise === id);
+    if (around) return { work, stub, around, order };
   }
   return undefined;
 }

@@ -14,7 +14,7 @@ import type {
   Stub,
   ToBuild,
 } from '../outcome.ts';
-import { causeOf, statusOf } from '../outcome.ts';
+import { causeOf, errorOf, statusOf } from '../outcome.ts';
 import { type CheckResult, factsOf, notJudgedIn, type TypeErrors, type VerifyResult } from '../result.ts';
 import { NOT_IMPLEMENTED } from './not-implemented.ts';
 import type { Timeline } from './timeline.ts';
@@ -73,10 +73,6 @@ export const DOES_NOT_LOAD: Invariant = {
   property: "Your code doesn't load.",
   hint: 'No check can run until that error is fixed. dsc verify shows its line.',
 };
-
-/** For a function that's begun. */
-export const REACHES_STUB =
-  'Your code still reaches "not implemented" there. Delete that line to have it checked.';
 
 /** What there is to do about a stub. */
 export function stubVerb({ isBegun }: Stub): string {
@@ -194,7 +190,8 @@ export function errorWords({ node, message }: NodeError): string {
 }
 
 function errorLines(outcome: Outcome): string[] {
-  return outcome.kind === 'broken' && outcome.error ? [`Error: ${errorWords(outcome.error)}`] : [];
+  const error = errorOf(outcome);
+  return error ? [`Error: ${errorWords(error)}`] : [];
 }
 
 /** An outcome in a line or two, for places without room for its evidence. */
@@ -219,7 +216,7 @@ export function outcomeWords(outcome: Outcome): string[] {
       return [...errorLines(outcome), `Expected: ${outcome.expected}`, `Seen: ${outcome.seen}`];
     case 'inconclusive':
     case 'not-judged':
-      return outcome.next ? [outcome.why, outcome.next] : [outcome.why];
+      return [...errorLines(outcome), outcome.why, ...(outcome.next ? [outcome.next] : [])];
   }
 }
 

@@ -102,6 +102,68 @@ describe.for(['ts', 'py'] as const)('in %s', (lang) => {
       expect((await verify()).screen).toMatch(/doesn't work yet Expected backoff\w+\(3, /);
     });
 
+    test.for(
+      pick(["throw new Error('TODO');"], ['raise NotImplementedError', 'raise Exception("todo: cap it")']),
+    )('that has its own stub is one to finish, also for its caller: %s', async (stub) => {
+      const { file, verify } = await begun(print('failures'), stub);
+      const place = await placeOf(file, stub);
+      expect((await verify()).screen).toMatch(
+        new RegExp(`^ To finish \`${name}.*${place} .* Delete that line`),
+      );
+      await write(file, 'send', pick('return backoffMs(0, timing);', 'return backoff_ms(0, timing)'));
+      const { first } = await judge(join(file, '../../..'), 'verify', 'sendWithRetry');
+      expect(first?.outcome).toMatchObject({ kind: 'to-write', name, place: expect.stringContaining(place) });
+    });
+
+    test("isn't told to delete the only line of a branch", async () => {
+      const { verify } = await begun(pick('if (failures >= 0)', 'if failures >= 0:'), '    STUB', 'return 1');
+      const { screen } = await verify();
+      expect(screen).toContain('Replace it with your code');
+      expect(screen).not.toContain('Delete that line');
+    });
+
+    test.for(['failures, timing, random', 'failures', 'timing, failures', 'attempts, timing'])(
+      "that fails with the parameters %s isn't judged",
+      async (parameters) => {
+        const { file, verify } = await begun('return -1');
+        await replaceIn(file, /\(failures: \w+, timing: Timing\)/, `(${parameters})`);
+        expect((await verify()).result.results[0]!.outcome).toMatchObject({
+          reason: 'not-callable',
+          next: expect.stringContaining('signatures'),
+        });
+      },
+    );
+
+    test('that has another parameter with a default value is judged', async () => {
+      const { file, verify } = await begun('return -1');
+      await replaceIn(file, /\(failures: \w+, timing: Timing\)/, '(failures, _timing, least = 0)');
+      expect((await verify()).first?.outcome.kind).toBe('wrong-function');
+    });
+
+    test.for([`${print('1')}\nSTUB`, pick('return undefined;', 'return None')])(
+      'that is defined twice is said to be: %s',
+      async (body) => {
+        const folder = await courseIn(await temporaryFolder(), '1', '--lang', lang);
+        const file = join(folder, language, `messaging/inbox.${lang}`);
+        await write(file, 'receive', ...body.split('\n'));
+        const copy = pick('  receive(message) {}\n', '    def receive(self, message): pass\n');
+        await replaceIn(file, /^ +(async )?(def )?receive\(/m, `${copy}$&`);
+        const line = Number((await placeOf(file, copy.trim())).split(':')[1]);
+        expect((await judge(folder, 'verify', 'receive')).screen).toContain(
+          `receive is defined twice, on lines ${line} and ${line + 1}`,
+        );
+      },
+    );
+
+    test('that throws a long message still fits the screen', async () => {
+      const { verify } = await begun(
+        pick("throw new Error('word '.repeat(9999));", 'raise ValueError("word " * 9999)'),
+      );
+      const { first } = await verify();
+      expect(JSON.stringify(first)).toContain('more characters');
+      expect(JSON.stringify(first).length).toBeLessThan(4_000);
+    });
+
     test('that works still shows its prints', async () => {
       const folder = await courseIn(await temporaryFolder(), '1', '--lang', lang);
       await writeSolution(folder, 1);
@@ -137,6 +199,11 @@ describe.for(['ts', 'py'] as const)('in %s', (lang) => {
       expect((await verify()).screen).toMatch(
         /Finish enqueue .* Delete that line .* Printed broker \| mine test/,
       );
+    });
+
+    test('that has its own stub is one to finish', async () => {
+      const { verify } = await begun(pick("throw new Error('TODO');", 'raise NotImplementedError'));
+      expect((await verify()).screen).toMatch(/Finish enqueue .* Replace it with your code/);
     });
 
     test('that returns nothing is named, and its prints come before our stack frames', async () => {
@@ -193,6 +260,13 @@ describe.for(['ts', 'py'] as const)('in %s', (lang) => {
       const { file, verify } = await begun('find(failures);');
       await addHelper(file, pick('./helpers.ts', 'messaging.helpers'));
       expect((await verify()).screen).toMatch(/Error node\d printed .* Where \S+helpers\.\w+:2 /);
+    });
+
+    test('has paths that exist from its own folder', async () => {
+      const { file } = await begun(print('failures'));
+      expect((await judge(join(file, '../../..'), 'oncall', '1')).screen).toContain(
+        'The files are in this folder.',
+      );
     });
 
     test("with an open parenthesis doesn't load", async () => {

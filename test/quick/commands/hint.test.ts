@@ -3,6 +3,7 @@ import { deriveTree } from '../../../src/course/derive/derive-tree.ts';
 import { readProgress, updateProgress } from '../../../src/course/workspace/progress.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { keepResults } from '../../../src/session/saved-results.ts';
+import { hintCommandOf } from '../../../src/verify/result.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { dsc } from '../../support/dsc.ts';
 import { BROKEN, PASSED } from '../../support/outcomes.ts';
@@ -19,6 +20,15 @@ test("a task's steps are its third hint, and no number of hints shows our versio
     expect(stdout.includes(STEP)).toBe(count >= 3);
     expect(stdout).not.toContain('return {');
   }
+});
+
+test('a stage without hints has its task, and a report suggests the command only if it has more', async () => {
+  const course = await courseIn(await temporaryFolder(), '3', '--from-scratch');
+  const { stdout } = await dsc(['hint', 'put-and-get'], course);
+  expect(stdout).toContain('PUT /');
+  expect(stdout).not.toContain('no hint');
+  const commandFor = (where: string) => hintCommandOf({ id: 'ties', outcome: BROKEN, hints: ['', where] });
+  expect([commandFor(''), commandFor('A place.')]).toEqual([undefined, 'dsc hint ties']);
 });
 
 test('if the last run was of another session, hint says so', async () => {

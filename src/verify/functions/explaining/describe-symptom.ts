@@ -4,8 +4,7 @@ import type { UncheckedJson } from '../../../machine/json.ts';
 import { parseBody } from '../../../machine/parse-body.ts';
 import { isObject } from '../../../systems/bodies.ts';
 import type { Fact } from '../../outcome.ts';
-import { NOT_IMPLEMENTED } from '../../report/not-implemented.ts';
-import type { Comparison, Difference, Symptom } from '../comparing/symptom.ts';
+import { type Comparison, type Difference, isStubError, type Symptom } from '../comparing/symptom.ts';
 import type { Violation } from '../function-check.ts';
 import { formatName, sameName } from '../names.ts';
 import { type Ended, ownCalls, type Thrown } from '../test-case.ts';
@@ -71,7 +70,7 @@ export function describeSymptom(symptom: Symptom, context: Context): Finding {
       return {
         about: callAtStub(context),
         expected: "doesn't crash",
-        seen: `${throwVerb(context)}s "not implemented: ${symptom.exercise}"`,
+        seen: `${throwVerb(context)}s "not implemented"`,
       };
     case 'remembers':
       return {
@@ -128,9 +127,7 @@ export function describeSymptom(symptom: Symptom, context: Context): Finding {
 
 /** The first call that has reached a stub, preferably one of the function itself. Undefined if only a timer has. */
 function callAtStub({ check, testCase, seen }: Context): number | undefined {
-  const calls = seen.calls.flatMap(({ threw }, index) =>
-    NOT_IMPLEMENTED.test(threw?.message ?? '') ? index : [],
-  );
+  const calls = seen.calls.flatMap((ended, index) => (isStubError(ended) ? index : []));
   return calls.find((index) => sameName(testCase.calls[index]!.name, check.id)) ?? calls[0];
 }
 

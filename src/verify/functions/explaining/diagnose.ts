@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { solutionOf } from '../../../course/derive/derive-tree.ts';
-import { nameIn, type Sources } from '../../../course/derive/our-versions.ts';
+import { describeDuplicates, nameIn, type Sources } from '../../../course/derive/our-versions.ts';
 import { exerciseFile } from '../../../course/lessons/languages.ts';
 import { rethrowIfBug } from '../../../machine/bugs.ts';
 import { lessonsPath } from '../../../machine/package-root.ts';
@@ -204,8 +204,11 @@ function blameFunction(
 ): Blame {
   const { id, chapter, file } = culprit;
   const path = join(setup.code[language], exerciseFile(file, language));
+  const source = versions.theirs.get(exerciseFile(file, language)) ?? '';
+  const proof = describeDuplicates(source, nameIn(id, language), language);
   return {
     place: `${path}:${line ?? versions.definitionOf(culprit, 'theirs')?.line ?? 1}`,
+    ...(proof && { proof }),
     culprit: { id, chapter },
   };
 }

@@ -1,10 +1,10 @@
-/** Judges a function that still has its starter's `throw`. */
+/** Judges a function that still has its starter's `throw`, or one like it. */
 import { exerciseFile } from '../../../course/lessons/languages.ts';
-import { NOT_IMPLEMENTED } from '../../report/not-implemented.ts';
 import type { OwnWork } from '../../report/own-work.ts';
 import { printsOfCalls } from '../../report/prints.ts';
 import type { ReachedStubs } from '../../report/to-write.ts';
 import { ignoreIfNotCallable, type Judging } from '../comparing/search.ts';
+import { isStubError } from '../comparing/symptom.ts';
 import type { FunctionDescription } from '../function-check.ts';
 import { sameName } from '../names.ts';
 import type { CallResults, Thrown } from '../test-case.ts';
@@ -53,13 +53,13 @@ export async function findFailure(
 /** The stubs that a test case has reached, and the call that did. */
 export function stubsOf({ unwritten, outcome, about, context }: Counterexample): ReachedStubs {
   if (!unwritten) return {};
-  const stubLines = stubErrors(outcome).flatMap(({ frames }) => frames?.[0]?.line ?? []);
-  if (typeof about !== 'number') return { unwritten: [unwritten], stubLines };
+  const stubFrames = stubErrors(outcome).map(({ frames = [] }) => frames);
+  if (typeof about !== 'number') return { unwritten: [unwritten], stubFrames };
   const { text, rows } = formatCall(about, context);
   const stubCall = [{ label: 'Call', text }, ...rows.map(({ label, text }) => ({ label, text }))];
-  return { unwritten: [unwritten], stubLines, stubCall };
+  return { unwritten: [unwritten], stubFrames, stubCall };
 }
 
 function stubErrors({ calls, caught }: CallResults): Thrown[] {
-  return [...calls, caught ?? {}].filter(({ threw }) => NOT_IMPLEMENTED.test(threw?.message ?? ''));
+  return [...calls, caught ?? {}].filter(isStubError);
 }

@@ -63,8 +63,13 @@ test.each(LANGUAGES)("in %s, what dsc asks for leads through the book's tasks", 
       const lines = starter.get(path)!.split('\n');
       const own = functions.filter(({ exercise }) => exercise === id).map((each) => each.id);
       const names: string[] = [];
-      const reached = { unwritten: [id], stubLines: lines.map((_, index) => index + 1) };
       for (const judged of own) {
+        const reached = {
+          unwritten: [id],
+          stubFrames: lines.flatMap((text, index) =>
+            text.includes(`not implemented: ${id}`) ? [[{ file: path, line: index + 1 }]] : [],
+          ),
+        };
         await writeTree(folder, new Map([[path, lines.join('\n')]]));
         const { name, place, chapter } = (await findToWrite(reached, run, judged))!;
         names.push(name);

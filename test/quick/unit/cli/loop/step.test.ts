@@ -166,7 +166,7 @@ test.each([TOO_BUSY, NOT_STARTED])('$kind is shown, and keeps the stage', async 
   loop.finish({ 'one-id': BROKEN });
   loop.save();
   expect(loop.finish({ 'one-id': outcome })).toMatchObject([{ type: 'save-last-run' }]);
-  expect(loop.state.view.judged?.result.results[0]?.outcome).toBe(outcome);
+  expect(loop.state.view.judged?.result.results[0]?.outcome).toEqual(outcome);
   expect(loop.save().checks[0]!.id).toBe('one-id');
 });
 
