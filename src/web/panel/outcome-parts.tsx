@@ -22,15 +22,10 @@ export function replayOf(run: string, check: string): string {
   return `?${new URLSearchParams({ run, check })}`;
 }
 
-/** The end of an absolute path, which is all that the panel has room for: `store/ring.ts:12`. */
-export function shortPlace(place: string): string {
-  return place.split(/[\\/]/).slice(-2).join('/');
-}
-
 export function TypeErrorsView({ errors }: { errors: TypeErrors }) {
   const lines = errors.first.map(({ file, line, message }) => [
     <br />,
-    <code>{shortPlace(`${file}:${line}`)}</code>,
+    <code>{`${file}:${line}`}</code>,
     `: ${message}`,
   ]);
   return (

@@ -13,11 +13,10 @@ import type {
   Outcome,
   WrongFunction,
 } from '../../verify/outcome.ts';
-import { blameOf } from '../../verify/outcome.ts';
+import { blameOf, errorOf } from '../../verify/outcome.ts';
 import {
   errorWords,
   inconclusiveWords,
-  REACHES_STUB,
   sameProblemWords,
   saysMoreThanStub,
   startFailureTitle,
@@ -26,9 +25,9 @@ import {
   TITLES,
 } from '../../verify/report/wording.ts';
 import type { CheckResult, TypeErrors } from '../../verify/result.ts';
-import { firstHintOf, subjectOf } from '../../verify/result.ts';
+import { firstHintOf, hintCommandOf } from '../../verify/result.ts';
 import { pageOf } from '../widgets/page-of.ts';
-import { type Row, Rows, replayOf, shortPlace, TypeErrorsView, WithCode } from './outcome-parts.tsx';
+import { type Row, Rows, replayOf, TypeErrorsView, WithCode } from './outcome-parts.tsx';
 import { TimelineView } from './timeline.tsx';
 
 const HISTORY_COLUMNS = 64;
@@ -46,7 +45,7 @@ export function OutcomeView({ check, run, typeErrors }: Props): ComponentChild {
   const compiler: Row = ['Compiler', typeErrors && <TypeErrorsView errors={typeErrors} />];
   const help = () => <Rows rows={[lookAt(blameOf(outcome)), compiler, hintRow(check), readRow(check)]} />;
   const whyAndNext = ({ why, next }: Inconclusive | NotJudged) => (
-    <Rows rows={[['Why', prose(why)], compiler, ['Next', prose(next)]]} />
+    <Rows rows={[['Why', prose(why)], ...errorRows(outcome), compiler, ['Next', prose(next)]]} />
   );
   switch (outcome.kind) {
     case 'passed':
@@ -64,13 +63,13 @@ export function OutcomeView({ check, run, typeErrors }: Props): ComponentChild {
         <p>
           <WithCode text={outcome.property} />
         </p>,
-        outcome.isBegun && <Rows rows={[where(outcome.place, REACHES_STUB)]} />,
+        outcome.isBegun && <Rows rows={[where(outcome.place, outcome.advice)]} />,
       ];
     }
     case 'to-build': {
       const { stub, cause } = outcome;
       const found = [...errorRows(cause), ...(saysMoreThanStub(outcome) ? mismatch(cause) : [])];
-      if (stub?.isBegun) found.push(['Finish', <code>{stub.name}</code>], where(stub.place, REACHES_STUB));
+      if (stub?.isBegun) found.push(['Finish', <code>{stub.name}</code>], where(stub.place, stub.advice));
       else if (stub) found.push(['Write', <code>{stub.name}</code>], where(stub.place));
       const task: Row = ['To build', prose(check.stage?.task)];
       const note: Row = ['Project', prose(check.stage?.note)];
@@ -98,10 +97,10 @@ function printed(lines: readonly string[]): ComponentChild {
   return lines.length > 0 && <samp>{lines.join('\n')}</samp>;
 }
 
-/** The first hint, or how to get one. */
+/** The first hint, or how to get one, if there is any. */
 export function hintRow(check: CheckResult): Row {
   const hint = firstHintOf(check);
-  return hint ? ['Hint', prose(hint)] : ['Stuck?', prose(`dsc hint ${subjectOf(check)}`)];
+  return hint ? ['Hint', prose(hint)] : ['Stuck?', prose(hintCommandOf(check))];
 }
 
 /** A link to the check's section of the book. */
@@ -119,17 +118,17 @@ export function mismatch({ expected, seen }: Mismatch): Row[] {
 
 /** The exception that a node printed, if any. */
 export function errorRows(outcome: Outcome): Row[] {
-  const error = outcome.kind === 'broken' && outcome.error;
+  const error = errorOf(outcome);
   return error ? [['Error', errorWords(error)], where(error.place, error.cause)] : [];
 }
 
 function where(place: string | undefined, sentence?: string): Row {
-  return ['Where', place && [<code>{shortPlace(place)}</code>, <br />, sentence]];
+  return ['Where', place && [<code>{place}</code>, <br />, sentence]];
 }
 
 /** Where the mistake is, if that's known. */
 export function lookAt(blame: Blame | undefined): Row {
-  return ['Look at', blame && [<code>{shortPlace(blame.place)}</code>, <br />, prose(blame.proof)]];
+  return ['Look at', blame && [<code>{blame.place}</code>, <br />, prose(blame.proof)]];
 }
 
 function WrongFunctionView({ title, expected, seen, account: { facts, story } }: WrongFunction) {
