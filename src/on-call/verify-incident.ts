@@ -10,6 +10,7 @@ import { LAST_NIGHT } from '../course/incidents/night.ts';
 import { PROVES_NOTHING } from '../course/incidents/texts.ts';
 import { courseLanguages, type Language } from '../course/lessons/languages.ts';
 import { requireIncident } from '../course/workspace/track.ts';
+import { shortened } from '../machine/shortened.ts';
 import type { FaultLines } from '../scenario/fault-lines.ts';
 import type { Check } from '../verify/check.ts';
 import type { Client, Engine, Plan, Verified } from '../verify/engine.ts';
@@ -122,7 +123,7 @@ function askToNarrow(faults: readonly FaultLines[]): string {
 
 /** The verdict on a scenario, in a few sentences. */
 export function describeReproduction({ kind, run }: Reproduction, { goal }: LoadedIncident): string {
-  const impact = 'seen' in run.outcome ? run.outcome.seen : '';
+  const impact = 'seen' in run.outcome ? shortened(run.outcome.seen) : '';
   switch (kind) {
     case 'reproduced':
       return `Reproduced: ${impact}.`;

@@ -1,4 +1,5 @@
 import { stripVTControlCharacters } from 'node:util';
+import { shortened } from '../../machine/shortened.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { frameLines } from './code-frame.ts';
 import { refusedByMachine } from './refused-by-machine.ts';
@@ -18,7 +19,8 @@ export class NodeDidNotStart extends UserError {
   /** The name of the first node that failed. */
   readonly node: string;
 
-  constructor(failures: readonly StartFailure[]) {
+  constructor(whole: readonly StartFailure[]) {
+    const failures = shortened(whole);
     const first = failures[0]!;
     const { node, what, error, fix = error?.fix } = first;
     const why = whyOf(first);
