@@ -70,10 +70,12 @@ export class Exchange {
       const first = this.#deliver(() => this.#arrive());
       if (twice) this.#deliverCopy();
       await this.#returnResponse(await first);
-    } catch {
+    } catch (error) {
       // However the connection to the callee failed, the caller's fails, too, as it would without a proxy.
       this.#notCaught();
-      if (this.#message.outcome !== 'request-lost') this.#breakCaller('unreachable');
+      const isMalformed = (error as NodeJS.ErrnoException).code?.startsWith('HPE_');
+      if (isMalformed) this.#message.faults.push('malformed response, or a wrong Content-Length');
+      if (this.#message.outcome !== 'request-lost') this.#breakCaller(isMalformed ? 'reset' : 'unreachable');
     }
   }
 
