@@ -57,7 +57,7 @@ export class OwnWork {
   }
 
   statementAt({ file, line }: Place): Statement | undefined {
-    return this.statementsIn(file).findLast((statement) => statement.line <= line);
+    return this.statementsIn(file).findLast((statement) => statement.line <= line && isWritten(statement));
   }
 
   /**
@@ -78,8 +78,7 @@ export class OwnWork {
 
   /** What to do about a stub in a function that's begun. It never says to delete a line that the syntax needs. */
   adviceOn(stub: Place): string {
-    // The braces that TypeScript leaves out have no text.
-    const all = this.statementsIn(stub.file).filter(({ text }) => text !== '');
+    const all = this.statementsIn(stub.file).filter(isWritten);
     const index = all.findLastIndex(({ line }) => line <= stub.line);
     const { within = [], depth = 0, text = '' } = all[index] ?? {};
     const duplicates = describeDuplicates(this.#textOf(stub.file), within[0] ?? '', this.#language);
@@ -101,4 +100,9 @@ export class OwnWork {
     if (!this.#parsed.has(text)) this.#parsed.set(text, readStatements(text, this.#language));
     return this.#parsed.get(text)!;
   }
+}
+
+/** A closing brace that TypeScript leaves out is a statement without text. */
+function isWritten({ text }: Statement): boolean {
+  return text !== '';
 }
