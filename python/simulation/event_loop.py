@@ -66,6 +66,11 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
         self._waiting: defaultdict[Any, deque[Callable[[], None]]] = defaultdict(deque)
         self.set_task_factory(lambda loop, work, **options: Task(work, loop=loop, **options))
 
+    @property
+    def has_jobs(self) -> bool:
+        """Whether a real loop would have a thread at work right now."""
+        return self._jobs.total() > 0
+
     def create_future(self) -> asyncio.Future[Any]:
         return Future(loop=self)
 

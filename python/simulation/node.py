@@ -302,7 +302,10 @@ class Node:
 
         def on_runaway(kind: Runaway, frame: FrameType | None) -> None:
             # A real thread wouldn't hold up the others, and it could end the main thread's wait.
-            if kind == "blocks" and self._blocking.is_in_thread:
+            has_threads = self._blocking.is_in_thread or getattr(
+                asyncio._get_running_loop(), "has_jobs", False
+            )
+            if kind == "blocks" and has_threads:
                 report(BLOCKS, hasBlocked=True)
             if kind == "blocks":
                 report(BLOCKS, runaway=kind)
