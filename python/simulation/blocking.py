@@ -12,7 +12,7 @@ from typing import Any
 
 from simulation.channel import Channel
 from simulation.clock import Clock
-from simulation.unsimulated import Guard
+from simulation.unsimulated import ENDLESS_WAIT, Guard
 
 # How long it takes to pass work to a thread and get its result back, in s.
 HANDOVER_S = 1e-4
@@ -46,7 +46,7 @@ class _Lock:
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
         if blocking and timeout != 0 and self._real.locked():
-            self._guard.notice("a threading.Lock that's already locked")
+            self._guard.notice(ENDLESS_WAIT if timeout < 0 else "a threading.Lock that's already locked")
         return self._real.acquire(blocking=False)
 
     __enter__ = acquire

@@ -32,7 +32,7 @@ from simulation.other_loops import replace_loops
 from simulation.output import Output
 from simulation.packages import direct_package, package_of
 from simulation.sources import use_sources
-from simulation.unsimulated import Guard
+from simulation.unsimulated import ENDLESS_WAIT, Guard
 from simulation.values import NotCallable, read_floats
 from simulation.watchdog import MAX_CPU_S, Limits, OnRunaway, Runaway, Watchdog
 
@@ -298,17 +298,14 @@ class Node:
         def report(what: str, **details: object) -> NoReturn:
             if package := self._running_package(sys._getframe()):
                 details["package"] = package
+            elif what in (ENDLESS_WAIT, BLOCKS) and not self._has_threads():
+                details = {"runaway": "blocks"}
             leave(what, *self._learners_place(sys._getframe()), *([details] if details else []))
 
         def on_runaway(kind: Runaway, frame: FrameType | None) -> None:
-            # A real thread wouldn't hold up the others, and it could end the main thread's wait.
-            has_threads = self._blocking.is_in_thread or getattr(
-                asyncio._get_running_loop(), "has_jobs", False
-            )
-            if kind == "blocks" and has_threads:
-                report(BLOCKS, hasBlocked=True)
             if kind == "blocks":
-                report(BLOCKS, runaway=kind)
+                report(BLOCKS, hasBlocked=True)
+            # A real thread wouldn't hold up the others.
             if self._blocking.is_in_thread:
                 report("a thread that keeps running")
             on_endless(kind, frame)
@@ -320,6 +317,10 @@ class Node:
         watchdog = self._start_watchdog(outbox, on_runaway, on_large)
         self._guard.report = report
         return watchdog
+
+    def _has_threads(self) -> bool:
+        """Whether a live node would have a thread that could end a wait."""
+        return self._blocking.is_in_thread or getattr(asyncio._get_running_loop(), "has_jobs", False)
 
     def _start_watchdog(
         self, outbox: IO[bytes], on_runaway: OnRunaway, on_large: Callable[[], object]

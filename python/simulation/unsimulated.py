@@ -15,6 +15,7 @@ from collections.abc import Callable, Iterator
 from types import BuiltinFunctionType
 from typing import Any, NoReturn
 
+ENDLESS_WAIT = "a call that waits without a timeout"
 OTHER_FILE = "a file outside DATA_DIR"
 
 # What Python reports to audit hooks (PEP 578), in words that learners know.
@@ -74,6 +75,7 @@ class Guard:
         self._forbid(subprocess.Popen, "__init__", "a child process")
         # Events, queues, semaphores, and futures all wait here.
         self._forbid(threading.Condition, "wait", "a call that waits for another thread")
+        self._forbid(threading.Condition, "wait", ENDLESS_WAIT, lambda _, timeout=None: timeout is None)
         # Audit hooks hear of these only after the host was looked up, which fails for a simulated node's name.
         for name in ("bind", "connect", "connect_ex", "listen", "sendto"):
             self._forbid(socket.socket, name, "a socket of its own")
@@ -101,11 +103,11 @@ class Guard:
         if self._is_debug_file.setdefault(path, is_debug_file) != is_debug_file:
             self.notice(OTHER_FILE)
 
-    def _forbid(self, owner: Any, name: str, what: str, when: Callable[..., bool] = lambda *_: True) -> None:
+    def _forbid(self, owner: Any, name: str, what: str, when: Callable[..., bool] | None = None) -> None:
         real = getattr(owner, name)
 
         def guarded(*args: Any, **options: Any) -> Any:
-            if self.report is not None and when(*args):
+            if self.report is not None and (when is None or when(*args, **options)):
                 self.report(what)
             return real(*args, **options)
 

@@ -263,8 +263,8 @@ class Leaving(unittest.TestCase):
             "socket.socket(type=socket.SOCK_DGRAM).sendto(b'', ('node2', 8125))": SOCKET,
             "socket.socket().listen()": SOCKET,
             "threading.Timer(1, print).start()": "a thread",
-            "import queue; queue.Queue().get()": WAITS,
-            "(lock := threading.Lock()).acquire(); lock.acquire()": "a threading.Lock that's already locked",
+            "import queue; queue.Queue().get(timeout=1)": WAITS,
+            "(lock := threading.Lock()).acquire(); lock.acquire(timeout=1)": "a threading.Lock that's already locked",
             "asyncio.selector_events.BaseSelectorEventLoop()": "a selector or an event loop of its own",
             "signal.signal(signal.SIGALRM, print)": "SIGALRM",
             "os.times()": "os.times",
@@ -284,7 +284,7 @@ class Leaving(unittest.TestCase):
 
     def test_is_better_than_blaming_a_thread_that_would_run_beside_the_others(self) -> None:
         for code, what in {
-            "threading.Event().wait()": WAITS,
+            "threading.Event().wait()": "a call that waits without a timeout",
             "[time.sleep(1) for _ in iter(int, 1)]": "a thread that keeps running",
             "asyncio.run(asyncio.sleep(1))": "a second event loop",
         }.items():

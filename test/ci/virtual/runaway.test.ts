@@ -82,6 +82,7 @@ test.each([
   ['python', 'function', 'while True: __import__("time").sleep(0.1)  # here', 'stuck'],
   ['python', 'import', 'while True: print("waiting")  # here', 'stuck in a loop'],
   ['python', 'handler', 'while True: __import__("time").sleep(0.1)  # here', 'blocks'],
+  ['python', 'import', '__import__("queue").Queue().get()  # here', 'blocks'],
   ['python', 'handler', '__import__("queue").SimpleQueue().get()  # here', 'blocks'],
   [
     'python',
