@@ -1,47 +1,24 @@
 import { randomInt } from 'node:crypto';
-import { connect } from 'node:net';
 import { rethrowIfBug } from '../machine/bugs.ts';
 import { UserError } from '../machine/user-error.ts';
 import { until } from '../machine/wait.ts';
 import type { Service } from './compose/model.ts';
+import { portIsFree } from './port-probes.ts';
 import { reservedPorts } from './registry.ts';
-import type { NodeState, Placement } from './runtime.ts';
-
-/** How long a port can stay taken after its process has ended, in ms. */
-const GIVEN_BACK_WITHIN_MS = 1_000;
-
-/** The discard service (RFC 863). Almost no machine runs it, and connecting to it is harmless. */
-const DISCARD = 9;
+import type { NodeState, Placement, RuntimeName } from './runtime.ts';
 
 /**
- * Whether this TCP port is free, both on `host` and on [::1], which a browser might try first for
- * `localhost`.
+ * How long a port can stay taken after its node has ended, in ms. Colima and Rancher Desktop look for ports that they
+ * can stop forwarding only every 3 s.
  */
-export async function portIsFree(port: number, host = '127.0.0.1'): Promise<boolean> {
-  return (await canBind(port, host)) && (await canBind(port, '::1'));
-}
+const GIVEN_BACK_WITHIN_MS = { process: 1_000, docker: 5_000, simulated: 0 };
 
-/**
- * Tests a port by making an outgoing connection from it. Listening on it instead could get in the way of a
- * program that starts listening there at the same time.
- */
-function canBind(localPort: number, host: string): Promise<boolean> {
-  return new Promise((resolve) => {
-    const socket = connect({ port: DISCARD, host, localAddress: host, localPort });
-    const settle = (free: boolean) => {
-      socket.destroy();
-      resolve(free);
-    };
-    socket.once('connect', () => settle(true));
-    socket.once('error', ({ code = '' }: NodeJS.ErrnoException) =>
-      settle(!['EADDRINUSE', 'EACCES'].includes(code)),
-    );
+/** Whether the port of a node that has ended is free again. If not, another program has taken it. */
+export async function portIsGivenBack(port: number, runtime: RuntimeName = 'process'): Promise<boolean> {
+  const free = until(() => portIsFree(port), {
+    withinMs: GIVEN_BACK_WITHIN_MS[runtime],
+    what: `port ${port}`,
   });
-}
-
-/** Whether the port of a process that has ended is free again. If not, another program has taken it. */
-export async function portIsGivenBack(port: number): Promise<boolean> {
-  const free = until(() => portIsFree(port), { withinMs: GIVEN_BACK_WITHIN_MS, what: `port ${port}` });
   return (await free.catch(rethrowIfBug)) ?? false;
 }
 
@@ -50,10 +27,10 @@ export async function portIsGivenBack(port: number): Promise<boolean> {
  * about the node, which gets a new port the next time it starts.
  * @param url the node's URL
  */
-export async function portIsLost(url: string, { status }: NodeState): Promise<boolean> {
+export async function portIsLost(url: string, { status }: NodeState, runtime: RuntimeName): Promise<boolean> {
   const { hostname, port } = new URL(url);
   const isDown = status === 'exited' || status === 'absent';
-  return isDown && hostname === '127.0.0.1' && !(await portIsGivenBack(Number(port)));
+  return isDown && hostname === '127.0.0.1' && !(await portIsGivenBack(Number(port), runtime));
 }
 
 /** Whether a new stack can use this port: it's free, and not reserved for a dead node of another stack. */

@@ -1,7 +1,6 @@
 /** dsc tells a local process to listen on 127.0.0.1, but can't make it. So it stops one that listens elsewhere, too. */
-import { once } from 'node:events';
-import { connect } from 'node:net';
 import { networkInterfaces } from 'node:os';
+import { openAddresses } from '../port-probes.ts';
 import type { Runtime } from '../runtime.ts';
 import { NodeDidNotStart } from './node-did-not-start.ts';
 
@@ -79,22 +78,23 @@ export class ExposureGuard {
 /**
  * Kills a node if its port is open at the machine's other addresses. This sends no request, because a server that's half
  * written is exposed, too.
- * @returns `other-program` if the port is still open after the kill
+ * @returns `other-program` if the kill closes none of them. On a Mac, a node can share its port with another program.
  */
 export async function killIfExposed(
   runtime: Pick<Runtime, 'kill'>,
   node: string,
   url: string,
 ): Promise<'private' | 'exposed' | 'other-program'> {
-  if (!(await isOpenAt(otherAddresses(), url))) return 'private';
+  const open = await openAt(otherAddresses(), url);
+  if (open.length === 0) return 'private';
   await runtime.kill(node);
-  return (await isOpenAt(otherAddresses(), url)) ? 'other-program' : 'exposed';
+  return (await openAt(open, url)).length === open.length ? 'other-program' : 'exposed';
 }
 
 /** Whether a node is running, but doesn't listen where it should. It might then be exposed on a port of its own. */
 async function isAstray(runtime: Runtime, node: string, url: string): Promise<boolean> {
   const { status } = await runtime.state(node);
-  return status === 'running' && !(await isOpenAt([new URL(url).hostname], url));
+  return status === 'running' && (await openAt([new URL(url).hostname], url)).length === 0;
 }
 
 /** The machine's addresses besides 127.0.0.1. Link-local ones are left out, because they need an interface's name. */
@@ -104,19 +104,6 @@ function otherAddresses(): string[] {
   return [OTHER_LOOPBACK, ...outside.map(({ address }) => address)];
 }
 
-async function isOpenAt(hosts: readonly string[], url: string): Promise<boolean> {
-  const port = Number(new URL(url).port);
-  return (await Promise.all(hosts.map((host) => acceptsConnection(host, port)))).includes(true);
-}
-
-async function acceptsConnection(host: string, port: number): Promise<boolean> {
-  const socket = connect({ host, port });
-  try {
-    await once(socket, 'connect', { signal: AbortSignal.timeout(WITHIN_MS) });
-    return true;
-  } catch {
-    return false;
-  } finally {
-    socket.destroy();
-  }
+function openAt(hosts: readonly string[], url: string): Promise<string[]> {
+  return openAddresses(hosts, Number(new URL(url).port), WITHIN_MS);
 }

@@ -9,7 +9,7 @@ import { identify, processState } from '../../../src/machine/processes/processes
 import { until } from '../../../src/machine/wait.ts';
 import { readCompose } from '../../../src/stack/compose/read-compose.ts';
 import { findLinks } from '../../../src/stack/links.ts';
-import { portIsFree } from '../../../src/stack/ports.ts';
+import { portIsFree } from '../../../src/stack/port-probes.ts';
 import { readProcessRecords, writeProcessRecord } from '../../../src/stack/process/records.ts';
 import { ProcessRuntime } from '../../../src/stack/process/runtime.ts';
 import { registeredStacks } from '../../../src/stack/registry.ts';

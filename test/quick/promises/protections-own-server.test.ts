@@ -69,3 +69,17 @@ test.runIf(isLinux).for([
   const kill = async () => void (isNode && server.close());
   expect(await killIfExposed({ kill }, 'node1', url)).toBe(found);
 });
+
+test.runIf(isLinux)(
+  'a node is exposed even if another program has its port at one of the addresses',
+  async () => {
+    const node = createServer().listen(0, '127.0.0.2');
+    await once(node, 'listening');
+    const { port } = node.address() as AddressInfo;
+    const other = createServer().listen(port, '127.0.0.9');
+    onTestFinished(() => void other.close());
+    await once(other, 'listening');
+    const kill = async () => void node.close();
+    expect(await killIfExposed({ kill }, 'node1', `http://127.0.0.1:${port}`)).toBe('exposed');
+  },
+);

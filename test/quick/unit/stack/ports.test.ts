@@ -2,7 +2,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { afterEach, expect, test, vi } from 'vitest';
-import { freePorts, portIsFree } from '../../../../src/stack/ports.ts';
+import { portIsFree } from '../../../../src/stack/port-probes.ts';
+import { freePorts } from '../../../../src/stack/ports.ts';
 
 // The ports in this file are between those of the tests' nodes (own-ports.ts) and those of outgoing
 // connections.
