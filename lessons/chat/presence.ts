@@ -68,7 +68,8 @@ export async function tellPresence(
   version: number,
   users: readonly string[],
 ): Promise<void> {
-  const presence = users.map((userId) => ({ userId, roomId, status: 'online', lastSeen: Date.now() }));
+  const lastSeen = Math.round(Date.now() + context.proxy.clock.aheadMs);
+  const presence = users.map((userId) => ({ userId, roomId, status: 'online', lastSeen }));
   const body = { server: 'chat2', version, presence };
   context.expectStatus(await context.node('chat1').call('POST', '/_presence', body), 200, 'POST /_presence');
 }

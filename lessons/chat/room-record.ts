@@ -2,7 +2,7 @@ import type { Check, CheckContext, FailureDetails, Step } from '../../src/verify
 import { brief } from '../shared/brief.ts';
 import { type ChatMessage, readMessage } from './message.ts';
 
-/** How far a server's clock can be from dsc's, apart from its skew, ms. */
+/** How far a server's clock can be from the proxy's, apart from its skew, ms. */
 const DRIFT_MS = 60_000;
 
 const NUMBER_REUSED: Check['hints'] = [
@@ -99,7 +99,7 @@ export class RoomRecord {
   }
 
   #expectNew(message: ChatMessage, step: Step): void {
-    const { id, roomId, content, timestamp, sequenceNumber } = message;
+    const { id, roomId, content, sequenceNumber } = message;
     const what = `message ${sequenceNumber} of ${this.id}`;
     const drafts = this.drafts.filter((draft) => roomId === this.id && isOf(draft, message));
     if (drafts.length === 0) {
@@ -128,6 +128,7 @@ export class RoomRecord {
         shownBy: [step],
       });
     const { sentAt } = drafts[0]!;
+    const timestamp = message.timestamp - this.#context.proxy.clock.aheadMs;
     const fits = ({ skewMs, until }: Clock) =>
       until >= sentAt && timestamp - skewMs > sentAt - DRIFT_MS && timestamp - skewMs < Date.now() + DRIFT_MS;
     if (!this.#clocks.some((clock) => clock.server === (this.sequencer ?? clock.server) && fits(clock))) {

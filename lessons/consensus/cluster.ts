@@ -36,7 +36,8 @@ export class RaftCluster extends LogCluster<LogEntry> {
 
   /** Asks a running node for its state. Fails the check if a term has two leaders. */
   async status(node: string): Promise<Status> {
-    const askedAt = Date.now();
+    // At the earliest, because it's compared with the times of the proxy's messages.
+    const askedAt = Date.now() - this.context.proxy.clock.toleranceMs;
     const response = await this.context.node(node).call('GET', '/status');
     this.context.expectStatus(response, 200, `GET /status at ${node}`);
     const status: Status = response.body;

@@ -172,6 +172,7 @@ class ElectionModel {
   async #watchTimer(first: Move, repeated: Move): Promise<{ expected: string; seen: string } | undefined> {
     const context = this.#context;
     const limitMs = MAX_MS + context.slackMs;
+    const { toleranceMs } = context.proxy.clock;
     const restarts: { what: string; term: number; sentAt: number; doneAt: number }[] = [];
     let mayHaveRestartedAt = Date.now();
     let endsAt = Infinity;
@@ -189,9 +190,9 @@ class ElectionModel {
       const electedAt = this.#elections.get(term + 1);
       if (electedAt !== undefined) {
         const last = restarts.findLast(
-          (each) => each.term === term && electedAt > each.doneAt + UNDER_WAY_MS,
+          (each) => each.term === term && electedAt > each.doneAt + UNDER_WAY_MS + toleranceMs,
         );
-        if (!last || electedAt >= last.sentAt + MIN_MS - EARLY_MS) return undefined;
+        if (!last || electedAt >= last.sentAt + MIN_MS - EARLY_MS - toleranceMs) return undefined;
         return {
           expected: `after ${last.what}, ${NODE_UNDER_TEST} waits at least ${MIN_MS} ms before it starts an election`,
           seen: `it asked for votes in term ${term + 1} after ${Math.round(electedAt - last.sentAt)} ms`,

@@ -23,12 +23,13 @@ const NEEDS: readonly Need[] = [
     missing: () => (findChromium() ? undefined : 'Chromium (on PATH, or in DSC_CHROMIUM)'),
   },
   {
-    files: /\/platforms\/(podman|second-user|bad-networks|older-engines)\./,
+    files: /\/platforms\/(podman|second-user|bad-networks|older-engines|other-laptops-live)\./,
     missing: () => (process.getuid?.() === 0 ? undefined : 'root'),
   },
   programs(/\/platforms\/podman\./, 'podman'),
   programs(/\/platforms\/shells\./, 'pwsh', 'zsh'),
   programs(/\/platforms\/(other-laptops|newest)\./, 'micromamba'),
+  programs(/\/platforms\/other-laptops-live\./, 'gcc', 'ip', 'iptables', 'unshare'),
   programs(/\/platforms\/windows/, 'wine', 'ld', 'micromamba'),
   programs(/\/platforms\/(bad-networks|older-engines)\./, 'apt-get', 'dockerd', 'go', 'ip', 'micromamba'),
   {

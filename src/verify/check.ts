@@ -1,6 +1,7 @@
 import type { ProgramKind } from '../course/workspace/programs.ts';
 import type { UncheckedJson } from '../machine/json.ts';
 import type { Fault, FaultFunctions } from '../stack/faults/fault.ts';
+import type { ClockOffset } from '../stack/nodes-clock.ts';
 import type { Interceptor, ProxyMessage } from '../stack/proxy/protocol.ts';
 import type { Bar } from './linearizability/explain.ts';
 import type { RandomRuns } from './random-runs/random-runs.ts';
@@ -138,6 +139,11 @@ export type FakePeerHandler = (
 
 /** Observes and intercepts individual messages between nodes. */
 export interface ProxyView {
+  /**
+   * How the clock of the proxy and the nodes differs from the check's. The times of messages are already converted, but
+   * those in a node's responses aren't. When you compare either with the check's own times, allow for the tolerance.
+   */
+  readonly clock: ClockOffset;
   /** Adds an interceptor to the proxy. Any messages that it holds are released after the check. */
   intercept(interceptor: Interceptor): Promise<{
     /** The messages caught so far. */

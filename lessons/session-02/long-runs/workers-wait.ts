@@ -126,7 +126,7 @@ class WaitingModel {
     const response = await this.#queue.fail(grant, 'no eggs');
     this.#context.expectStatus(response, 200, `failing ${id}`);
     if (retries < MAX_RETRIES) {
-      const statedMs = response.body?.availableAt - Date.now();
+      const statedMs = response.body?.availableAt - this.#context.proxy.clock.aheadMs - Date.now();
       const isValid = statedMs >= PAUSE_MS / 2 && statedMs <= PAUSE_MS;
       this.#becomesAvailable(id, isValid ? statedMs : PAUSE_MS, 'its pause ended');
       return;

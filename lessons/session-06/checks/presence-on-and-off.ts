@@ -106,7 +106,8 @@ export const check: Check = {
 };
 
 function expectRecent(context: CheckContext, lastSeen: unknown): void {
-  const isRecent = typeof lastSeen === 'number' && Math.abs(lastSeen - Date.now()) < 60_000;
+  const nodesNow = Date.now() + context.proxy.clock.aheadMs;
+  const isRecent = typeof lastSeen === 'number' && Math.abs(lastSeen - nodesNow) < 60_000;
   context.expect(isRecent, {
     expected: 'the lastSeen of bob, who was here a moment ago, is the current time in epoch ms',
     seen: `${lastSeen}`,

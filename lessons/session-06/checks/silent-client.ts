@@ -34,7 +34,6 @@ export const check: Check = {
     const pingedAt = Date.now();
     const pong = await bob.ping();
     const offline = await alice.sees('bob', room, 'offline', `he was silent for ${TIMEOUT_MS} ms`);
-    const { lastSeen } = offline;
     const shownBy = [pong, alice.frameWith(offline)] as const;
     const silentMs = Date.now() - pingedAt;
     context.expect(silentMs >= TIMEOUT_MS - GRAIN_MS, {
@@ -44,11 +43,14 @@ export const check: Check = {
       shownBy,
       about: { nodes: ['alice'], fields: { userId: 'bob' } },
     });
-    context.expect(lastSeen >= pingedAt - GRAIN_MS && lastSeen <= pong.at + GRAIN_MS, {
+    const { aheadMs, toleranceMs } = context.proxy.clock;
+    const lastSeen = offline.lastSeen - aheadMs;
+    const marginMs = GRAIN_MS + toleranceMs;
+    context.expect(lastSeen >= pingedAt - marginMs && lastSeen <= pong.at + marginMs, {
       expected: "lastSeen is the time of bob's last ping",
-      seen: Number.isFinite(lastSeen)
+      seen: Number.isFinite(offline.lastSeen)
         ? `it's ${Math.round(Math.abs(lastSeen - pingedAt))} ms ${lastSeen < pingedAt ? 'before' : 'after'} that`
-        : `it's ${lastSeen}`,
+        : `it's ${offline.lastSeen}`,
       shownBy,
       hints: [
         'The server noticed the silence late. When was bob really there for the last time?',

@@ -8,7 +8,7 @@ const MIN_MS = 600;
 const MAX_MS = 700;
 const EVERY_MS = 40;
 const HEARTBEATS = 30;
-/** Timers may fire a little early, and the clocks of two machines differ a little, ms. */
+/** Timers may fire a little early, ms. */
 const TOLERANCE_MS = 150;
 /**
  * On a busy machine, a timer may fire much too early, because it starts from the time at which the program
@@ -83,7 +83,7 @@ async function electionDuringHeartbeats(
     await context.elapse(EVERY_MS);
     // An election can begin between two rounds, so earlier heartbeats count, too.
     for (const heartbeat of accepted) {
-      const ms = earlyElection(voters, heartbeat.at, heartbeat.term);
+      const ms = earlyElection(context, voters, heartbeat.at, heartbeat.term);
       if (ms !== undefined) return ms;
     }
   }
@@ -107,7 +107,7 @@ async function electionAfterVote(
   });
   context.expectEqual(granted, true, `"voteGranted" in node1's response to node2 in term ${term}`);
   await context.elapse(MIN_MS);
-  return earlyElection(voters, at, term);
+  return earlyElection(context, voters, at, term);
 }
 
 /**
@@ -116,9 +116,10 @@ async function electionAfterVote(
  *
  * @param at when the message was sent, epoch ms
  */
-function earlyElection(voters: Voters, at: number, term: number): number | undefined {
+function earlyElection(context: CheckContext, voters: Voters, at: number, term: number): number | undefined {
   const early = voters.votes.find(
-    ({ message, sentAt }) => message.term > term && sentAt < at + MIN_MS - TOLERANCE_MS,
+    ({ message, sentAt }) =>
+      message.term > term && sentAt < at + MIN_MS - TOLERANCE_MS - context.proxy.clock.toleranceMs,
   );
   return early && Math.round(early.sentAt - at);
 }

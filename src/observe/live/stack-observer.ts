@@ -308,12 +308,11 @@ export class StackObserver {
         requests = 0;
       }
       const trace = parseTrace(line.text);
-      // A leader can step down between two polls. The clock of a container can be ahead of ours.
-      if (trace?.event === 'state' && trace.more.role === 'leader' && !stack.isByHand)
-        await this.#checkSafety(
-          { nodes: [{ name: node, ...roleIn(trace.more) }] },
-          Math.min(trace.ts, Date.now()),
-        );
+      // A leader can step down between two polls.
+      if (trace?.event === 'state' && trace.more.role === 'leader' && !stack.isByHand) {
+        const at = Math.min(trace.ts - (await stack.clock.offset()).toleranceMs, Date.now());
+        await this.#checkSafety({ nodes: [{ name: node, ...roleIn(trace.more) }] }, at);
+      }
       if (trace?.event === 'recv' && trace.msg?.from === CLIENT && !this.#options.isOfCheck) {
         if (++requests > MAX_REQUESTS) this.#skipped += 1;
         else this.#emit(clientEvent(node, trace, --this.#lastClientSeq));

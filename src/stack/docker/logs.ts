@@ -82,7 +82,8 @@ export async function* followLog(
     const options = isBehind
       ? { since: last, tail: AFTER_GAP }
       : { since: last, ...(tail !== undefined && { tail }) };
-    const began = new Date().toISOString();
+    const [newest] = await readLog(container, { tail: 1 });
+    const began = performance.now();
     let bytes = 0;
     let afterGap = isBehind;
     isBehind = false;
@@ -91,9 +92,9 @@ export async function* followLog(
       yield { ...line, ...(afterGap && { afterGap }) };
       afterGap = false;
       // Older lines don't count toward the rate.
-      if (line.stamp < began) continue;
+      if (newest && line.stamp <= newest.stamp) continue;
       bytes += line.stamp.length + line.text.length;
-      isBehind = bytes > MAX_BYTES_PER_SECOND * Math.max(1, (Date.now() - Date.parse(began)) / 1000);
+      isBehind = bytes > MAX_BYTES_PER_SECOND * Math.max(1, (performance.now() - began) / 1000);
       if (isBehind) break;
     }
     if (isBehind) await sleep(1_000, signal);

@@ -1,5 +1,6 @@
 import { isBug } from '../../machine/bugs.ts';
 import type { BareStack } from '../../stack/bare-stack.ts';
+import { SAME_CLOCK } from '../../stack/nodes-clock.ts';
 import type { Interceptor, ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { FakePeerHandler, FakePeerResponse, ProxyView } from '../check.ts';
 
@@ -8,6 +9,7 @@ const POLL_MS = 200;
 
 /** The proxy as one run of a check sees it. Earlier messages are hidden, and fake peers stop when the check ends. */
 export class CheckProxy implements ProxyView {
+  clock = SAME_CLOCK;
   isIncomplete = false;
   hasInterceptors = false;
   /** The nodes whose place the check has taken. A running node isn't one, even if the check responds to some of its messages. */
@@ -30,6 +32,7 @@ export class CheckProxy implements ProxyView {
 
   /** Leaves out all messages sent before now. */
   async begin(): Promise<void> {
+    this.clock = await this.#stack.clock.measure();
     const record = await this.#stack.proxy.messages(0);
     this.#firstMessage = record.at(-1)?.seq ?? 0;
   }

@@ -14,8 +14,11 @@ import type { TimeoutScale } from './timeout-scale.ts';
 /** The code of the error for a node that lost its port to another program. */
 export const PORT_TAKEN = 'port-taken';
 
+/** How far two clocks can drift apart during a check without being set, ms. */
+const DRIFT_MS = 20;
+
 /**
- * @throws UserError if a node was removed, if the machine is to blame, or if another program might have
+ * @throws UserError if a node was removed, if the machine or its clock is to blame, or if another program might have
  * responded in its place
  */
 export async function expectOwnNodes(context: StackContext): Promise<void> {
@@ -30,6 +33,7 @@ export async function expectOwnNodes(context: StackContext): Promise<void> {
     const refusal = refusedByMachine(service, await context.output(service));
     if (refusal) throw refusal;
   }
+  if (context.begunAt !== undefined) await expectSteadyClock(context);
   const lost = await context.lostPort();
   if (!lost) return;
   const program = (await listenerOn(lost.port)) ?? 'another program';
@@ -37,6 +41,18 @@ export async function expectOwnNodes(context: StackContext): Promise<void> {
     code: PORT_TAKEN,
     why: `It might have responded in place of ${lost.node}, so this says nothing about your code.`,
     fix: `Run dsc verify again: ${lost.node} will get another port.`,
+  });
+}
+
+/** A virtual machine's clock is set whenever it has drifted too far. Times from before and after can't be compared. */
+async function expectSteadyClock({ stack, proxy }: StackContext): Promise<void> {
+  const { aheadMs, toleranceMs } = await stack.clock.measure();
+  const jumpMs = Math.abs(aheadMs - proxy.clock.aheadMs);
+  if (jumpMs <= toleranceMs + proxy.clock.toleranceMs + DRIFT_MS) return;
+  throw new UserError(`The nodes' clock jumped by ${Math.round(jumpMs)} ms during a check.`, {
+    code: 'clock-jumped',
+    why: "Their times don't fit together, so this says nothing about your code.",
+    fix: 'Run dsc verify again.',
   });
 }
 

@@ -4,6 +4,7 @@ import type { Message } from '../../../../../lessons/shared/cluster.ts';
 import { EMPTY_LOG } from '../../../../../lessons/shared/position.ts';
 import { createState, step } from '../../../../../solutions/consensus/core.ts';
 import type { RaftMessage } from '../../../../../solutions/consensus/messages.ts';
+import { SAME_CLOCK } from '../../../../../src/stack/nodes-clock.ts';
 import type { CheckContext, NodeResponse } from '../../../../../src/verify/check.ts';
 
 /**
@@ -22,6 +23,7 @@ function contextOfStandingNode(elections: readonly number[]) {
     return step(node, { type: 'request', message }).reply;
   };
   const context = {
+    proxy: { clock: SAME_CLOCK },
     lastRequest: () => undefined,
     node: () => ({
       call: async (_method: string, path: string, body: unknown) =>

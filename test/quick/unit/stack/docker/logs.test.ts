@@ -67,7 +67,9 @@ describe('the output of a container', () => {
 test('following ends if the signal aborts while the stream is being opened', async () => {
   const abort = new AbortController();
   const stream = new PassThrough();
-  const container = { logs: async () => stream } as unknown as Dockerode.Container;
+  const container = {
+    logs: async ({ follow = false }) => (follow ? stream : Buffer.alloc(0)),
+  } as unknown as Dockerode.Container;
   const first = followLog(container, {}, abort.signal).next();
   abort.abort();
   expect(await first).toMatchObject({ done: true });
