@@ -35,9 +35,11 @@ export function buildRequest(typed: {
     throw misusedCall(`"${method}" isn't a method.`, 'dsc call node1 GET /health');
   const body = data ?? (fields && JSON.stringify(fields));
   const more = query.size === 0 ? '' : `${path.includes('?') ? '&' : '?'}${query}`;
+  // A URL would end at #, turn a backslash into a slash, and drop this whitespace.
+  const escaped = path.replace(/[#\\\t\r\n]| $/g, encodeURIComponent);
   return {
     method: method.toUpperCase(),
-    path: `${path.startsWith('/') ? '' : '/'}${path}${more}`,
+    path: `${path.startsWith('/') ? '' : '/'}${escaped}${more}`,
     headers: { ...(body !== undefined && { 'content-type': 'application/json' }), ...headers },
     body,
   };

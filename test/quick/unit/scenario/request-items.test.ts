@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { onlyFields, showJson } from '../../../../src/cli/commands/call.ts';
-import { parseItems } from '../../../../src/scenario/request-items.ts';
+import { buildRequest, parseItems } from '../../../../src/scenario/request-items.ts';
 
 test.each([
   [
@@ -84,4 +84,9 @@ test('fields are found at any depth', () => {
   });
   expect(onlyFields(LOG, ['key'])).toEqual({ entries: [{ command: { key: 'k' } }] });
   expect(onlyFields(LOG, ['term'])).toBeUndefined();
+});
+
+test.each(['c#', 'a#b', 'DOMAIN\\ann', 'last '])('the key %j reaches the node whole', (key) => {
+  const { path } = buildRequest({ method: 'PUT', path: `/kv/${key}`, items: [], data: undefined });
+  expect(decodeURIComponent(new URL(`http://node1${path}`).pathname)).toBe(`/kv/${key}`);
 });
