@@ -1,7 +1,9 @@
 /** What every submission can get points for. */
+
 import { readFile } from 'node:fs/promises';
 import * as v from 'valibot';
 import { parse } from 'yaml';
+import { decodeText } from '../machine/files/files.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import { REPRODUCED } from '../on-call/incident-checks.ts';
 import type { Assignment } from './assignment.ts';
@@ -49,8 +51,8 @@ export function rubricOf({ track, tasks, functions, checks }: Assignment): Rubri
  * @throws UserError `bad-weights`
  */
 export async function weigh(rubric: Rubric, file: string): Promise<Rubric> {
-  const found: unknown = await readFile(file, 'utf8')
-    .then((text) => parse(text))
+  const found: unknown = await readFile(file)
+    .then((content) => parse(decodeText(content)))
     .catch((error: Error) => {
       throw badWeights(error.message, rubric);
     });

@@ -5,8 +5,7 @@ import { readdir, readFile, symlink } from 'node:fs/promises';
 import { delimiter, dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { cacheFolder, cacheFolders } from './files/cache-folder.ts';
-import { createTemporaryFolder, removeFolder } from './files/files.ts';
-import { ifMissing } from './files/if-missing.ts';
+import { createTemporaryFolder, readText, removeFolder } from './files/files.ts';
 import { matchesInventory, writeInventory } from './files/inventory.ts';
 import { withLock } from './files/lock.ts';
 import { isPinned, markNeededBy, markUsed, pin } from './files/prune-cache.ts';
@@ -93,7 +92,7 @@ export async function pythonEnvironment(
   // `dsc grade` sets this for its judges, which can't install anything.
   if (process.env.DSC_READY_PYTHON) return process.env.DSC_READY_PYTHON;
   const list = code && join(code, 'requirements.txt');
-  const added = list ? addedRequirements(await readFile(list).catch(ifMissing(Buffer.alloc(0)))) : [];
+  const added = list ? addedRequirements((await readText(list)) ?? '') : [];
   const ownList = added.length > 0 ? list : undefined;
   const directory = await provide(
     { name: environmentName(added), list: ownList, folder: code },
@@ -225,10 +224,8 @@ function requirementsIn(text: string): string[] {
 }
 
 /** The lines of a `requirements.txt` that the course's own doesn't have, without comments. */
-export function addedRequirements(content: Buffer): string[] {
+export function addedRequirements(text: string): string[] {
   const ours = courseRequirements();
-  // In Windows PowerShell, `pip freeze > requirements.txt` writes UTF-16.
-  const text = content.toString(content[0] === 0xff ? 'utf16le' : 'utf8');
   return requirementsIn(text).filter((line) => !ours.includes(line));
 }
 

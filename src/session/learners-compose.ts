@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import { composeFile, type IgnoredLine } from '../course/workspace/compose-folder.ts';
-import { ifMissing } from '../machine/files/if-missing.ts';
+import { decodeText, readText } from '../machine/files/files.ts';
 import { packagePath } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import type { Environments } from '../stack/bare-stack.ts';
@@ -58,7 +58,7 @@ export async function ignoredByStart(
   lesson: Lesson,
   runtime: RuntimeName,
 ): Promise<IgnoredLine[]> {
-  const used = new Set(variablesIn(await readFile(composeFile(workspace, lesson), 'utf8')));
+  const used = new Set(variablesIn(decodeText(await readFile(composeFile(workspace, lesson)))));
   return (await learnersLines(workspace, lesson)).flatMap(
     ({ place, text, isVariable, sets: [name = ''] }) => {
       const isUnused = isVariable && !used.has(name) && !name.startsWith('COMPOSE_');
@@ -119,7 +119,7 @@ async function learnersLines(workspace: string, lesson: Lesson): Promise<Learner
 }
 
 async function linesOf(file: string): Promise<LearnersLine[]> {
-  const text = await readFile(file, 'utf8').catch(ifMissing(''));
+  const text = (await readText(file)) ?? '';
   const services = servicesByLine(text);
   return text.split('\n').flatMap((line, index) => {
     const [, name] = /^\s*(?:-\s+)?["']?([A-Za-z_][\w.-]*)["']?\s*[:=]/.exec(line) ?? [];

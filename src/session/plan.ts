@@ -13,6 +13,7 @@ import {
   parseProgramLanguage,
 } from '../course/lessons/languages.ts';
 import { sessionNumber } from '../course/lessons/sessions.ts';
+import { requireNodeForEach } from '../course/workspace/compose-folder.ts';
 import { isOnlyReformatted } from '../course/workspace/formatting.ts';
 import { programKind } from '../course/workspace/programs.ts';
 import { readProgress } from '../course/workspace/progress.ts';
@@ -67,7 +68,7 @@ export async function planVerify(options: PlanOptions, cwd: string): Promise<Ses
   const { session, names } = await sessionAndNames(options, cwd);
   const { solution = false, all = false, runtime } = options;
   const target = solution ? await solutionTarget(cwd, session) : await findTarget(cwd, session);
-  useLanguages(target, options.lang);
+  await useLanguages(target, options.lang);
   if (!solution) requireCode(target);
 
   const { number } = target.lesson;
@@ -149,12 +150,13 @@ async function sessionOf(check: string, cwd: string): Promise<string> {
 
 /**
  * Applies `--lang`, if it was typed.
- * @throws UserError `other-language` if the program from scratch isn't in that language
+ * @throws UserError `other-language` if the program from scratch isn't in that language; `too-many-languages`
  */
-export function useLanguages(target: SessionTarget, typed: string | undefined): void {
+export async function useLanguages(target: SessionTarget, typed: string | undefined): Promise<void> {
   if (!typed) return;
   if (target.track.hasProvidedCode) target.languages = parseLanguages(typed);
   else if (parseProgramLanguage(typed) !== target.languages[0]) throw otherLanguage(target, typed);
+  await requireNodeForEach(target.languages, target.composeFile);
 }
 
 /** @throws UserError `no-code` if the learner hasn't started the session in these languages */

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Lesson } from '../course/lessons/lesson.ts';
 import { composeFile } from '../course/workspace/compose-folder.ts';
+import { decodeText } from '../machine/files/files.ts';
 import { packagePath } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import type { Environments } from '../stack/bare-stack.ts';
@@ -75,6 +76,6 @@ export function settingsTexts(settings: Environments, count: number): string[] {
 }
 
 async function settingNames(file: string): Promise<string[]> {
-  const used = new Set(variablesIn(await readFile(file, 'utf8')));
+  const used = new Set(variablesIn(decodeText(await readFile(file))));
   return [...used].filter((name) => !CHOSEN_BY_DSC.test(name)).sort();
 }

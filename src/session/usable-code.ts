@@ -1,4 +1,5 @@
 /** Finds what's wrong with a course folder before it can look like a mistake in the learner's code. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { isStandIn, UNFINISHED } from '../course/derive/stand-in.ts';
@@ -9,32 +10,39 @@ import {
   isCourseLanguage,
 } from '../course/lessons/languages.ts';
 import { loadLessons } from '../course/lessons/sessions.ts';
+import { countNodes } from '../course/workspace/compose-folder.ts';
 import { refuseConflictMarkers } from '../course/workspace/conflict-markers.ts';
 import { readProgress } from '../course/workspace/progress.ts';
 import { exercisePaths } from '../course/workspace/track.ts';
-import { readText } from '../machine/files/files.ts';
+import { decodeText, readText } from '../machine/files/files.ts';
 import { orUndefined } from '../machine/or-undefined.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
 import { isSource } from '../stack/code-version.ts';
 import type { SessionTarget } from './session-target.ts';
 
-/** @throws UserError `merge-conflict`, or `other-session` if the code that's in place isn't the learner's for this session */
+/** The files that dsc leaves to Node, Python, a compiler, or Docker to read. */
+const READ_AS_UTF_8 = /(\.([cm]?[jt]s|py|go|java|rs)|\/(package\.json|go\.mod|Cargo\.toml|Dockerfile))$/;
+
+/** @throws UserError like `requireReadableCode`, or `other-session` if the code that's in place isn't the learner's for this session */
 export async function requireUsableCode(target: SessionTarget): Promise<void> {
-  await requireNoConflicts(target);
+  await requireReadableCode(target);
   const { workspace, lesson, languages, track } = target;
   const { setUpFor } = await readProgress(workspace);
   for (const language of languages.filter(isCourseLanguage)) {
     const session = setUpFor[`${language}/${lesson.system}`];
     if (session === undefined || session === lesson.number) continue;
-    throw otherSession(`${join(language, lesson.system)} is set up for session ${session}.`, target);
+    throw await otherSession(`${join(language, lesson.system)} is set up for session ${session}.`, target);
   }
   for (const path of track.hasExercises ? exercisePaths(lesson, courseLanguages(languages)) : []) {
     const text = (await readText(join(workspace, path))) ?? '';
-    if (isStandIn(text)) throw otherSession(`${path} has our code, not yours.`, target);
+    if (isStandIn(text)) throw await otherSession(`${path} has our code, not yours.`, target);
   }
 }
 
-function otherSession(message: string, { lesson: { number }, languages }: SessionTarget): UserError {
+async function otherSession(message: string, target: SessionTarget): Promise<UserError> {
+  const { number } = target.lesson;
+  // They can be from a session with more nodes.
+  const languages = target.languages.slice(0, await countNodes(target.composeFile));
   return new UserError(message, {
     code: 'other-session',
     why: `To judge session ${number}, dsc needs that session's provided code, and your own functions. Switching sessions keeps all that you've written.`,
@@ -43,8 +51,8 @@ function otherSession(message: string, { lesson: { number }, languages }: Sessio
   });
 }
 
-/** @throws UserError `merge-conflict` if git has left conflict markers in the session's code or its Compose file */
-export async function requireNoConflicts(target: SessionTarget): Promise<void> {
+/** @throws UserError `merge-conflict` if git has left markers in the session's code or its Compose file; `not-utf-8` */
+export async function requireReadableCode(target: SessionTarget): Promise<void> {
   const { workspace, lesson, languages, composeFile, track } = target;
   const lessons = await loadLessons();
   const { shipped } = await readProgress(workspace);
@@ -54,15 +62,29 @@ export async function requireNoConflicts(target: SessionTarget): Promise<void> {
   const files = foldersOfNodes(target).flatMap((folder) => sourceFiles(folder, others));
   for (const file of [...files, composeFile]) {
     // If an unreadable file is needed, the code that needs it says that it's missing.
-    const text = orUndefined(() => readFileSync(file, 'latin1')) ?? '';
+    const content = orUndefined(() => readFileSync(file)) ?? Buffer.alloc(0);
     const path = relative(workspace, file).replaceAll(sep, '/');
+    if (READ_AS_UTF_8.test(path)) refuseUtf16(path, content);
     // Resolving a provided file by hand can mix the code of two sessions.
     const isProvided = path in shipped && !exercises.includes(path.replace(UNFINISHED, ''));
     const advice = isProvided
       ? "It's a provided file, so delete it, and run dsc start. Or keep the code that you want"
       : 'Keep the code that you want';
-    refuseConflictMarkers(path, text, advice);
+    refuseConflictMarkers(path, decodeText(content), advice);
   }
+}
+
+/** A whole file begins with a byte order mark. What `>>` appends has only its line endings to show for it. */
+function refuseUtf16(path: string, content: Buffer): void {
+  const text = content.toString('latin1');
+  const index = text.search(/^(\xff\xfe|\xfe\xff)|\r\0\n\0/);
+  if (index < 0) return;
+  throw new UserError(`${path}:${text.slice(0, index).split('\n').length}: This text is in UTF-16.`, {
+    code: 'not-utf-8',
+    why: 'Windows PowerShell writes that with > and >>, but code has to be in UTF-8.',
+    fix: index === 0 ? 'Save the file as UTF-8.' : 'Delete what was appended, and add it in your editor.',
+    exitCode: ExitCode.usage,
+  });
 }
 
 /** Synchronous, which is several times faster for small files. Every save waits for this. */

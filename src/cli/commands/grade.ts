@@ -11,6 +11,7 @@ import type { RosterLine } from '../../grade/roster.ts';
 import { rubricOf, weigh } from '../../grade/rubric.ts';
 import { findUploads } from '../../grade/uploads/uploads.ts';
 import { programFile } from '../../machine/bundle/programs.ts';
+import { decodeText } from '../../machine/files/files.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { Context } from '../context.ts';
@@ -54,7 +55,7 @@ export async function run(options: OptionsOf<'grade'>, context: Context): Promis
     output,
     program: programFile('sandbox'),
     usesContainers: options.container === true,
-    additions: options.extend ? await readFile(resolve(cwd, options.extend), 'utf8') : '',
+    additions: options.extend ? decodeText(await readFile(resolve(cwd, options.extend))) : '',
     timeout: options.timeout,
     jobs: options.jobs,
     signal: context.signal,

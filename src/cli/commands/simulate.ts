@@ -50,7 +50,7 @@ export async function run(options: OptionsOf<'simulate'>, context: Context): Pro
   if (options.function !== undefined || !isSessionOrNothing) return simulateFunction(options, context);
   const find = options.solution ? solutionTarget : findTarget;
   const target = await find(context.cwd, options.session);
-  useLanguages(target, options.lang);
+  await useLanguages(target, options.lang);
   if (!options.solution) {
     requireCode(target);
     await requireUsableCode(target);

@@ -9,6 +9,7 @@ import { readProgress } from '../../course/workspace/progress.ts';
 import { stateFolder } from '../../course/workspace/workspace.ts';
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import { atomicWrite } from '../../machine/files/atomic-write.ts';
+import { decodeText } from '../../machine/files/files.ts';
 import { checksummed, readCache, withChecksum } from '../../machine/files/json-file.ts';
 import type { SessionPlan } from '../../session/plan.ts';
 import type { SessionTarget } from '../../session/session-target.ts';
@@ -76,7 +77,7 @@ export function readSavedFiles(functions: readonly FunctionCheck[], target: Node
   for (const { file } of functions) {
     const path = join(target.code[language], exerciseFile(file, language));
     const status = statSync(path, { throwIfNoEntry: false });
-    if (status) files.set(file, { text: readFileSync(path, 'utf8'), language, savedAt: status.mtimeMs });
+    if (status) files.set(file, { text: decodeText(readFileSync(path)), language, savedAt: status.mtimeMs });
   }
   return files;
 }

@@ -3,8 +3,10 @@ import { mkdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parse } from 'yaml';
 import { atomicWrite, removeLeftovers } from '../../machine/files/atomic-write.ts';
+import { decodeText, readText } from '../../machine/files/files.ts';
 import { ifMissing } from '../../machine/files/if-missing.ts';
-import { type AnyLanguage, languageOf } from '../lessons/languages.ts';
+import { ExitCode, UserError } from '../../machine/user-error.ts';
+import { type AnyLanguage, formatLanguages, languageOf } from '../lessons/languages.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { readProgress } from './progress.ts';
 import { trackOf } from './track.ts';
@@ -56,7 +58,7 @@ export async function writeComposeEnvironment(
   const folders = services.map(
     (service, index) => [codeVariable(service), `../../${codeOf(index)}`] as const,
   );
-  const compose = await readFile(composeFile(workspace, lesson), 'utf8');
+  const compose = decodeText(await readFile(composeFile(workspace, lesson)));
   const variables: Record<string, string> = {
     COMPOSE_PROJECT_NAME: projectName(workspace, lesson.system),
     // A service that the learner has added can share another one's variable.
@@ -66,7 +68,7 @@ export async function writeComposeEnvironment(
   const file = join(folder, '.env');
   await mkdir(folder, { recursive: true });
   await removeLeftovers(file);
-  const present = (await readFile(file, 'utf8').catch(ifMissing(''))).split(/\r?\n/);
+  const present = ((await readText(file)) ?? '').split('\n');
   const isNote = (line: string) => line.startsWith(NOTE);
   const setsOneOf = (names: object) => (line: string) => Object.hasOwn(names, nameOf(line));
   const ours = linesFor(variables);
@@ -98,13 +100,13 @@ export async function writeComposeEnvironment(
  */
 export async function hasOwnEnvironment(workspace: string, lesson: Lesson): Promise<boolean> {
   const file = join(workspace, 'compose', lesson.stack, '.env');
-  const lines = (await readFile(file, 'utf8').catch(ifMissing(''))).split(/\r?\n/);
+  const lines = ((await readText(file)) ?? '').split('\n');
   return lines.includes(`COMPOSE_PROJECT_NAME=${projectName(workspace, lesson.system)}`);
 }
 
 /** The services whose code comes from the workspace, in the Compose file's order. None if the file isn't valid YAML. */
 export async function serviceNames(file: string): Promise<string[]> {
-  const text = await readFile(file, 'utf8');
+  const text = decodeText(await readFile(file));
   try {
     // Compose has tags of its own, such as `!reset`, which would print warnings.
     const services: Record<string, { build?: unknown }> = parse(text, {
@@ -116,6 +118,23 @@ export async function serviceNames(file: string): Promise<string[]> {
     // The runtime reports what's wrong with it.
     return [];
   }
+}
+
+/** Undefined if the file is missing or invalid, which the runtime reports. */
+export async function countNodes(file: string): Promise<number | undefined> {
+  return (await serviceNames(file).catch(ifMissing([]))).length || undefined;
+}
+
+/** @throws UserError `too-many-languages` if `--lang` lists more languages than the Compose file has nodes */
+export async function requireNodeForEach(languages: readonly AnyLanguage[], file: string): Promise<void> {
+  const nodes = await countNodes(file);
+  if (!nodes || languages.length <= nodes) return;
+  throw new UserError(`--lang lists ${languages.length} languages, but this session has ${nodes} nodes.`, {
+    code: 'too-many-languages',
+    why: "It chooses each node's language. The Compose file says which nodes there are.",
+    fix: `--lang ${formatLanguages(languages.slice(0, nodes))}`,
+    exitCode: ExitCode.usage,
+  });
 }
 
 /** The Compose variable for the folder of a service's code: `node1` -> `NODE1_CODE`. */

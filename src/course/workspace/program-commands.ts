@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import * as v from 'valibot';
-import { asUtf8 } from '../../machine/files/files.ts';
+import { decodeText } from '../../machine/files/files.ts';
 import { readRecord } from '../../machine/files/json-file.ts';
 import { parseJson } from '../../machine/json.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
@@ -105,7 +105,7 @@ export async function requireCommands(folder: string): Promise<Commands> {
 /** The language of the interpreter that `program.json` starts, or else of the folder's files. Ignores a damaged file. */
 export function languageOfFolder(folder: string): AnyLanguage {
   const file = join(folder, COMMANDS_FILE);
-  const text = existsSync(file) ? String(asUtf8(readFileSync(file))) : '';
+  const text = existsSync(file) ? decodeText(readFileSync(file)) : '';
   const [program = ''] = parseJson(text, CommandsSchema).value?.start ?? [];
   if (program === 'node') return 'typescript';
   if (isPython(program)) return 'python';

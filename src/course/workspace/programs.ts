@@ -1,6 +1,8 @@
 /** The programs of a from-scratch folder: one for each system, in a folder with that system's name. */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { decodeText } from '../../machine/files/files.ts';
 import { type AnyLanguage, exerciseFile, isCourseLanguage } from '../lessons/languages.ts';
 import type { Lesson, SystemName } from '../lessons/lesson.ts';
 import { LAUNCHER } from './dsc-command.ts';
@@ -54,7 +56,7 @@ export function isEmptyProgram(workspace: string, system: SystemName): boolean {
     )
       return true;
     const file = join(workspace, system, name);
-    return existsSync(file) && readFileSync(file, 'utf8') === text;
+    return existsSync(file) && decodeText(readFileSync(file)) === text;
   };
   return files.every(isAsWritten) && !readdirSync(join(workspace, system)).some(isOwn);
 }

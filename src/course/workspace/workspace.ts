@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { mkdir, readdir, readFile, realpath } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { folderIdentity } from '../../machine/files/files.ts';
+import { decodeText, folderIdentity } from '../../machine/files/files.ts';
 import { readCache, refuseNewer } from '../../machine/files/json-file.ts';
 import { shellWord } from '../../machine/shell-word.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
@@ -80,7 +80,7 @@ export async function requireWorkspace(from: string): Promise<string> {
   if (found) {
     const manifest = join(found, MANIFEST_FILE);
     // Some commands work without this file, and the others say what's wrong with it.
-    refuseNewer(manifest, await readFile(manifest, 'utf8').catch(() => ''), FORMAT);
+    refuseNewer(manifest, await readFile(manifest).then(decodeText, () => ''), FORMAT);
     return found;
   }
   const own = await findFromScratch(from);

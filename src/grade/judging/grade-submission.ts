@@ -1,7 +1,7 @@
 import type { Assignment } from '../assignment.ts';
 import { type Grade, itemsWith, outOf, pointsOf, withoutPoints } from '../points.ts';
 import type { Rubric } from '../rubric.ts';
-import { type Copy, placesOf } from '../uploads/copy.ts';
+import { type Copy, placesOf, WHAT_TO_HAND_IN } from '../uploads/copy.ts';
 import type { Submission } from '../uploads/submission.ts';
 import { gradeFromScratch } from './from-scratch.ts';
 import { gradeGuided } from './guided.ts';
@@ -24,6 +24,12 @@ export async function gradeSubmission({ copies, notes }: Submission, grader: Gra
   graded.sort((one, other) => rank(other.grade, rubric) - rank(one.grade, rubric));
   const { copy, grade } = graded[0]!;
 
+  // That's usually the wrong folder, so a person should look at it.
+  if (!copy.isEdited && grade.status === 'graded') {
+    const passed = itemsWith('passed', grade, rubric).map(({ id }) => id);
+    const asItIs = `As it is, it passes ${passed.join(', ') || 'nothing'}.`;
+    return withoutPoints('inconclusive', ...notes, ...copy.notes, ...copy.doubts, asItIs, WHAT_TO_HAND_IN);
+  }
   if (copy.doubts.length > 0 && itemsWith('failed', grade, rubric).length > 0) {
     const rest = `The rest earns ${pointsOf(grade, rubric)} of ${outOf(grade, rubric)} points.`;
     return { ...withoutPoints('inconclusive', ...copy.doubts, rest), reasons: grade.reasons };

@@ -2,10 +2,12 @@
  * Plans how to install a submission's packages up front, because phases have no network. Installing runs none of the
  * submission's code, and none of a package's: manifests that could name code are reduced to names and versions.
  */
+
 import { readFileSync } from 'node:fs';
 import { addedDependencies, NPM_INSTALL } from '../../course/workspace/node-packages.ts';
 import { COMMANDS_FILE, CommandsSchema, DEFAULT_COMMANDS } from '../../course/workspace/program-commands.ts';
 import { MANIFESTS, pomWith } from '../../course/workspace/program-templates.ts';
+import { decodeText } from '../../machine/files/files.ts';
 import { parseJson } from '../../machine/json.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { addedRequirements } from '../../machine/python.ts';
@@ -88,7 +90,9 @@ export function installationOf(
       variables: { DSC_READY_NODE_MODULES: `${folder}/node_modules` },
     };
   }
-  const requirements = addedRequirements(read(MANIFESTS.python)).filter((line) => PIP_REQUIREMENT.test(line));
+  const requirements = addedRequirements(decodeText(read(MANIFESTS.python))).filter((line) =>
+    PIP_REQUIREMENT.test(line),
+  );
   if (requirements.length > 0) {
     const course = readFileSync(packagePath('python/solutions/requirements.txt'), 'utf8');
     const guardedPip = readFileSync(packagePath('python/grading/guarded_pip.py'), 'utf8');

@@ -27,6 +27,20 @@ export function toProgram(
   };
 }
 
+/** Canvas calls a second upload `helpers-1.ts`, and a browser calls a second download `helpers (1).ts`. */
+const COPY_NUMBER = /(-\d+| \(\d+\))(?=\.(ts|js|py|json|txt)$)/;
+
+/** Other files still import such a file by its real name. Unless that's taken, it gets the highest number's content. */
+export function withRealNames(files: Files): Files {
+  const lowestFirst = [...files].sort(([one], [other]) => one.localeCompare(other, 'en', { numeric: true }));
+  const renamed = lowestFirst.map(([path, content]) => [path.replace(COPY_NUMBER, ''), content] as const);
+  return new Map([...files, ...renamed.filter(([path]) => !files.has(path))]);
+}
+
+/** For a learner in whose upload dsc has found no work. */
+export const WHAT_TO_HAND_IN =
+  'Hand in the edited files themselves, or a zip file of their folder, rather than a patch or a link.';
+
 /** The files in a folder and its subfolders, by their paths from there. @param folder ends with `/`, or is empty */
 export function filesBelow(folder: string, files: Files): Files {
   const inside = [...files].filter(([path]) => path.startsWith(folder));

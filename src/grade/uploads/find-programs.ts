@@ -9,7 +9,6 @@ import { COMMANDS_FILE, CommandsSchema, LANGUAGE_BY_FILE } from '../../course/wo
 import { emptyProgram } from '../../course/workspace/program-templates.ts';
 import { FIRST_FILES } from '../../course/workspace/programs.ts';
 import { isChanged } from '../../course/workspace/provided-versions.ts';
-import { asUtf8 } from '../../machine/files/files.ts';
 import { parseJson } from '../../machine/json.ts';
 import type { Assignment } from '../assignment.ts';
 import {
@@ -21,6 +20,7 @@ import {
   MAX_COPIES,
   tooManyCopies,
   toProgram,
+  withRealNames,
 } from './copy.ts';
 import { foldersAbove } from './entries.ts';
 import type { NoteVersions } from './several-people.ts';
@@ -50,7 +50,7 @@ export async function findPrograms(
     ? await Promise.all(LANGUAGES.map((language) => projectTree(language, project)))
     : [];
   return found.map((folder) => {
-    const own = filesBelow(folder, files);
+    const own = withRealNames(filesBelow(folder, files));
     const isEdited = !isEmpty(own, lesson) && !projects.some((tree) => isUntouched(own, tree));
     // A large file without an extension is the compiled program.
     const isNeeded = (path: string) => path.startsWith(folder) && posix.extname(path) !== '';
@@ -69,7 +69,7 @@ export async function findPrograms(
 /** @returns a note if the program can't be started because of a mistake in its `program.json` */
 function describeInvalidCommands(files: Files): string[] {
   const content = files.get(COMMANDS_FILE);
-  const problem = content && parseJson(String(asUtf8(content)), CommandsSchema).problem;
+  const problem = content && parseJson(String(content), CommandsSchema).problem;
   return problem ? [`Nothing ran, because ${COMMANDS_FILE} is invalid. ${problem}`] : [];
 }
 

@@ -2,7 +2,7 @@
 
 import { SCENARIO_FILE } from '../../course/incidents/files.ts';
 import type { Assignment } from '../assignment.ts';
-import { type Copy, describeSkipped, placesOf, truncatedList } from './copy.ts';
+import { type Copy, describeSkipped, placesOf, truncatedList, WHAT_TO_HAND_IN } from './copy.ts';
 import { findExercises } from './find-exercises.ts';
 import { findIncidents } from './find-incidents.ts';
 import { findPrograms } from './find-programs.ts';
@@ -33,7 +33,9 @@ export async function readSubmission(
   if (all.length === 0) {
     const names = [...unpacked.files.keys()];
     const where = names.length > 0 ? ` in ${truncatedList(names)}` : '';
-    throw new Error([`dsc found no ${wanted}${where}.`, ...describeSkipped(unpacked.skipped)].join(' '));
+    throw new Error(
+      [`dsc found no ${wanted}${where}.`, ...describeSkipped(unpacked.skipped), WHAT_TO_HAND_IN].join(' '),
+    );
   }
 
   const edited = all.filter(({ isEdited }) => isEdited);

@@ -1,7 +1,9 @@
 /** Works out who handed in what, from the names that a learning management system (LMS) gives to files. */
+
 import type { Dirent } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, join, posix, sep } from 'node:path';
+import { decodeText } from '../../machine/files/files.ts';
 import { isArchive, listArchive, newLimits } from './archives.ts';
 import { canBeWork, type Entry, listOnDisk } from './entries.ts';
 import { isLmsName, type LmsName, parseLmsNames } from './lms-names.ts';
@@ -93,8 +95,8 @@ function onDisk(place: string): Part {
 async function firstLineOf({ list }: Part): Promise<string> {
   const [entry] = await list().catch(() => []);
   if (!entry?.isRegular || entry.bytes > MAX_RECEIPT) return '';
-  const content = await entry.read().catch(() => '');
-  return String(content).slice(0, 500).split('\n')[0]!;
+  const content = await entry.read().then(decodeText, () => '');
+  return content.slice(0, 500).split('\n')[0]!;
 }
 
 /** Tells learners apart, even if they have the same name: `Ann Lee_4711`. */

@@ -3,8 +3,10 @@ import { mkdir, readFile, rename, rm, statfs, writeFile } from 'node:fs/promises
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
+import { legacyHookDecode } from '@exodus/bytes/encoding-lite.js';
 import { isLinux, isWindows } from '../system.ts';
 import { machineId } from '../this-machine.ts';
+import { ifMissing } from './if-missing.ts';
 
 /*
  * Windows refuses to rename or delete a file while another program has it open. Virus scanners and search
@@ -114,20 +116,12 @@ export function nameFile(error: unknown, file: string): unknown {
   return Object.assign(error as Error, { path: file, syscall: 'write' });
 }
 
-/** @returns a file's text with LF line endings and no byte order mark, or undefined if there's no such file */
-export async function readText(file: string): Promise<string | undefined> {
-  try {
-    return asUtf8(await readFile(file))
-      .toString()
-      .replaceAll('\r\n', '\n');
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return undefined;
-    throw error;
-  }
+/** @returns a file's text, as `decodeText` does, or undefined if there's no such file */
+export function readText(file: string): Promise<string | undefined> {
+  return readFile(file).then(decodeText, ifMissing(undefined));
 }
 
-/** Windows PowerShell and Notepad can write UTF-16, which neither Node nor Python reads. It begins with a byte order mark. */
-export function asUtf8(content: Buffer): Buffer {
-  const encoding = { fffe: 'utf-16le', feff: 'utf-16be', efbb: 'utf-8' }[content.toString('hex', 0, 2)];
-  return encoding ? Buffer.from(new TextDecoder(encoding).decode(content)) : content;
+/** UTF-8, unless a byte order mark says otherwise, as it does in Windows PowerShell's UTF-16. Lines end with LF. */
+export function decodeText(content: Uint8Array): string {
+  return legacyHookDecode(content).replaceAll('\r\n', '\n');
 }

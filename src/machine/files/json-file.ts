@@ -1,5 +1,3 @@
-/** Reads stored JSON. A cache can be made again, or done without. A record is someone's work, and can't. */
-import { readFile } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
 import * as v from 'valibot';
 import { parseJson } from '../json.ts';
@@ -12,7 +10,7 @@ export async function readCache<T>(
   file: string,
   schema: v.GenericSchema<unknown, T>,
 ): Promise<T | undefined> {
-  const text = await readFile(file, 'utf8').catch(() => '');
+  const text = (await readText(file).catch(() => '')) ?? '';
   return parseJson(text, schema).value;
 }
 

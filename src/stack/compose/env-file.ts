@@ -8,6 +8,8 @@ export const RUN_BY_HAND =
 /** A value in single or double quotes, without escapes. Only a comment can follow it. */
 const QUOTED = /^(?:'([^']*)(?<!\\)'|"([^"\\]*)")\s*(?:#|$)/;
 
+const APPENDED = "this line is in UTF-16, which Windows PowerShell's >> writes, but the others aren't";
+
 /** A variable, and where it's set: `.env:3`. */
 export interface EnvVariable {
   value: string;
@@ -25,6 +27,7 @@ export function parseEnvFile(name: string, text: string, environment: Variables)
   const variables = new Map<string, EnvVariable>();
   for (const [index, line] of text.split(/\r?\n/).entries()) {
     const place = `${name}:${index + 1}`;
+    if (line.includes('\0')) throw invalid(place, APPENDED, 'Delete it, and add it in your editor.');
     if (/^\s*(#|$)/.test(line)) continue;
     const [, key, raw] = /^\s*(?:export\s+)?([A-Za-z_][\w.-]*)\s*(?:[=:]\s*(.*?)\s*)?$/.exec(line) ?? [];
     if (key === undefined) throw invalid(place, `"${line.trim()}" isn't NAME=value`);
@@ -33,7 +36,7 @@ export function parseEnvFile(name: string, text: string, environment: Variables)
     const [, literal, quoted] = QUOTED.exec(raw) ?? [];
     if (/^["']/.test(raw) && !QUOTED.test(raw))
       throw invalid(place, 'dsc supports only one pair of quotes, on one line, and without escapes');
-    const plain = literal ?? quoted ?? raw.replace(/(^|\s+)#.*$/, '');
+    const plain = literal ?? quoted ?? raw.split(' #')[0]!.trimEnd();
     try {
       const known = { ...valuesOf(variables), ...environment };
       const value = literal ?? interpolate(plain, known);
@@ -49,10 +52,10 @@ export function valuesOf(variables: ReadonlyMap<string, EnvVariable>): Record<st
   return Object.fromEntries([...variables].map(([name, { value }]) => [name, value]));
 }
 
-function invalid(place: string, problem: string): UserError {
+function invalid(place: string, problem: string, fix = RUN_BY_HAND): UserError {
   return new UserError(`${place}: ${problem}`, {
     code: 'env-invalid',
-    fix: RUN_BY_HAND,
+    fix,
     exitCode: ExitCode.usage,
   });
 }

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { basename, dirname, join, relative, resolve } from 'node:path';
+import { decodeText, readText } from '../../machine/files/files.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { parseEnvFile, RUN_BY_HAND, valuesOf } from './env-file.ts';
 import type { Variables } from './interpolation.ts';
@@ -79,7 +80,7 @@ export async function linesOfVariable(file: string, variable: string): Promise<M
 
 async function read(file: string, options: ReadComposeOptions) {
   const path = resolve(file);
-  const text = await readFile(path, 'utf8').catch((cause) => {
+  const text = await readFile(path).then(decodeText, (cause) => {
     throw new UserError(`There's no Compose file at ${path}.`, { code: 'compose-missing', cause });
   });
   const environment = defined(options.environment);
@@ -127,11 +128,12 @@ function readTop(compose: ComposeFile, values: ComposeValues, directory: string,
   const entries = [...values.map(given)].filter(([, service]) => {
     const listed = values.map(service).get('profiles');
     const own = listed ? values.list(listed) : [];
-    return own.length === 0 || own.some((name) => profiles.includes(name));
+    return own.length === 0 || profiles.includes('*') || own.some((name) => profiles.includes(name));
   });
   const services = entries.map(([name, value]) => readService(name, value, values, directory));
   for (const [index, service] of services.entries()) {
     checkNames(service, entries[index]![1], volumes, compose);
+    checkDependencies([service.name], new Map(entries), values);
   }
   return { services, volumes, entries };
 }
@@ -163,13 +165,25 @@ function checkNames(service: Service, value: ComposeValue, volumes: string[], fi
     file.fail(value, `${service.name} uses the volume ${undeclared.volume}, which isn't declared`);
 }
 
-async function readIfThere(file: string): Promise<string> {
-  try {
-    return await readFile(file, 'utf8');
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code === 'ENOENT') return '';
-    throw error;
+/** @param chain services of which each depends on the next */
+function checkDependencies(
+  chain: string[],
+  services: Map<string, ComposeValue>,
+  values: ComposeValues,
+): void {
+  const value = values.map(services.get(chain.at(-1)!)!).get('depends_on');
+  if (!value) return;
+  for (const name of value.kind === 'map' ? value.entries.keys() : values.list(value)) {
+    if (!services.has(name))
+      values.file.fail(value, `${chain.at(-1)} depends on ${name}, which isn't a service that starts`);
+    if (chain.includes(name))
+      values.file.fail(value, `${name} depends on itself: ${[...chain, name].join(' -> ')}`);
+    checkDependencies([...chain, name], services, values);
   }
+}
+
+async function readIfThere(file: string): Promise<string> {
+  return (await readText(file)) ?? '';
 }
 
 /** COMPOSE_PROJECT_NAME, or the folder's name without characters that Compose doesn't allow. */

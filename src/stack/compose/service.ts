@@ -1,3 +1,4 @@
+import { homedir } from 'node:os';
 import { resolve } from 'node:path';
 import { type Build, defaultService, type Service } from './model.ts';
 import type { ComposeValues } from './values.ts';
@@ -58,9 +59,14 @@ export function readService(
 
 function readBuild(value: ComposeValue, values: ComposeValues, directory: string): Build {
   const build = { context: directory, dockerfile: 'Dockerfile', args: {} };
-  if (value.kind === 'text') return { ...build, context: resolve(directory, value.text) };
+  const folder = (path: string) =>
+    resolve(
+      directory,
+      path.replace(/^~/, () => `${homedir()}/`),
+    );
+  if (value.kind === 'text') return { ...build, context: folder(value.text) };
   for (const [key, entry] of values.map(value)) {
-    if (key === 'context') build.context = resolve(directory, values.text(entry));
+    if (key === 'context') build.context = folder(values.text(entry));
     else if (key === 'dockerfile') build.dockerfile = values.text(entry);
     else if (key === 'args') build.args = values.pairs(entry);
     else values.file.fail(entry, `dsc doesn't support \`${key}\` for a build`);
@@ -70,7 +76,7 @@ function readBuild(value: ComposeValue, values: ComposeValues, directory: string
 
 /** `8081:8080`, `127.0.0.1:8081:8080`, or `8080` for any free host port (0). */
 function readPorts(value: ComposeValue, values: ComposeValues): Service['ports'] {
-  const ports = values.list(value).map((text) => {
+  const ports = values.list(value, 'scalar').map((text) => {
     const [, hostIp, host, container] =
       /^(?:(?:(\d+\.\d+\.\d+\.\d+):)?(\d+):)?(\d+)(?:\/tcp)?$/.exec(text) ?? [];
     const port = { hostIp: hostIp ?? '', host: Number(host ?? 0), container: Number(container) };

@@ -17,7 +17,13 @@ export class ComposeValues {
 
   text(value: ComposeValue): string {
     if (value.kind === 'text') return value.text;
-    return this.file.fail(value, `\`${value.path}\` should be a string`);
+    const hint = value.kind === 'literal' ? `, so put ${value.text} in quotes` : '';
+    return this.file.fail(value, `\`${value.path}\` should be a string${hint}`);
+  }
+
+  /** A string, a number, or a boolean. */
+  scalar(value: ComposeValue): string {
+    return value.kind === 'literal' ? value.text : this.text(value);
   }
 
   map(value: ComposeValue): Map<string, ComposeValue> {
@@ -26,12 +32,12 @@ export class ComposeValues {
     return this.file.fail(value, `\`${value.path}\` should have keys`);
   }
 
-  list(value: ComposeValue): string[] {
+  list(value: ComposeValue, read: 'text' | 'scalar' = 'text'): string[] {
     if (value.kind !== 'list') return this.file.fail(value, `\`${value.path}\` should be a list`);
     const long = value.items.find(({ kind }) => kind === 'map');
     if (long)
       this.file.fail(long, `dsc supports only the short syntax for \`${value.path}\`: a list of strings`);
-    return value.items.map((item) => this.text(item));
+    return value.items.map((item) => this[read](item));
   }
 
   /** Treats a string as a list with one item. */
@@ -40,13 +46,13 @@ export class ComposeValues {
   }
 
   boolean(value: ComposeValue): boolean {
-    const text = this.text(value);
+    const text = this.scalar(value);
     if (text === 'true' || text === 'false') return text === 'true';
     return this.file.fail(value, `\`${value.path}\` should be true or false, not "${text}"`);
   }
 
   integer(value: ComposeValue): number {
-    const text = this.text(value);
+    const text = this.scalar(value);
     if (/^-?\d+$/.test(text)) return Number(text);
     return this.file.fail(value, `\`${value.path}\` should be a whole number, not "${text}"`);
   }
@@ -54,7 +60,7 @@ export class ComposeValues {
   /** `1m30s`, `500ms`. @returns ms */
   duration(value: ComposeValue): number {
     const units: Record<string, number> = { us: 0.001, ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
-    const text = this.text(value);
+    const text = this.scalar(value);
     if (!/^(\d+(\.\d+)?(us|ms|s|m|h))+$/.test(text)) {
       return this.file.fail(value, `\`${value.path}\` should be a duration like 5s or 500ms, not "${text}"`);
     }
@@ -64,7 +70,7 @@ export class ComposeValues {
 
   /** `64m`, `1.5gb`, plain bytes. @returns bytes */
   bytes(value: ComposeValue): number {
-    const text = this.text(value);
+    const text = this.scalar(value);
     const [, number, unit] = /^(\d+(?:\.\d+)?)([bkmg]?)b?$/i.exec(text) ?? [];
     if (number === undefined) {
       return this.file.fail(value, `\`${value.path}\` should be a size like 128m, not "${text}"`);
@@ -90,7 +96,7 @@ export class ComposeValues {
     }
     for (const [name, entry] of this.map(value)) {
       if (entry.kind === 'nothing') given(name);
-      else pairs[name] = this.text(entry);
+      else pairs[name] = this.scalar(entry);
     }
     return pairs;
   }

@@ -6,11 +6,17 @@ import { interpolate, type Variables, variablesIn } from './interpolation.ts';
 const CHECK_INDENTATION =
   "Check the indentation. A service's name lines up with the other names below `services:`, and its keys are indented further.";
 
+/** Compose's YAML reads `5_000` as 5000, `010` as 8, and `1e6` as 1e+06. Only a plain number means the same to ours. */
+const NUMBER_OR_DATE = /^[-+]?(0[xob][\da-f]+|(\d+(\.\d*)?|\.\d+)(e[-+]?\d+)?)$|^\d{4}-\d\d?-\d\d?($|T\d)/i;
+const PLAIN_NUMBER = /^-?((0|[1-9]\d{0,14})|(0|[1-9]\d{0,5})\.\d{1,4})$/;
+
 /** A value in a Compose file, with its line for error messages. Aliases and merge keys are resolved. */
 export type ComposeValue = { line: number; path: string } & (
   | { kind: 'map'; entries: Map<string, ComposeValue> }
   | { kind: 'list'; items: ComposeValue[] }
   | { kind: 'text'; text: string }
+  /** A number or a boolean. */
+  | { kind: 'literal'; text: string }
   | { kind: 'nothing' }
 );
 
@@ -77,18 +83,32 @@ export class ComposeFile {
   }
 
   #read(node: unknown, path: string, parentLine: number): ComposeValue {
-    if (isAlias(node)) return this.#read(node.resolve(this.#document), path, parentLine);
     const start = (node as Node | null)?.range?.[0];
     const line = start === undefined ? parentLine : this.#lines.linePos(start).line;
+    if (isAlias(node)) {
+      const anchor = node.resolve(this.#document);
+      if (!anchor) this.#fail(line, `there's no &${node.source} above this line`, 'Check its spelling.');
+      return this.#read(anchor, path, parentLine);
+    }
     if (isMap(node)) return { kind: 'map', line, path, entries: this.#entries(node, path, line) };
     if (isSeq(node)) {
       return { kind: 'list', line, path, items: node.items.map((item) => this.#read(item, path, line)) };
     }
     if (!isScalar(node) || node.value === null) return { kind: 'nothing', line, path };
+    const { type, source = '', value } = node;
+    if (
+      type === 'PLAIN' &&
+      NUMBER_OR_DATE.test(source.replaceAll(/(?!^)_/g, '')) &&
+      !PLAIN_NUMBER.test(source)
+    )
+      this.#fail(
+        line,
+        `Compose doesn't take ${source} as it's written`,
+        'Put it in quotes, or write a plain number.',
+      );
+    if (typeof value !== 'string') return { kind: 'literal', line, path, text: String(value) };
     try {
-      const text =
-        typeof node.value === 'string' ? interpolate(node.value, this.#variables) : String(node.value);
-      return { kind: 'text', line, path, text };
+      return { kind: 'text', line, path, text: interpolate(value, this.#variables) };
     } catch (error) {
       this.#fail(line, `\`${path}\`: ${(error as Error).message}`);
     }

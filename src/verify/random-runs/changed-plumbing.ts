@@ -1,9 +1,8 @@
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { projectTree } from '../../course/derive/derive-tree.ts';
 import { exerciseFile, languageOf } from '../../course/lessons/languages.ts';
 import { readStatements } from '../../course/source/statements.ts';
-import { ifMissing } from '../../machine/files/if-missing.ts';
+import { readText } from '../../machine/files/files.ts';
 import type { BrokenProperty, NotJudged } from '../outcome.ts';
 import type { Code } from '../pool/code.ts';
 import type { RandomRuns } from './random-runs.ts';
@@ -23,7 +22,7 @@ export async function unlessOwnPlumbing(
   const codeOf = (source: string) =>
     readStatements(source, language).flatMap(({ kind, key }) => (kind === 'other' ? key : []));
   for (const file of replaces.map((name) => exerciseFile(name, language))) {
-    const theirs = await readFile(join(code[language], file), 'utf8').catch(ifMissing(''));
+    const theirs = (await readText(join(code[language], file))) ?? '';
     if (codeOf(theirs).join() === codeOf(ours.get(file)!).join()) continue;
     const why = `This stage runs your protocol as our ${file} would, but yours is different. So it proves nothing that a run ended like this: ${seen}.`;
     return { kind: 'not-judged', reason: 'own-plumbing', why };

@@ -33,6 +33,6 @@ test('a scenario and a fix each earn their points', async () => {
       points: points.of('reproduced'),
       reasons: { fixed: expect.stringContaining('alice has been gone') },
     },
-    { name: 'untouched', points: 0 },
+    { name: 'untouched', status: 'inconclusive', points: null },
   ]);
 }, 600_000);

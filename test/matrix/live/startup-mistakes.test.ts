@@ -155,8 +155,8 @@ describe.each(['ts', 'py'] as const)('start and verify report a mistake in %s im
     await rm(dirname(workspace), { recursive: true });
   });
 
-  test.each(['empty', 'in UTF-16'])('a file that is %s', async (kind) => {
-    await writeFile(join(workspace, name), kind === 'empty' ? '' : `\ufeff${source}`, 'utf16le');
+  test.each(['empty', 'in UTF-16, without a byte order mark'])('a file that is %s', async (kind) => {
+    await writeFile(join(workspace, name), kind === 'empty' ? '' : source, 'utf16le');
     expect((await dsc(start, workspace)).stderr).toContain(`${name}:1:`);
     expect((await dsc(['verify'], workspace)).stdout).toContain(`${name}:1:`);
   });

@@ -307,3 +307,23 @@ test('without an engine, dsc refuses, and its reports have no points', async () 
   const { submissions } = JSON.parse(await readFile(join(cwd, 'out/grades.json'), 'utf8'));
   expect(submissions).toMatchObject(['ann-work', 'bob-work'].map((name) => ({ name, points: null })));
 });
+
+test('a submission without any work goes to the instructor, who learns what it passes anyway', async () => {
+  const copy = {
+    folder: '',
+    program: programWith(['right', 'wrong', 'wrong']),
+    isEdited: false,
+    doubts: [],
+    notes: [],
+  };
+  const grader = { assignment: GUIDED_1, rubric: rubricOf(GUIDED_1), run: modelSandbox, isBusy: () => false };
+  const { status, notes } = await gradeSubmission({ copies: [copy], notes: [] }, grader);
+  expect(status).toBe('inconclusive');
+  expect(notes).toContain('As it is, it passes backoffMs.');
+});
+
+test('a file of points can be in UTF-16', async () => {
+  const file = join(await temporaryFolder(), 'points.yaml');
+  await writeFile(file, '\ufeffwhole-system: 5\r\n', 'utf16le');
+  expect((await weigh(rubricOf(GUIDED_1), file)).at(-1)).toMatchObject({ id: 'whole-system', points: 5 });
+});

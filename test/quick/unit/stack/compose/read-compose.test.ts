@@ -1,6 +1,6 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: Compose files write variables like this
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { homedir, tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { readCompose, whyNotStartable } from '../../../../../src/stack/compose/read-compose.ts';
@@ -192,6 +192,15 @@ volumes:
     ["command: echo it's", 'write it as a list'],
     ['command: sleep 1 && echo a', 'write it as a list'],
     ['init: perhaps', '`services.node1.init` should be true or false, not "perhaps"'],
+    ['user: 1000', ':4: `services.node1.user` should be a string, so put 1000 in quotes'],
+    ['command: [sleep, 5]', 'should be a string, so put 5 in quotes'],
+    ['environment: *typo', ":4: there's no &typo above this line"],
+    ['depends_on: [node9]', ":4: node1 depends on node9, which isn't a service that starts"],
+    ['depends_on: { node1: { condition: service_started } }', 'node1 depends on itself: node1 -> node1'],
+    ...['5_000', '010', '0b11', '1e6', '2027-01-05'].map((text) => [
+      `environment: { A: ${text} }`,
+      `:4: Compose doesn't take ${text} as it's written`,
+    ]),
     ['mem_limit: lots', 'should be a size like 128m, not "lots"'],
     ['stop_grace_period: 10', 'should be a duration like 5s or 500ms, not "10"'],
     ['user: "${WHO:?say who}"', 'the variable WHO must be set: say who'],
@@ -265,5 +274,19 @@ describe('dsc start', () => {
       message: expect.stringContaining(name + problem),
       fix: expect.stringContaining('docker compose up'),
     });
+  });
+});
+
+test('plain numbers, quoted ones, ~, and the profile * are read as Compose reads them', async () => {
+  const lines = [
+    'environment: { A: "5_000", B: 0.50, C: -7, D: 1.2.3 }',
+    'ports: [8080]',
+    'build: ~/code',
+    'profiles: [a]',
+  ];
+  expect(await service(lines.join('\n'), { COMPOSE_PROFILES: '*' })).toMatchObject({
+    environment: { A: '5_000', B: '0.5', C: '-7', D: '1.2.3' },
+    ports: [{ container: 8080 }],
+    build: { context: join(homedir(), 'code') },
   });
 });
