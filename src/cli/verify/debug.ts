@@ -1,4 +1,4 @@
-import { readFile, realpath, writeFile } from 'node:fs/promises';
+import { realpath, writeFile } from 'node:fs/promises';
 import inspector from 'node:inspector';
 import { join } from 'node:path';
 import { serialize } from 'node:v8';
@@ -7,8 +7,7 @@ import { findFunction } from '../../course/derive/our-versions.ts';
 import { courseLanguages, exerciseFile, type Language, languageOf } from '../../course/lessons/languages.ts';
 import { readStatements } from '../../course/source/statements.ts';
 import { programFile } from '../../machine/bundle/programs.ts';
-import { createTemporaryFolder, removeFolder } from '../../machine/files/files.ts';
-import { ifMissing } from '../../machine/files/if-missing.ts';
+import { createTemporaryFolder, readText, removeFolder } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { printable } from '../../machine/printable.ts';
 import { isolatingVariables, pythonEnvironment } from '../../machine/python.ts';
@@ -129,7 +128,7 @@ async function firstLine(
   const functions = await loadFunctions(lesson.number, languageOf(languages, 0));
   const sources = new Map<string, string>();
   for (const path of functions.map(({ file }) => exerciseFile(file, language)))
-    sources.set(path, await readFile(join(folder, path), 'utf8').catch(ifMissing('')));
+    sources.set(path, (await readText(join(folder, path))) ?? '');
   const named = functions.find((each) => each.id === id)!;
   const found = findFunction(sources, named, language);
   const statements = [...sources.values()].flatMap((text) => readStatements(text, language));

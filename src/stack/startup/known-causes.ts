@@ -7,6 +7,7 @@ import { moduleSpecifiers, typeScriptOutline } from '../../course/source/typescr
 import { readProgress } from '../../course/workspace/progress.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { originalText } from '../../course/workspace/write-files.ts';
+import { decodeText } from '../../machine/files/files.ts';
 import { withSlashes } from '../../machine/system.ts';
 import { type CodePlace, firstMatchOf, type OwnCode } from './own-code.ts';
 
@@ -339,7 +340,7 @@ async function howToRestore(path: string, code: OwnCode): Promise<string | undef
 
 /** A Dockerfile of the learner's own might never read the list of packages. There's no note if it's unreadable. */
 async function dockerfileNote(code: OwnCode, manifest: string): Promise<string> {
-  const dockerfile = await readFile(join(code.folder, 'Dockerfile'), 'utf8').catch(() => manifest);
+  const dockerfile = await readFile(join(code.folder, 'Dockerfile')).then(decodeText, () => manifest);
   const isRead = dockerfile.replaceAll('*', '').includes(manifest);
   return isRead ? '' : ` (For Docker, your Dockerfile also has to install what ${manifest} lists.)`;
 }

@@ -4,6 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { languageOfFile } from '../../course/lessons/languages.ts';
 import type { Span } from '../../course/source/declaration.ts';
 import { withoutComments } from '../../course/source/statements.ts';
+import { decodeText } from '../../machine/files/files.ts';
 import { withSlashes } from '../../machine/system.ts';
 import { readStages } from '../docker/dockerfile.ts';
 
@@ -98,8 +99,8 @@ export class OwnCode {
 
   /** A file's lines. Empty if it can't be read. */
   async lines(file: string): Promise<string[]> {
-    const text = await readFile(file, 'utf8').catch(() => '');
-    return text.split(/\r?\n/);
+    const text = await readFile(file).then(decodeText, () => '');
+    return text.split('\n');
   }
 
   /**

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { solutionOf } from '../../course/derive/derive-tree.ts';
 import type { Sources } from '../../course/derive/our-versions.ts';
 import type { Language } from '../../course/lessons/languages.ts';
+import { decodeText } from '../../machine/files/files.ts';
 import { pythonEnvironment } from '../../machine/python.ts';
 import { whyNodeCannotLoad } from '../../simulator/node/load-test.ts';
 import { buildProgram } from '../../simulator/node/program.ts';
@@ -35,8 +36,8 @@ export async function prepareCode(source: Code): Promise<Setup> {
 async function readTexts({ lesson, code }: Code, language: Language): Promise<Sources> {
   // If nodes need a file that can't be read, they say so when they start.
   const read = (path: string) =>
-    readFile(join(code[language], path), 'utf8').then(
-      (text) => [[path, text] as const],
+    readFile(join(code[language], path)).then(
+      (content) => [[path, decodeText(content)] as const],
       () => [],
     );
   const paths = [...(await solutionOf(language, lesson.number)).keys()];

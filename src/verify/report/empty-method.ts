@@ -1,4 +1,3 @@
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readSkeleton } from '../../course/derive/derive-tree.ts';
 import { snakeCase } from '../../course/derive/stub.ts';
@@ -7,7 +6,7 @@ import { courseLanguages, exerciseFile } from '../../course/lessons/languages.ts
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { lineAt, readOutline } from '../../course/source/outline.ts';
 import { wordsOf } from '../../course/source/words.ts';
-import { ifMissing } from '../../machine/files/if-missing.ts';
+import { readText } from '../../machine/files/files.ts';
 import type { ToBuild } from '../outcome.ts';
 
 /**
@@ -24,7 +23,7 @@ export async function findEmptyMethod(
   for (const name of language === 'python' ? needed.map(snakeCase) : needed) {
     for (const file of project.files) {
       const path = join(code[language], exerciseFile(file, language));
-      const theirs = readMethod(await readFile(path, 'utf8').catch(ifMissing('')), name, language);
+      const theirs = readMethod((await readText(path)) ?? '', name, language);
       const empty = readMethod(await readSkeleton(file, language), name, language);
       if (theirs && theirs.words === empty?.words)
         return { name, place: `${path}:${theirs.line}`, isBegun: false };

@@ -1,4 +1,5 @@
 /** Tells the learner's own code from what dsc gave them, on every track. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deriveTree, projectTree } from '../../course/derive/derive-tree.ts';
@@ -11,6 +12,7 @@ import type { Statement } from '../../course/source/statement.ts';
 import { readStatements } from '../../course/source/statements.ts';
 import { projectFiles } from '../../course/workspace/programs.ts';
 import type { Track } from '../../course/workspace/track.ts';
+import { decodeText } from '../../machine/files/files.ts';
 import type { Place } from '../../simulator/index.ts';
 
 /** A folder of code, beside the files that it began with. Paths are relative to it, and use `/`. */
@@ -93,7 +95,7 @@ export class OwnWork {
 
   #textOf(file: string): string {
     const path = join(this.folder, file);
-    return existsSync(path) ? readFileSync(path, 'utf8') : '';
+    return existsSync(path) ? decodeText(readFileSync(path)) : '';
   }
 
   #parse(text: string): Statement[] {
