@@ -21,7 +21,7 @@ import { isSource } from '../stack/code-version.ts';
 import type { SessionTarget } from './session-target.ts';
 
 /** The files that dsc leaves to Node, Python, a compiler, or Docker to read. */
-const READ_AS_UTF_8 = /(\.([cm]?[jt]s|py|go|java|rs)|\/(package\.json|go\.mod|Cargo\.toml|Dockerfile))$/;
+const READ_AS_UTF_8 = /(\.([cm]?[jt]s|py|go|java|rs)|(^|\/)(package\.json|go\.mod|Cargo\.toml|Dockerfile))$/;
 
 /** @throws UserError like `requireReadableCode`, or `other-session` if the code that's in place isn't the learner's for this session */
 export async function requireUsableCode(target: SessionTarget): Promise<void> {
@@ -60,7 +60,7 @@ export async function requireReadableCode(target: SessionTarget): Promise<void> 
   const systems = track.hasProvidedCode ? lessons.map(({ system }) => system) : [];
   const others = systems.filter((system) => system !== lesson.system);
   const files = foldersOfNodes(target).flatMap((folder) => sourceFiles(folder, others));
-  for (const file of [...files, composeFile]) {
+  for (const file of [...files, composeFile, join(workspace, 'package.json')]) {
     // If an unreadable file is needed, the code that needs it says that it's missing.
     const content = orUndefined(() => readFileSync(file)) ?? Buffer.alloc(0);
     const path = relative(workspace, file).replaceAll(sep, '/');

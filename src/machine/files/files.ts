@@ -123,5 +123,5 @@ export function readText(file: string): Promise<string | undefined> {
 
 /** UTF-8, unless a byte order mark says otherwise, as it does in Windows PowerShell's UTF-16. Lines end with LF. */
 export function decodeText(content: Uint8Array): string {
-  return legacyHookDecode(content).replaceAll('\r\n', '\n');
+  return legacyHookDecode(content).replace(/\r\n?/g, '\n');
 }

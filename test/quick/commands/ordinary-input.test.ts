@@ -43,7 +43,7 @@ test.for(Object.keys(ENCODINGS) as (keyof typeof ENCODINGS)[])(
   },
 );
 
-test.for(['typescript/messaging/retry.ts', 'typescript/package.json', 'python/messaging/inbox.py'])(
+test.for(['typescript/messaging/retry.ts', 'package.json', 'python/messaging/inbox.py'])(
   '%s in UTF-16 is refused with its cause',
   async (path) => {
     const course = await firstSession();
