@@ -78,7 +78,8 @@ const CAUSES: readonly [RegExp, Explain][] = [
     () => ({ fix: "Nodes get their system's name as an argument, so start a file that accepts it." }),
   ],
   [/^No module named '(.+)'$/, missingModule],
-  [/^source code (string )?cannot contain null bytes$/, notUtf8],
+  [/^source code (string )?cannot contain null bytes$/, (found) => notUtf8(found, '.py')],
+  [/^Unexpected character '(\ufffd|\0|\\0)'/, (found) => notUtf8(found, '.ts')],
   [/^cannot import name '(.+?)' from '(.+?)'/, missingName],
   [/^'?([A-Z][A-Z0-9_]{2,})'?(?: is missing| is not .*| has an entry .*| names .*)?$/, wrongSetting],
 ];
@@ -310,8 +311,8 @@ async function emptyFile(file: string, code: OwnCode): Promise<Cause | undefined
 }
 
 /** Python names the file that has the import, rather than the one that it couldn't read. */
-async function notUtf8({ code }: Found): Promise<Cause> {
-  for (const file of await code.files('.py')) {
+async function notUtf8({ code }: Found, extension: string): Promise<Cause> {
+  for (const file of await code.files(extension)) {
     if (!(await readFile(file)).includes(0)) continue;
     const fix = `Save ${code.within(file)} as UTF-8. It has null bytes, as a file in UTF-16 does.`;
     return { place: startOf(file, code), fix };
