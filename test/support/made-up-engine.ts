@@ -102,9 +102,14 @@ export class MadeUpEngine {
         return [201, { Id }];
       }
       case 'GET /containers/json':
+        // Docker Desktop can list the ports as null.
         return [
           200,
-          [...this.containers].map(([Id, { definition }]) => ({ Id, Labels: definition.Labels, Ports: [] })),
+          [...this.containers].map(([Id, { definition }]) => ({
+            Id,
+            Labels: definition.Labels,
+            Ports: null,
+          })),
         ];
       case 'POST /volumes/create': {
         const { Name, Labels } = JSON.parse(String(body));

@@ -20,6 +20,8 @@ export async function listContainers(
   const found = await docker.listContainers({ all: true, filters: { label: [...labels] } });
   const isManaged = ({ Labels }: Dockerode.ContainerInfo) =>
     ROLE_LABEL in Labels || (SERVICE_LABEL in Labels && 'com.docker.compose.oneoff' in Labels);
+  // Docker Desktop can say null.
+  for (const container of found) container.Ports ??= [];
   return found.filter(has(labels)).filter(isManaged);
 }
 

@@ -1,5 +1,6 @@
 import type Dockerode from 'dockerode';
 import { until } from '../../machine/wait.ts';
+import { portIsGivenBack } from '../ports.ts';
 import { type Disk, isKept } from '../runtime.ts';
 import { diskOfVolume } from './disks.ts';
 import type { DockerEngine } from './engine.ts';
@@ -25,6 +26,9 @@ export async function removeProject(engine: DockerEngine, project: string): Prom
   for (let round = 1; ; round++) {
     const containers = await found(labels, (label) => listContainers(engine, label));
     await Promise.all(containers.map(({ Id }) => removeContainer(engine, Id)));
+    // Otherwise, the next start would take a port that's still forwarded for another program's.
+    const ports = engine.isLocal ? containers.flatMap(({ Ports }) => Ports) : [];
+    await Promise.all(ports.map(({ PublicPort }) => PublicPort && portIsGivenBack(PublicPort, 'docker')));
     const networks = await found(labels, (label) => listNetworks(engine, label));
     const volumes = (await found(labels, (label) => listVolumes(engine, label))).filter(({ Name }) =>
       isDisposable(Name),
