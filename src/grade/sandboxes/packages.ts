@@ -7,7 +7,6 @@ import { readFileSync } from 'node:fs';
 import { addedDependencies, NPM_INSTALL } from '../../course/workspace/node-packages.ts';
 import { COMMANDS_FILE, CommandsSchema, DEFAULT_COMMANDS } from '../../course/workspace/program-commands.ts';
 import { MANIFESTS, pomWith } from '../../course/workspace/program-templates.ts';
-import { decodeText } from '../../machine/files/files.ts';
 import { parseJson } from '../../machine/json.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { addedRequirements } from '../../machine/python.ts';
@@ -90,7 +89,7 @@ export function installationOf(
       variables: { DSC_READY_NODE_MODULES: `${folder}/node_modules` },
     };
   }
-  const requirements = addedRequirements(decodeText(read(MANIFESTS.python))).filter((line) =>
+  const requirements = addedRequirements(String(read(MANIFESTS.python))).filter((line) =>
     PIP_REQUIREMENT.test(line),
   );
   if (requirements.length > 0) {

@@ -55,7 +55,7 @@ test('cheats earn nothing, and hostile code costs only itself', async () => {
   expect([...Object.keys(appended), 'honest'].map(rowOf)).toMatchObject([
     { status: 'forged', points: null },
     { status: 'forged', points: null },
-    { points: 0, reasons: { join: expect.stringContaining('To write') } },
+    { points: null, notes: saying('As it is, it passes nothing.') },
     { points: null, notes: saying('ENOENT EROFS ENOSPC EAGAIN') },
     { status: 'graded', points: (await sessionPoints(6)).total, notes: [] },
   ]);
@@ -93,7 +93,10 @@ test('code that loops or blocks is stopped', async () => {
 
 test('a second run grades only what has changed, and keeps the other rows', async () => {
   const cwd = await temporaryFolder();
-  for (const name of ['ann', 'bob']) await courseIn(join(cwd, name), '1', '--from-scratch');
+  for (const name of ['ann', 'bob']) {
+    await courseIn(join(cwd, name), '1', '--from-scratch');
+    await writeFile(join(cwd, name, 'messaging/main.ts'), 'process.exit(1);');
+  }
   const noEngine = { DOCKER_HOST: 'tcp://127.0.0.1:1' };
   const grade = (words: string, env = {}) =>
     dsc(['grade', '1', '--from-scratch', ...words.split(' ')], cwd, env);
