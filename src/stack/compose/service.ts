@@ -1,5 +1,5 @@
 import { homedir } from 'node:os';
-import { resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { type Build, defaultService, type Service } from './model.ts';
 import type { ComposeValues } from './values.ts';
 import type { ComposeValue } from './yaml.ts';
@@ -60,10 +60,7 @@ export function readService(
 function readBuild(value: ComposeValue, values: ComposeValues, directory: string): Build {
   const build = { context: directory, dockerfile: 'Dockerfile', args: {} };
   const folder = (path: string) =>
-    resolve(
-      directory,
-      path.replace(/^~/, () => `${homedir()}/`),
-    );
+    path[0] === '~' ? join(homedir(), path.slice(1)) : resolve(directory, path);
   if (value.kind === 'text') return { ...build, context: folder(value.text) };
   for (const [key, entry] of values.map(value)) {
     if (key === 'context') build.context = folder(values.text(entry));

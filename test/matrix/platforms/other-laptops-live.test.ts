@@ -62,47 +62,51 @@ const PORTS = {
   },
 } satisfies Record<string, (course: string) => Promise<Ports>>;
 
-/** Clocks and ports have nothing to do with each other, so two of the runs imitate both. */
-const LAPTOPS = [
-  { aheadMs: 20, ports: 'Linux' },
-  { aheadMs: -20, ports: 'Linux' },
-  { aheadMs: 3_000, ports: 'Linux' },
-  { aheadMs: -3_000, ports: 'WSL' },
-  { aheadMs: HOUR_MS, ports: 'Linux' },
-  { aheadMs: -HOUR_MS, ports: 'Mac' },
-] as const;
+interface Laptop {
+  /** How far the clock of its nodes is ahead of dsc's. */
+  aheadMs: number;
+  ports: keyof typeof PORTS;
+}
 
-const RUNS = (await loadLessons()).flatMap(({ number }) =>
-  LAPTOPS.map((laptop) => ({ session: number, ...laptop })),
-);
+/** Checks mostly wait, so three laptops run at once. Clocks and ports are independent, so two laptops imitate both. */
+const LAPTOPS: Record<string, Laptop[]> = {
+  ahead: [20, 3_000, HOUR_MS].map((aheadMs) => ({ aheadMs, ports: 'Linux' })),
+  behind: [
+    { aheadMs: -20, ports: 'Linux' },
+    { aheadMs: -3_000, ports: 'WSL' },
+    { aheadMs: -HOUR_MS, ports: 'Mac' },
+  ],
+};
 
-test.for(RUNS)(
-  'session $session passes with nodes that are $aheadMs ms ahead, and the ports of $ports',
-  { timeout: RUN_WITHIN_MS },
-  async ({ session, aheadMs, ports }) => {
-    const course = await temporaryFolder();
-    await spawnDsc(['start', String(session), '--runtime', 'process', '--yes'], course);
-    await spawnDsc(['stop'], course);
-    // With --solution, dsc wouldn't read this folder's Compose file.
-    await writeSolution(course, session);
-    onTestFinished(async () => void (await spawnDsc(['stop'], course)));
-    const { setUp, wrapper, env } = await PORTS[ports](course);
-    const dsc = [process.execPath, packagePath('bin', 'dsc.js')];
-    const live = (await loadChecks(session)).filter(canBeLive).map(({ id }) => id);
-    const verify = `verify --live --all --runtime process --seed 1 --json --only ${live}`.split(' ');
-    const script = `ip link set lo up && ${setUp} && exec "$@"`;
-    const run = await execa('unshare', ['--net', 'sh', '-c', script, 'sh', ...wrapper, ...dsc, ...verify], {
-      cwd: course,
-      env: { ...TEST_ENVIRONMENT, ...clockAhead(-aheadMs), ...env, DSC_PORTS },
-      reject: false,
+async function expectPass(session: number, { aheadMs, ports }: Laptop): Promise<void> {
+  const course = await temporaryFolder();
+  await spawnDsc(['start', String(session), '--runtime', 'process', '--yes'], course);
+  await spawnDsc(['stop'], course);
+  // With --solution, dsc wouldn't read this folder's Compose file.
+  await writeSolution(course, session);
+  onTestFinished(async () => void (await spawnDsc(['stop'], course)));
+  const { setUp, wrapper, env } = await PORTS[ports](course);
+  const dsc = [process.execPath, packagePath('bin', 'dsc.js')];
+  const live = (await loadChecks(session)).filter(canBeLive).map(({ id }) => id);
+  const verify = `verify --live --all --runtime process --seed 1 --json --only ${live}`.split(' ');
+  const script = `ip link set lo up && ${setUp} && exec "$@"`;
+  const run = await execa('unshare', ['--net', 'sh', '-c', script, 'sh', ...wrapper, ...dsc, ...verify], {
+    cwd: course,
+    env: { ...TEST_ENVIRONMENT, ...clockAhead(-aheadMs), ...env, DSC_PORTS },
+    reject: false,
+  });
+  const laptop = `${aheadMs} ms ahead, with the ports of ${ports}`;
+  expect(run.stdout, `${laptop}: ${run.stderr}`).toContain('"results"');
+  const { results } = json<VerifyOutput>(run);
+  const others = results.filter(({ outcome }) => outcome.kind !== 'passed');
+  expect.soft(others, laptop).toEqual([]);
+  expect(results).toHaveLength(live.length);
+}
+
+for (const { number } of await loadLessons()) {
+  for (const [clocks, laptops] of Object.entries(LAPTOPS)) {
+    test(`session ${number} passes with clocks that are ${clocks}`, { timeout: RUN_WITHIN_MS }, async () => {
+      await Promise.all(laptops.map((laptop) => expectPass(number, laptop)));
     });
-    expect(run.stdout, run.stderr).toContain('"results"');
-    const { results } = json<VerifyOutput>(run);
-    const others = results.filter(({ outcome }) => outcome.kind !== 'passed');
-    expect(
-      others,
-      JSON.stringify(others.map(({ id, outcome }) => [id, { ...outcome, timeline: undefined }])),
-    ).toEqual([]);
-    expect(results).toHaveLength(live.length);
-  },
-);
+  }
+}
