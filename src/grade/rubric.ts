@@ -1,5 +1,4 @@
 /** What every submission can get points for. */
-
 import { readFile } from 'node:fs/promises';
 import * as v from 'valibot';
 import { parse } from 'yaml';

@@ -1,5 +1,4 @@
 /** Finds what's wrong with a course folder before it can look like a mistake in the learner's code. */
-
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 import { isStandIn, UNFINISHED } from '../course/derive/stand-in.ts';

@@ -1,5 +1,4 @@
 /** The programs of a from-scratch folder: one for each system, in a folder with that system's name. */
-
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { decodeText } from '../../machine/files/files.ts';

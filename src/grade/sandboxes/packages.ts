@@ -2,7 +2,6 @@
  * Plans how to install a submission's packages up front, because phases have no network. Installing runs none of the
  * submission's code, and none of a package's: manifests that could name code are reduced to names and versions.
  */
-
 import { readFileSync } from 'node:fs';
 import { addedDependencies, NPM_INSTALL } from '../../course/workspace/node-packages.ts';
 import { COMMANDS_FILE, CommandsSchema, DEFAULT_COMMANDS } from '../../course/workspace/program-commands.ts';

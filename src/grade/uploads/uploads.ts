@@ -1,5 +1,4 @@
 /** Works out who handed in what, from the names that a learning management system (LMS) gives to files. */
-
 import type { Dirent } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, join, posix, sep } from 'node:path';

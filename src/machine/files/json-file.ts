@@ -1,3 +1,4 @@
+/** Reads stored JSON. A cache can be made again, or done without. A record is someone's work, and can't. */
 import { crc32 } from 'node:zlib';
 import * as v from 'valibot';
 import { parseJson } from '../json.ts';

@@ -1,5 +1,4 @@
 /** Tells the learner's own code from what dsc gave them, on every track. */
-
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deriveTree, projectTree } from '../../course/derive/derive-tree.ts';
