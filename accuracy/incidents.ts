@@ -31,7 +31,7 @@ import { findTarget } from '../src/session/session-target.ts';
 import { Engine } from '../src/verify/engine.ts';
 import { outcomeWords } from '../src/verify/report/wording.ts';
 import { firstToExplain } from '../src/verify/result.ts';
-import { SCENARIO_SEEDS } from '../src/verify/scenario/scenario-check.ts';
+import { SCENARIO_SEEDS } from '../src/verify/scenario/scenario-plan.ts';
 import { showsImpact } from '../src/verify/virtual/impact.ts';
 import { copyTimeline } from './on-call/copy-timeline.ts';
 import { REFUSE, WRONG_FIXES } from './on-call/wrong-fixes.ts';

@@ -6,7 +6,7 @@ import { LAST_NIGHT, nightScenario } from '../course/incidents/night.ts';
 import type { Check } from '../verify/check.ts';
 import { loadChecks } from '../verify/load-checks.ts';
 import { scenarioCheck, usualNodes } from '../verify/scenario/scenario-check.ts';
-import type { IncidentPlan, ScenarioPlan } from '../verify/scenario/scenario-plan.ts';
+import { type IncidentPlan, type ScenarioPlan, YOUR_SCENARIO } from '../verify/scenario/scenario-plan.ts';
 
 /** An incident's first check, which is judged before any other one runs. */
 export const REPRODUCED = { id: 'reproduced', property: 'Your scenario should reproduce the incident' };
@@ -15,7 +15,6 @@ export const REPRODUCED = { id: 'reproduced', property: 'Your scenario should re
 export const NARROWED = { id: 'narrowed', property: 'Your scenario should need each of its faults' };
 
 export const OUR_SCENARIO = 'our-scenario';
-export const YOUR_SCENARIO = 'your-scenario';
 export const OLD_SETTINGS = 'old-settings';
 
 const OURS_IS_HARMLESS = 'Our scenario should do no harm';

@@ -5,10 +5,9 @@ import { requireIncident } from '../course/workspace/track.ts';
 import type { SessionPlan } from '../session/plan.ts';
 import type { SessionTarget } from '../session/session-target.ts';
 import type { Client, Engine, Verified } from '../verify/engine.ts';
-import type { IncidentPlan } from '../verify/scenario/scenario-plan.ts';
+import { type IncidentPlan, ON_CALL_SEED } from '../verify/scenario/scenario-plan.ts';
 import { checksOfFix, planFor } from './incident-checks.ts';
 import { readScenario, readSettings } from './read-work.ts';
-import { ON_CALL_SEED } from './reproducer.ts';
 import { verifyIncident } from './verify-incident.ts';
 
 /** The plan for an incident's folder. It has no options. @throws UserError if the scenario or a setting makes no sense */

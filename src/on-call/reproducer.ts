@@ -12,15 +12,12 @@ import { Copies } from '../verify/pool/copies.ts';
 import type { JobResult, Setup } from '../verify/pool/jobs.ts';
 import { prepare } from '../verify/pool/prepare.ts';
 import type { Workers } from '../verify/pool/workers.ts';
-import { SCENARIO_SEEDS, scenarioTargetOf } from '../verify/scenario/scenario-check.ts';
-import type { ScenarioPlan } from '../verify/scenario/scenario-plan.ts';
+import { scenarioTargetOf } from '../verify/scenario/scenario-check.ts';
+import { ON_CALL_SEED, SCENARIO_SEEDS, type ScenarioPlan } from '../verify/scenario/scenario-plan.ts';
 import { trySeeds } from '../verify/seeds.ts';
 import { showsImpact } from '../verify/virtual/impact.ts';
 import { unlessOurGap } from '../verify/virtual/our-gap.ts';
 import { unlessAborted } from '../verify/virtual/virtual-phase.ts';
-
-/** The first seed of every on-call run. It's fixed, so that a scenario gets the same verdict after every save. */
-export const ON_CALL_SEED = 1;
 
 /** How many verdicts to remember. Each has a whole recording. */
 const MAX_VERDICTS = 12;

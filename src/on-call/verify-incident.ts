@@ -19,9 +19,14 @@ import type { JobResult } from '../verify/pool/jobs.ts';
 import { outcomeWords } from '../verify/report/wording.ts';
 import { firstToExplain, type VerifyResult } from '../verify/result.ts';
 import { judgeInOrder, resultOf } from '../verify/run.ts';
-import type { IncidentPlan, IncidentReport, PlayedStep } from '../verify/scenario/scenario-plan.ts';
+import {
+  type IncidentPlan,
+  type IncidentReport,
+  type PlayedStep,
+  YOUR_SCENARIO,
+} from '../verify/scenario/scenario-plan.ts';
 import { showsImpact } from '../verify/virtual/impact.ts';
-import { NARROWED, OLD_SETTINGS, REPRODUCED, YOUR_SCENARIO } from './incident-checks.ts';
+import { NARROWED, OLD_SETTINGS, REPRODUCED } from './incident-checks.ts';
 import { faultsOfPlan, Reproducer, type Reproduction } from './reproducer.ts';
 
 /** A result has these until the recent changes arrive. `dsc hint` has the incident's own. */

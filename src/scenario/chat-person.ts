@@ -46,8 +46,8 @@ export function peopleOf({ system }: Lesson, nodes: readonly string[]): Record<s
  */
 export function preparePeople(
   servers: Record<string, string>,
+  Client = loadChatClient(),
 ): (context: ChatContext) => Map<string, Person> {
-  const Client = loadChatClient();
   return (context) =>
     new Map(
       Object.entries(servers).map(([name, server]) => [name, new Person(name, server, context, Client)]),

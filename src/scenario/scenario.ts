@@ -8,7 +8,7 @@ export const ROLES = ['leader', 'follower'] as const;
 
 /** Every save runs a scenario several times, so it has to be short. */
 const MAX_STEPS = 50;
-const MAX_WAIT_MS = 45_000;
+export const MAX_WAIT_MS = 45_000;
 
 /** What can happen to a person's computer. */
 const FAULTS_OF_PEOPLE = ['kill', 'pause', 'isolate', 'cut'];

@@ -1,8 +1,11 @@
 import { brokenDeployment, type Deployment, fixedDeployment } from '../../course/incidents/deployment.ts';
 import { incidentModule, type LoadedIncident, loadIncident } from '../../course/incidents/incidents.ts';
+import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { peopleOf } from '../../scenario/chat-person.ts';
-import { usualNodes } from '../../verify/scenario/scenario-check.ts';
+import { IMPORT_CLIENT } from '../../simulator/browser/bundle.ts';
+import { readCompose } from '../../stack/compose/read-compose.ts';
+import { scenarioTargetOf, usualNodes } from '../../verify/scenario/scenario-check.ts';
 import { parseAction } from '../../web/player/action-words.ts';
 import { type FigureSetup, setupOf } from '../../web/player/figure-setup.ts';
 import type { Directive } from '../directives/directive.ts';
@@ -59,25 +62,37 @@ async function setupWith(
     requests: Object.fromEntries(requests),
     question: `It counts once ${goal}. Press Run to let time pass.`,
   };
-  return setupOf(script, 'Reproduce it.');
+  const setup = await setupOf(script, 'Reproduce it.');
+  // Messages are as fast as in the terminal, or a reader would see races that no scenario has.
+  return { ...setup, plan: { ...setup.plan, travelMs: [0, 0], earliest: BEGIN_MS } };
 }
 
-/** What each incident's figure loads, by file name: last night's code, ours, and what compares them. */
+/** What each incident's figure loads, by file name: last night's code, ours, and the judge. */
 export async function incidentScripts(ids: readonly string[]): Promise<[file: string, text: string][]> {
   const scripts: [string, string][] = [];
   for (const id of ids) {
     const loaded = await loadIncident(id);
-    const { system } = loaded.lesson;
-    const fixed = await fixedDeployment(loaded, 'typescript');
-    const broken = await brokenDeployment(loaded, 'typescript');
+    const { lesson } = loaded;
+    const { system } = lesson;
+    const model = await readCompose(composeFile(packagePath(), lesson), { environment: {} });
+    const services = model.services.map(({ name, command, environment }) => ({ name, command, environment }));
+    const target = scenarioTargetOf(lesson, loaded.nodes ?? services.map(({ name }) => name));
+    const deployed = async ({ code, settings }: Deployment) =>
+      `{ program: ${await programForPages(code, system)}, settings: ${JSON.stringify(settings)} }`;
     const contents = `
       import { incident } from ${JSON.stringify(incidentModule(loaded))};
-      const fixed = {
-        program: ${await programForPages(fixed.code, system)},
-        plan: ${JSON.stringify((await setupWith(fixed, loaded)).plan)},
+      ${IMPORT_CLIENT}
+      import { preparePeople } from './src/scenario/chat-person.ts';
+      import { judgeScenario } from './src/observe/playback/incident-judge.ts';
+      const trial = {
+        ...${JSON.stringify({ services, target })},
+        gather: preparePeople(${JSON.stringify(peopleOf(lesson, target.nodes))}, Client),
+        impact: incident.impact,
+        broken: ${await deployed(await brokenDeployment(loaded, 'typescript'))},
+        fixed: ${await deployed(await fixedDeployment(loaded, 'typescript'))},
       };
-      const program = ${await programForPages(broken.code, system)};
-      program.incident = { id: '${id}', impact: incident.impact, fixed };
+      const { program } = trial.broken;
+      program.incident = { id: '${id}', judge: judgeScenario.bind(undefined, trial) };
       (globalThis.dscPrograms ??= {})['${id}'] = program;`;
     const own = await bundle({ stdin: { contents, resolveDir: packagePath() } });
     scripts.push([`incident-${id}.js`, (await systemScript(system)) + own]);

@@ -1,4 +1,3 @@
-import type { ClientHistory } from '../../course/incidents/incident.ts';
 import type { Command } from '../../simulator/browser/cluster.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
@@ -24,6 +23,8 @@ export class ClusterRun {
   readonly actions: Action[];
   /** The latest moment that the reader has seen since the last action, virtual ms. */
   furthest = 0;
+  /** How far back it can go, virtual ms. */
+  readonly earliest: number;
   readonly #begin: () => Promise<Playthrough>;
   /** Absent until the first call of `goTo`. */
   #pass!: Playthrough;
@@ -36,6 +37,7 @@ export class ClusterRun {
     onNews: (text: string) => void = () => {},
   ) {
     this.actions = [...actions];
+    this.earliest = plan.earliest ?? 0;
     this.#begin = async () => {
       let pass: Playthrough | undefined;
       pass = await Playthrough.begin(plan, program, (text) => {
@@ -65,7 +67,8 @@ export class ClusterRun {
   }
 
   /** Goes to any moment, virtual ms. */
-  async goTo(moment: number): Promise<void> {
+  async goTo(wanted: number): Promise<void> {
+    const moment = Math.max(this.earliest, wanted);
     const pass = this.#pass?.now <= moment ? this.#pass : await this.#begin();
     await pass.advance(moment, this.actions);
     await pass.poll();
@@ -82,11 +85,6 @@ export class ClusterRun {
       performance.now() > deadline;
     await this.#pass.advance(to, this.actions, isEnough);
     this.furthest = Math.max(this.furthest, this.now);
-  }
-
-  /** What clients have seen so far. */
-  seen(): Promise<ClientHistory> {
-    return this.#pass.seen();
   }
 
   /** Asks the nodes what they know. */

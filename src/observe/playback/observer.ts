@@ -24,6 +24,8 @@ const NOISE = /"event":"(send|recv)"|^\s+at\b/;
 /** A cluster and everything that's worth knowing about it. Plain JSON. */
 export interface RunPlan extends ClusterPlan {
   about: Cluster;
+  /** How far back a reader can go, virtual ms. Default: 0. */
+  earliest?: number;
 }
 
 /** Reports what happens in a page's cluster, without any effect on it. */

@@ -1,4 +1,3 @@
-import type { ClientHistory } from '../../course/incidents/incident.ts';
 import { type Command, PageCluster } from '../../simulator/browser/cluster.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
@@ -62,11 +61,6 @@ export class Playthrough {
   /** Virtual ms since the beginning. */
   get now(): number {
     return this.#cluster.now;
-  }
-
-  /** What clients have seen so far. */
-  seen(): Promise<ClientHistory> {
-    return this.#cluster.seen();
   }
 
   /** @throws UserError if a command makes no sense */

@@ -1,4 +1,3 @@
-import type { ClientHistory } from '../../course/incidents/incident.ts';
 import { parseBody } from '../../machine/parse-body.ts';
 import { Queue } from '../../machine/queue.ts';
 import type { Screen } from '../../scenario/chat-screen.ts';
@@ -25,6 +24,8 @@ export interface ClusterPlan {
   services: SimulatedService[];
   /** Those who use a chat. Each of them runs the course's own client. */
   people?: SimulatedService[];
+  /** The least and the most time that the proxy adds to a message, ms. Default: long enough to be seen. */
+  travelMs?: readonly [number, number];
 }
 
 /** Something that a reader does, as the words of a scenario's step. */
@@ -33,7 +34,7 @@ export interface Command {
   args: string[];
 }
 
-/** How long a message takes from one node to another, ms. It has to be long enough to be seen. */
+/** How long a message takes from one node to another, ms. */
 const TRAVEL_MS = [15, 30] as const;
 
 /** How long the reader's client waits for a response, ms. */
@@ -56,7 +57,7 @@ export class PageCluster {
   /** Known once the cluster has started. */
   #placement!: Placement;
 
-  constructor({ seed, services, people = [] }: ClusterPlan, program: CompiledProgram) {
+  constructor({ seed, services, people = [], travelMs = TRAVEL_MS }: ClusterPlan, program: CompiledProgram) {
     this.#services = services;
     this.#people = people;
     this.#world = new World(seed);
@@ -66,7 +67,7 @@ export class PageCluster {
       this.#nodes.set(name, node);
       return node;
     };
-    this.#runtime = new SimulatedRuntime(this.#world, makeNode, { travelMs: TRAVEL_MS });
+    this.#runtime = new SimulatedRuntime(this.#world, makeNode, { travelMs });
     const ledger = new PassingLedger();
     const start = (name: string) => this.#start(name);
     const faultsAmong = (all: readonly SimulatedService[]) => {
@@ -120,23 +121,9 @@ export class PageCluster {
     return this.#faults.ledger();
   }
 
-  /**
-   * Runs the next event, with everything that it triggers.
-   * @param until virtual ms
-   * @returns false if no event is due by then
-   */
-  async turn(until: number): Promise<boolean> {
-    const event = this.#world.scheduler.next(until);
-    if (!event) return false;
-    await this.#host.run(() => {
-      try {
-        event.run();
-      } catch (error) {
-        if (!event.owner) throw error;
-        event.owner.crash(error);
-      }
-    });
-    return true;
+  /** See `Host.turn`. */
+  turn(until: number): Promise<boolean> {
+    return this.#host.turn(until);
   }
 
   /** Moves the clock, without running events. @param moment virtual ms */
@@ -154,11 +141,6 @@ export class PageCluster {
   /** Does what the reader wants. What follows from that takes virtual time. */
   async do(command: Command): Promise<void> {
     await this.#host.run(() => this.#runner.perform(this.check(command)));
-  }
-
-  /** What the reader's client and the people have seen so far. */
-  seen(): Promise<ClientHistory> {
-    return this.#runner.seen();
   }
 
   #createDriver(): Driver {

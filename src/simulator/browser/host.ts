@@ -17,6 +17,10 @@ type Globals = typeof globalThis;
  */
 const setTimeout = (...args: unknown[]) => call(running.globals.setTimeout, args);
 const clearTimeout = (...args: unknown[]) => call(running.globals.clearTimeout, args);
+const setInterval = (...args: unknown[]) => call(running.globals.setInterval, args);
+const random = () => (running.globals.Math as Math).random();
+const VirtualMath = /* @__PURE__ */ Object.create(Math, { random: { value: random } });
+const crypto = { getRandomValues: fromModule('crypto', 'getRandomValues') };
 const now = () => (running.globals.Date as Globals['Date']).now();
 const clock = () => running.globals.performance as Performance;
 const performance = {
@@ -27,7 +31,16 @@ const performance = {
 };
 const VirtualDate = { now };
 
-export { clearTimeout, performance, setTimeout, VirtualDate as Date };
+export {
+  clearTimeout,
+  clearTimeout as clearInterval,
+  crypto,
+  performance,
+  setInterval,
+  setTimeout,
+  VirtualDate as Date,
+  VirtualMath as Math,
+};
 
 /** A function of one of the running process's modules. */
 export function fromModule(module: string, name: string): (...args: unknown[]) => unknown {
@@ -57,6 +70,38 @@ export class Host extends SimulatedProcess {
       running = this.#builtIns;
       await Promise.all([code(), new Promise<void>(afterThisTask)]);
     });
+  }
+
+  /**
+   * Runs the next event, with everything that it triggers.
+   * @param until virtual ms
+   * @returns false if no event is due by then
+   */
+  async turn(until?: number): Promise<boolean> {
+    const event = this.scheduler.next(until);
+    if (!event) return false;
+    await this.run(() => {
+      try {
+        event.run();
+      } catch (error) {
+        if (!event.owner) throw error;
+        event.owner.crash(error);
+      }
+    });
+    return true;
+  }
+
+  /** Lets virtual time pass until the work is done. @throws whatever the work throws, or the signal's reason */
+  async drive<T>(signal: AbortSignal, work: () => Promise<T>): Promise<T> {
+    let result: Promise<T> | undefined;
+    await this.run(() => {
+      const working = work();
+      void Promise.allSettled([working]).then(() => {
+        result = working;
+      });
+    });
+    while (!result && (await this.turn())) signal.throwIfAborted();
+    return result ?? Promise.reject(new Error('nothing will ever happen again'));
   }
 }
 

@@ -14,10 +14,7 @@ import type { Check } from '../check.ts';
 import { lookAt } from '../report/steps.ts';
 import { ContextDriver } from './context-driver.ts';
 import { Play } from './play.ts';
-import type { PlayedStep, ScenarioPlan } from './scenario-plan.ts';
-
-/** How many seeds each scenario runs with, because elections and random losses depend on the seed. */
-export const SCENARIO_SEEDS = 6;
+import { type PlayedStep, SCENARIO_SEEDS, type ScenarioPlan } from './scenario-plan.ts';
 
 /** The services of a session's Compose file that start by default. */
 export async function usualNodes(lesson: Lesson): Promise<string[]> {

@@ -1,6 +1,15 @@
 /** What goes into a run of a scenario, and what comes out. All of it is plain JSON. */
 import type { Bulk } from '../../course/incidents/incident.ts';
 
+/** How many seeds each scenario runs with, because elections and random losses depend on the seed. */
+export const SCENARIO_SEEDS = 6;
+
+/** The first seed of every on-call run. It's fixed, so that a scenario gets the same verdict after every save. */
+export const ON_CALL_SEED = 1;
+
+/** The id of the check that plays a learner's scenario. */
+export const YOUR_SCENARIO = 'your-scenario';
+
 export interface ScenarioPlan {
   /** The id and the property of the check that plays it. */
   id: string;

@@ -21,6 +21,7 @@ import { IncidentForm, IncidentVerdict, type PageIncident } from './incident-for
 import { NodeList } from './node-list.tsx';
 import { PeopleList } from './people-list.tsx';
 import { Player } from './player.ts';
+import { scenarioOf } from './reader-scenario.ts';
 import { fragmentOf, lastMessage } from './shared-moment.ts';
 
 const DIAGRAM_LABEL = 'The latest messages between the nodes, as a diagram';
@@ -51,6 +52,7 @@ export function ClusterFigure(props: Props) {
   const [isUnfolded, setUnfolded] = useState(incident !== undefined);
   const [scene, width] = useWidth();
   const client = Object.keys(setup.requests).length > 0 ? CLIENT : undefined;
+  const scenario = incident ? scenarioOf(setup, run) : '';
   useCaption(figure, run.now >= (setup.end ?? Number.POSITIVE_INFINITY));
 
   const act: OnFault = (what, args = []) => {
@@ -141,12 +143,12 @@ export function ClusterFigure(props: Props) {
         {/* On a phone, these are right below the drawing. */}
         <div class="cluster-results">
           {client && <ClientBox setup={setup} player={player} />}
-          {incident && <IncidentVerdict incident={incident} player={player} polls={polls} />}
+          {incident && <IncidentVerdict incident={incident} scenario={scenario} />}
         </div>
         {nodes}
       </div>
       {below}
-      {incident && <IncidentForm setup={setup} player={player} />}
+      {incident && <IncidentForm scenario={scenario} player={player} />}
     </div>
   );
 }

@@ -1,26 +1,19 @@
 /** What an incident adds to a figure: a box for any step, and the verdict. */
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { ImpactDetector } from '../../course/incidents/incident.ts';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { PROVES_NOTHING } from '../../course/incidents/texts.ts';
-import { ClusterRun } from '../../observe/playback/cluster-run.ts';
-import type { RunPlan } from '../../observe/playback/observer.ts';
-import type { CompiledProgram } from '../../simulator/world/program-process.ts';
-import { actionWords } from './action-words.ts';
-import type { FigureSetup } from './figure-setup.ts';
+import { Queue } from '../../machine/queue.ts';
+import type { UserError } from '../../machine/user-error.ts';
+import type { Judgment } from '../../observe/playback/incident-judge.ts';
 import type { Player } from './player.ts';
-
-/** The same impact can reach a client a little later with our code, so that run goes on for this much longer, virtual ms. */
-const CONTROL_MS = 200;
 
 export interface PageIncident {
   id: string;
-  impact: ImpactDetector;
-  /** Our fixed code, and the cluster with our settings. */
-  fixed: { program: CompiledProgram; plan: RunPlan };
+  /** See `judgeScenario`. */
+  judge(scenario: string, signal: AbortSignal): Promise<Judgment>;
 }
 
 /** Takes any step, and lists the reader's steps as a scenario for the terminal. */
-export function IncidentForm({ setup, player }: { setup: FigureSetup; player: Player }) {
+export function IncidentForm({ scenario, player }: { scenario: string; player: Player }) {
   const input = useRef<HTMLInputElement>(null);
   const submit = (event: Event) => {
     event.preventDefault();
@@ -28,10 +21,6 @@ export function IncidentForm({ setup, player }: { setup: FigureSetup; player: Pl
     void player.act({ do: verb, args });
     input.current!.select();
   };
-  const { actions, now } = player.run;
-  const own = actions.filter((action) => !setup.actions.includes(action) && action.at <= now);
-  const lines = own.map((action) => actionWords({ ...action, at: Math.max(0, action.at - setup.begin) }));
-  lines.push(`${Math.max(0, Math.ceil(now - setup.begin))} wait 1s`);
   return (
     <div class="cluster-form">
       <form class="ui-row" onSubmit={submit}>
@@ -42,43 +31,43 @@ export function IncidentForm({ setup, player }: { setup: FigureSetup; player: Pl
       </form>
       <details>
         <summary>Your scenario so far</summary>
-        <pre>{lines.join('\n')}</pre>
+        <pre>{scenario}</pre>
       </details>
     </div>
   );
 }
 
-interface VerdictProps {
-  incident: PageIncident;
-  player: Player;
-  /** How often the nodes have been asked what they know. Each time, it looks for the impact. */
-  polls: number;
-}
+const NOT_YET = 'Not reproduced yet.';
 
-export function IncidentVerdict({ incident, player, polls }: VerdictProps) {
-  const [verdict, setVerdict] = useState('');
-  /** The impact that the verdict is about. */
-  const judged = useRef<string | undefined>('');
-  useLayoutEffect(() => {
-    void player.meanwhile(async () => {
-      const seen = incident.impact(await player.run.seen());
-      if (seen !== judged.current) setVerdict(await judge(incident, player.run, seen));
-      judged.current = seen;
-    });
-  }, [incident, player, polls]);
+const judgments = new Queue();
+
+/** The terminal's verdict on the reader's scenario. */
+export function IncidentVerdict({ incident, scenario }: { incident: PageIncident; scenario: string }) {
+  const [judged, setJudged] = useState({ scenario: '', verdict: NOT_YET });
+  useEffect(() => {
+    const outdated = new AbortController();
+    const { signal } = outdated;
+    if (scenario === judged.scenario) return;
+    void judgments
+      .run(() => incident.judge(scenario, signal))
+      .then(
+        (judgment) => verdictWords(judgment, incident),
+        ({ message, fix = '' }: UserError) => `${message} ${fix}`,
+      )
+      .then((verdict) => signal.aborted || setJudged({ scenario, verdict }));
+    return () => outdated.abort();
+  }, [scenario]);
+  const isJudged = judged.scenario === scenario;
   return (
-    <p class="cluster-verdict" role="status">
-      {verdict}
+    <p class="cluster-verdict" role="status" aria-busy={!isJudged}>
+      {isJudged ? judged.verdict : 'Playing your steps with six seeds ...'}
     </p>
   );
 }
 
-/** As in the terminal, the reader's steps count if a client sees the impact, and wouldn't with our fix. */
-async function judge({ id, impact, fixed }: PageIncident, run: ClusterRun, seen: string | undefined) {
-  if (!seen) return 'Not reproduced yet.';
-  const control = new ClusterRun(fixed.program, fixed.plan, run.actions);
-  await control.goTo(run.now + CONTROL_MS);
-  const ours = impact(await control.seen());
-  if (ours) return `Even with correct code, ${ours}. ${PROVES_NOTHING} Go back in time to try again.`;
-  return `✔ Reproduced: ${seen}. Correct code survives the same steps. To find the cause and fix it: npx dsc oncall ${id}`;
+function verdictWords({ kind, impact }: Judgment, { id }: PageIncident): string {
+  if (kind === 'harmless') return NOT_YET;
+  if (kind === 'unfair')
+    return `Even with correct code, ${impact}. ${PROVES_NOTHING} Go back in time to try again.`;
+  return `✔ Reproduced: ${impact}. Correct code survives the same steps. To find the cause and fix it: npx dsc oncall ${id}`;
 }

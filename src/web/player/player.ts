@@ -113,11 +113,6 @@ export class Player {
     }
   }
 
-  /** Runs a task while virtual time stands still. */
-  meanwhile(task: () => Promise<void>): Promise<void> {
-    return this.#tasks.run(task);
-  }
-
   async #jump(go: () => Promise<void>): Promise<void> {
     this.isPlaying = false;
     this.hasEnded = false;

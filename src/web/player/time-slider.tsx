@@ -10,14 +10,15 @@ const SHORTEST_MS = 3_000;
 
 /** A slider from the beginning to the latest moment, with a mark for each action. Readers can go to any moment. */
 export function TimeSlider({ player, plan: { about } }: { player: Player; plan: RunPlan }) {
-  const { actions, now, furthest } = player.run;
+  const { now, earliest, furthest } = player.run;
+  const actions = player.run.actions.filter(({ at }) => at >= earliest);
   const reader = useMemo(() => new MessageReader(about.system, about.session), [about]);
   const end = Math.max(SHORTEST_MS, furthest, ...actions.map(({ at }) => at));
   return (
     <div class="cluster-time">
       <input
         type="range"
-        min={0}
+        min={earliest}
         max={Math.ceil(end)}
         value={Math.round(now)}
         aria-label="Time"
@@ -32,7 +33,7 @@ export function TimeSlider({ player, plan: { about } }: { player: Player; plan: 
               title={words}
               data-do={action.do}
               data-ahead={action.at > now}
-              style={{ '--at': action.at / end }}
+              style={{ '--at': (action.at - earliest) / (end - earliest) }}
             >
               {words}
             </li>

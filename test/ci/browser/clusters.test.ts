@@ -274,7 +274,7 @@ describe('an incident in a page', () => {
       await pass(verb === 'wait' ? parseDuration(time) : ({ restart: 450, timeout: 300 }[verb!] ?? usual));
     }
     await pass(id === 'session-7' ? 5000 : 300);
-    return own.locator('.cluster-verdict', { hasNotText: 'Not reproduced' }).textContent();
+    return own.locator('.cluster-verdict[aria-busy=false]').textContent();
   }
 
   test.for(repeats(INCIDENTS))('%s can be reproduced', async (id) => {

@@ -1,9 +1,13 @@
-/* What the proxy and the faults import in a page, in place of what they import in Node. */
+/* What the stack and its proxy import in a page, in place of what they import in Node. */
 import { fromModule } from '../host.ts';
 
 // node:crypto. Ids depend on the world's seed.
 export { createHash } from './hash.ts';
 export const randomUUID = fromModule('crypto', 'randomUUID');
+export const timingSafeEqual = (one: Buffer, other: Buffer): boolean => one.equals(other);
+
+// node:timers/promises
+export const setTimeout = fromModule('timers/promises', 'setTimeout');
 
 // node:http. In a simulated world, each request has a connection of its own.
 export const createServer = fromModule('http', 'createServer');
