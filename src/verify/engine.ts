@@ -45,6 +45,8 @@ export interface Verified {
   result: VerifyResult;
   /** The first job that failed in virtual time. It has a check's recording, or a function's failing call. */
   failed: JobResult | undefined;
+  /** All jobs in which a property broke there, by the id of their check. Each one has its own replay. */
+  failures?: ReadonlyMap<string, JobResult> | undefined;
 }
 
 type PhaseOptions = RunOptions & Target & Plan;
@@ -75,7 +77,7 @@ export class Engine {
    */
   async verify(plan: Plan, { signal, onEvent = () => {}, withNodes }: Client): Promise<Verified> {
     const options = { ...plan, ...plan.target, signal, onEvent };
-    const { result: virtual, failed } = (await this.#inVirtualTime(options)) ?? {};
+    const { result: virtual, failed, failures } = (await this.#inVirtualTime(options)) ?? {};
     const finish = (result: VerifyResult) => {
       onEvent({ type: 'finished', result });
       return result;
@@ -89,7 +91,8 @@ export class Engine {
       if (toConfirm) result.unconfirmed = toConfirm.id;
       return finish(result);
     };
-    if (!phase || !withNodes || plan.phases === 'virtual') return { result: inVirtualTimeOnly(), failed };
+    if (!phase || !withNodes || plan.phases === 'virtual')
+      return { result: inVirtualTimeOnly(), failed, failures };
     const loop = virtual && notJudgedIn(virtual).find(({ isLoop }) => isLoop);
     if (loop) onEvent({ type: 'warning', text: `${loop.why} ${loop.next}` });
 
@@ -107,7 +110,7 @@ export class Engine {
     };
     try {
       const result = await withNodes(judge, phase);
-      return { result, failed: result.unconfirmed ? failed : undefined };
+      return result.unconfirmed ? { result, failed, failures } : { result, failed: undefined };
     } catch (error) {
       if (!(error instanceof NodeDidNotStart)) throw error;
       const live = await notBuilt(error, { ...options, checks: phase.checks });
@@ -151,6 +154,7 @@ export class Engine {
 
   async #simulate(options: PhaseOptions): Promise<Verified> {
     let failed: JobResult | undefined;
+    const failures = new Map<string, JobResult>();
     const result = await verifySimulated({
       ...options,
       languages: options.languages.filter(isCourseLanguage),
@@ -159,7 +163,8 @@ export class Engine {
       onFailure(job) {
         failed = job;
       },
+      onEachFailure: (id, job) => failures.set(id, job),
     });
-    return { result, failed };
+    return { result, failed, failures };
   }
 }

@@ -19,6 +19,8 @@ export interface SimulatedOptions extends Batch {
   reference?: Pick<Reference, 'passes' | 'passesWith'>;
   /** Called with the first job that fails. It has a check's recording, or a function's failing call. */
   onFailure?: (failed: JobResult) => void;
+  /** Called with every job in which a property broke, and the id of its check. */
+  onEachFailure?: (id: string, failed: JobResult) => void;
 }
 
 /**
@@ -105,6 +107,7 @@ function virtualJudge(
       const isFirst = !earlier.some(({ outcome }) => isFailure(causeOf(outcome)));
       const final = await unlessAborted(confirmed(finished, isFirst, options), signal);
       if (isFirst && isFailure(final.outcome) && !final.unwritten) onFailure?.(final);
+      if (causeOf(final.outcome).kind === 'broken') options.onEachFailure?.(check.id, final);
       return final;
     },
   };
