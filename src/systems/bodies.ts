@@ -1,5 +1,6 @@
 /** Reads and shortens the bodies of messages, whatever their system. */
 import { parseBody } from '../machine/parse-body.ts';
+import { shorten } from './display.ts';
 
 const LONGEST_VALUE = 40;
 
@@ -65,7 +66,7 @@ function asJson(value: unknown): string {
 
 /** The beginning of a text, up to the end of a word if there is one in its second half. */
 function wholeWords(text: string, maxLength: number): string {
-  const kept = text.slice(0, maxLength);
+  const kept = shorten(text, maxLength, '');
   const end = /\w/.test(text[maxLength] ?? '') ? kept.search(/\W+\w*$/) : maxLength;
   return end < maxLength / 2 ? kept : kept.slice(0, end);
 }

@@ -17,9 +17,29 @@ export type Cell = string | number | Item[];
 
 export const UNKNOWN = '?';
 
-/** Cuts a text off at this many characters, including the ellipsis. */
-export function shorten(text: string, most: number): string {
-  return text.length > most ? `${text.slice(0, most - 1)}…` : text;
+const characters = new Intl.Segmenter();
+
+/** The start of the character at this index, which is further left in the middle of an emoji. */
+export function characterStart(text: string, index: number): number {
+  return characters.segment(text).containing(index)?.index ?? text.length;
+}
+
+/** Cuts a text off at this length, including the ellipsis. */
+export function shorten(text: string, most: number, ellipsis = '…'): string {
+  return text.length > most ? text.slice(0, characterStart(text, most - ellipsis.length)) + ellipsis : text;
+}
+
+/** Like `shorten`, but if another of these texts would look the same, it shows where they begin to differ. */
+export function shortenAmong(text: string, all: readonly string[], most: number): string {
+  const short = shorten(text, most);
+  const alike = all.filter((other) => other !== text && shorten(other, most) === short);
+  if (alike.length === 0) return short;
+  let same = 0;
+  while (alike.every((other) => other[same] === text[same])) same++;
+  const from = characterStart(text, same - 1);
+  if (from <= 0) return text;
+  const ends = alike.map((other) => other.slice(from));
+  return shorten(text, Math.ceil(most / 2)) + shortenAmong(text.slice(from), ends, most);
 }
 
 /** `node1 and node2`, or `node1, node2, and node3`. */
@@ -50,7 +70,7 @@ export const SIGNS: Partial<Record<EntryMark, string>> = { differs: '≠', viola
 /** Explains the mark for a difference. Empty if no item has it. */
 export function differenceLegend({ rows }: SystemTable): string {
   const isUsed = rows.flat(2).some((cell) => typeof cell === 'object' && cell.mark === 'differs');
-  return isUsed ? `${SIGNS.differs} another node has another value right now` : '';
+  return isUsed ? `${SIGNS.differs} another node has another value or none right now` : '';
 }
 
 export interface Item {

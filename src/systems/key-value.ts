@@ -6,6 +6,8 @@ export interface Held {
   key: string;
   value: unknown;
   version: number;
+  /** Of the whole value, if `value` is only its beginning. */
+  hash?: number;
 }
 
 /** `roof=slate`: a key with its value, or what a command does to it. */

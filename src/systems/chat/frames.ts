@@ -1,10 +1,11 @@
 import type { UncheckedJson } from '../../machine/json.ts';
+import { shorten } from '../display.ts';
 
 const LONGEST_CONTENT = 24;
 
 /** A frame in a few words, the way a person would write it down: `message #3 "hello" from alice in den`. */
 export function describeFrame(frame: UncheckedJson): string {
-  if (typeof frame !== 'object' || frame === null) return `${JSON.stringify(frame)}`.slice(0, 60);
+  if (typeof frame !== 'object' || frame === null) return shorten(`${JSON.stringify(frame)}`, 60, '');
   const { type, roomId, clientMessageId, message } = frame;
   switch (type) {
     case 'join':
@@ -48,5 +49,5 @@ function messageLabel({ sequenceNumber, content, userId, roomId }: UncheckedJson
 
 function quoted(content: unknown): string {
   const text = String(content);
-  return JSON.stringify(text.length > LONGEST_CONTENT ? `${text.slice(0, LONGEST_CONTENT - 3)}...` : text);
+  return JSON.stringify(shorten(text, LONGEST_CONTENT, '...'));
 }

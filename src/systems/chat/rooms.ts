@@ -1,5 +1,5 @@
 import type { ChatMessage, Screen } from '../../scenario/chat-screen.ts';
-import { type SystemTable, shorten, UNKNOWN } from '../display.ts';
+import { type SystemTable, shortenAmong, UNKNOWN } from '../display.ts';
 import { type Asker, type PolledCluster, type Probe, type Reported, reported } from '../probe.ts';
 
 /** Sessions 6 and 7. */
@@ -79,7 +79,9 @@ export class ChatProbe implements Probe<ChatView> {
 async function withPeople(room: Room & { server: string }, asker: Asker): Promise<RoomView> {
   const { roomId, server, sequencer, sequenceNumber } = room;
   const path = `/rooms/${encodeURIComponent(roomId)}/presence`;
-  const present = await asker.ask<RoomView['present']>(server, path, 'presence');
+  // In a URL, such a name is a step to another path, and the refusal would count for all rooms.
+  const hasPath = roomId !== '.' && roomId !== '..';
+  const present = hasPath && (await asker.ask<RoomView['present']>(server, path, 'presence'));
   return {
     roomId: String(roomId),
     server,
@@ -90,9 +92,10 @@ async function withPeople(room: Room & { server: string }, asker: Asker): Promis
 }
 
 export function chatTable({ rooms, unknown, leftOut }: ChatView): SystemTable {
+  const ids = rooms.map(({ roomId }) => roomId);
   const isNumbered = rooms.some(({ sequencer }) => sequencer);
   const rows = rooms.map(({ roomId, server, sequencer = UNKNOWN, sequenceNumber = UNKNOWN, present }) => [
-    `${shorten(roomId, NAME_LENGTH)} at ${server}`,
+    `${shortenAmong(roomId, ids, NAME_LENGTH)} at ${server}`,
     ...(isNumbered ? [sequencer, sequenceNumber] : []),
     present ? peopleWords(present) : UNKNOWN,
   ]);

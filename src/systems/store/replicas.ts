@@ -48,7 +48,7 @@ interface Applied {
   all?: { hash: number; held: Map<string, Held> | undefined };
 }
 
-/** How many applied entries a view has for each node, and how many the probe keeps for comparisons. */
+/** How many applied entries a view has for each node, and how many entries and keys the probe keeps. */
 const MAX_APPLIED = 20;
 const MAX_KEPT = 1_000;
 
@@ -130,7 +130,7 @@ export class ReplicasProbe implements Probe<ReplicasView> {
     if (!all) return;
     all.hash = hashOf(`${all.hash} ${entry.hash}`);
     if (all.held) put(all.held, fields, index);
-    if (all.held && all.held.size > FEW_KEYS) all.held = undefined;
+    if (all.held && all.held.size > MAX_KEPT) all.held = undefined;
   }
 
   #known({ name, commitIndex }: Replica): Partial<Replica> {
@@ -140,7 +140,7 @@ export class ReplicasProbe implements Probe<ReplicasView> {
     const latest = [...entries.values()].slice(-MAX_APPLIED);
     return {
       applied: disputed && !latest.includes(disputed) ? [disputed, ...latest] : latest,
-      held: all?.held && [...all.held.values()],
+      held: all?.held && all.held.size <= FEW_KEYS ? [...all.held.values()] : undefined,
       ...(all && { hash: all.hash }),
     };
   }

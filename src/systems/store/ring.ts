@@ -83,7 +83,8 @@ const ABOUT_RINGS = {
 };
 
 export function ringTable({ rings, points, nodes }: RingView): SystemTable {
-  const values = valuesColumn('Values', nodes);
+  const owners = Math.min(nodes.length, ...nodes.flatMap(({ replicas }) => replicas ?? []));
+  const values = valuesColumn('Values', nodes, [], owners);
   const rows = nodes.map(({ name, mode = UNKNOWN, replicas = UNKNOWN, share, keys = UNKNOWN }, at) => {
     const percent = share === undefined ? UNKNOWN : `${Math.round(share * 100)}%`;
     return [name, mode, replicas, percent, keys, values.lists[at]!];

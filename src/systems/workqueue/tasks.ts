@@ -1,4 +1,4 @@
-import { type Item, type SystemTable, UNKNOWN } from '../display.ts';
+import { characterStart, type Item, type SystemTable, UNKNOWN } from '../display.ts';
 import { type Asker, type PolledCluster, type Probe, type Reported, reported } from '../probe.ts';
 
 /** The broker's name. */
@@ -117,9 +117,10 @@ export function queueTable({ stats, tasks }: QueueView): SystemTable {
   if (typeof stats === 'string') return { title, about: WITHOUT_STATS[stats], heads, rows: [] };
   const item = ({ id, status, worker, retries }: Task) => {
     const where = status === 'processing' && worker ? ` at ${worker}` : '';
+    const isAmbiguous = tasks.some((other) => other.id !== id && shortId(other.id) === shortId(id));
     // A dead letter's count includes the retry that it didn't get.
     const retry = retries !== 0 && status !== 'failed' ? ` (retry ${retries})` : '';
-    return { text: `${shortId(id)}${where}${retry}`, title: id };
+    return { text: `${isAmbiguous ? id : shortId(id)}${where}${retry}`, title: id };
   };
   const rows = ALL_STATUSES.map((status) => {
     const all: Item[] = tasks.filter((task) => task.status === status).map(item);
@@ -133,7 +134,7 @@ export function queueTable({ stats, tasks }: QueueView): SystemTable {
 
 /** Keeps only the end of a long id, which is what differs between tasks of the same producer. */
 export function shortId(id: string): string {
-  return id.length > 8 ? `…${id.slice(-6)}` : id;
+  return id.length > 8 ? `…${id.slice(characterStart(id, id.length - 6))}` : id;
 }
 
 function condensed({ id, status, retries, worker }: Task): Task {

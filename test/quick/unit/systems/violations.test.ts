@@ -187,7 +187,7 @@ test('the ring: a conflict is only a difference', async () => {
   expect(lines.slice(1)).toEqual([
     'node1 ? ? ? 1 ≠a=1',
     'node2 ? ? ? 1 ≠a=2',
-    '≠ another node has another value right now',
+    '≠ another node has another value or none right now',
   ]);
 });
 
