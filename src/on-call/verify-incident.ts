@@ -106,7 +106,8 @@ export async function verifyIncident(engine: Engine, plan: Plan, client: Client)
     return { result, failed: undefined };
   }
 
-  const { result, failed } = await engine.verify({ ...plan, phases: 'virtual' }, client);
+  const verified = await engine.verify({ ...plan, phases: 'virtual' }, client);
+  const { result, failed } = verified;
   const passed = result.verdict === 'pass';
   const first = resultOf(reproduced, success, target.languages);
   const report: IncidentReport = {
@@ -116,8 +117,8 @@ export async function verifyIncident(engine: Engine, plan: Plan, client: Client)
     ...describeFix(result, failed, incident),
   };
   return {
+    ...verified,
     result: { ...result, results: [first, ...result.results], passed, needLive: [], incident: report },
-    failed,
   };
 }
 

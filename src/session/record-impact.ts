@@ -1,4 +1,7 @@
 import { courseLanguages } from '../course/lessons/languages.ts';
+import type { RecordedEvent } from '../observe/model/events.ts';
+import { noteJudgedCode, versionsOf } from '../observe/recording/judged-code.ts';
+import { newestOfSession } from '../observe/recording/runs.ts';
 import type { Code } from '../verify/pool/code.ts';
 import type { VerifyResult } from '../verify/result.ts';
 import { findImpact, type Impact, type ImpactOptions, type NoImpact } from '../verify/virtual/impact.ts';
@@ -20,11 +23,18 @@ export async function recordImpact(
   options: Omit<ImpactOptions, keyof Code>,
   verdict?: VerifyResult,
 ): Promise<RecordedImpact | NoImpact> {
+  const { workspace, lesson } = target;
+  const versions = await versionsOf(target);
+  const recorded: RecordedEvent[] = verdict ? await newestOfSession(workspace, lesson.number) : [];
   const impact = await findImpact({ ...target, ...options, languages: courseLanguages(target.languages) });
   options.signal.throwIfAborted();
   if (typeof impact === 'string') return impact;
   const others = verdict?.results.filter(({ id }) => id !== impact.check.id) ?? [];
   const check = { ...impact.check, ...(verdict && { impactOf: options.name }) };
   const result = { ...(verdict ?? impact.result), results: [...others, check] };
-  return { ...impact, run: await recordVirtual({ ...impact, result }, target) };
+  const ofOthers = recorded.filter((event) => others.some(({ id }) => id === event.check));
+  const failures = new Map([[check.id, impact.failed]]);
+  const run = await recordVirtual({ ...impact, result, failures }, target, ofOthers);
+  if (run) await noteJudgedCode(workspace, run, versions);
+  return { ...impact, run };
 }

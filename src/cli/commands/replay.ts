@@ -2,7 +2,14 @@ import { requireWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
 import type { ClusterEvent } from '../../observe/model/events.ts';
 import { placeOfRun } from '../../observe/model/replay.ts';
-import { checkResults, chosenCheck, listRuns, newestFailed, readRun } from '../../observe/recording/runs.ts';
+import {
+  checkResults,
+  chosenCheck,
+  eventsOfCheck,
+  listRuns,
+  newestFailed,
+  readRun,
+} from '../../observe/recording/runs.ts';
 import { causeOf, type Outcome, statusOf } from '../../verify/outcome.ts';
 import { evidenceOf, outcomeWords, STATUSES } from '../../verify/report/wording.ts';
 import type { CheckResult } from '../../verify/result.ts';
@@ -31,7 +38,7 @@ export async function run(options: OptionsOf<'replay'>, context: Context): Promi
   if (options.json) {
     context.print(JSON.stringify({ run: id, check }));
   } else if (context.isTTY && outcome.kind === 'broken' && outcome.timeline.rows.length > 0) {
-    await new ReplayScreen(id, { ...check, outcome }, events, context).run();
+    await new ReplayScreen(id, { ...check, outcome }, eventsOfCheck(events, check.id), context).run();
   } else {
     context.print(...replayLines(`run ${id} · ${placeOfRun(events)}`, check, context));
   }

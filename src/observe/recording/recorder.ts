@@ -6,7 +6,7 @@ import { isProblem } from '../../verify/outcome.ts';
 import type { VerifyResult } from '../../verify/result.ts';
 import type { VerifyEvent } from '../../verify/run.ts';
 import { clusterOf, type Observed, StackObserver } from '../live/stack-observer.ts';
-import type { ClusterEvent, RunEvent } from '../model/events.ts';
+import type { ClusterEvent, RecordedEvent, RunEvent } from '../model/events.ts';
 import { runFile, runIds, runsFolder } from './run-file.ts';
 
 /** Older runs are deleted. */
@@ -138,7 +138,7 @@ function withLatestOfMessages(events: readonly ClusterEvent[]): ClusterEvent[] {
  */
 export async function keepRun(
   workspace: string,
-  cluster: readonly ClusterEvent[],
+  cluster: readonly RecordedEvent[],
   result: VerifyResult,
 ): Promise<string> {
   const { id, file } = await create(workspace);
@@ -176,7 +176,7 @@ export async function addToLastRun(workspace: string, event: RunEvent['event']):
 export async function addToRun(
   workspace: string,
   id: string,
-  events: readonly ClusterEvent[],
+  events: readonly RecordedEvent[],
 ): Promise<void> {
   await appendFile(runFile(workspace, id), events.map((event) => `${withChecksum(event)}\n`).join(''));
 }

@@ -1,7 +1,7 @@
 import { readDateStamp } from '../../machine/files/date-stamp.ts';
 import { type CheckStatus, isProblem } from '../../verify/outcome.ts';
 import { type CheckResult, statusOfRun } from '../../verify/result.ts';
-import type { ClusterEvent } from '../model/events.ts';
+import type { ClusterEvent, RecordedEvent } from '../model/events.ts';
 import { stepsOf } from '../model/replay.ts';
 import { readRunFile, runIds } from './run-file.ts';
 
@@ -73,12 +73,21 @@ export function checkResults(events: readonly ClusterEvent[]): CheckResult[] {
   );
 }
 
-/** The check with this id. Without an id, the first one that didn't pass, if possible one with steps to replay. */
+/**
+ * The check with this id. Without an id, the one that shows a wrong function's impact, or else the first that didn't
+ * pass, if possible one with steps to replay.
+ */
 export function chosenCheck(events: readonly ClusterEvent[], id?: string): CheckResult | undefined {
   const results = checkResults(events);
   if (id !== undefined) return results.find((result) => result.id === id);
   const open = results.filter(isOpen);
-  return open.find((result) => stepsOf(result).length > 0) ?? open[0];
+  const added = open.find(({ impactOf }) => impactOf);
+  return added ?? open.find((result) => stepsOf(result).length > 0) ?? open[0];
+}
+
+/** A run's events, without what happened in the worlds of its other checks. */
+export function eventsOfCheck(events: readonly RecordedEvent[], id: string): ClusterEvent[] {
+  return events.filter(({ check = id }) => check === id);
 }
 
 /** Code that isn't written yet has nothing to replay. */

@@ -46,18 +46,22 @@ function responseTo(path: string, journal: readonly Fields[]): unknown {
 }
 
 /**
- * The same part of all logs; none if all are empty. That's their end, unless a rule is broken before it, or a log is
- * much longer than the leader's.
+ * The same part of all logs; none if all are empty. That's their end, unless a rule is broken before it, a check has
+ * found a difference there, or a log is much longer than the leader's.
  * An entry is filled if its node knows that it's committed, and it stands out if the latest leader doesn't have it.
  * A dead node can't say what's committed, so its entries aren't marked.
  */
-export function raftLogs({ nodes }: RaftView, count: number, violations: readonly Violation[]): Logs {
+export function raftLogs(
+  { nodes, differsAt = Infinity }: RaftView,
+  count: number,
+  violations: readonly Violation[],
+): Logs {
   const last = Math.max(0, ...nodes.map(lengthOf));
   const [leader] = nodes
     .filter(({ state }) => state === 'leader')
     .sort((one, other) => Number(other.currentTerm) - Number(one.currentTerm));
   const violated = violations.flatMap(({ places }) => places.flatMap(({ at }) => (at ? Number(at) : [])));
-  const inView = Math.min(...violated, leader?.entries ? lengthOf(leader) : last);
+  const inView = Math.min(...violated, differsAt, leader?.entries ? lengthOf(leader) : last);
   const start = Math.max(1, Math.min(last - count + 1, inView - Math.floor((count - 1) / 2)));
   const indexes = Array.from({ length: Math.min(count, last - start + 1) }, (_, at) => start + at);
   const owners = last === 0 ? [] : nodes;

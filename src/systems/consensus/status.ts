@@ -14,6 +14,8 @@ import {
 export interface RaftView {
   kind: 'raft';
   nodes: RaftNode[];
+  /** During a check, the first place at which two logs have different entries. */
+  differsAt?: number;
 }
 
 export interface RaftNode {
@@ -23,7 +25,7 @@ export interface RaftNode {
   votedFor?: string | null;
   commitIndex?: Reported;
   lastLogIndex?: Reported;
-  /** The last twenty or so, oldest first. */
+  /** The last twenty or so, oldest first, or all from `differsAt` on. */
   entries?: RaftEntry[];
 }
 
@@ -37,6 +39,9 @@ export interface RaftEntry {
 }
 
 const MAX_ENTRIES = 20;
+
+/** A check compares whole logs, so its replay needs more than their ends. */
+const MAX_ENTRIES_IN_CHECK = 500;
 
 export function isCommitted({ position }: RaftEntry, { commitIndex }: RaftNode): boolean {
   return typeof commitIndex === 'number' && position <= commitIndex;
@@ -53,17 +58,35 @@ export function isSameEntry(one: RaftEntry, other: RaftEntry): boolean {
 export class RaftProbe implements Probe<RaftView> {
   readonly askGivenCodeOnly = true;
 
-  async poll({ nodes, asker }: PolledCluster): Promise<RaftView> {
-    const rows = nodes.map(({ name, responds }) => (responds ? askNode(name, asker) : { name }));
-    return { kind: 'raft', nodes: await Promise.all(rows) };
+  async poll({ nodes, asker, journal }: PolledCluster): Promise<RaftView> {
+    const count = journal ? MAX_ENTRIES_IN_CHECK : MAX_ENTRIES;
+    const rows = nodes.map(({ name, responds }) => (responds ? askNode(name, asker, count) : { name }));
+    const view: RaftView = { kind: 'raft', nodes: await Promise.all(rows) };
+    return journal ? fromFirstDifference(view) : view;
   }
 }
 
-async function askNode(name: string, asker: Asker): Promise<RaftNode> {
+/** Keeps the end of each log, and whatever follows the first difference or comes right before it. */
+function fromFirstDifference({ kind, nodes }: RaftView): RaftView {
+  const all = nodes.flatMap(({ entries = [] }) => entries);
+  const disputed = [...Map.groupBy(all, ({ position }) => position)].filter(([, rivals]) =>
+    rivals.some((entry) => !isSameEntry(entry, rivals[0]!)),
+  );
+  const differsAt = Math.min(...disputed.map(([position]) => position));
+  const kept = (entries: RaftEntry[]) =>
+    entries.filter(({ position }) => position > Math.min(differsAt, entries.at(-1)!.position) - MAX_ENTRIES);
+  return {
+    kind,
+    nodes: nodes.map((node) => (node.entries ? { ...node, entries: kept(node.entries) } : node)),
+    ...(disputed.length > 0 && { differsAt }),
+  };
+}
+
+async function askNode(name: string, asker: Asker, count: number): Promise<RaftNode> {
   const status = await asker.ask<Record<string, unknown>>(name, '/status');
   if (!status) return { name };
   const { state, votedFor, currentTerm, commitIndex, lastLogIndex } = status;
-  const entries = await askLog(name, lastLogIndex, asker);
+  const entries = await askLog(name, lastLogIndex, asker, count);
   return {
     name,
     ...(typeof state === 'string' && { state }),
@@ -75,13 +98,18 @@ async function askNode(name: string, asker: Asker): Promise<RaftNode> {
   };
 }
 
-async function askLog(name: string, lastIndex: unknown, asker: Asker): Promise<RaftEntry[] | undefined> {
+async function askLog(
+  name: string,
+  lastIndex: unknown,
+  asker: Asker,
+  count: number,
+): Promise<RaftEntry[] | undefined> {
   // Before session 9, a node doesn't have to show its log.
   if (!lastIndex) return [];
-  const from = Math.max(1, (Math.floor(Number(lastIndex)) || 0) - MAX_ENTRIES + 1);
-  const log = await asker.ask<Fields[]>(name, `/log?from=${from}&limit=${MAX_ENTRIES}`, 'log');
+  const from = Math.max(1, (Math.floor(Number(lastIndex)) || 0) - count + 1);
+  const log = await asker.ask<Fields[]>(name, `/log?from=${from}&limit=${count}`, 'log');
   if (!Array.isArray(log)) return undefined;
-  return log.slice(0, MAX_ENTRIES).map((entry, at) => {
+  return log.slice(0, count).map((entry, at) => {
     const { index, term, command } = Object(entry) as Fields;
     return {
       position: from + at,
