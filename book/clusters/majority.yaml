@@ -2,7 +2,7 @@ session: 8
 nodes: 5
 seed: 9
 begin: 1500
-end: 4000
+end: 5500
 actions:
   - 2000 partition node1,node2 node3,node4,node5
 picture: 3500

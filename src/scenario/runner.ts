@@ -102,9 +102,11 @@ export class Runner {
     return { calls: this.#calls, people };
   }
 
-  /** Whether a reply of this node's to the client is still waiting to be lost. */
-  willLoseReplyOf(node: string): boolean {
-    return this.#repliesToLose.has(node);
+  /** The replies to the client that are still waiting to be lost. */
+  get repliesToLose(): Interceptor[] {
+    return [...this.#repliesToLose].map(([from, path]) =>
+      interceptorFor({ kind: 'lose-reply', from, to: CLIENT, path }),
+    );
   }
 
   #endFaults(hasEnded: (fault: Fault) => boolean): void {

@@ -10,6 +10,13 @@ export const ROLES = ['leader', 'follower'] as const;
 const MAX_STEPS = 50;
 export const MAX_WAIT_MS = 45_000;
 
+/** The pause after each step, in ms. It's enough for messages to arrive, and too short for the usual timeouts. */
+export const SETTLE_MS = 120;
+
+/** How long to wait for an event, and how often to look for it, ms. */
+export const WAIT_WITHIN_MS = 10_000;
+export const LOOK_EVERY_MS = 50;
+
 /** What can happen to a person's computer. */
 const FAULTS_OF_PEOPLE = ['kill', 'pause', 'isolate', 'cut'];
 

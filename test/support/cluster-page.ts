@@ -27,8 +27,8 @@ export async function openCluster(
 }
 
 export const figure = (page: Page) => page.locator('figure.cluster').first();
-export const press = (page: Page, name: string) =>
-  figure(page).getByRole('button', { name, exact: true }).click();
+export const press = (page: Page, name: string, options: { force?: boolean } = {}) =>
+  figure(page).getByRole('button', { name, exact: true }).click(options);
 /** Stops the run, which takes until the end of the current frame. */
 export async function pause(page: Page): Promise<void> {
   await press(page, 'Pause');

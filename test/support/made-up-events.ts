@@ -159,7 +159,7 @@ export function madeUpEvents(kind: SystemKind, now: number): ClusterEvent[] {
         text: `12:00:0${at % 10}.250 send AppendEntries ${names[0]} -> ${names[1]} term 4, ${at} entries`,
       }),
     ),
-    ...madeUpVerify(now),
+    ...madeUpVerify(now, session),
   ];
 }
 
@@ -199,7 +199,7 @@ const CHECKS = [
   ['majority-or-nobody', 'Without a majority, no node leads'],
 ] as const;
 
-function madeUpVerify(now: number): ClusterEvent[] {
+function madeUpVerify(now: number, session: number): ClusterEvent[] {
   const checks = CHECKS.map(([id, property]) => ({ id, property }));
   const result = (at: number) => ({
     ...checks[at],
@@ -227,7 +227,7 @@ function madeUpVerify(now: number): ClusterEvent[] {
   };
   const verify = (at: number, told: Fields) => event('verify', at, { run: 'made-up', event: told });
   return [
-    verify(now - 8_000, { type: 'started', session: 8, runtime: 'process', seed: 1, checks }),
+    verify(now - 8_000, { type: 'started', session, runtime: 'process', seed: 1, checks }),
     verify(now - 7_900, { type: 'check-started', ...checks[0] }),
     verify(now - 7_000, { type: 'check-finished', result: { ...result(0), outcome: PASSED } }),
     verify(now - 7_000, { type: 'check-started', ...checks[1] }),

@@ -21,12 +21,23 @@ export interface RunState {
   /** Once it's over, how many checks passed: `all 22 checks passed`. */
   passed?: string;
   typeErrors?: TypeErrors | undefined;
+  isOfOtherCode?: boolean;
 }
 
 /** A course folder's cluster, and the last run of its checks. Figures have no checks, so pages don't load this. */
 export class WorkspaceModel extends ClusterModel {
-  /** The last run of `dsc verify`. */
-  run: RunState | undefined;
+  #run: RunState | undefined;
+
+  /** The last run of `dsc verify`, unless it's about another session or other code. */
+  get run(): RunState | undefined {
+    const isOfOtherSession = this.cluster && this.cluster.session !== this.#run?.session;
+    return isOfOtherSession || this.#run?.isOfOtherCode ? undefined : this.#run;
+  }
+
+  /** There's news only of a run that's shown. */
+  #announce(text: string, at: number, subject?: string): void {
+    if (this.run) this.onNews(text, at, subject);
+  }
 
   override handle(event: ClusterEvent): void {
     if (event.type === 'verify') this.#takeRun(event);
@@ -35,12 +46,13 @@ export class WorkspaceModel extends ClusterModel {
 
   #takeRun({ at, run: id, event }: RunEvent): void {
     if (event.type === 'pending' || event.type === 'started') {
-      if (this.run?.verdict !== 'running') this.onNews('dsc verify has started', at, 'verify');
+      const isNew = this.#run?.verdict !== 'running';
       const named = event.type === 'started' ? event.checks : [];
       const checks = named.map((check) => ({ ...check, verdict: 'not-reached' as const }));
-      this.run = { id, session: event.session, verdict: 'running', checks };
+      this.#run = { id, session: event.session, verdict: 'running', checks };
+      if (isNew) this.#announce('dsc verify has started', at, 'verify');
     }
-    const { run } = this;
+    const run = this.#run;
     if (run?.id !== id) return;
     const decide = (state: Pick<CheckState, 'id' | 'verdict' | 'result'>) => {
       const check = run.checks.find((candidate) => candidate.id === state.id);
@@ -50,7 +62,8 @@ export class WorkspaceModel extends ClusterModel {
     if (event.type === 'check-finished') {
       const { result } = event;
       decide({ id: result.id, verdict: statusOf(result.outcome), result });
-      if (isFailure(result.outcome)) this.onNews(`Check failed: ${result.property.replaceAll('`', '')}`, at);
+      if (isFailure(result.outcome))
+        this.#announce(`Check failed: ${result.property.replaceAll('`', '')}`, at);
     }
     if (event.type === 'finished') {
       const { verdict, results } = event.result;
@@ -63,16 +76,17 @@ export class WorkspaceModel extends ClusterModel {
         verdict: statusOf(result.outcome),
         result,
       }));
-      this.onNews(
+      this.#announce(
         `dsc verify: ${verdict === 'pass' ? run.passed : STATUSES[run.verdict].words}`,
         at,
         'verify',
       );
     }
+    if (event.type === 'code-compared') run.isOfOtherCode = !event.isSame;
     if (event.type === 'type-errors') run.typeErrors = event.errors;
     if (event.type === 'ended' && run.verdict === 'running') {
       run.verdict = 'interrupted';
-      this.onNews('dsc verify was interrupted', at, 'verify');
+      this.#announce('dsc verify was interrupted', at, 'verify');
     }
   }
 }
@@ -91,7 +105,8 @@ export function progressWords({ verdict, checks }: RunState, state: string): str
   const passed = checks.filter((check) => check.verdict === 'pass').length;
   if (verdict === 'running' || verdict === 'interrupted')
     return `${passed} of ${checks.length} passed on live nodes · ${state}`;
-  const notRun = checks.filter((check) => check.verdict === 'not-reached').length;
+  // A check in which dsc tried a wrong function afterward wasn't part of the run.
+  const notRun = checks.filter((check) => check.verdict === 'not-reached' || check.result?.impactOf).length;
   if (notRun === 0) return `${passed} of ${checks.length} passed · ${state}`;
   return [...(passed > 0 ? [`${passed} passed`] : []), state, `${notRun} not run this time`].join(' · ');
 }

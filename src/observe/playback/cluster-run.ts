@@ -69,7 +69,10 @@ export class ClusterRun {
   /** Goes to any moment, virtual ms. */
   async goTo(wanted: number): Promise<void> {
     const moment = Math.max(this.earliest, wanted);
-    const pass = this.#pass?.now <= moment ? this.#pass : await this.#begin();
+    await this.#reach(moment, this.#pass?.now <= moment ? this.#pass : await this.#begin());
+  }
+
+  async #reach(moment: number, pass: Playthrough): Promise<void> {
     await pass.advance(moment, this.actions);
     await pass.poll();
     this.#pass = pass;
@@ -92,10 +95,17 @@ export class ClusterRun {
     return this.#pass.poll();
   }
 
-  /** Goes back to the last moment that was worth a stop. */
+  /** Forgets what the reader has done. @param moment virtual ms */
+  async startOver(actions: readonly Action[], moment: number): Promise<void> {
+    this.actions.splice(0, Number.POSITIVE_INFINITY, ...actions);
+    this.furthest = 0;
+    await this.#reach(moment, await this.#begin());
+  }
+
+  /** Goes back to the last moment that was worth a stop. The clock shows whole ms, so that's at least one earlier. */
   async stepBack(): Promise<void> {
     const { now } = this;
-    await this.goTo(this.#pass.stops.findLast((stop) => stop < now) ?? 0);
+    await this.goTo(this.#pass.stops.findLast((stop) => stop <= now - 1) ?? 0);
   }
 
   /**

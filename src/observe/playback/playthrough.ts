@@ -82,6 +82,8 @@ export class Playthrough {
   /** Asks the nodes what they know, which takes a moment, but no virtual time. */
   async poll(): Promise<void> {
     for (const event of await this.#observer.poll(this.model.nodes)) this.model.handle(event);
+    // A reply that has got lost is no longer a fault.
+    await this.#takeFaults();
     if (!this.#safety) return;
     const at = EPOCH + this.now;
     this.#safety.add(this.model, at, this.#cluster.wipedAt);
@@ -109,7 +111,11 @@ export class Playthrough {
   async #do(action: Action): Promise<void> {
     await this.#cluster.do(action);
     this.#takeNews();
-    const faults = (await this.#cluster.faults).map((fault) => faultView(fault, this.#services));
+    await this.#takeFaults();
+  }
+
+  async #takeFaults(): Promise<void> {
+    const faults = (await this.#cluster.faults()).map((fault) => faultView(fault, this.#services));
     this.model.handle({ type: 'faults', at: EPOCH + this.now, faults });
   }
 

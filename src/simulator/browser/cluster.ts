@@ -6,11 +6,13 @@ import { type Driver, Runner } from '../../scenario/runner.ts';
 import { type Action, badStep, CLIENT, parseStep } from '../../scenario/step.ts';
 import { definitionOf } from '../../stack/faults/fault.ts';
 import { Faults, type LinkFaults } from '../../stack/faults/faults.ts';
-import { type InjectedFault, PassingLedger } from '../../stack/faults/ledger.ts';
+import { type FaultInForce, lostReplies } from '../../stack/faults/in-force.ts';
+import { PassingLedger } from '../../stack/faults/ledger.ts';
 import { findLinks, instrumented } from '../../stack/links.ts';
 import type { ProxyMessage } from '../../stack/proxy/protocol.ts';
 import type { Placement } from '../../stack/runtime.ts';
 import { SimulatedRuntime, type SimulatedService, type StateChange } from '../runtime.ts';
+import { EPOCH } from '../world/clock.ts';
 import { ClientRequest } from '../world/http-client.ts';
 import type { WholeResponse } from '../world/network.ts';
 import type { CompiledProgram } from '../world/program-process.ts';
@@ -116,9 +118,19 @@ export class PageCluster {
     return this.#runtime.outputs;
   }
 
-  /** The active faults, oldest first. */
-  get faults(): Promise<InjectedFault[]> {
-    return this.#faults.ledger();
+  /** The active faults, and then the replies that are going to get lost. */
+  async faults(): Promise<FaultInForce[]> {
+    const ofClient = this.#runner.repliesToLose.map((interceptor, index) => ({
+      id: -1 - index,
+      interceptor,
+    }));
+    const armed = [...this.#runtime.network!.faults.armedInterceptors, ...ofClient].map(
+      ({ id, interceptor }) => ({
+        id,
+        interceptor: { ...interceptor, injectedAt: EPOCH + this.now },
+      }),
+    );
+    return [...(await this.#faults.ledger()), ...lostReplies(armed)];
   }
 
   /** See `Host.turn`. */

@@ -2,20 +2,13 @@
 import type { Bulk, ClientCall, ClientHistory, ImpactDetector } from '../../course/incidents/incident.ts';
 import { UserError } from '../../machine/user-error.ts';
 import { Runner } from '../../scenario/runner.ts';
-import { type Line, withNames } from '../../scenario/scenario.ts';
+import { type Line, LOOK_EVERY_MS, SETTLE_MS, WAIT_WITHIN_MS, withNames } from '../../scenario/scenario.ts';
 import { badStep, CLIENT, parseStep, type Step, type Wait } from '../../scenario/step.ts';
 import type { NoteEvent } from '../../systems/events.ts';
 import type { CheckContext } from '../check.ts';
 import { lookAt } from '../report/steps.ts';
 import type { ContextDriver } from './context-driver.ts';
 import type { PlayedStep } from './scenario-plan.ts';
-
-/** The pause after each step, in ms. It's enough for messages to arrive, and too short for the usual timeouts. */
-const SETTLE_MS = 120;
-
-/** How long to wait for an event, and how often to look for it, ms. */
-const WAIT_WITHIN_MS = 10_000;
-const LOOK_EVERY_MS = 50;
 
 /** How many of the first messages on a person's screen are described, and how many of the last. */
 const MESSAGES_AT_EACH_END = 4;
@@ -116,7 +109,9 @@ export class Play {
   #expectLoss({ from, to }: Step & { kind: 'lose-reply' }, played: PlayedStep): void {
     const interceptor = this.#driver.lastInterceptor;
     const isLost = async () =>
-      to === CLIENT ? !this.#runner.willLoseReplyOf(from) : (await interceptor!.caught()).length > 0;
+      to === CLIENT
+        ? this.#runner.repliesToLose.every((reply) => reply.to !== from)
+        : (await interceptor!.caught()).length > 0;
     this.#losses.push({ played, isLost });
   }
 

@@ -20,7 +20,7 @@ export function CheckList({ run }: { run: RunState | undefined }) {
   return (
     <div>
       <p class="ui-faint">
-        {run ? summaryOf(run) : "There's no recent run of npx dsc verify for this session."}
+        {run ? summaryOf(run) : "There's no recent run of npx dsc verify for this session and this code."}
       </p>
       <ul>
         {run?.checks.map((check) => (

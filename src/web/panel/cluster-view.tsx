@@ -3,7 +3,7 @@ import { showsInState } from '../../observe/model/cluster-model.ts';
 import type { Cluster } from '../../observe/model/events.ts';
 import { unwrittenWords } from '../../observe/model/unwritten.ts';
 import { violationsIn } from '../../observe/model/violations.ts';
-import { checksTitle, type RunState } from '../../observe/model/workspace-model.ts';
+import { checksTitle } from '../../observe/model/workspace-model.ts';
 import { CLIENT } from '../../systems/events.ts';
 import { systemNamed } from '../../systems/systems.ts';
 import { slowLegsAt } from '../drawing/legs.ts';
@@ -14,6 +14,7 @@ import { ClusterFaults } from '../widgets/cluster-faults.tsx';
 import { Html } from '../widgets/html.tsx';
 import { MessageDiagram } from '../widgets/message-diagram.tsx';
 import { NodeCards } from '../widgets/node-cards.tsx';
+import { Problem } from '../widgets/problem.tsx';
 import { SystemSection } from '../widgets/system-section.tsx';
 import { CheckList } from './check-list.tsx';
 import { HashRing } from './hash-ring.tsx';
@@ -38,20 +39,19 @@ const DIAGRAM = {
 const calm = window.matchMedia('(prefers-reduced-motion: reduce)');
 
 /** The body of the panel: the faults, the nodes, their messages, the checks, and the log. */
-export function ClusterView({ live, run }: { live: LiveCluster; run: RunState | undefined }) {
-  const { model, act, now, isCutOff } = live;
-  const { cluster, view } = model;
+export function ClusterView({ live }: { live: LiveCluster }) {
+  const { model, act, now, failure, pending } = live;
+  const { cluster, view, run } = model;
   const violations = violationsIn(model);
   const [pausedAt, setPausedAt] = useState<number>();
-  const drawnAt = pausedAt ?? (calm.matches ? now - (now % CALM_FRAME_MS) : now) - BEHIND_MS;
-  // Both drawings stand still while their time does.
-  const { ring, diagram } = useMemo(() => {
+  const drawnAt = (calm.matches ? now - (now % CALM_FRAME_MS) : now) - BEHIND_MS;
+  // Each drawing stands still while its time does.
+  const ring = useMemo(() => {
     const legs = calm.matches ? [] : slowLegsAt(model.messages, drawnAt);
-    return {
-      ring: model.nodes.length > 0 ? ringSvg(model, { now: drawnAt, legs, violations, ...RING }) : '',
-      diagram: <MessageDiagram model={model} now={drawnAt} {...DIAGRAM} />,
-    };
+    return model.nodes.length > 0 ? ringSvg(model, { now: drawnAt, legs, violations, ...RING }) : '';
   }, [drawnAt]);
+  const diagramAt = pausedAt ?? drawnAt;
+  const diagram = useMemo(() => <MessageDiagram model={model} now={diagramAt} {...DIAGRAM} />, [diagramAt]);
   const lists = useMemo(
     () => ({
       system: view && [<SystemSection view={view} violations={violations} />, <HashRing view={view} />],
@@ -61,11 +61,13 @@ export function ClusterView({ live, run }: { live: LiveCluster; run: RunState | 
     [Math.floor(now / LISTS_MS)],
   );
   const isPaused = pausedAt !== undefined;
-  const isVerifying = model.run?.verdict === 'running';
+  const isVerifying = run?.verdict === 'running' || pending.has('verify');
+  const problem = failure && <Problem message={failure.error.message} code={failure.error.code} />;
+  const isOfNode = model.nodes.some(({ name }) => name === failure?.args.join());
   const inForce = model.faults.filter((fault) => !showsInState(fault));
   return (
-    <div hidden={!cluster || isCutOff}>
-      <ClusterFaults model={model} act={act}>
+    <div hidden={!cluster}>
+      <ClusterFaults model={model} act={act} problem={!isOfNode && problem}>
         <Button class="ui-main" aria-disabled={isVerifying} onClick={() => isVerifying || act('verify')}>
           {isVerifying ? 'Verifying ...' : 'Verify'}
         </Button>
@@ -73,6 +75,7 @@ export function ClusterView({ live, run }: { live: LiveCluster; run: RunState | 
       <h3 class="ui-hidden">Nodes</h3>
       <Html class="cluster-drawing" html={ring} />
       <NodeCards model={model} act={act} />
+      {isOfNode && problem}
       <ul class="ui-in-force" aria-label="Faults in force">
         {inForce.map(({ id, what }) => (
           <li key={id}>⚡ {what}</li>
@@ -90,6 +93,7 @@ export function ClusterView({ live, run }: { live: LiveCluster; run: RunState | 
           <Button aria-pressed={isPaused} onClick={() => setPausedAt(isPaused ? undefined : drawnAt)}>
             Pause the diagram
           </Button>
+          {isPaused && <b>It's paused, but the nodes go on.</b>}
         </div>
         {lists.messages}
       </section>

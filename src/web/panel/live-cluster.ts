@@ -1,6 +1,7 @@
 import { WorkspaceModel } from '../../observe/model/workspace-model.ts';
 import { Announcer } from '../widgets/announcer.ts';
 import type { OnFault } from '../widgets/cluster-faults.tsx';
+import type { PanelAction } from './backend.ts';
 import { act, type Batch, MOVED, Refused, watch } from './connection.ts';
 
 /** When a page opens, events from this period before it still count as news, ms. */
@@ -14,20 +15,25 @@ const CONNECTION = {
   refused: new Refused(MOVED),
 };
 
-/** What the panel knows about the learner's cluster, and what it can do to it. */
+/** An action that the server has refused. */
+interface Failure extends PanelAction {
+  error: Refused;
+  /** See `situationOf`. */
+  situation: string;
+}
+
+/** What the panel knows about the learner's cluster, and what it can do to it. Each connection starts from nothing. */
 export class LiveCluster {
   readonly announcer = new Announcer();
-  readonly model = new WorkspaceModel((text, at, subject) => {
-    if (this.#healing.delete(subject)) return;
-    const isAsked = this.model.faults.some(({ id, kind }) => id === subject && kind === this.#asked);
-    if (isAsked) this.#asked = undefined;
-    // When a page opens, earlier events aren't news anymore.
-    else if (at >= this.#newsSince) this.announcer.say(text, subject);
-  });
-  /** What went wrong with the reader's last action, or with the connection. */
-  problem: Refused | undefined;
-  /** Whether the connection to the server is lost, so that the model is out of date. */
-  isCutOff = false;
+  model = this.#newModel();
+  /** What's wrong with the connection. While anything is, the model is out of date. */
+  outage: Refused | undefined;
+  /** The reader's last action, if it has failed, and nothing has changed since. */
+  failure: Failure | undefined;
+  /** The actions that the server hasn't responded to yet, in words: `kill node1`. */
+  readonly pending = new Set<string>();
+  /** Changes with the connection and the cluster. Whatever a component remembers is about one of those. */
+  key = 0;
   /** How late the last events arrived, ms. */
   lagMs = 0;
   /** The kind of fault that the reader has just asked for. The server's response announces it. */
@@ -46,41 +52,82 @@ export class LiveCluster {
 
   /** Keeps the model up to date. @returns a function that disconnects */
   connect(): () => void {
-    this.#newsSince = Number.POSITIVE_INFINITY;
     return watch(
       (batch) => this.#handle(batch),
       (state) => {
-        this.problem = CONNECTION[state];
-        this.isCutOff = state !== 'open';
-        if (this.isCutOff) this.announcer.clear();
+        this.outage = CONNECTION[state];
+        this.model = this.#newModel();
+        this.#newsSince = Number.POSITIVE_INFINITY;
+        this.#changeKey();
       },
     );
   }
 
   readonly act: OnFault = async (what, args = []) => {
-    this.problem = undefined;
+    const words = [what, ...args].join(' ');
+    if (this.pending.has(words)) return;
+    const { key } = this;
+    const action = { do: what, args };
+    this.pending.add(words);
+    this.failure = undefined;
     this.#asked = what;
     if (what === 'heal') this.#healing = new Set(this.model.faults.map(({ id }) => id));
     try {
-      const did = await act({ do: what, args });
-      if (did) this.announcer.say(did, 'action');
-    } catch (error) {
+      const did = await act(action);
+      if (did && key === this.key) this.announcer.say(did, 'action');
+    } catch (thrown) {
       this.#asked = undefined;
       this.#healing.clear();
-      this.problem = error instanceof Refused ? error : new Refused((error as Error).message);
+      const error = thrown instanceof Refused ? thrown : new Refused((thrown as Error).message);
+      if (key === this.key) this.failure = { ...action, error, situation: situationOf(this.model) };
     }
+    this.pending.delete(words);
   };
+
+  #changeKey(): void {
+    this.key += 1;
+    this.failure = undefined;
+    this.announcer.clear();
+  }
+
+  #newModel(): WorkspaceModel {
+    return new WorkspaceModel((text, at, subject) => {
+      if (this.#healing.delete(subject)) return;
+      const isAsked = this.model.faults.some(({ id, kind }) => id === subject && kind === this.#asked);
+      if (isAsked) this.#asked = undefined;
+      // When a page opens, earlier events aren't news anymore.
+      else if (at >= this.#newsSince) this.announcer.say(text, subject);
+    });
+  }
 
   #handle({ events, dropped, sentAt }: Batch): void {
     if (this.#newsSince === Number.POSITIVE_INFINITY) {
       this.#newsSince = sentAt - NEWS_MS;
       this.#skewMs = Date.now() - sentAt;
     }
-    this.model.leftOut += dropped;
+    const { model } = this;
+    model.leftOut += dropped;
     for (const event of events) {
-      if (event.type === 'cluster' && !event.cluster) this.announcer.clear();
-      this.model.handle(event);
+      if (event.type === 'cluster' && JSON.stringify(event.cluster) !== JSON.stringify(model.cluster))
+        this.#changeKey();
+      const { run } = model;
+      model.handle(event);
+      // Its verdict might be the latest news.
+      if (run && !model.run && event.type === 'verify') this.announcer.clear();
     }
+    if (this.failure?.situation !== situationOf(model)) this.failure = undefined;
     this.lagMs = this.now - sentAt;
   }
+}
+
+/** All that a refusal can be about, as a text to compare. What the checks do to the nodes doesn't count. */
+function situationOf({ code, nodes, faults, marks, run }: WorkspaceModel): string {
+  if (code.kind === 'checks') return code.kind;
+  return JSON.stringify([
+    nodes.map(({ responds }) => responds),
+    // A node that fails to restart is still dead, but no longer killed.
+    faults.flatMap(({ id, kind }) => (kind === 'kill' ? [] : id)),
+    marks.findLast(({ kind }) => kind === 'note')?.at,
+    run?.verdict === 'running',
+  ]);
 }

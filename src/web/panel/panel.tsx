@@ -3,6 +3,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { withNpx } from '../../observe/model/with-npx.ts';
 import { Button } from '../widgets/button.tsx';
 import { useChanges } from '../widgets/hooks.ts';
+import { Problem } from '../widgets/problem.tsx';
 import { ClusterView } from './cluster-view.tsx';
 import { LastVerdict } from './last-verdict.tsx';
 import type { LiveCluster } from './live-cluster.ts';
@@ -14,8 +15,8 @@ const FRAME_MS = 200;
 
 /** The panel next to the text, and the button in the book's `menu` that opens and closes it. */
 export function Panel({ live, menu }: { live: LiveCluster; menu: HTMLElement }) {
-  const { model, announcer, problem } = live;
-  const { cluster, code, track } = model;
+  const { model, announcer, outage } = live;
+  const { cluster, code, track, run } = model;
   /** What the reader has done on this page. */
   const [choice, setChoice] = useState<'opened' | 'closed'>();
   const [isWantedAtFirst] = useState(opensByItself);
@@ -63,8 +64,6 @@ export function Panel({ live, menu }: { live: LiveCluster; menu: HTMLElement }) 
   );
   const name = code.kind === 'yours' ? TITLE : code.title;
   const aboutCode = code.kind === 'yours' ? undefined : withNpx(`${code.what} ${code.next}`);
-  // The last run could be about another session.
-  const run = cluster && model.run?.session !== cluster.session ? undefined : model.run;
   return (
     <aside
       id="live-panel"
@@ -87,15 +86,8 @@ export function Panel({ live, menu }: { live: LiveCluster; menu: HTMLElement }) 
         <LastVerdict run={run} code={code} />
         <p class="ui-news" role="status" ref={announcer.region} />
       </header>
-      <ClusterView live={live} run={run} />
-      <footer>
-        <p class="ui-problem" role="alert">
-          {problem?.message}
-        </p>
-        <pre class="ui-problem ui-scroll" tabIndex={0}>
-          {problem?.code}
-        </pre>
-      </footer>
+      <Problem message={outage?.message} />
+      <ClusterView key={live.key} live={live} />
     </aside>
   );
 }
@@ -116,8 +108,8 @@ function useConnection(live: LiveCluster, isWanted: boolean): void {
   }, [live, isVisible, redraw]);
 }
 
-function summaryOf({ model: { cluster, nodes, stopped }, isCutOff, lagMs }: LiveCluster): string {
-  if (isCutOff) return "This page can't see your nodes right now.";
+function summaryOf({ model: { cluster, nodes, stopped }, outage, lagMs }: LiveCluster): string {
+  if (outage) return "This page can't see your nodes right now.";
   if (cluster === undefined) return 'Looking for your nodes ...';
   if (cluster === null) return withNpx(stopped ?? 'No nodes are running. In a terminal: dsc start');
   const running = nodes.filter(({ status }) => status === 'running').length;

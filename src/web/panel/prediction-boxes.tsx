@@ -3,8 +3,9 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { withNpx } from '../../observe/model/with-npx.ts';
 import type { MeasuredAnswer, PredictionQuestion } from '../../verify/predictions/prediction.ts';
 import { newRoot } from '../widgets/new-root.ts';
+import { Problem } from '../widgets/problem.tsx';
 import type { PredictedAction } from './backend.ts';
-import { predict } from './connection.ts';
+import { predict, type Refused } from './connection.ts';
 
 /** A word of a command, which can be in double quotes. */
 const WORD = /"([^"]*)"|\S+/g;
@@ -33,9 +34,10 @@ function predictedIn(command: string): PredictedAction | undefined {
   const [, dsc, chaos, fault, ...rest] = words;
   if (dsc !== 'dsc' || chaos !== 'chaos' || fault === undefined || rest.pop() !== '--predict')
     return undefined;
+  const chapter = location.pathname.replace(/^.*\/|\.html$/g, '');
   const option = rest.indexOf('--for');
   const [, lasts] = option < 0 ? [] : rest.splice(option, 2);
-  return { do: fault, args: rest, ...(lasts && { for: lasts }) };
+  return { chapter, do: fault, args: rest, ...(lasts && { for: lasts }) };
 }
 
 type Prediction = Awaited<ReturnType<typeof predict>>;
@@ -46,6 +48,7 @@ function PredictionForm({ action }: { action: PredictedAction }) {
   /** The reader's option for each question. */
   const [chosen, setChosen] = useState<Record<number, number>>({});
   const [status, setStatus] = useState('');
+  const [problem, setProblem] = useState<Refused>();
   const [isWaiting, setWaiting] = useState(false);
   const form = useRef<HTMLFormElement>(null);
   useLayoutEffect(() => form.current!.querySelector('input')?.focus(), [shown]);
@@ -54,12 +57,14 @@ function PredictionForm({ action }: { action: PredictedAction }) {
   const request = async (meanwhile: string, measure: boolean, take: (response: Prediction) => string) => {
     setWaiting(true);
     setStatus(meanwhile);
+    setProblem(undefined);
     try {
       const response = await predict({ ...action, measure });
       setStatus(take(response));
       show(response);
     } catch (error) {
-      setStatus((error as Error).message);
+      setStatus('');
+      setProblem(error as Refused);
     }
     setWaiting(false);
   };
@@ -105,6 +110,7 @@ function PredictionForm({ action }: { action: PredictedAction }) {
         </button>
       </form>
       <p role="status">{status}</p>
+      <Problem message={problem?.message} code={problem?.code} />
     </>
   );
 }

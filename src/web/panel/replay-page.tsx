@@ -2,6 +2,7 @@
 import { render } from 'preact';
 import { placeOfRun } from '../../observe/model/replay.ts';
 import { causeOf, statusOf } from '../../verify/outcome.ts';
+import { Problem } from '../widgets/problem.tsx';
 import type { RecordedCheck } from './backend.ts';
 import { Refused, recordedCheck } from './connection.ts';
 import { Rows, WithCode } from './outcome-parts.tsx';
@@ -37,7 +38,7 @@ function ReplayPage({ recorded, problem }: { recorded?: RecordedCheck; problem?:
         <a href={location.pathname + location.hash}>Back to the live cluster</a>
       </header>
       {recorded && <ReplayedCheck {...recorded} />}
-      {problem && <Problem text={problem} />}
+      <Problem message={problem} />
     </main>
   );
 }
@@ -46,7 +47,7 @@ function ReplayedCheck({ check, events }: RecordedCheck) {
   const { property, outcome } = check;
   const failure = causeOf(outcome);
   if (failure.kind !== 'broken' || failure.timeline.rows.length === 0)
-    return <Problem text={`${property}: ${statusOf(outcome)}. This result has no steps to replay.`} />;
+    return <Problem message={`${property}: ${statusOf(outcome)}. This result has no steps to replay.`} />;
   const report = (
     <div class="ui-replay-report">
       <h2>
@@ -62,12 +63,4 @@ function ReplayedCheck({ check, events }: RecordedCheck) {
     </details>
   );
   return <Replay timeline={failure.timeline} events={events} above={report} below={details} />;
-}
-
-function Problem({ text }: { text: string }) {
-  return (
-    <p class="ui-problem" role="alert">
-      {text}
-    </p>
-  );
 }

@@ -1,10 +1,11 @@
 import { useRef } from 'preact/hooks';
 import { silenceWords } from '../../observe/model/fate-words.ts';
+import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import { CLIENT } from '../../scenario/step.ts';
 import type { MessageEvent } from '../../systems/events.ts';
 import { Button } from '../widgets/button.tsx';
+import type { OnFault } from '../widgets/cluster-faults.tsx';
 import type { FigureSetup } from './figure-setup.ts';
-import type { Player } from './player.ts';
 
 /** How many of the latest requests are listed. */
 const MAX_SHOWN = 4;
@@ -12,22 +13,22 @@ const MAX_SHOWN = 4;
 /** What the reader's client can request, and what became of its requests. */
 export function ClientBox({
   setup: { requests, server, plan },
-  player,
+  run,
+  act,
 }: {
   setup: FigureSetup;
-  player: Player;
+  run: ClusterRun;
+  act: OnFault;
 }) {
   const node = useRef<HTMLSelectElement>(null);
   /** Each `#` in the request becomes its number. */
   const send = (request: readonly string[]) => {
-    const { actions, now } = player.run;
+    const { actions, now } = run;
     const sent = actions.filter(({ do: what, at }) => what === 'call' && at <= now).length;
     const args = request.map((part) => part.replaceAll('#', String(sent + 1)));
-    void player.act({ do: 'call', args: [server ?? node.current!.value, ...args] });
-    // Until time passes, there's nothing to see.
-    player.play();
+    act('call', [server ?? node.current!.value, ...args]);
   };
-  const calls = player.run.model.messages.filter(({ from }) => from === CLIENT).slice(-MAX_SHOWN);
+  const calls = run.model.messages.filter(({ from }) => from === CLIENT).slice(-MAX_SHOWN);
   return (
     <div class="cluster-client">
       <div class="ui-row">

@@ -1,19 +1,20 @@
-import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import { violationsIn } from '../../observe/model/violations.ts';
 import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
-import { CLIENT } from '../../scenario/step.ts';
+import { badStep, CLIENT } from '../../scenario/step.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
-import { latestLeader } from '../../systems/probe.ts';
 import { systemNamed } from '../../systems/systems.ts';
 import { describe } from '../drawing/ring.ts';
 import { sceneSvg } from '../drawing/scene.ts';
 import type { Announcer } from '../widgets/announcer.ts';
 import { BrokenRules } from '../widgets/broken-rules.tsx';
-import { Button } from '../widgets/button.tsx';
+import { Button, FaultButton } from '../widgets/button.tsx';
 import { ClusterFaults, type OnFault } from '../widgets/cluster-faults.tsx';
 import { useChanges, useWidth } from '../widgets/hooks.ts';
 import { Html } from '../widgets/html.tsx';
 import { MessageDiagram } from '../widgets/message-diagram.tsx';
+import { Problem } from '../widgets/problem.tsx';
 import { ClientBox } from './client-box.tsx';
 import { Controls, LinkButton } from './controls.tsx';
 import type { FigureSetup } from './figure-setup.ts';
@@ -22,9 +23,13 @@ import { NodeList } from './node-list.tsx';
 import { PeopleList } from './people-list.tsx';
 import { Player } from './player.ts';
 import { scenarioOf } from './reader-scenario.ts';
+import { saveSteps } from './saved-steps.ts';
 import { fragmentOf, lastMessage } from './shared-moment.ts';
 
 const DIAGRAM_LABEL = 'The latest messages between the nodes, as a diagram';
+
+/** Where the reader has done something. If it can't be done, that's where the figure says why. */
+type Place = 'controls' | 'scene' | 'faults' | 'box';
 
 interface Props {
   /** The element that it's in. */
@@ -45,28 +50,61 @@ export function ClusterFigure(props: Props) {
   const { model } = run;
   const now = EPOCH + run.now;
   const violations = violationsIn(model);
-  /** Why the reader's last action couldn't be done. */
-  const [refusal, refuse] = useState('');
-  const { player, polls } = usePlayer(props, refuse);
+  /** It's shown until the next action, or until the faults change. */
+  const [refusal, setRefusal] = useState<{ place: Place; why: string; faults: number }>();
+  const refuse = (place: Place, why: string) => setRefusal({ place, why, faults: run.model.faults.length });
+  const { player, polls } = usePlayer(props);
   // The style sheet folds most controls away at first.
   const [isUnfolded, setUnfolded] = useState(incident !== undefined);
   const [scene, width] = useWidth();
   const client = Object.keys(setup.requests).length > 0 ? CLIENT : undefined;
   const scenario = incident ? scenarioOf(setup, run) : '';
-  useCaption(figure, run.now >= (setup.end ?? Number.POSITIVE_INFINITY));
+  /** Once it's there, the button stays, so that it keeps the focus. */
+  const offersStart = useRef(false);
+  offersStart.current ||= player.ownActions.length > 0;
+  useCaption(figure, run.now >= player.end, player.end > (setup.end ?? Number.POSITIVE_INFINITY));
 
-  const act: OnFault = (what, args = []) => {
-    const leader = latestLeader(run.model.nodes)?.name;
-    if (what !== 'kill-leader') void player.act({ do: what, args });
-    else if (leader) void player.act({ do: 'kill', args: [leader] });
-    // Until time passes, there's nothing to see.
-    if (what === 'say') player.play();
+  const fragment = () =>
+    fragmentOf(figure.id, {
+      seed: plan.seed,
+      at: Math.ceil(run.now),
+      actions: player.ownActions,
+      after: lastMessage(run.model),
+    });
+  const isLinked = () => location.hash.startsWith(`#${figure.id}&`);
+  useLayoutEffect(() => {
+    // Looking at someone's link doesn't replace the reader's own steps.
+    if (incident && offersStart.current && !isLinked()) saveSteps(figure.id, fragment());
+  }, [polls]);
+  /** A link to an earlier moment mustn't come back with a reload. */
+  const dropLink = () => isLinked() && history.replaceState(null, '', `#${figure.id}`);
+  const change = async (place: Place, task: () => Promise<void>) => {
+    const why = await player.change(() => task().then(() => void dropLink()));
+    refuse(place, why);
+    return why === '';
+  };
+  const actAt =
+    (place: Place): OnFault =>
+    async (what, args = []) => {
+      const isDone = await change(place, async () => {
+        if (what === 'heal') expectFaultToHeal(run.model);
+        await run.act({ do: what, args });
+      });
+      // Until time passes, there's nothing to see.
+      if (isDone && (what === 'say' || what === 'call')) player.play();
+    };
+  const problemAt = (place: Place) =>
+    refusal?.place === place && refusal.faults === model.faults.length && <Problem message={refusal.why} />;
+  const startOver = async () => {
+    dropLink();
+    setRefusal(undefined);
+    await player.startOver();
+    if (setup.autoplay) player.play();
   };
   const makeLink = async () => {
     // What the reader sees has to be what the link leads to, which is a whole number of ms.
     await player.goTo(Math.ceil(run.now));
-    const actions = run.actions.filter((action) => !setup.actions.includes(action));
-    return fragmentOf(figure.id, { seed: plan.seed, at: run.now, actions, after: lastMessage(run.model) });
+    return fragment();
   };
 
   // These show what the nodes know, so they aren't redrawn in each frame, but only after the nodes have been asked.
@@ -79,26 +117,34 @@ export function ClusterFigure(props: Props) {
       ),
       nodes: (
         <div class="cluster-nodes">
-          <NodeList model={model} act={act} />
-          {Object.keys(people).length > 0 && <PeopleList model={model} act={act} servers={people} />}
+          <NodeList model={model} act={actAt('scene')} />
+          {Object.keys(people).length > 0 && (
+            <PeopleList model={model} act={actAt('scene')} servers={people} />
+          )}
         </div>
       ),
     };
   }, [polls]);
   const acts = (
     <div class="cluster-acts">
-      <ClusterFaults model={model} act={act} />
+      <ClusterFaults model={model} act={actAt('faults')} problem={problemAt('faults')} />
     </div>
   );
   const controls = (
     <Controls
       player={player}
       plan={plan}
-      link={<LinkButton makeLink={makeLink} announcer={announcer} refuse={refuse} />}
+      link={
+        <LinkButton makeLink={makeLink} announcer={announcer} refuse={(why) => refuse('controls', why)} />
+      }
+      problem={problemAt('controls')}
     >
       {setup.buttons.map((step) => (
-        <StepButton step={step} act={act} />
+        <StepButton step={step} act={actAt('controls')} />
       ))}
+      <Button class={offersStart.current ? '' : 'cluster-extra'} onClick={startOver}>
+        Start over
+      </Button>
       {!incident && (
         <Button class="cluster-more" aria-expanded={isUnfolded} onClick={() => setUnfolded(!isUnfolded)}>
           More controls
@@ -136,30 +182,35 @@ export function ClusterFigure(props: Props) {
           </p>
           <BrokenRules violations={violations} timeWords={(at) => `${((at - EPOCH) / 1_000).toFixed(3)} s`} />
           <p class="ui-hidden" role="status" ref={announcer.region} />
-          <p class="ui-problem" role="alert">
-            {refusal}
-          </p>
+          {problemAt('scene')}
         </div>
         {/* On a phone, these are right below the drawing. */}
         <div class="cluster-results">
-          {client && <ClientBox setup={setup} player={player} />}
+          {client && <ClientBox setup={setup} run={run} act={actAt('scene')} />}
           {incident && <IncidentVerdict incident={incident} scenario={scenario} />}
         </div>
         {nodes}
       </div>
       {below}
-      {incident && <IncidentForm scenario={scenario} player={player} />}
+      {incident && (
+        <IncidentForm
+          incident={incident}
+          scenario={scenario}
+          take={(steps) => change('box', () => incident.take(steps, run))}
+          problem={problemAt('box')}
+        />
+      )}
     </div>
   );
 }
 
 /** Redraws the figure whenever the run moves. @returns the player, and how often it has asked the nodes what they know */
-function usePlayer({ figure, setup, run, announcer, playsAtOnce }: Props, refused: (why: string) => void) {
+function usePlayer({ figure, setup, run, announcer, playsAtOnce }: Props) {
   const [, moved] = useChanges();
   const [polls, polled] = useChanges();
   const jumped = () => announcer.say(`At ${(run.now / 1_000).toFixed(2)} seconds: ${describe(run.model)}`);
   const ended = () => announcer.say('The end');
-  const [player] = useState(() => new Player(run, setup.end, { moved, polled, jumped, refused, ended }));
+  const [player] = useState(() => new Player(run, setup, { moved, polled, jumped, ended }));
   useLayoutEffect(() => {
     // A busy page gets several changes at once.
     new IntersectionObserver((entries) => (player.isVisible = entries.at(-1)!.isIntersecting)).observe(
@@ -173,11 +224,22 @@ function usePlayer({ figure, setup, run, announcer, playsAtOnce }: Props, refuse
   return { player, polls };
 }
 
-/** Opens the caption, which `book/look/clusters.js` has folded, once the reader has seen the ending that it tells. */
-function useCaption(figure: HTMLElement, isOver: boolean): void {
+/** Heal must not seem to have done something. @throws UserError that says why it can't */
+function expectFaultToHeal({ faults, nodes }: ClusterModel): void {
+  if (faults.some(({ kind }) => kind !== 'kill')) return;
+  const dead = nodes.find(({ status }) => status === 'exited');
+  const advice = dead ? ` It doesn't undo a kill. To bring ${dead.name} back, press its Restart button.` : '';
+  throw badStep(`There's nothing for Heal to undo.${advice}`);
+}
+
+/**
+ * Opens the caption, which `book/look/clusters.js` has folded, once the reader has seen the ending that it tells.
+ * @param isUntrue whether the reader has changed the story, which folds it again
+ */
+function useCaption(figure: HTMLElement, isOver: boolean, isUntrue: boolean): void {
   useLayoutEffect(() => {
-    if (isOver) figure.querySelector('figcaption details')?.setAttribute('open', '');
-  }, [isOver]);
+    if (isOver || isUntrue) figure.querySelector('figcaption details')?.toggleAttribute('open', isOver);
+  }, [isOver, isUntrue]);
 }
 
 /** On a laptop, the caption opens below the screen. */
@@ -191,8 +253,8 @@ function showCaption(figure: HTMLElement): void {
 function StepButton({ step, act }: { step: string; act: OnFault }) {
   const [what = '', ...args] = step.split(' ');
   return (
-    <Button class="cluster-asked" onClick={() => act(what, args)}>
+    <FaultButton class="cluster-asked" onPress={() => act(what, args)}>
       {step.replace(/^./, (letter) => letter.toUpperCase())}
-    </Button>
+    </FaultButton>
   );
 }

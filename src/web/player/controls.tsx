@@ -24,10 +24,12 @@ interface Props {
   link: ComponentChildren;
   /** Buttons that go next to Run and Step, and aren't folded away either. */
   children: ComponentChildren;
+  /** Why one of the buttons didn't work. */
+  problem: ComponentChildren;
 }
 
 /** Run, pause, step, go back, and choose a speed or a moment. */
-export function Controls({ player, plan, link, children }: Props) {
+export function Controls({ player, plan, link, children, problem }: Props) {
   return (
     <div class="cluster-controls" role="group" aria-label="Time">
       <Button class="ui-main" onClick={() => (player.isPlaying ? player.pause() : player.play())}>
@@ -48,6 +50,7 @@ export function Controls({ player, plan, link, children }: Props) {
       </label>
       <span class="cluster-extra">{link}</span>
       <span class="cluster-clock">{`${(player.run.now / 1_000).toFixed(3)} s`}</span>
+      {problem}
       <TimeSlider player={player} plan={plan} />
     </div>
   );

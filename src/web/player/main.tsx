@@ -6,7 +6,8 @@ import { newRoot } from '../widgets/new-root.ts';
 import { ClusterFigure } from './cluster-figure.tsx';
 import type { FigureSetup } from './figure-setup.ts';
 import type { PageIncident } from './incident-form.tsx';
-import { atMoment, lastMessage, parseFragment } from './shared-moment.ts';
+import { savedSteps } from './saved-steps.ts';
+import { atMoment, lastMessage, parseFragment, type SharedMoment } from './shared-moment.ts';
 
 /**
  * Brings a figure to life. `book/look/clusters.js` calls this when the figure comes near the view.
@@ -28,11 +29,15 @@ export async function bringToLife(
     await run.goTo(begin);
     return run;
   };
-  const moment = shared === undefined ? undefined : parseFragment(shared);
-  // The moment can name nodes that the cluster doesn't have anymore.
-  const found = moment && (await runOf(atMoment(setup, moment)).catch(() => undefined));
+  /** A moment can name nodes that the cluster doesn't have anymore. */
+  const runAt = async (moment: SharedMoment | undefined) =>
+    moment && runOf(atMoment(setup, moment)).catch(() => undefined);
+  const moment = parseFragment(shared ?? '');
+  const found = await runAt(moment);
   const isSame = found !== undefined && lastMessage(found.model) === moment?.after;
-  const run = isSame ? found : await runOf(setup);
+  const run = isSame
+    ? found
+    : ((await runAt(parseFragment(savedSteps(figure.id) ?? ''))) ?? (await runOf(setup)));
   const root = newRoot();
   script.before(root);
   figure.classList.add('alive');

@@ -2,7 +2,7 @@ import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import type { Person } from '../../systems/display.ts';
 import { logHtml, logLegendHtml, logsIn } from '../drawing/logs.ts';
 import { peopleIn, personSign } from '../drawing/people.ts';
-import { Button } from '../widgets/button.tsx';
+import { Button, FaultButton } from '../widgets/button.tsx';
 import { Card } from '../widgets/card.tsx';
 import type { OnFault } from '../widgets/cluster-faults.tsx';
 import { useWidth } from '../widgets/hooks.ts';
@@ -26,14 +26,14 @@ export function PeopleList({ model, act, servers }: Props) {
     const { name } = person;
     const { isPaused, isCut } = personSign(name, model.faults);
     const fault = (what: string, label: string, isPossible: boolean) => (
-      <Button
+      <FaultButton
         data-fault={what}
         aria-label={`${label} ${name}`}
         hidden={!isPossible}
-        onClick={() => act(what, [name])}
+        onPress={() => act(what, [name])}
       >
         {label}
-      </Button>
+      </FaultButton>
     );
     const buttons = [
       <Button

@@ -1,8 +1,9 @@
 import { Queue } from '../../machine/queue.ts';
-import { UserError } from '../../machine/user-error.ts';
+import type { UserError } from '../../machine/user-error.ts';
 import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
-import type { Command } from '../../simulator/browser/cluster.ts';
+import type { Action } from '../../observe/playback/playthrough.ts';
 import { afterThisTask } from '../../simulator/browser/host.ts';
+import type { FigureSetup } from './figure-setup.ts';
 
 /** How much virtual time passes in one unit of real time. `auto` is slow while there's something to see. */
 export type Speed = number | 'auto';
@@ -28,6 +29,8 @@ const CALM_STEP_MS = 1_200;
 
 const calm = window.matchMedia('(prefers-reduced-motion: reduce)');
 
+type Story = Pick<FigureSetup, 'actions' | 'begin' | 'end'>;
+
 interface Listener {
   /** Called in each frame, and after everything that the reader does. */
   moved(): void;
@@ -35,8 +38,6 @@ interface Listener {
   polled(): void;
   /** Called after the reader has gone to another moment. */
   jumped(): void;
-  /** Called with the reason if something can't be done; empty if it was done. */
-  refused(why: string): void;
   /** Called when the run has stopped at the end of its story. */
   ended(): void;
 }
@@ -48,20 +49,19 @@ export class Player {
   /** Whether the run has stopped at the end of its story, and hasn't moved since. */
   hasEnded = false;
   readonly run: ClusterRun;
+  readonly #story: Story;
   readonly #listener: Listener;
   readonly #tasks = new Queue();
   #isVisible = true;
   #isWaiting = false;
   /** Where the current step began, virtual ms. Undefined if the run is to go on. */
   #stepFrom: number | undefined;
-  /** When the story is over, virtual ms. Undefined once the reader has changed it. */
-  #end: number | undefined;
   #lastFrame = 0;
   #polledAt = 0;
 
-  constructor(run: ClusterRun, end: number | undefined, listener: Listener) {
+  constructor(run: ClusterRun, story: Story, listener: Listener) {
     this.run = run;
-    this.#end = end;
+    this.#story = story;
     this.#listener = listener;
   }
 
@@ -98,18 +98,36 @@ export class Player {
     return this.#jump(() => this.run.goTo(moment));
   }
 
-  /** Does something now, without stopping the run. If the story has just ended, the run goes on. */
-  async act(command: Command): Promise<void> {
+  /** Goes back to the script, without what the reader has done. */
+  startOver(): Promise<void> {
+    return this.#jump(() => this.run.startOver(this.#story.actions, this.#story.begin));
+  }
+
+  /** What the reader has done, including what's ahead after going back. */
+  get ownActions(): Action[] {
+    return this.run.actions.filter((action) => !this.#story.actions.includes(action));
+  }
+
+  /** When the story is over, virtual ms. Infinite if it has no end, or if the reader has changed it before that. */
+  get end(): number {
+    const { end = Number.POSITIVE_INFINITY } = this.#story;
+    return this.ownActions.some(({ at }) => at < end) ? Number.POSITIVE_INFINITY : end;
+  }
+
+  /**
+   * Changes the run, without stopping it. If the story has just ended, the run goes on.
+   * @returns why that can't be done; empty if it was done
+   */
+  async change(task: () => Promise<void>): Promise<string> {
     try {
-      await this.#do(async () => {
-        await this.run.act(command);
-        this.#end = undefined;
-      });
+      await this.#do(task);
       if (this.hasEnded) this.play();
-      this.#listener.refused('');
+      return '';
     } catch (error) {
-      if (!(error instanceof UserError)) throw error;
-      this.#listener.refused(error.why ?? error.message);
+      const { name, message, why, fix } = error as UserError;
+      // An incident's script has its own copy of the class.
+      if (name !== 'UserError') throw error;
+      return [message, why, fix].filter(Boolean).join(' ');
     }
   }
 
@@ -121,9 +139,10 @@ export class Player {
   }
 
   async #do(task: () => Promise<void>): Promise<void> {
-    await this.#tasks.run(task);
-    this.#listener.moved();
-    this.#listener.polled();
+    await this.#tasks.run(task).finally(() => {
+      this.#listener.moved();
+      this.#listener.polled();
+    });
   }
 
   #begin(): void {
@@ -181,8 +200,8 @@ export class Player {
     const { run } = this;
     const { now } = run;
     const end = this.#endAhead;
-    await run.advance(now + LONGEST_STEP_MS, { stopAfter: now });
-    await run.advance(run.lastStop);
+    await run.advance(Math.min(end, now + LONGEST_STEP_MS), { stopAfter: now });
+    await run.advance(Math.min(end, run.lastStop));
     await run.poll();
     if (this.#stepFrom !== undefined) this.isPlaying = false;
     this.#stopAt(end);
@@ -197,7 +216,7 @@ export class Player {
 
   /** Where the run will stop by itself, virtual ms. From the end of its story, it can go on forever. */
   get #endAhead(): number {
-    return this.#end !== undefined && this.run.now < this.#end ? this.#end : Number.POSITIVE_INFINITY;
+    return this.run.now < this.end ? this.end : Number.POSITIVE_INFINITY;
   }
 
   /** When the current step ends, as far as is known, virtual ms. */

@@ -8,7 +8,7 @@ import { areWired, isBroken, signOf } from '../../observe/model/node-sign.ts';
 import type { NodeView } from '../../observe/model/node-view.ts';
 import type { Logs } from '../../systems/display.ts';
 import { logHtml } from '../drawing/logs.ts';
-import { Button } from './button.tsx';
+import { FaultButton } from './button.tsx';
 import { Card } from './card.tsx';
 import type { OnFault } from './cluster-faults.tsx';
 import { Html } from './html.tsx';
@@ -35,14 +35,14 @@ export function NodeCards({
     const { name } = node;
     const possible: string[] = possibleFaults(model, node);
     const buttons = Object.entries(FAULTS).map(([fault, label]) => (
-      <Button
+      <FaultButton
         data-fault={fault}
         aria-label={`${label} ${name}`}
         hidden={!possible.includes(fault)}
-        onClick={() => act(fault, [name])}
+        onPress={() => act(fault, [name])}
       >
         {label}
-      </Button>
+      </FaultButton>
     ));
     const sign = signOf(node, model.faults);
     const wire = wireOf(node, model.nodes[at + 1], model);

@@ -56,12 +56,21 @@ test('majority: three of five elect a leader, and two never do', async () => {
   expect(roles(await runTo(setup, setup.begin))[0]).toBe('node1 leader 1');
   const run = await runTo(setup, 4_000);
   expect(roles(run).slice(2)).toEqual(['node3 follower 2', 'node4 leader 2', 'node5 follower 2']);
+  await run.goTo(setup.end!);
+  const asked = told(run).filter((text) => /^node[12]'s timer has run out/.test(text));
+  expect(asked.length, 'they ask in one term after another').toBeGreaterThan(3);
   await run.goTo(8_000);
   expect(told(run)).toContain("node1 hasn't heard from a majority, so it steps down");
   expect(told(run).filter((text) => / leads /.test(text))).toEqual([
     'node1 leads in term 1',
     'node4 leads in term 2',
   ]);
+});
+
+test('each step back changes the clock, which shows whole ms', async () => {
+  const run = await runTo(await readSetup('old-leader'), 1_711);
+  await run.stepBack();
+  expect(Math.round(run.now)).toBeLessThan(1_711);
 });
 
 test('raft-election: the node whose timer fires first leads, and after its death another one', async () => {

@@ -3,7 +3,6 @@ import type { BrowserContextOptions, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { simulatorForPages, solutionForPages } from '../../../src/book/clusters/page-scripts.ts';
 import { incidentIds, loadIncident } from '../../../src/course/incidents/incidents.ts';
-import { parseDuration } from '../../../src/stack/faults/duration.ts';
 import { clusterBytes, MAX_CLUSTER_BYTES } from '../../support/cluster-bytes.ts';
 import {
   CHAT,
@@ -147,6 +146,35 @@ describe('a cluster in a page', () => {
     await page.context().close();
   });
 
+  test('tells its story only if that has happened, and can start over', async () => {
+    const page = await open(ELECTION);
+    const { end } = await readSetup('raft-election');
+    const ending = figure(page).getByText('until we kill it');
+    await figure(page).getByLabel('Speed').selectOption('10 times faster');
+    await press(page, 'Isolate node3');
+    await press(page, 'Run');
+    await expect.poll(() => seconds(page)).toBeGreaterThan(end! / 1_000);
+    expect(await ending.isVisible()).toBe(false);
+    await press(page, 'Start over');
+    await expect.poll(() => seconds(page)).toBe(0.6);
+    await press(page, 'Run');
+    await ending.waitFor();
+    expect(await figure(page).locator('.cluster-time li').allTextContents()).toEqual(['2.00 s: kill node1']);
+    await page.context().close();
+  });
+
+  test('a double click is one fault, and a button with nothing to do says so', async () => {
+    const page = await open(OLD_LEADER);
+    const alert = () => figure(page).getByRole('alert').textContent();
+    await figure(page).getByRole('button', { name: 'Kill node1' }).dblclick({ delay: 100 });
+    await press(page, 'Kill the leader', { force: true });
+    await expect.poll(alert).toBe('No node leads right now.');
+    await press(page, 'Heal');
+    await expect.poll(alert).toContain('To bring node1 back, press its Restart button.');
+    expect(await figure(page).locator('.cluster-time li').allTextContents()).toEqual(['1.45 s: kill node1']);
+    await page.context().close();
+  });
+
   test('numbers what a client writes, and says why a fault is impossible', async () => {
     const page = await open(OLD_LEADER);
     const done = figure(page).locator('.cluster-time li');
@@ -180,6 +208,22 @@ describe('a cluster in a page', () => {
     const page = await open(ELECTION, { reducedMotion: 'reduce' });
     await press(page, 'Step');
     await expect.poll(() => states(page)).toContain('candidate · term 1');
+    await page.context().close();
+  });
+
+  test('stops exactly at its end for them, too', async () => {
+    const page = await open(OLD_LEADER, { reducedMotion: 'reduce' });
+    const { end } = await readSetup('old-leader');
+    await figure(page)
+      .getByRole('slider')
+      .evaluate((input: HTMLInputElement, to) => {
+        Object.assign(input, { max: to, value: to });
+        input.dispatchEvent(new Event('input'));
+      }, end! - 100);
+    await expect.poll(() => seconds(page)).toBe((end! - 100) / 1_000);
+    await press(page, 'Step');
+    await figure(page).locator('.cluster-end').waitFor();
+    expect(await seconds(page)).toBe(end! / 1_000);
     await page.context().close();
   });
 });
@@ -243,39 +287,79 @@ test('clusters add about 75 kB to a page', async () => {
 });
 
 describe('an incident in a page', () => {
-  /** Types each step, and moves time on as a reader would. In a page, node2 is chosen as the next leader. */
-  async function verdictAfter(id: string, steps: readonly string[]) {
-    const page = await book.browser.newPage({ reducedMotion: 'reduce' });
+  async function openIncident(id: string, options: BrowserContextOptions = {}) {
+    const page = await book.browser.newPage({ permissions: ['clipboard-write'], ...options });
     onTestFinished(() => page.close());
     await page.goto(`file://${join(book.folder, 'reference/on-call.html')}#cluster-${id}`);
     const own = page.locator(`#cluster-${id}`);
-    const now = async () => Number.parseFloat((await own.locator('.cluster-clock').textContent())!) * 1000;
-    const pass = async (ms: number) => {
-      const slider = own.getByRole('slider');
-      const end = Math.round((await now()) + ms);
-      await slider.evaluate((input: HTMLInputElement, to) => {
-        input.max = String(to);
-        input.value = String(to);
-        input.dispatchEvent(new Event('input'));
-      }, end);
-      await expect.poll(now).toBeGreaterThanOrEqual(end - 10);
+    const box = own.getByLabel('Or type a step');
+    return {
+      page,
+      own,
+      box,
+      type: (steps: string) => box.fill(steps).then(() => box.press('Enter')),
+      /** The steps without their moments. */
+      steps: async () =>
+        (await own.locator('.cluster-form > details pre').textContent())!.replace(/^\d+ /gm, '').split('\n'),
     };
-    for (const step of steps) {
-      const typed = step.replace('wait for leader', 'timeout node2').replace('leader', 'node2');
-      const [verb, time = ''] = typed.split(' ');
-      if (verb !== 'wait') {
-        await own.getByLabel('Or type a step').fill(typed);
-        await own.getByRole('button', { name: 'Do it' }).click();
-        await own
-          .locator('.cluster-form pre', { hasText: typed.replace(' &', '') })
-          .waitFor({ state: 'attached' });
-      }
-      const usual = verb === 'call' && !typed.endsWith('&') ? 1200 : 150;
-      await pass(verb === 'wait' ? parseDuration(time) : ({ restart: 450, timeout: 300 }[verb!] ?? usual));
-    }
-    await pass(id === 'session-7' ? 5000 : 300);
-    return own.locator('.cluster-verdict[aria-busy=false]').textContent();
   }
+
+  async function verdictAfter(id: string, steps: readonly string[]) {
+    const { own, type } = await openIncident(id);
+    await type(steps.join('\n'));
+    return own.locator('.cluster-verdict[aria-busy=false]', { hasNotText: 'Not reproduced' }).textContent();
+  }
+
+  test("its box takes the page's own example, roles, and lines with a moment", async () => {
+    const { page, own, type, steps } = await openIncident('session-4');
+    const example = await page.locator('code', { hasText: 'so that node3 runs first' }).textContent();
+    for (const line of [...example!.trim().split('\n'), 'kill leader', 'wait 2s', '9000 heal'])
+      await type(line);
+    await expect
+      .poll(steps)
+      .toEqual([
+        'call node1 PUT /color value=blue',
+        'kill node1',
+        'timeout node3',
+        'call node3 GET /color',
+        'kill node3',
+        'heal',
+      ]);
+    expect(await own.locator('.cluster-calls li').last().textContent()).toContain('blue');
+    expect(await own.locator('.cluster-form > details').textContent()).toMatch(/scenario\.txt.*9000 heal$/s);
+    expect(await own.getByRole('alert').count()).toBe(0);
+  });
+
+  test('a refused step is explained at the box, and a reply is a fault until it has got lost', async () => {
+    const { own, box, type } = await openIncident('session-4');
+    await type('kil node1');
+    const alert = own.getByRole('alert');
+    expect(await alert.textContent()).toContain('Did you mean "kill"?');
+    expect(Math.abs((await alert.boundingBox())!.y - (await box.boundingBox())!.y)).toBeLessThan(60);
+    const faults = () => own.locator('.cluster-faults').textContent();
+    await type('lose-reply node1 client');
+    await expect.poll(faults).toBe('Faults: the next reply from node1 to client set to get lost');
+    expect(await alert.count()).toBe(0);
+    await type('call node1 GET /order');
+    await expect.poll(faults).toBe('');
+  });
+
+  test('the steps survive a reload, also those after a link was copied, until the reader starts over', async () => {
+    const { page, own, type, steps } = await openIncident('session-4');
+    await type('kill node3');
+    await own.getByRole('button', { name: 'Copy link' }).click();
+    await own.getByRole('button', { name: 'Copied' }).waitFor();
+    await type('pause node2');
+    await expect.poll(steps).toEqual(['kill node3', 'pause node2']);
+    await page.reload();
+    await own.scrollIntoViewIfNeeded();
+    expect(await steps()).toEqual(['kill node3', 'pause node2']);
+    await own.getByRole('button', { name: 'Start over' }).click();
+    await expect.poll(steps).toEqual(['']);
+    await page.reload();
+    await own.scrollIntoViewIfNeeded();
+    expect(await steps()).toEqual(['']);
+  });
 
   test.for(repeats(INCIDENTS))('%s can be reproduced', async (id) => {
     expect(await verdictAfter(id, (await loadIncident(id)).scenario)).toContain('✔ Reproduced');

@@ -1,0 +1,3 @@
+import { panelOverTime } from '../../suites/panel-over-time.ts';
+
+panelOverTime('process');
