@@ -27,8 +27,8 @@ export interface Driver extends Participants {
     request: Request,
   ): Promise<{ status: number; headers: Record<string, unknown>; body: unknown } | undefined>;
   say(person: string, text: string): void;
-  /** @returns undefined if their program isn't running */
-  screenOf(person: string): Promise<Screen | undefined>;
+  /** Absent in a figure, whose run isn't judged. @returns undefined if their program isn't running */
+  screenOf?(person: string): Promise<Screen | undefined>;
 }
 
 export class Runner {
@@ -89,7 +89,7 @@ export class Runner {
     const now = this.#driver.now();
     const people: ChatUser[] = [];
     for (const name of this.#driver.people) {
-      const screen = await this.#driver.screenOf(name);
+      const screen = await this.#driver.screenOf?.(name);
       people.push({
         name,
         said: this.#said.filter(({ person }) => person === name).map(({ text }) => text),

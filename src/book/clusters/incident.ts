@@ -83,8 +83,7 @@ export async function incidentScripts(ids: readonly string[]): Promise<[file: st
       import { incident } from ${JSON.stringify(incidentModule(loaded))};
       ${IMPORT_CLIENT}
       import { preparePeople } from './src/scenario/chat-person.ts';
-      import { judgeScenario } from './src/observe/playback/incident-judge.ts';
-      import { takeSteps } from './src/web/player/typed-steps.ts';
+      import { pageIncident } from './src/web/player/page-incident.ts';
       const trial = {
         ...${JSON.stringify({ services, target })},
         gather: preparePeople(${JSON.stringify(peopleOf(lesson, target.nodes))}, Client),
@@ -93,11 +92,7 @@ export async function incidentScripts(ids: readonly string[]): Promise<[file: st
         fixed: ${await deployed(await fixedDeployment(loaded, 'typescript'))},
       };
       const { program } = trial.broken;
-      program.incident = {
-        id: '${id}',
-        judge: judgeScenario.bind(undefined, trial),
-        take: takeSteps.bind(undefined, trial.target),
-      };
+      program.incident = pageIncident('${id}', trial);
       (globalThis.dscPrograms ??= {})['${id}'] = program;`;
     const own = await bundle({ stdin: { contents, resolveDir: packagePath() } });
     scripts.push([`incident-${id}.js`, (await systemScript(system)) + own]);

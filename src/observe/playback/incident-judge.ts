@@ -86,7 +86,7 @@ async function play(
     new PageProcess(world, name, program, output, runtime.network!);
   const runtime: SimulatedRuntime = new SimulatedRuntime(world, makeNode, { createControl });
   useTransport(transportOf(world, host));
-  return host.drive(signal, async () => {
+  return drive(host, signal, async () => {
     const model = { services } as ComposeModel;
     const placement = await runtime.place(model, findLinks(model));
     await runtime.startProxy(model, placement);
@@ -107,4 +107,17 @@ async function play(
     await player.run(lines, target.hasElections);
     return { impact: player.impact, played };
   });
+}
+
+/** Lets virtual time pass until the work is done. @throws whatever the work throws, or the signal's reason */
+async function drive<T>(host: Host, signal: AbortSignal, work: () => Promise<T>): Promise<T> {
+  let result: Promise<T> | undefined;
+  await host.run(() => {
+    const working = work();
+    void Promise.allSettled([working]).then(() => {
+      result = working;
+    });
+  });
+  while (!result && (await host.turn())) signal.throwIfAborted();
+  return result ?? Promise.reject(new Error('nothing will ever happen again'));
 }

@@ -1,7 +1,7 @@
 /** A verdict is about the code that it has judged, so a recording says which code that was. */
 import { join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { folderOfNode } from '../../course/lessons/languages.ts';
+import { foldersOfNodes } from '../../course/lessons/languages.ts';
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import { codeVersion } from '../../stack/code-version.ts';
 import type { AnyCode } from '../../verify/pool/code.ts';
@@ -18,7 +18,7 @@ type Emit = (event: ClusterEvent) => void;
 
 /** The versions of the nodes' code, as it's saved right now. */
 export function versionsOf(target: AnyCode & { workspace: string }): Promise<Versions> {
-  const folders = target.languages.map((_, index) => relative(target.workspace, folderOfNode(target, index)));
+  const folders = foldersOfNodes(target).map((folder) => relative(target.workspace, folder));
   return versionsIn(target.workspace, folders);
 }
 
@@ -51,6 +51,6 @@ export function watchJudgedCode(workspace: string, emit: Emit, signal: AbortSign
 
 async function versionsIn(workspace: string, folders: readonly string[]): Promise<Versions> {
   const versions: Versions = {};
-  for (const folder of new Set(folders)) versions[folder] = await codeVersion(join(workspace, folder));
+  for (const folder of folders) versions[folder] = await codeVersion(join(workspace, folder));
   return versions;
 }

@@ -1,6 +1,5 @@
 import { parseBody } from '../../machine/parse-body.ts';
 import { Queue } from '../../machine/queue.ts';
-import type { Screen } from '../../scenario/chat-screen.ts';
 import type { Request } from '../../scenario/request-items.ts';
 import { type Driver, Runner } from '../../scenario/runner.ts';
 import { type Action, badStep, CLIENT, parseStep } from '../../scenario/step.ts';
@@ -180,10 +179,6 @@ export class PageCluster {
       intercept: (interceptor) => this.#runtime.network!.faults.setInterceptor(interceptor),
       send: (node, request) => this.#call(node, request),
       say: (person, text) => this.#nodes.get(person)?.postMessage(text),
-      screenOf: async (person) => {
-        const { status } = await this.#runtime.state(person);
-        return status === 'running' ? ((await this.ask(person, '/screen')) as Screen) : undefined;
-      },
     };
   }
 

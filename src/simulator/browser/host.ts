@@ -20,7 +20,7 @@ const clearTimeout = (...args: unknown[]) => call(running.globals.clearTimeout, 
 const setInterval = (...args: unknown[]) => call(running.globals.setInterval, args);
 const random = () => (running.globals.Math as Math).random();
 const VirtualMath = /* @__PURE__ */ Object.create(Math, { random: { value: random } });
-const crypto = { getRandomValues: fromModule('crypto', 'getRandomValues') };
+const crypto = { getRandomValues: /* @__PURE__ */ fromModule('crypto', 'getRandomValues') };
 const now = () => (running.globals.Date as Globals['Date']).now();
 const clock = () => running.globals.performance as Performance;
 const performance = {
@@ -89,19 +89,6 @@ export class Host extends SimulatedProcess {
       }
     });
     return true;
-  }
-
-  /** Lets virtual time pass until the work is done. @throws whatever the work throws, or the signal's reason */
-  async drive<T>(signal: AbortSignal, work: () => Promise<T>): Promise<T> {
-    let result: Promise<T> | undefined;
-    await this.run(() => {
-      const working = work();
-      void Promise.allSettled([working]).then(() => {
-        result = working;
-      });
-    });
-    while (!result && (await this.turn())) signal.throwIfAborted();
-    return result ?? Promise.reject(new Error('nothing will ever happen again'));
   }
 }
 

@@ -18,12 +18,10 @@ import { Problem } from '../widgets/problem.tsx';
 import { ClientBox } from './client-box.tsx';
 import { Controls, LinkButton } from './controls.tsx';
 import type { FigureSetup } from './figure-setup.ts';
-import { IncidentForm, IncidentVerdict, type PageIncident } from './incident-form.tsx';
 import { NodeList } from './node-list.tsx';
+import type { PageIncident } from './page-incident.ts';
 import { PeopleList } from './people-list.tsx';
 import { Player } from './player.ts';
-import { scenarioOf } from './reader-scenario.ts';
-import { saveSteps } from './saved-steps.ts';
 import { fragmentOf, lastMessage } from './shared-moment.ts';
 
 const DIAGRAM_LABEL = 'The latest messages between the nodes, as a diagram';
@@ -53,12 +51,12 @@ export function ClusterFigure(props: Props) {
   /** It's shown until the next action, or until the faults change. */
   const [refusal, setRefusal] = useState<{ place: Place; why: string; faults: number }>();
   const refuse = (place: Place, why: string) => setRefusal({ place, why, faults: run.model.faults.length });
-  const { player, polls } = usePlayer(props);
+  const { player, polls, redraw } = usePlayer(props);
   // The style sheet folds most controls away at first.
   const [isUnfolded, setUnfolded] = useState(incident !== undefined);
   const [scene, width] = useWidth();
   const client = Object.keys(setup.requests).length > 0 ? CLIENT : undefined;
-  const scenario = incident ? scenarioOf(setup, run) : '';
+  const scenario = incident?.scenarioOf(setup, run) ?? '';
   /** Once it's there, the button stays, so that it keeps the focus. */
   const offersStart = useRef(false);
   offersStart.current ||= player.ownActions.length > 0;
@@ -74,7 +72,7 @@ export function ClusterFigure(props: Props) {
   const isLinked = () => location.hash.startsWith(`#${figure.id}&`);
   useLayoutEffect(() => {
     // Looking at someone's link doesn't replace the reader's own steps.
-    if (incident && offersStart.current && !isLinked()) saveSteps(figure.id, fragment());
+    if (offersStart.current && !isLinked()) incident?.saveSteps(figure.id, fragment());
   }, [polls]);
   /** A link to an earlier moment mustn't come back with a reload. */
   const dropLink = () => isLinked() && history.replaceState(null, '', `#${figure.id}`);
@@ -187,14 +185,14 @@ export function ClusterFigure(props: Props) {
         {/* On a phone, these are right below the drawing. */}
         <div class="cluster-results">
           {client && <ClientBox setup={setup} run={run} act={actAt('scene')} />}
-          {incident && <IncidentVerdict incident={incident} scenario={scenario} />}
+          {incident?.verdict.draw(scenario, redraw)}
         </div>
         {nodes}
       </div>
       {below}
       {incident && (
-        <IncidentForm
-          incident={incident}
+        <incident.Form
+          id={incident.id}
           scenario={scenario}
           take={(steps) => change('box', () => incident.take(steps, run))}
           problem={problemAt('box')}
@@ -204,7 +202,7 @@ export function ClusterFigure(props: Props) {
   );
 }
 
-/** Redraws the figure whenever the run moves. @returns the player, and how often it has asked the nodes what they know */
+/** Redraws the figure whenever the run moves. @returns the player, how often it has polled the nodes, and a way to redraw */
 function usePlayer({ figure, setup, run, announcer, playsAtOnce }: Props) {
   const [, moved] = useChanges();
   const [polls, polled] = useChanges();
@@ -221,7 +219,7 @@ function usePlayer({ figure, setup, run, announcer, playsAtOnce }: Props) {
     jumped();
     if (playsAtOnce) player.play();
   }, []);
-  return { player, polls };
+  return { player, polls, redraw: moved };
 }
 
 /** Heal must not seem to have done something. @throws UserError that says why it can't */

@@ -5,8 +5,7 @@ import { Announcer } from '../widgets/announcer.ts';
 import { newRoot } from '../widgets/new-root.ts';
 import { ClusterFigure } from './cluster-figure.tsx';
 import type { FigureSetup } from './figure-setup.ts';
-import type { PageIncident } from './incident-form.tsx';
-import { savedSteps } from './saved-steps.ts';
+import type { PageIncident } from './page-incident.ts';
 import { atMoment, lastMessage, parseFragment, type SharedMoment } from './shared-moment.ts';
 
 /**
@@ -37,7 +36,7 @@ export async function bringToLife(
   const isSame = found !== undefined && lastMessage(found.model) === moment?.after;
   const run = isSame
     ? found
-    : ((await runAt(parseFragment(savedSteps(figure.id) ?? ''))) ?? (await runOf(setup)));
+    : ((await runAt(parseFragment(program.incident?.savedSteps(figure.id) ?? ''))) ?? (await runOf(setup)));
   const root = newRoot();
   script.before(root);
   figure.classList.add('alive');

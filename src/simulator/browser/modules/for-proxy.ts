@@ -7,7 +7,7 @@ export const randomUUID = fromModule('crypto', 'randomUUID');
 export const timingSafeEqual = (one: Buffer, other: Buffer): boolean => one.equals(other);
 
 // node:timers/promises
-export const setTimeout = fromModule('timers/promises', 'setTimeout');
+export const setTimeout = /* @__PURE__ */ fromModule('timers/promises', 'setTimeout');
 
 // node:http. In a simulated world, each request has a connection of its own.
 export const createServer = fromModule('http', 'createServer');

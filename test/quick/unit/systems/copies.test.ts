@@ -13,7 +13,7 @@ import { queueTable, shortId } from '../../../../src/systems/workqueue/tasks.ts'
 function clusterOf(names: string[], respond: (node: string, path: string) => unknown) {
   const nodes = names.map((name) => ({ name, responds: true }));
   const asker = { ask: async (node: string, path: string) => respond(node, path) };
-  return { nodes, asker, health: new Map() } as PolledCluster & { health: Map<string, object> };
+  return { nodes, asker, health: new Map() } as unknown as PolledCluster & { health: Map<string, object> };
 }
 
 /** The marks in a ring whose nodes have these values for one key. @param values undefined if a node lacks it */
