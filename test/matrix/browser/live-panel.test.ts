@@ -5,7 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { PlainBook } from '../../../src/book/server/plain-book.ts';
 import { type BookServer, serveBook } from '../../../src/book/server/serve.ts';
 import type { NodesEvent } from '../../../src/observe/model/events.ts';
@@ -440,6 +440,28 @@ describe('without a cluster', () => {
     await own.close();
     await page.getByText("This page can't see your nodes").waitFor();
     await page.getByText('run npx dsc book').waitFor();
+    await page.context().close();
+  });
+
+  test("after its server has come back, an old run isn't news", async () => {
+    cluster.begin(madeUpEvents('raft', Date.now()));
+    const first = await serveBook(book.folder, 0, cluster);
+    const { page } = await visit(book.browser, `${first.url}/${PLAIN_PAGE}`);
+    await page.getByText('Session 10 ·').waitFor();
+    await first.close();
+    await page.getByText("This page can't see your nodes").waitFor();
+    // Its check failed after the page had opened, but a while before the page reconnects.
+    const later = Date.now() + 60_000;
+    cluster.begin(madeUpEvents('raft', later - 30_000));
+    vi.useFakeTimers({ toFake: ['Date'], now: later, shouldAdvanceTime: true });
+    onTestFinished(() => void vi.useRealTimers());
+    const { port, pathname } = new URL(first.url);
+    const second = await serveBook(book.folder, Number(port), cluster, undefined, pathname.slice(1));
+    onTestFinished(() => second.close());
+    await page.getByText('Session 10 ·').waitFor();
+    cluster.emit({ type: 'note', at: Date.now(), kind: 'note', text: 'The end' });
+    const news = page.locator('.ui-news:not(:empty)');
+    expect(await news.textContent()).toBe('The end.');
     await page.context().close();
   });
 

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { serveBook } from '../../../src/book/server/serve.ts';
+import { loadIncident } from '../../../src/course/incidents/incidents.ts';
 import { BROWSERS, openTab } from '../../support/browsers.ts';
 import { MadeUpCluster } from '../../support/made-up-cluster.ts';
 import { madeUpEvents } from '../../support/made-up-events.ts';
@@ -20,6 +21,28 @@ test.for(BROWSERS)("in %s, a figure's nodes replace a leader that the reader kil
   await tab.click("//button[contains(., 'Kill the leader')]");
   await expect.poll(leadersTerm).toBeGreaterThan(1);
 });
+
+test.for(BROWSERS)(
+  "in %s, an incident is judged, and the reader's steps survive a reload",
+  async (browser) => {
+    const site = await serveSite();
+    onTestFinished(site.close);
+    const tab = await openTab(browser);
+    onTestFinished(async () => void (await tab.close()));
+    const part = (selector: string) => `document.querySelector('#cluster-session-7 ${selector}')`;
+    const verdict = () => tab.evaluate<string>(`${part('.cluster-verdict')}?.innerText ?? ''`);
+    const address = `${site.url}reference/on-call.html#cluster-session-7`;
+    await tab.goTo(address);
+    await expect.poll(verdict).toBe('Not reproduced yet.');
+    const { scenario } = await loadIncident('session-7');
+    await tab.evaluate(`${part('textarea')}.value = ${JSON.stringify(scenario.join('\n'))}`);
+    await tab.click("//figure[@id='cluster-session-7']//button[.='Do it']");
+    await expect.poll(verdict).toContain('✔ Reproduced');
+    await tab.goTo(site.url);
+    await tab.goTo(address);
+    await expect.poll(verdict).toContain('✔ Reproduced');
+  },
+);
 
 test.for(BROWSERS)('in %s, the panel shows the nodes, and injects a fault', async (browser) => {
   const cluster = new MadeUpCluster();
