@@ -68,9 +68,19 @@ test('majority: three of five elect a leader, and two never do', async () => {
 });
 
 test('each step back changes the clock, which shows whole ms', async () => {
-  const run = await runTo(await readSetup('old-leader'), 1_711);
-  await run.stepBack();
-  expect(Math.round(run.now)).toBeLessThan(1_711);
+  const setup = await readSetup('old-leader');
+  const run = await runTo(setup, setup.begin);
+  const clock = () => (run.now / 1_000).toFixed(3);
+  for (let step = 0; step < 12; step++) {
+    // That's what Step does.
+    await run.advance(run.now + 2_000, { stopAfter: run.now });
+    await run.advance(run.lastStop);
+    const { now } = run;
+    const shown = clock();
+    await run.stepBack();
+    expect(clock()).not.toBe(shown);
+    await run.goTo(now);
+  }
 });
 
 test('raft-election: the node whose timer fires first leads, and after its death another one', async () => {
