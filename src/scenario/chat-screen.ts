@@ -18,6 +18,7 @@ export interface ChatEvents {
   presence: { userId: string; status: 'online' | 'offline' }[];
   missed: number;
   reset: null;
+  delayed: string;
   /** `content` is that of the refused message, if it was about one. */
   refused: { content: string | undefined; message: string };
 }

@@ -3,7 +3,7 @@ import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { buildRing, sequencerOf } from '../../../solutions/chat/ring.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
@@ -191,6 +191,60 @@ describe("the chat's page", () => {
     const there = (await (await fetch(`${stack.url('chat2')}/health`)).json()) as { connections: number };
     expect(there.connections).toBe(1);
     noComplaints();
+  });
+
+  test("takes waiting messages along to another server, and shows no one as online until it's there", async () => {
+    const bob = await enter('chat2', 'bob', roomOf('chat1', 'moving'));
+    await stack.faults.inject({ kind: 'kill', node: 'chat2' });
+    onTestFinished(() => stack.start('chat2'));
+    await bob.getByText(/^Disconnected: /).waitFor();
+    expect(await bob.locator('#people li').count()).toBe(0);
+    for (const text of ['one', 'two']) await say(bob, text);
+    await bob.getByLabel('Server').fill(new URL(stack.url('chat1')).host);
+    await bob.getByRole('button', { name: 'Enter' }).click();
+    expect(await shows(bob, 2)).toEqual(['1 one', '2 two']);
+  });
+
+  test('says why messages wait, keeps the input in view, and lists them when the user leaves the room', async () => {
+    const alice = await enter('chat1', 'alice', roomOf('chat2', 'piling'));
+    await stack.faults.inject({ kind: 'partition', groups: [['chat1'], ['chat2']] });
+    onTestFinished(async () => void (await stack.faults.heal()));
+    for (let n = 1; n <= 15; n++) await say(alice, `waiting ${n}`);
+    await alice.getByRole('alert').getByText("can't be reached").waitFor();
+    expect((await alice.locator('#outbox').boundingBox())!.height).toBeLessThan(100);
+    await alice.getByLabel('Room').fill(roomOf('chat1', 'elsewhere'));
+    await alice.getByRole('button', { name: 'Enter' }).click();
+    expect(await alice.locator('#messages .note').last().textContent()).toBe(
+      'You left before this was acknowledged: waiting 15',
+    );
+  });
+
+  test.each(['local host', 'localhost:99999'])(
+    'stays connected if the server is mistyped as %s',
+    async (server) => {
+      const alice = await enter('chat1', 'alice', roomOf('chat1', server));
+      await alice.getByLabel('Server').fill(server);
+      await alice.getByRole('button', { name: 'Enter' }).click();
+      expect(await alice.locator('input:invalid:focus').getAttribute('name')).toBe('server');
+      expect(await alice.locator('#status').textContent()).toBe('In the room as alice');
+      noComplaints();
+    },
+  );
+
+  test('says that it shows only the latest messages', async () => {
+    const roomId = roomOf('chat1', 'long');
+    const alice = await enter('chat1', 'alice', roomId);
+    await alice.evaluate(() => {
+      for (let n = 1; n <= 53; n++) {
+        document.querySelector<HTMLInputElement>('#content')!.value = String(n);
+        document.querySelector<HTMLFormElement>('#say')!.requestSubmit();
+      }
+    });
+    await shows(alice, 53);
+    const bob = await enter('chat2', 'bob', roomId);
+    expect(await bob.locator('#messages li').first().textContent()).toBe(
+      "Earlier messages that aren't shown: 3.",
+    );
   });
 
   test('shows scripts in names and messages as text', async () => {

@@ -11,6 +11,8 @@ const BACKOFF_BASE_MS = 250;
 const BACKOFF_MAX_MS = 5000;
 /** If a server is silent for this many heartbeats, the connection is considered dead. */
 const SILENT_HEARTBEATS = 3;
+/** A server closes the connection if a frame has more bytes. */
+const MAX_FRAME_BYTES = 64 * 1024;
 
 /**
  * @typedef {{ id: string, roomId: string, userId: string, content: string, timestamp: number, sequenceNumber: number }} ChatMessage
@@ -30,6 +32,7 @@ const FINAL_CODES = new Map([[1008, "The server doesn't accept this name."]]);
  * - `presence`: everyone in the room: `[{ userId, status, lastSeen }]`
  * - `missed`: how many of the missed messages the server no longer has
  * - `reset`: null; the server has started over, so the next message is number 1 again
+ * - `delayed`: why the oldest message in the outbox has to be sent again
  * - `refused`: `{ content, message }`: a message that the server doesn't accept
  */
 export class ChatClient extends EventTarget {
@@ -98,9 +101,13 @@ export class ChatClient extends EventTarget {
    * Sends a message. It's kept until the server acknowledges it, and sent again with the same id if necessary.
    * Until then, later messages wait, because otherwise they could overtake it.
    * @param {string} content
+   * @param {string} clientMessageId its id, if another client has already tried to send it
    */
-  send(content) {
-    const clientMessageId = randomId();
+  send(content, clientMessageId = randomId()) {
+    const frame = JSON.stringify({ type: 'message', roomId: this.#roomId, content, clientMessageId });
+    if (new TextEncoder().encode(frame).length > MAX_FRAME_BYTES) {
+      return this.#tell('refused', { content, message: 'This message is too long.' });
+    }
     this.#outbox.set(clientMessageId, content);
     if (this.#outbox.size === 1) this.#sayOldest();
     this.#tellOutbox();
@@ -288,6 +295,7 @@ export class ChatClient extends EventTarget {
       const again = () => (content === undefined ? this.#join() : this.#sayAgain(clientMessageId));
       if (content === undefined)
         this.#tell('status', { state: 'waiting', reason: message, retryMs: retryAfterMs });
+      else this.#tell('delayed', message);
       this.#after(retryAfterMs, again);
     } else if (content !== undefined) {
       this.#settle(clientMessageId);

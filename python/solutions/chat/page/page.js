@@ -11,6 +11,7 @@ import { ChatClient } from './chat-client.js';
 const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 const enter = /** @type {HTMLFormElement} */ (byId('enter'));
 const input = /** @type {HTMLInputElement} */ (byId('content'));
+const serverInput = /** @type {HTMLInputElement} */ (enter.elements.namedItem('server'));
 const log = byId('log');
 const messages = byId('messages');
 
@@ -20,6 +21,9 @@ const MAX_SHOWN = 1000;
 /** @type {ChatClient | undefined} */
 let client;
 let userId = '';
+let roomId = '';
+/** @type {{ clientMessageId: string, content: string }[]} */
+let unsent = [];
 /** @type {Person[]} */
 let people = [];
 
@@ -36,20 +40,30 @@ enter.addEventListener('submit', (event) => {
   const form = new FormData(enter);
   /** @param {string} field */
   const textOf = (field) => String(form.get(field)).trim();
-  const [name, roomId, server] = [textOf('userId'), textOf('roomId'), textOf('server')];
-  if (!name || !roomId) return;
-  if (!/^[\w.-]+:\d+$|^[\w.-]+$|^\[[\da-f:]+\](:\d+)?$/i.test(server)) {
-    return showStatus({ state: 'ended', reason: 'enter the server as host:port' });
-  }
+  const [name, room, server] = [textOf('userId'), textOf('roomId'), textOf('server')];
+  if (!name || !room) return;
+  const waiting = unsent;
+  const isSameChat = name === userId && room === roomId;
   client?.stop();
-  userId = name;
+  [userId, roomId] = [name, room];
   messages.replaceChildren();
-  byId('outbox').replaceChildren();
-  byId('notice').textContent = '';
+  showOutbox([]);
   byId('room').hidden = false;
   document.title = `${roomId} · Chat`;
   join({ server, userId, roomId });
+  for (const { content, clientMessageId } of waiting) {
+    // The first server might have sent it after all. With the same id, it won't become two messages.
+    if (isSameChat) client?.send(content, clientMessageId);
+    else showNote(`You left before this was acknowledged: ${content}`);
+  }
   input.focus();
+});
+
+serverInput.addEventListener('input', checkServer);
+checkServer();
+
+window.addEventListener('beforeunload', (event) => {
+  if (unsent.length > 0) event.preventDefault();
 });
 
 byId('say').addEventListener('submit', (event) => {
@@ -57,12 +71,18 @@ byId('say').addEventListener('submit', (event) => {
   const content = input.value;
   if (content.trim() === '') return;
   input.value = '';
-  byId('notice').textContent = '';
+  showNotice('');
   client?.send(content);
 });
 
 // "Last seen" has to change even when nothing happens.
 setInterval(() => showPeople(people), 5000);
+
+function checkServer() {
+  const server = serverInput.value.trim();
+  const isValid = /^[\w.:[\]-]+$/.test(server) && URL.canParse(`ws://${server}`);
+  serverInput.setCustomValidity(isValid ? '' : 'Enter the server as host:port, with a port up to 65535.');
+}
 
 /** @param {{ server: string, userId: string, roomId: string }} options */
 function join(options) {
@@ -82,28 +102,35 @@ function join(options) {
   on('message', showMessage);
   on('outbox', showOutbox);
   on('presence', showPeople);
-  on('missed', showMissed);
-  on('reset', showReset);
-  on('refused', ({ message }) => {
-    byId('notice').textContent = message;
+  on('missed', (count) => showNote(`Messages missed: ${count}. This server no longer has them.`));
+  on('reset', () => showNote('The server has started over. It no longer has the messages above.'));
+  on('delayed', showNotice);
+  on('refused', ({ content, message }) => {
+    if (content !== undefined) showNote(`Not sent: ${content}`);
+    showNotice(message);
   });
   joined.start();
 }
 
 /** @param {{ state: 'connecting' | 'joined' | 'waiting' | 'ended', reason?: string, retryMs?: number }} status */
-function showStatus({ state, reason, retryMs = 0 }) {
+function showStatus({ state, reason = '', retryMs = 0 }) {
   const texts = {
     connecting: 'Connecting …',
     joined: `In the room as ${userId}`,
-    waiting: `Disconnected: ${reason}. Next try in ${(retryMs / 1000).toFixed(1)} s`,
+    waiting: `Disconnected: ${reason.replace(/\.$/, '')}. Next try in ${(retryMs / 1000).toFixed(1)} s`,
     ended: `Not connected: ${reason}`,
   };
   byId('status').dataset.state = state;
   byId('status').textContent = texts[state];
+  // Without a connection, there's no telling who's there.
+  if (state !== 'joined') showPeople([]);
 }
 
 /** @param {ChatMessage} message */
 function showMessage({ sequenceNumber, userId: sender, timestamp, content }) {
+  if (!messages.querySelector('.number') && sequenceNumber > 1) {
+    showNote(`Earlier messages that aren't shown: ${sequenceNumber - 1}.`);
+  }
   const time = element('time', new Date(timestamp).toLocaleTimeString());
   time.dateTime = new Date(timestamp).toISOString();
   const head = element('span');
@@ -113,13 +140,14 @@ function showMessage({ sequenceNumber, userId: sender, timestamp, content }) {
   append(row);
 }
 
-/** @param {number} count */
-function showMissed(count) {
-  append(element('li', `Messages missed: ${count}. This server no longer has them.`, 'note'));
+/** @param {string} text a line among the messages */
+function showNote(text) {
+  append(element('li', text, 'note'));
 }
 
-function showReset() {
-  append(element('li', 'The server has started over. It no longer has the messages above.', 'note'));
+/** @param {string} text what's wrong, below the input */
+function showNotice(text) {
+  byId('notice').textContent = text;
 }
 
 /**
@@ -133,8 +161,11 @@ function append(row) {
   if (follows) log.scrollTop = log.scrollHeight;
 }
 
-/** @param {{ content: string }[]} outbox */
+/** @param {typeof unsent} outbox */
 function showOutbox(outbox) {
+  // A notice is about the oldest message.
+  if (outbox[0]?.clientMessageId !== unsent[0]?.clientMessageId) showNotice('');
+  unsent = outbox;
   byId('outbox').replaceChildren(...outbox.map(({ content }) => element('li', content)));
 }
 

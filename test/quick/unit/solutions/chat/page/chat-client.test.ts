@@ -18,8 +18,8 @@ const MESSAGE_FAULTS: Record<string, (socket: WebSocket, clientMessageId: string
 };
 
 /** Sends three messages at once, and returns those that a server has numbered, in order. */
-async function numberedAfter(messageFault: string): Promise<string[]> {
-  const server = new WebSocketServer({ port: 0, host: '127.0.0.1' });
+async function numberedAfter(messageFault: string, second = 'two'): Promise<string[]> {
+  const server = new WebSocketServer({ port: 0, host: '127.0.0.1', maxPayload: 64 * 1024 });
   await once(server, 'listening');
   const numbered: string[] = [];
   let attempts = 0;
@@ -46,7 +46,7 @@ async function numberedAfter(messageFault: string): Promise<string[]> {
   });
   client.start();
   await expect.poll(() => client.isSettled).toBe(true);
-  for (const content of ['one', 'two', 'three']) client.send(content);
+  for (const content of ['one', second, 'three']) client.send(content);
   await expect.poll(() => client.isSettled).toBe(true);
   return numbered;
 }
@@ -60,6 +60,10 @@ test.each(['the room is unavailable', 'the connection breaks'])(
 
 test("a refused message doesn't hold up the next ones", async () => {
   expect(await numberedAfter('it is refused')).toEqual(['two', 'three']);
+});
+
+test("a message that's too long for a frame doesn't, either", async () => {
+  expect(await numberedAfter('the room is unavailable', 'ü'.repeat(33_000))).toEqual(['one', 'three']);
 });
 
 test("pauses before it joins again, even if the server doesn't say for how long", () => {
