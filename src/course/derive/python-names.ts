@@ -10,6 +10,9 @@ export type PythonNames = ReadonlyMap<string, string>;
 
 const CAMEL_CASE = /\b[a-z][a-z0-9]*(?:[A-Z][a-z0-9]*)+\b/g;
 
+/** A command or a piece of JSON, perhaps in backticks. Its fields are the same in every language. */
+const AS_SENT = /^`*((npx )?dsc |curl )|:=|"\w+":|&quot;\w+&quot;:/;
+
 /** In Markdown, a code span or a fenced block. */
 const CODE = /(`+)(.+?)\1/gs;
 
@@ -42,7 +45,8 @@ export async function loadPythonNames(): Promise<PythonNames> {
 /** A piece of code from the book's text, in one language. Where more than names differ, it has both versions: `{this.#tasks|self._tasks}`. */
 export function codeInLanguage(code: string, language: Language, names: PythonNames): string {
   const chosen = chooseVersions(code, language);
-  return language === 'python' ? chosen.replace(CAMEL_CASE, (name) => names.get(name) ?? name) : chosen;
+  if (language !== 'python' || AS_SENT.test(chosen)) return chosen;
+  return chosen.replace(CAMEL_CASE, (name) => names.get(name) ?? name);
 }
 
 /** Markdown with its code spans in one language. Fenced blocks stay as they are. */
