@@ -32,6 +32,14 @@
   });
 })();
 
+// On a phone, the table of contents covers the text, so a link to a section closes it.
+document.querySelector('#mdbook-sidebar')?.addEventListener('click', ({ target }) => {
+  const isToSection = /** @type {Element} */ (target).closest('a[href^="#"]');
+  /** @type {HTMLElement | null} */
+  const toggle = document.querySelector('#mdbook-sidebar-toggle');
+  if (isToSection && matchMedia('(max-width: 700px)').matches) toggle?.click();
+});
+
 // The first stop of the Tab key leads past the table of contents.
 (() => {
   const main = document.querySelector('main');

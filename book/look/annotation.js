@@ -14,6 +14,10 @@
     } catch {
       // Can't be saved: cookies are off, or the book is a local file.
     }
+    // A box would cut a long note off on paper, so print.css shows this copy.
+    window.addEventListener('beforeprint', () => {
+      item.dataset.text = area.value;
+    });
     item.querySelector('details')?.before(area);
   }
 })();

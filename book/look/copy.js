@@ -1,3 +1,7 @@
+// A terminal that shows only what people did, and its output, has nothing to paste.
+for (const block of document.querySelectorAll('pre.terminal:not(:has(.typed:not(.told)))'))
+  block.querySelector('.buttons')?.remove();
+
 // mdBook's copy button asks this function for a block's text. Its own version would include a terminal's prompts and
 // output, and add a blank line after each of our lines.
 window.playground_text = (block) => {

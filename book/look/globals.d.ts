@@ -3,6 +3,9 @@
 /** From mdBook: leads from this page to the book's top folder, e.g. `../`. */
 declare const path_to_root: string;
 
+/** From mdBook's search. */
+declare const elasticlunr: { stemmer(word: string): string };
+
 interface Window {
   /** From mdBook, and replaced by copy.js. */
   playground_text(block: HTMLPreElement): string;

@@ -1,9 +1,17 @@
 // Search finds only headings, so it leads to the top of the glossary. This goes on to the entry.
 (() => {
-  const words = new URLSearchParams(location.search).get('highlight');
-  if (!words) return;
-  const id = CSS.escape(words.trim().toLowerCase().replace(/\s+/g, '-'));
-  const entry =
-    document.querySelector(`main dt[id="${id}"]`) ?? document.querySelector(`main dt[id^="${id}"]`);
+  const searched = new URLSearchParams(location.search).get('highlight');
+  if (!searched || location.hash !== '#glossary') return;
+  /** @param {string} text */
+  const stemsOf = (text) => (text.toLowerCase().match(/\w+/g) ?? []).map((word) => elasticlunr.stemmer(word));
+  const wanted = stemsOf(searched);
+  /** As in the search, a word can be incomplete. @param {Element | null} element */
+  const matches = (element) => {
+    const stems = stemsOf(element?.textContent ?? '');
+    return wanted.every((word) => stems.some((stem) => stem.startsWith(word)));
+  };
+  const terms = [...document.querySelectorAll('main dt')];
+  const [shortest] = terms.filter(matches).sort((a, b) => a.textContent.length - b.textContent.length);
+  const entry = shortest ?? terms.find((term) => matches(term.nextElementSibling));
   if (entry) location.replace(`#${entry.id}`);
 })();

@@ -69,8 +69,6 @@
     const to = places.get(event.key);
     const tab = to === undefined ? undefined : own.at(to % own.length);
     if (!tab) return;
-    // mdBook uses the arrow keys to turn pages.
-    event.stopPropagation();
     event.preventDefault();
     choose(tab);
     tab.focus();
@@ -85,6 +83,11 @@
     const { language = '' } = tab.dataset;
     show(language);
     window.scrollBy(0, tab.getBoundingClientRect().top - before);
+    // After a reload, a language in the page's address would undo this choice.
+    const address = new URL(location.href);
+    address.searchParams.delete('lang');
+    if (target()?.closest('.language-pane')) address.hash = '';
+    history.replaceState(history.state, '', address);
     try {
       localStorage.setItem(KEY, language);
     } catch {
@@ -107,16 +110,19 @@
     }
   }
 
-  /** If the page's address points into a hidden pane, shows that pane. */
-  function showTarget() {
+  /** What the page's address points to. */
+  function target() {
     // What follows an "&" is for clusters.js.
     const [id = ''] = location.hash.slice(1).split('&');
-    const target = document.getElementById(decodeURIComponent(id));
+    return document.getElementById(decodeURIComponent(id));
+  }
+
+  /** If that's in a hidden pane, shows that pane. A search result leads to the same code in the reader's language. */
+  function showTarget() {
     /** @type {HTMLElement | null | undefined} */
-    const pane = target?.closest('.language-pane');
-    const language = pane?.dataset.language;
-    if (!target || !language || language === root.dataset.language) return;
-    show(language);
-    target.scrollIntoView();
+    const pane = target()?.closest('.language-pane');
+    if (!pane || pane.dataset.language === root.dataset.language) return;
+    if (!new URLSearchParams(location.search).has('highlight')) show(pane.dataset.language);
+    pane.parentElement?.scrollIntoView();
   }
 })();

@@ -1,8 +1,8 @@
-// The whole book on one page (print.html) gets a title page with the contents, and each chapter's answers at its end.
+// On paper, each chapter has its answers at its end, and the whole book (print.html) has a title page with the contents.
 (() => {
   const openings = [...document.querySelectorAll('main .opening')];
   const main = document.querySelector('main');
-  if (!main || openings.length < 2) return;
+  if (!main) return;
 
   /**
    * @param {string} tag
@@ -26,7 +26,7 @@
   const title = `${cover}<h1>Distributed Systems Course</h1>
     <p>With code in ${language}. To print the other language, choose it in a chapter first.</p>
     <ol>${entries.join('')}</ol>`;
-  main.prepend(make('section', title, 'title-page'));
+  if (openings.length > 1) main.prepend(make('section', title, 'title-page'));
 
   for (const [index, before] of openings.entries()) {
     const next = openings[index + 1];

@@ -1,4 +1,4 @@
-// Explains each answer to a quiz right away, and saves it. Without JavaScript, a click shows the answers.
+// Explains the first answer that the reader confirms, and saves it. Without JavaScript, a click shows the answers.
 (() => {
   for (const form of document.querySelectorAll('form.quiz')) {
     /** @type {HTMLFieldSetElement[]} */
@@ -12,22 +12,19 @@
     again.addEventListener('click', () => {
       for (const question of questions) forget(question);
       count();
+      form.querySelector('input')?.focus();
     });
     form.append(score, again);
     form.addEventListener('submit', (event) => event.preventDefault());
     for (const question of questions) {
       answerOf(question).hidden = true;
+      onConfirm(question, (letter) => {
+        mark(question, letter);
+        write(question, letter);
+        count();
+      });
       const kept = read(question);
-      for (const radio of question.querySelectorAll('input')) {
-        radio.addEventListener('change', () => {
-          mark(question, radio.value);
-          write(question, radio.value);
-          count();
-        });
-        if (radio.value !== kept) continue;
-        radio.checked = true;
-        mark(question, kept);
-      }
+      if (kept) mark(question, kept);
     }
     count();
 
@@ -38,6 +35,30 @@
       score.textContent =
         answered === 0 ? '' : `${right} of ${answered} right${left > 0 ? `, ${left} to go` : ''}.`;
       again.hidden = answered === 0;
+    }
+  }
+
+  /**
+   * A click confirms an option, and so do Enter and the space bar. The arrow keys only move between options.
+   * @param {HTMLFieldSetElement} question
+   * @param {(letter: string) => void} confirm
+   */
+  function onConfirm(question, confirm) {
+    const how = document.createElement('p');
+    how.className = 'quiz-keys';
+    how.textContent = 'Press Enter to answer.';
+    answerOf(question).before(how);
+    // Browsers report an arrow key as a click, too.
+    let isMoving = false;
+    question.addEventListener('pointerdown', () => {
+      isMoving = false;
+    });
+    for (const radio of question.querySelectorAll('input')) {
+      radio.addEventListener('keydown', ({ key }) => {
+        isMoving = key.startsWith('Arrow');
+        if (key === 'Enter' || key === ' ') confirm(radio.value);
+      });
+      radio.addEventListener('click', () => isMoving || confirm(radio.value));
     }
   }
 
@@ -60,8 +81,10 @@
     const isRight = (option) => answer.querySelector(`[data-option="${option}"][data-right=true]`) !== null;
     question.dataset.answer = isRight(letter) ? 'right' : 'wrong';
     for (const label of question.querySelectorAll('label')) {
-      const option = label.querySelector('input')?.value ?? '';
-      label.dataset.mark = isRight(option) ? 'right' : option === letter ? 'wrong' : '';
+      const radio = /** @type {HTMLInputElement} */ (label.querySelector('input'));
+      radio.checked = radio.value === letter;
+      radio.disabled = !radio.checked;
+      label.dataset.mark = isRight(radio.value) ? 'right' : radio.checked ? 'wrong' : '';
     }
     answer.hidden = false;
     answer.open = true;
@@ -71,7 +94,8 @@
   function forget(question) {
     delete question.dataset.answer;
     for (const label of question.querySelectorAll('label')) delete label.dataset.mark;
-    for (const input of question.querySelectorAll('input')) input.checked = false;
+    for (const radio of question.querySelectorAll('input'))
+      Object.assign(radio, { checked: false, disabled: false });
     const answer = answerOf(question);
     answer.open = false;
     answer.hidden = true;

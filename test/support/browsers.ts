@@ -1,8 +1,9 @@
-/** One tab in Firefox or WebKit, through WebDriver, because Playwright drives only its own builds of them. */
+/** One tab in any browser. Firefox and WebKit go through WebDriver, because Playwright drives only its own builds. */
 import { globSync } from 'node:fs';
 import { execa } from 'execa';
 import { until } from '../../src/machine/wait.ts';
 import { freePorts } from '../../src/stack/ports.ts';
+import { launchChromium } from './chromium.ts';
 
 export const BROWSERS = ['Firefox', 'WebKit'] as const;
 
@@ -14,13 +15,24 @@ export interface Tab {
   evaluate<Value>(expression: string): Promise<Value>;
   /** Waits for the first element that matches an XPath expression, and clicks it. */
   click(xpath: string): Promise<unknown>;
+  /** Presses keys, one after another: characters, or those in `KEYS`. */
+  press(...keys: string[]): Promise<unknown>;
   close(): Promise<unknown>;
 }
 
 const WITHIN_MS = 120_000;
 
+/** WebDriver's codes. */
+const KEYS: Record<string, string> = {
+  Enter: '\uE007',
+  ArrowLeft: '\uE012',
+  ArrowRight: '\uE014',
+  ArrowDown: '\uE015',
+};
+
 /** Starts a new browser, with nothing stored. */
-export async function openTab(browser: BrowserName): Promise<Tab> {
+export async function openTab(browser: BrowserName | 'Chromium'): Promise<Tab> {
+  if (browser === 'Chromium') return withPlaywright();
   if (browser === 'Firefox') {
     return withWebDriver(['geckodriver', '--websocket-port=0'], {
       'moz:firefoxOptions': { args: ['--headless'] },
@@ -29,6 +41,20 @@ export async function openTab(browser: BrowserName): Promise<Tab> {
   const [binary] = globSync('/usr/lib/*/webkit2gtk-*/MiniBrowser');
   const options = { 'webkitgtk:browserOptions': { binary, args: ['--automation'] } };
   return withWebDriver(['xvfb-run', '--auto-servernum', 'WebKitWebDriver'], options);
+}
+
+async function withPlaywright(): Promise<Tab> {
+  const browser = await launchChromium();
+  const page = await browser.newPage();
+  return {
+    goTo: (url) => page.goto(url),
+    evaluate: (expression) => page.evaluate(expression),
+    click: (xpath) => page.locator(`xpath=${xpath}`).first().click(),
+    async press(...keys) {
+      for (const key of keys) await page.keyboard.press(key);
+    },
+    close: () => browser.close(),
+  };
 }
 
 async function withWebDriver([program = '', ...args]: string[], capabilities: object): Promise<Tab> {
@@ -60,6 +86,12 @@ async function withWebDriver([program = '', ...args]: string[], capabilities: ob
         args: [found],
       });
       await post(`${session}/element/${Object.values(found)[0]}/click`, {});
+    },
+    press(...keys) {
+      const actions = keys.flatMap((key) =>
+        ['keyDown', 'keyUp'].map((type) => ({ type, value: KEYS[key] ?? key })),
+      );
+      return post(`${session}/actions`, { actions: [{ type: 'key', id: 'keyboard', actions }] });
     },
     async close() {
       await fetch(session, { method: 'DELETE' }).finally(() => driver.kill());

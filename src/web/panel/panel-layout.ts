@@ -1,6 +1,7 @@
 /** How the panel shares the window with mdBook's text and table of contents. */
 
-const OPEN_KEY = 'dsc-panel-open';
+/** Whether the reader wants the panel open, and whether the table of contents has given way to it. */
+type Setting = 'dsc-panel-open' | 'dsc-contents-gave-way';
 
 /** The panel fits beside the text. Otherwise, it covers it. */
 export const wide = window.matchMedia('(min-width: 1280px)');
@@ -16,15 +17,16 @@ export function makeRoom(isOpen: boolean): void {
   const place = blocks.find((block) => block.getBoundingClientRect().top > 0);
   const top = place?.getBoundingClientRect().top ?? 0;
   document.documentElement.classList.toggle('ui-open', isOpen);
-  if (!roomForAll.matches) fitContents();
+  fitContents();
   if (place && scrollY > 0) scrollBy(0, place.getBoundingClientRect().top - top);
-  if (!isOpen && wide.matches) showContents(true);
 }
 
-/** The table of contents gives way before the text does. Readers can still open it. */
+/** The table of contents gives way before the text does, but only once. If readers open it again, it stays. */
 function fitContents(): void {
-  const isOpen = document.documentElement.classList.contains('ui-open');
-  if (isOpen && wide.matches) showContents(roomForAll.matches);
+  const isTight = document.documentElement.classList.contains('ui-open') && !roomForAll.matches;
+  if (!wide.matches || isTight === (remembered('dsc-contents-gave-way') ?? false)) return;
+  showContents(!isTight);
+  remember(isTight, 'dsc-contents-gave-way');
 }
 
 /** Uses mdBook's own switch, which it remembers, so that the next page doesn't begin with the wrong layout. */
@@ -36,22 +38,22 @@ function showContents(isVisible: boolean): void {
 /** The first page has a cluster of its own, and two buttons that say "Kill the leader" would be confusing. */
 export function opensByItself(): boolean {
   const isFirstPage = document.querySelector('#landing') !== null;
-  return wide.matches && !isFirstPage && remembered() !== false;
+  return wide.matches && !isFirstPage && remembered('dsc-panel-open') !== false;
 }
 
 /** Saves the reader's choice for the next page. */
-export function remember(open: boolean): void {
+export function remember(isSet: boolean, setting: Setting = 'dsc-panel-open'): void {
   try {
-    localStorage.setItem(OPEN_KEY, open ? 'yes' : 'no');
+    localStorage.setItem(setting, isSet ? 'yes' : 'no');
   } catch {
     // Cookies are disabled, so the choice isn't saved.
   }
 }
 
 /** @returns undefined if the reader hasn't chosen yet */
-function remembered(): boolean | undefined {
+function remembered(setting: Setting): boolean | undefined {
   try {
-    const kept = localStorage.getItem(OPEN_KEY);
+    const kept = localStorage.getItem(setting);
     return kept === null ? undefined : kept === 'yes';
   } catch {
     // Cookies are disabled.

@@ -2,6 +2,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join, posix } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { expectKeysStay } from '../../suites/readers-keys.ts';
 import { drawn, PHONE, read } from '../../support/read-book.ts';
 import { BOOK_URL, type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 
@@ -69,6 +70,21 @@ describe('the copy button', () => {
     const commands = (await block.textContent())!.match(/(?<=^\$ ).*/gm)!;
     expect(commands.length).toBeGreaterThan(1);
     expect(await copied(block)).toBe(commands.join('\n'));
+  });
+
+  test('works with the keyboard', async () => {
+    const { page } = await read(book, 'index.html');
+    await page.getByRole('button', { name: 'Copy to clipboard' }).press('Enter');
+    await page.setContent('<textarea></textarea>');
+    await page.getByRole('textbox').press('ControlOrMeta+V');
+    expect(await page.getByRole('textbox').inputValue()).toBe('cd dsc\nnpm run setup');
+  });
+
+  test("isn't on a terminal that has no command", async () => {
+    const { page } = await read(book, 'real-time/08-websockets.html');
+    const blocks = page.locator('pre.terminal').filter({ hasNotText: '$ ' });
+    expect(await blocks.count()).toBeGreaterThan(0);
+    expect(await blocks.locator('button').count()).toBe(0);
   });
 
   test('copies code as it is in its file', async () => {
@@ -156,6 +172,41 @@ test('the first stop of the Tab key leads past the table of contents', async () 
   expect(await page.locator('main :focus').count()).toBe(1);
 });
 
+test.each([
+  [ELECTION, 1440, ['12-raft-algorithm.html', '14-log-replication.html']],
+  [ELECTION, 390, ['12-raft-algorithm.html', '14-log-replication.html']],
+  ['reference/glossary.html', 1440, [expect.any(String), expect.any(String)]],
+])('%s at %d px links to the previous page and the next', async (path, width, wanted) => {
+  const { page } = await read(book, path, { viewport: { width, height: 900 } });
+  const links = await page.locator('a[rel=prev]:visible, a[rel=next]:visible').all();
+  const targets = await Promise.all(
+    links.map(async (link) => posix.basename((await link.getAttribute('href'))!)),
+  );
+  expect(targets.sort()).toEqual(wanted);
+});
+
+test('the arrow keys reach every theme', async () => {
+  const { page } = await read(book, ELECTION, { theme: 'light' });
+  await page.locator('#mdbook-theme-toggle').press('Enter');
+  for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
+  expect(await page.locator('html').getAttribute('class')).toContain('navy');
+});
+
+test('on a phone, a section in the contents is uncovered, and a table that scrolls says so', async () => {
+  const { page } = await read(book, 'real-time/09-pub-sub.html', { viewport: PHONE });
+  await page.locator('#mdbook-sidebar-toggle').click();
+  await page.locator('#mdbook-sidebar a[href="#quiz"]').click();
+  expect(await page.locator('html').getAttribute('class')).not.toContain('sidebar-visible');
+  const cues = await page
+    .locator('.table-wrapper')
+    .evaluateAll((all) =>
+      all
+        .filter((box) => box.scrollWidth > box.clientWidth)
+        .map((box) => getComputedStyle(box, '::before').content),
+    );
+  expect(new Set(cues)).toEqual(new Set(['"Scroll for more →"']));
+});
+
 test('on a phone, the menu stays at the top after a jump up the page', async () => {
   const { page } = await read(book, ELECTION, { viewport: { width: 390, height: 844 } });
   const jumpTo = (top: number) =>
@@ -219,6 +270,18 @@ describe('the tabs', () => {
     expect(await shown(page)).toEqual(['python']);
   });
 
+  test.each(['?lang=ts', '#typescript-version'])('keep a choice that follows %s', async (address) => {
+    const { page } = await read(book, MESSAGES + address);
+    await page.locator('[role=tab]', { hasText: 'Python' }).first().click();
+    await page.reload();
+    expect(await shown(page)).toEqual(['python']);
+  });
+
+  test("a search result doesn't switch them", async () => {
+    const { page } = await read(book, `${MESSAGES}?highlight=retry#python-version`);
+    expect(await shown(page)).toEqual(['typescript']);
+  });
+
   test('a link to code in the hidden language shows that language', async () => {
     const { page } = await read(book, `${MESSAGES}#python-version`);
     expect(await shown(page)).toEqual(['python']);
@@ -242,12 +305,25 @@ describe('the quiz', () => {
     await first.locator(`input[value=${wrong}]`).check();
     expect(await first.locator(`[data-option=${wrong}]`).isVisible()).toBe(true);
     expect(await page.locator('.quiz-score').textContent()).toContain('0 of 1 right, 7 to go');
-    await first.locator(`input[value=${right}]`).check();
-    expect(await page.locator('.quiz-score').textContent()).toContain('1 of 1 right');
+    await first.locator(`label:has([value=${right}])`).click({ force: true });
+    expect(await page.locator('.quiz-score').textContent()).toContain('0 of 1 right');
     await page.reload();
-    expect(await page.locator('.quiz-score').textContent()).toContain('1 of 1 right');
+    expect(await page.locator('.quiz-score').textContent()).toContain('0 of 1 right');
     await page.locator('form.quiz > button').click();
     expect(await first.locator('.answer').isVisible()).toBe(false);
+    await first.locator(`input[value=${right}]`).check();
+    expect(await page.locator('.quiz-score').textContent()).toContain('1 of 1 right');
+  });
+
+  test("is on paper with its answers, and with the reader's notes", async () => {
+    const { page } = await read(book, MESSAGES);
+    await page.getByLabel('Your annotation').first().fill('It waits.');
+    await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
+    await page.emulateMedia({ media: 'print' });
+    const why = await page.locator('[data-right=true]').first().textContent();
+    expect(await page.locator('.answers').innerText()).toContain(why);
+    const note = page.locator('ol.annotation > li').first();
+    expect(await note.evaluate((item) => getComputedStyle(item, '::after').content)).toBe('"It waits."');
   });
 
   test('shows its answers on a click without JavaScript', async () => {
@@ -269,9 +345,22 @@ test('what learners write is folded, except on paper and when a search finds som
   await page.locator(`${solution} mark`).first().waitFor({ state: 'visible' });
 });
 
-test("search leads to an entry of the glossary, and doesn't find the source of diagrams", async () => {
-  const { page } = await read(book, 'reference/glossary.html?highlight=split%20brain#glossary');
-  await page.waitForURL(/#split-brain$/);
+test.each([
+  ['split brain', 'split brain'],
+  ['WAL', 'write-ahead log'],
+  ['linearizability', 'linearizab'],
+  ['heartbeats', 'heartbeat'],
+])('a search for %s leads to its entry in the glossary', async (words, term) => {
+  const { page } = await read(book, `reference/glossary.html?highlight=${words}#glossary`);
+  expect(await page.locator('dt:target').textContent()).toMatch(new RegExp(`^${term}`));
+});
+
+test('search shows no answer of a quiz, and no source of a diagram', async () => {
+  const { page } = await read(book, `${MESSAGES}?search=wrong%20answer`);
+  await page.locator('#mdbook-searchresults a[href$="#quiz"]').first().waitFor();
+  expect(await page.locator('#mdbook-searchresults').innerText()).not.toMatch(
+    /is (a wrong|the right) answer/,
+  );
   const index = (await readdir(book.folder)).find((name) => name.startsWith('searchindex'))!;
   expect(await readFile(join(book.folder, index), 'utf8')).not.toContain('accDescr');
 });
@@ -282,3 +371,5 @@ test('code in both languages and YAML is highlighted', async () => {
     expect(await page.locator(`code.language-${language} span[class^=hljs]`).count()).toBeGreaterThan(3);
   }
 });
+
+test("a reader's keys stay where they're typed", () => expectKeysStay('Chromium'));

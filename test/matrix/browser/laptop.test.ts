@@ -84,3 +84,11 @@ test('the table of contents gives way to the panel, and comes back when the pane
   await page.setViewportSize({ width: 1920, height: 1080 });
   await expect.poll(widthOfText).toBe(besidePanel);
 });
+
+test('if a reader opens the table of contents beside the panel, it stays open on the next page', async () => {
+  const page = await read(CHAPTERS[0]!, SMALL_LAPTOP);
+  await page.locator('#mdbook-sidebar-toggle').click();
+  await page.locator('.onward a').click();
+  await page.locator('html.ui-open').waitFor();
+  expect(await page.locator('html').getAttribute('class')).toContain('sidebar-visible');
+});

@@ -1,6 +1,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { serveBook } from '../../../src/book/server/serve.ts';
 import { loadIncident } from '../../../src/course/incidents/incidents.ts';
+import { expectKeysStay } from '../../suites/readers-keys.ts';
 import { BROWSERS, openTab } from '../../support/browsers.ts';
 import { MadeUpCluster } from '../../support/made-up-cluster.ts';
 import { madeUpEvents } from '../../support/made-up-events.ts';
@@ -59,3 +60,5 @@ test.for(BROWSERS)('in %s, the panel shows the nodes, and injects a fault', asyn
   await tab.click("//button[@aria-label='Kill node2']");
   await expect.poll(panelText).toContain('node2 was killed');
 });
+
+test.for(BROWSERS)("in %s, a reader's keys stay where they're typed", expectKeysStay);
