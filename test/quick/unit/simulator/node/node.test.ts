@@ -170,7 +170,7 @@ test.each([
   ['fs.Stats.mtime', "fs.statSync('main.ts').mtime;"],
   ['the standard input', 'fs.readFileSync(0);'],
   ['process.stdin.on', "process.stdin.on('data', () => {});"],
-  ['Atomics.wait without a timeout', 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);'],
+  ['Atomics.wait', 'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);'],
   ['http.ClientRequest.addTrailers', "(await import('http')).request('http://a').addTrailers({});"],
   [
     "more requests at once than an agent's maxSockets",
