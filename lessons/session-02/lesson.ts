@@ -8,7 +8,7 @@ export const lesson: Lesson = {
   stack: '01-queue',
   chapters: ['fundamentals/03-queue-system.md'],
   steps: {
-    review: 'In pairs: Why does a retry keep its id? Then the hardest questions of the last quiz.',
+    review: 'In pairs: Why does a retry keep its id? Then ask which questions of the last quiz were hard.',
     concept: 'Producers and consumers; leases; write before you promise',
     diagram:
       '[Producer, broker, and workers](../fundamentals/03-queue-system.md#architecture-diagram). Follow one task, and let each of the three die in turn.',

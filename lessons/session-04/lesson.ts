@@ -9,7 +9,7 @@ export const lesson: Lesson = {
   chapters: ['data-store/06-replication.md'],
   steps: {
     review:
-      'In pairs: What does each mode give up during a partition? Then the hardest questions of the last quiz.',
+      'In pairs: What does each mode give up during a partition? Then ask which questions of the last quiz were hard.',
     concept: 'One writer, one list; when the leader can say "done"; who leads next, and whose log is ahead',
     diagram:
       '[A write on its way to three logs](../data-store/06-replication.md#when-may-i-say-done). After each arrow, ask whether the write would survive its leader.',

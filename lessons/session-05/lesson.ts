@@ -9,7 +9,7 @@ export const lesson: Lesson = {
   chapters: ['data-store/07-consistency.md'],
   steps: {
     review:
-      'In pairs: How is the next leader chosen, and who must not win? Then the hardest questions of the last quiz.',
+      'In pairs: How is the next leader chosen, and who must not win? Then ask which questions of the last quiz were hard.',
     concept:
       'Stale reads; four promises, from cheap to expensive; what "as if there were only one copy" means',
     diagram:

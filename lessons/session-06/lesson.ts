@@ -9,7 +9,7 @@ export const lesson: Lesson = {
   chapters: ['real-time/08-websockets.md', 'real-time/09-pub-sub.md'],
   steps: {
     review:
-      'In pairs: Which level would you use for a shopping cart, and why? Then the hardest questions of the last quiz.',
+      'In pairs: Which level would you use for a shopping cart, and why? Then ask which questions of the last quiz were hard.',
     concept:
       "One connection on which both sides can talk, and how it dies; speakers who don't know their listeners",
     diagram:

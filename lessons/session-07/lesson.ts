@@ -9,7 +9,7 @@ export const lesson: Lesson = {
   chapters: ['real-time/10-chat-system.md'],
   steps: {
     review:
-      'In pairs: How does a WebSocket differ from a request, and who gets a published message? Then the hardest questions of the last quiz.',
+      'In pairs: How does a WebSocket differ from a request, and who gets a published message? Then ask which questions of the last quiz were hard.',
     concept: 'Somebody has to count; what did I miss since 17? Did my message get through?',
     diagram:
       '[Catching up](../real-time/10-chat-system.md#what-did-i-miss). Let message 20 arrive at each possible moment.',

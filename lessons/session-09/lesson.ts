@@ -9,7 +9,7 @@ export const lesson: Lesson = {
   chapters: ['consensus/14-log-replication.md'],
   steps: {
     review:
-      "In pairs: Why can't a term have two leaders? Is that safety or liveness? Then the hardest questions of the last quiz.",
+      "In pairs: Why can't a term have two leaders? Is that safety or liveness? Then ask which questions of the last quiz were hard.",
     concept: 'Comparing two diaries; going back until they agree; when an entry can no longer disappear',
     diagram:
       "[The paper's figure 8](../consensus/14-log-replication.md#entries-of-earlier-terms). At each step, ask who could win an election.",

@@ -9,7 +9,7 @@ export const lesson: Lesson = {
   chapters: ['consensus/15-consensus-system.md'],
   steps: {
     review:
-      'In pairs: How does a command get from a client into all logs, and when is it committed? Then the hardest questions of the last quiz.',
+      'In pairs: How does a command get from a client into all logs, and when is it committed? Then ask which questions of the last quiz were hard.',
     concept: 'One ledger, several tellers: is this the newest value, and did my deposit go through?',
     diagram:
       '[A store on top of Raft](../consensus/15-consensus-system.md#architecture-diagram). Follow a write, a read, and a retry through it.',
