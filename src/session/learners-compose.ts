@@ -69,8 +69,8 @@ export async function ignoredByStart(
 }
 
 /**
- * The checks rely on the course's settings, even if the learner has chosen different ones. Variables that the course
- * doesn't set stay as they are.
+ * The checks rely on the course's settings, even if the learner or their shell has different ones. Variables that the
+ * course doesn't set stay as they are.
  * @returns the variables that the checks need to be different, and the learner's lines that they ignore
  * @throws UserError `compose-incomplete` if a node or link that the checks need is missing
  */
@@ -79,8 +79,7 @@ export async function courseSettings(
   workspace: string,
   lesson: Lesson,
 ): Promise<{ settings: Environments; ignored: IgnoredLine[] }> {
-  // The checks don't need services that have a profile.
-  const environment = { ...process.env, COMPOSE_PROJECT_NAME: stack.project, COMPOSE_PROFILES: '' };
+  const environment = { COMPOSE_PROJECT_NAME: stack.project };
   const course = await readCompose(composeFile(packagePath(), lesson), { environment });
   const missing =
     course.services.find(({ name }) => !stack.services.includes(name))?.name ??

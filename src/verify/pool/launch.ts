@@ -25,8 +25,10 @@ export async function readServices(source: AnyCode): Promise<{ model: ComposeMod
   const ours = composeFile(packagePath(), source.lesson);
   const services = await serviceNames(ours);
   const folders = services.map((name, index) => [codeVariable(name), folderOfNode(source, index)]);
-  const environment = { ...process.env, COMPOSE_PROJECT_NAME: 'simulated', ...Object.fromEntries(folders) };
-  const model = await readCompose(ours, { environment });
+  const variables = { COMPOSE_PROJECT_NAME: 'simulated', ...Object.fromEntries(folders) };
+  // Without the shell's variables, because a MODE or REPLICAS there would change the verdict.
+  const model = await readCompose(ours, { environment: variables });
+  const environment = { ...process.env, ...variables };
   const isOurs = source.composeFile === ours || (await whyNotStartable(source.composeFile));
   const own = isOurs ? model : await readCompose(source.composeFile, { environment });
   const theirs = model.services.map(

@@ -26,7 +26,10 @@ test("the nodes use the learner's Compose file and .env, and dsc names the lines
   expect((await dsc([...START, '--dir', workspace], '/tmp', env)).exitCode).toBe(0);
   const [port] = await freePorts(1);
   const folder = join(workspace, 'compose', '03-chat');
-  await appendFile(join(folder, '.env'), `CHAT1_PORT=${port}\nHEARTBEAT_MS=50\nCHAT1_PROT=1\n`);
+  await appendFile(
+    join(folder, '.env'),
+    `CHAT1_PORT=${port}\nHEARTBEAT_MS=50\nCHAT1_PROT=1\nPRESENCE_TIMEOUT_MS=60\n`,
+  );
   const compose = await readFile(join(folder, 'docker-compose.yml'), 'utf8');
   const edited = compose
     .replace('pids_limit: 512', 'pids_limit: 64\n  restart: always')
@@ -35,10 +38,12 @@ test("the nodes use the learner's Compose file and .env, and dsc names the lines
   await writeFile(join(folder, 'docker-compose.yml'), edited);
 
   // `dsc verify` uses the new file, but with the settings that its checks need.
-  const verified = await dsc(['verify', '--live', '--only', 'line-opens'], workspace, env);
+  const shell = { ...env, PRESENCE_TIMEOUT_MS: '70' };
+  const verified = await dsc(['verify', '--live', '--only', 'line-opens'], workspace, shell);
   expect(verified.stderr).toContain(
     '.env:6: "HEARTBEAT_MS=50" is ignored: the checks need HEARTBEAT_MS=3000.',
   );
+  expect(verified.stderr).toMatch(/need\s+PRESENCE_TIMEOUT_MS=10000/);
   expect(verified.stderr.match(/(?<=need\s+PEERS=)\w+/g)).toEqual(['chat2', 'chat1']);
   const { nodes } = json<StatusOutput>(await dsc(['status', '--json'], workspace));
   expect(nodes[0]).toMatchObject({ url: `http://127.0.0.1:${port}`, state: { status: 'running' } });

@@ -1,6 +1,6 @@
 import { readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Language } from '../../../../../src/course/lessons/languages.ts';
 import { readCommands } from '../../../../../src/course/workspace/program-commands.ts';
 import { programLanguage } from '../../../../../src/course/workspace/programs.ts';
@@ -38,6 +38,13 @@ async function simulate(target: Target) {
   const plan: Plan = { target, functions: [], checks, seed: 1, all: false, whole: false, phases: 'virtual' };
   return (await engine.verify(plan, { signal })).result;
 }
+
+test("simulated nodes get the course's settings, whatever the shell has", async () => {
+  vi.stubEnv('MODE', 'ap');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const { model } = await readLaunch(await writtenSolution(3));
+  expect(model.services[0]!.environment.MODE).toBe('cp');
+});
 
 test.each([
   ['another program', { start: ['./server'] }, 'node1 runs "./server messaging"'],
