@@ -6,9 +6,10 @@ import os
 import signal
 import socket
 from collections import Counter, defaultdict, deque
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from functools import partial
+from types import FrameType
 from typing import Any
 
 from simulation.blocking import HANDOVER_S, BlockingCalls, Job
@@ -16,7 +17,7 @@ from simulation.channel import Channel, Event
 from simulation.clock import Clock
 from simulation.identity import Future, Task
 from simulation.transport import HOST, Server, Transport, network_error
-from simulation.unsimulated import Guard, refuse_the_rest
+from simulation.unsimulated import SPINS, Guard, refuse_the_rest
 
 # How much virtual time one round of the loop takes, in s. Without it, callbacks that schedule each
 # other would stop the clock.
@@ -25,6 +26,8 @@ ROUND_S = 1e-6
 SPINNING_ROUNDS = 100_000
 # How long a round takes from then on, in s. With ROUND_S, a virtual second would take about ten real ones.
 SPINNING_ROUND_S = 2e-4
+# After this many rounds, which take 10 virtual seconds, a node isn't worth simulating.
+ENDLESS_ROUNDS = 150_000
 # After this much virtual time without waiting, in s, the other nodes get their turn.
 LONGEST_TURN_S = 1e-3
 # The most threads that an executor has by default. Python would count the CPUs, and a seed has to mean the same
@@ -32,6 +35,14 @@ LONGEST_TURN_S = 1e-3
 DEFAULT_THREADS = 32
 
 ThreadPoolExecutor.__init__.__defaults__ = (DEFAULT_THREADS, "", None, ())
+
+
+def suspended_frames(task: asyncio.Task[Any]) -> Iterator[FrameType]:
+    """The calls in which a task is waiting, outermost first."""
+    awaited: Any = task.get_coro()
+    while frame := getattr(awaited, "cr_frame", None):
+        yield frame
+        awaited = awaited.cr_await
 
 
 class VirtualEventLoop(asyncio.BaseEventLoop):
@@ -46,6 +57,7 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
         self._turn_ends = clock.now + LONGEST_TURN_S
         self._busy_rounds = 0
         self.rounds = 0
+        self.max_busy_rounds: int | None = ENDLESS_ROUNDS
         # The base class runs timers this much too early, in s. It would ask the system, and Windows says 15.6 ms.
         self._clock_resolution = 1e-9
         # The base class waits with `self._selector.select(timeout)`.
@@ -92,11 +104,17 @@ class VirtualEventLoop(asyncio.BaseEventLoop):
         self.rounds += 1
         self._blocking.blocked_s = 0
         self._busy_rounds = self._busy_rounds + 1 if timeout == 0 else 0
+        if self._busy_rounds == self.max_busy_rounds:
+            self._guard.notice(SPINS)
         self._clock.now += SPINNING_ROUND_S if self._busy_rounds > SPINNING_ROUNDS else ROUND_S
         now = self._clock.now
         if timeout == 0 and now < self._turn_ends:
             return []
-        self._handle(self._wait(None if timeout is None else now + max(0, timeout - ROUND_S)))
+        if timeout == 0:
+            # A moment later, so that what has arrived during this turn comes first.
+            self._handle(self._wait(now + ROUND_S))
+        else:
+            self._handle(self._wait(None if timeout is None else now + max(0, timeout - ROUND_S)))
         return []
 
     def _wait(self, until: float | None) -> list[Event]:

@@ -16,6 +16,7 @@ from typing import Any
 from simulation.channel import Ended
 from simulation.clock import Clock
 from simulation.entropy import Entropy
+from simulation.event_loop import suspended_frames
 from simulation.values import NotCallable, Types, Values, find, in_python, includes, parameter_names
 
 # A call that hasn't ended after this much virtual time, in s, never will.
@@ -86,7 +87,9 @@ class Functions:
 
     def _run(self, performance: "Performance") -> None:
         """Runs a test case until it ends or its time is up. The outcome says which calls haven't ended."""
-        loop = asyncio.new_event_loop()
+        loop: Any = asyncio.new_event_loop()
+        # A call that spins is a result here.
+        loop.max_busy_rounds = None
         running = loop.create_task(performance.run())
         running.add_done_callback(lambda _: loop.stop())
         # Canceling wouldn't be enough, because a bare `except` catches that, too.
@@ -183,11 +186,9 @@ class Performance:
         index = min(self._open)
         ended = self.outcome["calls"][index]
         ended["spins"] = True
-        awaited = self._open[index].get_coro()
-        while frame := getattr(awaited, "cr_frame", None):
+        for frame in suspended_frames(self._open[index]):
             if file := self._file_of(frame):
                 ended["spins"] = {"file": file, "line": frame.f_lineno}
-            awaited = awaited.cr_await
 
     def note_caught(self, error: BaseException) -> None:
         """Keeps the first crash that the code has caught and printed."""

@@ -23,7 +23,7 @@ from simulation.channel import Channel, Pipes, SimulationEnded
 from simulation.clock import Clock
 from simulation.dataclass_speed import speed_up_asdict
 from simulation.entropy import Entropy
-from simulation.event_loop import VirtualEventLoop
+from simulation.event_loop import VirtualEventLoop, suspended_frames
 from simulation.functions import Functions
 from simulation.identity import number_objects
 from simulation.loading import find_shadowing, forget_modules, load_in_advance
@@ -32,7 +32,7 @@ from simulation.other_loops import replace_loops
 from simulation.output import Output
 from simulation.packages import direct_package, package_of
 from simulation.sources import use_sources
-from simulation.unsimulated import ENDLESS_WAIT, Guard
+from simulation.unsimulated import ENDLESS_WAIT, SPINS, Guard
 from simulation.values import NotCallable, read_floats
 from simulation.watchdog import MAX_CPU_S, Limits, OnRunaway, Runaway, Watchdog
 
@@ -296,6 +296,8 @@ class Node:
         """
 
         def report(what: str, **details: object) -> NoReturn:
+            if what == SPINS:
+                leave(what, *self._spinning_place())
             if package := self._running_package(sys._getframe()):
                 details["package"] = package
             elif what in (ENDLESS_WAIT, BLOCKS) and not self._has_threads():
@@ -372,6 +374,13 @@ class Node:
                 return self._within_folder(file), frame.f_lineno
             frame = frame.f_back
         return None, None
+
+    def _spinning_place(self) -> tuple[str, int] | tuple[None, None]:
+        """The innermost line of the learner's code in a task that isn't waiting for anything."""
+        ready = [task for task in asyncio.all_tasks() if task._fut_waiter is None]  # type: ignore[attr-defined]
+        frames = [frame for task in sorted(ready, key=hash) for frame in suspended_frames(task)]
+        own = [frame for frame in frames if self._is_learners(frame.f_code.co_filename)]
+        return self._learners_place(own[-1] if own else None)
 
     def _within_folder(self, file: str) -> str:
         return file.removeprefix(self._folder + os.sep).replace(os.sep, "/")

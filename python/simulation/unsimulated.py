@@ -16,6 +16,7 @@ from types import BuiltinFunctionType
 from typing import Any, NoReturn
 
 ENDLESS_WAIT = "a call that waits without a timeout"
+SPINS = "a busy loop"
 OTHER_FILE = "a file outside DATA_DIR"
 
 # What Python reports to audit hooks (PEP 578), in words that learners know.

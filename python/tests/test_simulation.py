@@ -75,6 +75,22 @@ class Time(unittest.TestCase):
         times = [(node.turn(), node.now)[1] for _ in range(4)]
         self.assertTrue(0 < times[0] < times[1] < times[2] < times[3] < 10, times)
 
+    def test_ends_with_the_line_if_a_program_yields_for_seconds(self) -> None:
+        code = """
+            import asyncio
+
+            async def spin():
+                while True:
+                    await asyncio.sleep(0)
+
+            async def main():
+                await asyncio.gather(asyncio.sleep(60), spin())
+
+            asyncio.run(main())
+            """
+        last, _ = outcome(code)
+        self.assertEqual((last[:2], last[3]), (["unsimulated", "a busy loop"], 6))
+
 
 class End(unittest.TestCase):
     def test_has_the_programs_exit_code(self) -> None:

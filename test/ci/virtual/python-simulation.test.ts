@@ -125,6 +125,15 @@ test('a node can print very many lines at once', async () => {
   expect(await judgeWith('print("x\\n" * 200_000)')).toMatchObject({ outcome: { kind: 'passed' } });
 });
 
+test('a node that waits by yielding still gets its messages', async () => {
+  const code = [
+    'task = asyncio.ensure_future(attempt(message, 100))',
+    'while not task.done(): await asyncio.sleep(0)',
+    'return task.result(), attempts',
+  ].join('\n            ');
+  expect(await judgeWith(code)).toMatchObject({ outcome: { kind: 'passed' } });
+});
+
 test('a loop that yields without end fails', async () => {
   expect(await judgeWith('while True: await asyncio.sleep(0)')).toMatchObject({
     outcome: { kind: 'broken' },
