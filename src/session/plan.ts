@@ -113,7 +113,7 @@ async function isOurs({ file }: FunctionCheck, { lesson, languages, code }: Sess
     const text = (await readText(join(code[language], path))) ?? '';
     if (!isStandIn(text)) return false;
     const starter = await deriveTree(language, { session: lesson.number, kind: 'starter' });
-    if (!isOnlyReformatted(text, starter.get(path)!)) return false;
+    if (!isOnlyReformatted(text, starter.get(path)!, language)) return false;
   }
   return true;
 }

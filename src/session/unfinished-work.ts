@@ -38,7 +38,7 @@ export async function findUnfinished(
         const path = `${language}/${file}`;
         const text = await readText(join(workspace, path));
         if (text === undefined || text === solution) continue;
-        if (isOwnWork(text, starter.get(file)!, solution, progress.shipped[path]))
+        if (isOwnWork(text, starter.get(file)!, solution, progress.shipped[path], language))
           found.push({ session: earlier.number, path });
       }
     }

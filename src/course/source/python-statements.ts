@@ -56,6 +56,9 @@ function isWrapping(tokens: readonly Token[], opening: number, closing: number):
   const before = tokens[opening - 1]?.text ?? '';
   const after = tokens[closing + 1]?.text ?? '';
   const inside = tokens.slice(opening + 1, closing).filter((token) => token.nesting === nesting + 1);
+  const isMatchSubject =
+    opening === 1 && before === 'match' && closing === tokens.length - 2 && after === ':';
+  if (isMatchSubject) return true;
   if (inside.length === 0 || isCalled(before)) return false;
   if (inside.every(({ text, isString }) => isString || (PRIMARY.test(text) && !KEYWORD.test(text))))
     return true;

@@ -13,6 +13,17 @@ export function readStatements(source: string, language: Language): Statement[] 
   return statements.filter(({ code }) => code !== '');
 }
 
+/** Whether two files differ only in their formatting, their comments and docstrings, and the order of their imports. */
+export function hasSameCode(one: string, other: string, language: Language): boolean {
+  const normalize = (source: string) => {
+    const statements = readStatements(source, language);
+    const imported = statements.flatMap(({ kind, key }) => (kind === 'import' ? key.match(/\w+/g) : []));
+    const rest = statements.flatMap(({ kind, depth, key }) => (kind === 'import' ? [] : depth + key));
+    return JSON.stringify([imported.sort(), rest]);
+  };
+  return normalize(one) === normalize(other);
+}
+
 /** Puts statements together into a file, even if they come from files with different indentation. */
 export function writeStatements(statements: readonly Statement[], language: Language): string {
   const lines = statements.map((statement, index) => {

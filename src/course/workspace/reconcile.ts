@@ -2,6 +2,7 @@
 import { mergeIfSafe } from '../derive/edited-file.ts';
 import { isStandIn } from '../derive/stand-in.ts';
 import type { Language } from '../lessons/languages.ts';
+import { hasSameCode } from '../source/statements.ts';
 import { wordsOf } from '../source/words.ts';
 
 /** What a file is for. It's the same in every session. */
@@ -62,9 +63,9 @@ function reconcileProvided({ present, wanted, original, versions, language }: Te
  *
  * A stand-in is provided code for as long as it's wanted. In its own session, it's replaced, even if it was edited.
  *
- * Any other file holds none of their work if it has the same words of code as the starter, or as what dsc wrote last
- * (`original`), in any order. It then becomes `wanted`, unless it already has that code. It might still have their
- * comments, so it counts as `replaced`, unless it's an exact copy of the starter.
+ * Any other file holds none of their work if it has the same code as the starter, or as what dsc wrote last
+ * (`original`). It then becomes `wanted`, unless it already has that code. It might still have their comments, so it
+ * counts as `replaced`, unless it's an exact copy of the starter.
  *
  * A file with their work stays as it is, unless a new version of the course has changed the text that they began with.
  * That change is merged into their file. If merging isn't safe, the file is kept if the course changed only comments or
@@ -74,7 +75,7 @@ function reconcileProvided({ present, wanted, original, versions, language }: Te
 function reconcileExercise({ functions, starter }: Role & { kind: 'exercise' }, texts: Texts): Reconciled {
   const { present, wanted, original, versions, language } = texts;
   const isSameCode = (one: string, other: string) =>
-    distance(wordsOf(one, language), wordsOf(other, language)) === 0;
+    language !== undefined && hasSameCode(one, other, language);
   if (isStandIn(present)) return isStandIn(wanted) ? reconcileProvided(texts) : install('replaced', wanted);
   if (present === starter) return install('updated', wanted);
   const untouched = [starter, original].find((text) => text !== undefined && isSameCode(text, present));

@@ -6,6 +6,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { move, readText } from '../../machine/files/files.ts';
 import { isStandIn, UNFINISHED } from '../derive/stand-in.ts';
+import { type Language, languageOfFile } from '../lessons/languages.ts';
 import type { Backup } from './backup.ts';
 import { isOnlyReformatted } from './formatting.ts';
 import { updateProgress } from './progress.ts';
@@ -15,17 +16,19 @@ import type { GivenFile } from './write-files.ts';
 /**
  * Whether an exercise file holds the learner's work, rather than a starter or our code.
  * @param shipped the hash of what dsc last wrote there, if it's known
+ * @param language as for `isOnlyReformatted`
  */
 export function isOwnWork(
   text: string,
   starter: string,
   solution: string,
   shipped: string | undefined,
+  language: Language | undefined,
 ): boolean {
   if (isStandIn(text) || sha256(text) === shipped) return false;
   // dsc 1.0.0 wrote our code without a mark.
   const given = shipped === sha256(solution) ? solution : starter;
-  return !isOnlyReformatted(text, given);
+  return !isOnlyReformatted(text, given, language);
 }
 
 /** Renames an exercise file. An older file with the new name goes to the backup. */
@@ -63,7 +66,7 @@ export async function bringBack(
   for (const { path, content, role } of files) {
     const target = join(workspace, path);
     if (role.kind !== 'exercise' || isStandIn(content) || !existsSync(target + UNFINISHED)) continue;
-    if (isOnlyReformatted((await readText(target)) ?? content, content)) {
+    if (isOnlyReformatted((await readText(target)) ?? content, content, languageOfFile(path))) {
       await move(target + UNFINISHED, target);
       paths.push(path);
     } else {

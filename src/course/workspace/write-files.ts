@@ -6,7 +6,7 @@ import { readText } from '../../machine/files/files.ts';
 import { readCache } from '../../machine/files/json-file.ts';
 import { withSlashes } from '../../machine/system.ts';
 import { UNFINISHED } from '../derive/stand-in.ts';
-import { languageOfFile } from '../lessons/languages.ts';
+import { type Language, languageOfFile } from '../lessons/languages.ts';
 import type { Backup } from './backup.ts';
 import { isOnlyReformatted } from './formatting.ts';
 import { readProgress, updateProgress } from './progress.ts';
@@ -75,7 +75,8 @@ export async function writeFiles(
     if (present !== undefined && (outcome.action === 'merged' || outcome.action === 'replaced')) {
       await backup.copy(path);
       const ours = [originals[path] ?? file.content, ...((await file.versions?.()) ?? [])];
-      if (ours.some((text) => isOnlyReformatted(present, text))) written.reformatted.push(path);
+      if (ours.some((text) => isOnlyReformatted(present, text, languageIn(file))))
+        written.reformatted.push(path);
     }
     if (outcome.action !== 'kept') await atomicWrite(target, outcome.text, file.mode);
     written[outcome.action].push(path);
@@ -129,6 +130,9 @@ async function decide(
   if (sha256(present) === shipped) return install('updated', wanted);
   const versions = [wanted, ...((await file.versions?.()) ?? [])];
   const original = [...versions, ...remembered].find((text) => sha256(text) === shipped);
-  const language = languageOfFile(file.path.replace(UNFINISHED, ''));
-  return reconcile(file.role, { present, wanted, original, versions, language });
+  return reconcile(file.role, { present, wanted, original, versions, language: languageIn(file) });
+}
+
+function languageIn({ path }: GivenFile): Language | undefined {
+  return languageOfFile(path.replace(UNFINISHED, ''));
 }

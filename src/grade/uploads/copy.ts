@@ -1,4 +1,5 @@
 import type { Language } from '../../course/lessons/languages.ts';
+import { isOnlyReformatted } from '../../course/workspace/formatting.ts';
 import type { Program } from '../sandboxes/protocol.ts';
 import type { Files, Unpacked } from './unpack.ts';
 
@@ -52,10 +53,9 @@ export function folderOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/') + 1);
 }
 
-/** Whether two texts have the same words, in any order. That ignores what a formatter changes. */
-export function hasSameWords(one: Buffer | string, other: Buffer | string): boolean {
-  const words = (text: Buffer | string) => String(text).match(/\w+/g)?.sort().join();
-  return words(one) === words(other);
+/** Whether a file is ours, except for its formatting. It isn't parsed, because hostile code can make a parser slow. */
+export function isUnedited(content: Buffer | string, ours: string): boolean {
+  return isOnlyReformatted(String(content), ours, undefined);
 }
 
 /** `a, b, c, and 4 more` */

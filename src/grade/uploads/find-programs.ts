@@ -16,7 +16,7 @@ import {
   describeSkipped,
   filesBelow,
   folderOf,
-  hasSameWords,
+  isUnedited,
   MAX_COPIES,
   tooManyCopies,
   toProgram,
@@ -90,7 +90,7 @@ function programFolders(paths: readonly string[], system: string): string[] {
 
 /** Whether these files have a project's code as dsc wrote it. */
 function isUntouched(files: Files, tree: ReadonlyMap<string, string>): boolean {
-  return [...tree].every(([path, text]) => hasSameWords(files.get(path) ?? '', text));
+  return [...tree].every(([path, text]) => isUnedited(files.get(path) ?? '', text));
 }
 
 /** Whether these files are the empty program of some language. */
@@ -98,6 +98,6 @@ function isEmpty(files: Files, { system }: Lesson): boolean {
   return Object.entries(FIRST_FILES).some(([language, first]) => {
     const empty = emptyProgram(system, language as AnyLanguage);
     const hasOwnFiles = [...files.keys()].some((path) => !Object.hasOwn(empty, path));
-    return !hasOwnFiles && hasSameWords(files.get(first) ?? '', empty[first]!);
+    return !hasOwnFiles && isUnedited(files.get(first) ?? '', empty[first]!);
   });
 }

@@ -7,6 +7,7 @@ import { loadTasks } from '../../../src/course/derive/tasks.ts';
 import { exerciseFile, type Language } from '../../../src/course/lessons/languages.ts';
 import { loadLesson, loadLessons } from '../../../src/course/lessons/sessions.ts';
 import { readStatements } from '../../../src/course/source/statements.ts';
+import { isOnlyReformatted } from '../../../src/course/workspace/formatting.ts';
 import { GUIDED } from '../../../src/course/workspace/track.ts';
 import { loadAssignment } from '../../../src/grade/assignment.ts';
 import { findClaims } from '../../../src/grade/judging/guided.ts';
@@ -43,6 +44,12 @@ describe.each(Object.values(STYLES))('after $name', ({ language, apply }) => {
       expect.soft(keysOf(text), path).toEqual(keysOf(ours.get(path)!));
       expect.soft(missingImports(text, ours.get(path)!, language), path).toBe('');
     }
+  });
+
+  test("no starter counts as the learner's work", async () => {
+    const starter = await exerciseFiles(language, 'starter');
+    for (const [path, text] of await apply(starter))
+      expect.soft(isOnlyReformatted(text, starter.get(path)!, language), path).toBe(true);
   });
 
   test('every stub is recognized, and can be replaced', async () => {

@@ -134,6 +134,19 @@ describe('unfinished work', () => {
     expect((await learner.start(9)).setAside).toEqual([ELECTION]);
   });
 
+  test.each([
+    ['an operator', 'votes >= ', 'votes > '],
+    ['parentheses', 'standing() && votes >=', '(standing() && votes) >='],
+  ])('includes a starter with a change to only %s', async (_, before, after) => {
+    const learner = await learnerInSession(4);
+    const path = 'typescript/store/replicated/election.ts';
+    await edit(join(learner.folder, path), (text) => text.replace(before, after));
+    expect((await learner.start(5, { setAside: [] })).kept).toContain(path);
+    expect((await learner.start(5)).setAside).toEqual([path]);
+    await learner.start(4);
+    expect(await learner.read(path)).toContain(after);
+  });
+
   test('includes a session that has passed in the other language, or that was started over', async () => {
     const learner = await learnerInSession(8, ['typescript', 'python']);
     await solve(learner.folder, await loadLesson(8), 'python');

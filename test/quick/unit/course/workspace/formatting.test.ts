@@ -15,9 +15,11 @@ test.each([
   ['sorted imports and other quotes', "import y\nfrom x import (b, a,)\nif a<b:\n\ta('one')\n\tb()", true],
   ['a comment', `${OURS}# mine`, false],
   ['another operator', OURS.replace('<', '<='), false],
+  ['other indentation', OURS.replace('    b()', 'b()'), false],
+  ['a call in other brackets', OURS.replace('b()', '(b)'), false],
   ['swapped lines', OURS.replace('a("one")\n    b()', 'b()\n    a("one")'), false],
 ])('a file with %s', (_, text, expected) => {
-  expect(isOnlyReformatted(text, OURS)).toBe(expected);
+  expect(isOnlyReformatted(text, OURS, 'python')).toBe(expected);
 });
 
 test('after a formatter, messages name only the file with an edit', async () => {

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { Language } from '../../../../../src/course/lessons/languages.ts';
 import { type Role, reconcile } from '../../../../../src/course/workspace/reconcile.ts';
 
 const lines = (words: string) => words.replaceAll(' ', '\n');
@@ -33,6 +34,31 @@ test.each([
   const versions = [wanted, EXERCISE.starter];
   const texts = { present: lines(present), original: original && lines(original), wanted, versions };
   expect(reconcile(EXERCISE, { ...texts, language: 'typescript' }).action).toBe(action);
+});
+
+test.each<[string, Language, string, string]>([
+  ['an operator', 'typescript', 'vote(a < b);', 'vote(a > b);'],
+  ['a negation', 'typescript', 'vote(a);', 'vote(!a);'],
+  ['parentheses', 'typescript', 'vote(a + b / 2);', 'vote((a + b) / 2);'],
+  ['the order of arguments', 'python', 'vote(a, b)', 'vote(b, a)'],
+  ['the order of lines', 'python', 'save()\nvote()', 'vote()\nsave()'],
+  ['indentation', 'python', 'if a:\n  save()\nvote()', 'if a:\n  save()\n  vote()'],
+])("a change to only %s is the learner's work", (_, language, starter, present) => {
+  const texts = { present, wanted: 'solved', original: starter, versions: [starter], language };
+  expect(reconcile({ ...EXERCISE, starter }, texts).action).toBe('kept');
+});
+
+test.each<[Language, string, string]>([
+  [
+    'typescript',
+    "import { b, a } from 'y';\nimport 'x';\nvote();",
+    'import "x"\nimport {a, b,} from "y"\nvote()',
+  ],
+  ['python', 'from y import b, a\nimport x\nvote()', 'import x\nfrom y import (a, b,)\nvote()'],
+  ['python', 'match a, b:\n  case _: vote()', 'match (\n  a,\n  b,\n):\n  case _: vote()'],
+])("in %s, sorted imports and wrapped lines aren't the learner's work", (language, starter, present) => {
+  const texts = { present, wanted: 'solved', original: starter, versions: [starter], language };
+  expect(reconcile({ ...EXERCISE, starter }, texts).action).toBe('replaced');
 });
 
 test("in Python, an edit after // is the learner's work, and a docstring isn't", () => {
