@@ -1,16 +1,12 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { deserialize, serialize } from 'node:v8';
-
-/** Length of a SHA-256. */
-const CHECKSUM_BYTES = 32;
+import { readCacheFile, writeCacheFile } from '../../machine/files/cache-file.ts';
 
 /**
- * Keeps results that are slow to compute in files, so that the next build can reuse them. Each file starts
- * with a checksum of the result and of everything it was made from. If the file is outdated, truncated, or
- * not ours, the checksum doesn't match, and the result is computed again. So two builds can safely write at
- * the same time. There's one file per name, so the folder doesn't grow with each build.
+ * Keeps results that are slow to compute in files, so that the next build can reuse them. There's one file per name, so
+ * the folder doesn't grow with each build.
  */
 export class BuildCache {
   readonly #folder: string;
@@ -33,7 +29,7 @@ export class BuildCache {
    * @param make computes a result that `structuredClone` can copy
    */
   async get<T>(name: string, from: string, make: () => Promise<T>): Promise<T> {
-    const kept = this.#read(name, from);
+    const kept = readCacheFile(this.#fileOf(name), this.#madeFrom(name, from));
     if (kept) return deserialize(kept) as T;
     const result = await make();
     this.#fresh.set(name, { from, result });
@@ -42,32 +38,12 @@ export class BuildCache {
 
   /** Writes new results to disk. Call it only after a build without errors. */
   save(): void {
-    if (this.#fresh.size === 0) return;
-    try {
-      mkdirSync(this.#folder, { recursive: true });
-      for (const [name, { from, result }] of this.#fresh) {
-        const bytes = serialize(result);
-        writeFileSync(this.#fileOf(name), Buffer.concat([this.#checksum(name, from, bytes), bytes]));
-      }
-    } catch {
-      // Then the next build will compute them again.
-    }
+    for (const [name, { from, result }] of this.#fresh)
+      writeCacheFile(this.#fileOf(name), this.#madeFrom(name, from), serialize(result));
   }
 
-  #read(name: string, from: string): Buffer | undefined {
-    try {
-      const file = readFileSync(this.#fileOf(name));
-      const bytes = file.subarray(CHECKSUM_BYTES);
-      return this.#checksum(name, from, bytes).equals(file.subarray(0, CHECKSUM_BYTES)) ? bytes : undefined;
-    } catch {
-      // Whatever can't be read is computed again.
-      return undefined;
-    }
-  }
-
-  #checksum(name: string, from: string, bytes: Uint8Array): Buffer {
-    const parts = [process.version, this.#madeBy, name, from];
-    return createHash('sha256').update(JSON.stringify(parts)).update(bytes).digest();
+  #madeFrom(name: string, from: string): string {
+    return JSON.stringify([process.version, this.#madeBy, name, from]);
   }
 
   #fileOf(name: string): string {
