@@ -6,7 +6,7 @@ import { UserError } from './user-error.ts';
  * What went wrong on this machine and how the user can fix it, by error code. If a code has several meanings,
  * the key includes the system call.
  */
-const REFUSALS: Readonly<Record<string, readonly [why: string, fix: string]>> = {
+export const REFUSALS: Readonly<Record<string, readonly [why: string, fix: string]>> = {
   ENOSPC: ['The disk is full.', 'Free some space, and then run the command again.'],
   EDQUOT: ['Your disk quota is used up.', 'Delete something, and then run the command again.'],
   EFBIG: [
@@ -48,7 +48,10 @@ const REFUSALS: Readonly<Record<string, readonly [why: string, fix: string]>> = 
     "This machine doesn't allow any more processes.",
     'Close some programs, and then run the command again.',
   ],
-  ENOMEM: ['This machine is out of memory.', 'Close some programs, and then run the command again.'],
+  ENOMEM: [
+    "This machine is out of memory, or doesn't allow any more threads.",
+    'Close some programs, and then run the command again.',
+  ],
 };
 
 /** What dsc tried to do, by system call. */
