@@ -1,5 +1,5 @@
 import { randomBytes } from 'node:crypto';
-import { open, readdir, rm } from 'node:fs/promises';
+import { readdir, rm, writeFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { move, nameFile, removeFolder } from './files.ts';
 
@@ -14,13 +14,7 @@ export const PRIVATE = 0o600;
 export async function atomicWrite(file: string, content: string | Uint8Array, mode = 0o666): Promise<void> {
   const aside = join(dirname(file), temporaryName(basename(file)));
   try {
-    const handle = await open(aside, 'wx', mode);
-    try {
-      await handle.writeFile(content);
-      await handle.sync();
-    } finally {
-      await handle.close();
-    }
+    await writeFile(aside, content, { flag: 'wx', mode, flush: true });
     await move(aside, file);
   } catch (error) {
     // The first error is the one to report.
