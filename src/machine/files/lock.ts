@@ -12,6 +12,8 @@
  * If the holder is alive, the command waits for `waitMs`, and then fails with an error that names the holder or its
  * work. If the holder has a `notice` and the command has `onWait`, it waits until that work ends, unless the holder is
  * suspended or on another machine.
+ *
+ * SQLite's lock would take less code, but it's never released on WSL's paths or on SMB shares.
  */
 import { readFileSync, rmSync } from 'node:fs';
 import { link, mkdir, rm, writeFile } from 'node:fs/promises';
