@@ -1,4 +1,5 @@
 import { delimiter, dirname } from 'node:path';
+import { execa } from 'execa';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { type Failure, TERMINAL, writeReport } from './failure.ts';
 import { RecordedTerminal } from './recorded-terminal.ts';
@@ -29,7 +30,7 @@ export async function recordReadme({ command }: Failure, workspace: string, fold
     await terminal.waitFor(LEADER);
     await terminal.watch(3_000);
     // The README says that the nodes survive. With their bug, that depends on the random timeouts.
-    if ((await terminal.text()).includes('Broken rule'))
+    if (await hasBrokenRule(workspace))
       throw new Error('The nodes broke a rule before dsc verify ran. Run this again.');
     await terminal.press('q');
     await terminal.waitForPrompt();
@@ -46,6 +47,13 @@ export async function recordReadme({ command }: Failure, workspace: string, fold
   } finally {
     await terminal.close();
   }
+}
+
+/** Whether the nodes break a rule, or `dsc top` has seen them do so. */
+async function hasBrokenRule(workspace: string): Promise<boolean> {
+  const status = [packagePath('bin', 'dsc.js'), 'status', '--json'];
+  const { stdout } = await execa(process.execPath, status, { cwd: workspace });
+  return JSON.parse(stdout).violations.length > 0;
 }
 
 /** The report in what `dsc verify` printed: from the failure's title to the next prompt. */
