@@ -26,8 +26,8 @@ export interface UserErrorOptions {
 }
 
 /**
- * An error to show to the user: what happened, why, and what to do next. Any code in `src` can throw it. Only
- * `src/cli/main.ts` prints it.
+ * An error to show to the user: what happened, why, and what to do next. Any code in `src` can throw it. If nothing
+ * catches it, the command prints it, and ends with its exit code.
  */
 export class UserError extends Error {
   readonly code: string;

@@ -108,7 +108,7 @@ export class FaultTable {
       random = seededRandom(this.#seed, link);
       this.#generators.set(link, random);
     }
-    // The second number has no use anymore, but without it, every seed would lead to another run.
+    // The order of the draws defines what a seed does, so the unused one has to stay.
     const draw = () => ({ loss: random(), unused: random(), travel: random() });
     return { request: draw(), response: draw() };
   }
