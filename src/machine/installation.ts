@@ -14,9 +14,9 @@ export function missingPackages(): string[] {
   return Object.keys(dependencies).filter((name) => !isInstalled(name));
 }
 
-/** Whether dsc runs in a clone, rather than from its tarball. */
-export function isClone(): boolean {
-  return existsSync(packagePath('src', 'cli'));
+/** Whether this copy of dsc has its sources, unlike a package that npm has installed. */
+export function isClone(root = packagePath()): boolean {
+  return existsSync(join(root, 'src', 'cli'));
 }
 
 /** One sentence about how to get missing packages. */

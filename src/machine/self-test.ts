@@ -9,6 +9,7 @@ import { join } from 'node:path';
 import { BUNDLE_FOLDER } from './bundle/programs.ts';
 import { cacheFolder } from './files/cache-folder.ts';
 import { matchesInventory } from './files/inventory.ts';
+import { git } from './git.ts';
 import { howToReinstall, isClone, missingPackages } from './installation.ts';
 import { isBundled, packagePath } from './package-root.ts';
 import { asUserError } from './system-error.ts';
@@ -98,19 +99,14 @@ function checkFiles(): void {
   const missing = missingPackages();
   if (missing.length > 0)
     throw damaged(`These packages are missing: ${missing.join(', ')}.`, howToReinstall());
-  // A clone's sources change, so only its bundle has an inventory. The tarball has one for all of its files.
+  // A clone's sources change, so only its bundle has an inventory. A package has one for all of its files.
   if (isBundled && !matchesInventory(isClone() ? packagePath(BUNDLE_FOLDER) : packagePath())) {
     const fix = isClone() ? `Run npm run build in dsc's clone, ${packagePath()}` : howToReinstall();
     throw damaged('One of its files is missing or damaged.', fix);
   }
   if (!isClone()) return;
-  const listDeleted = ['ls-files', '--deleted', 'book', 'compose', 'lessons', 'python', 'solutions'];
-  const { stdout } = spawnSync('git', listDeleted, {
-    cwd: packagePath(),
-    encoding: 'utf8',
-    windowsHide: true,
-  });
-  if (!stdout) return;
-  const [deleted] = stdout.split('\n');
+  const folders = ['book', 'compose', 'lessons', 'python', 'solutions'];
+  const deleted = git(packagePath(), 'ls-files', '--deleted', ...folders)?.split('\n')[0];
+  if (!deleted) return;
   throw damaged(`${deleted} is missing.`, `Run git restore ${deleted} in dsc's clone, ${packagePath()}`);
 }

@@ -64,7 +64,7 @@ export async function buildBook(options: {
   const aside = `${target}.building`;
   // mdBook starts the preprocessor as "node", which must be the Node that's running now.
   const PATH = [dirname(process.execPath), process.env.PATH].join(delimiter);
-  const env = { ...(await repositoryLinks(source)), ...WITHOUT_DEBUG, PATH, NO_COLOR: '1' };
+  const env = { ...repositoryLinks(source), ...WITHOUT_DEBUG, PATH, NO_COLOR: '1' };
   try {
     const built = await runBehind(mdbook, ['build', source, '--dest-dir', aside], signal, env);
     signal?.throwIfAborted();

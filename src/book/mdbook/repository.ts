@@ -1,4 +1,4 @@
-import { execa } from 'execa';
+import { git } from '../../machine/git.ts';
 
 /** The branch that readers should edit. */
 const BRANCH = 'main';
@@ -9,9 +9,8 @@ const BRANCH = 'main';
  * @returns environment variables that override mdBook's settings in `book.toml`; none if it was cloned from
  * elsewhere
  */
-export async function repositoryLinks(folder: string): Promise<Record<string, string>> {
-  const { stdout = '' } = await execa('git', ['remote', 'get-url', 'origin'], { cwd: folder, reject: false });
-  const url = webAddress(stdout);
+export function repositoryLinks(folder: string): Record<string, string> {
+  const url = webAddress(git(folder, 'remote', 'get-url', 'origin') ?? '');
   if (!url) return {};
   return {
     MDBOOK_OUTPUT__HTML__GIT_REPOSITORY_URL: url,

@@ -1,5 +1,6 @@
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { workspaceAround } from '../../course/workspace/workspace.ts';
+import { isClone } from '../../machine/installation.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { withNpx } from '../../observe/model/with-npx.ts';
 
@@ -25,7 +26,6 @@ export function asTyped(text: string, env: NodeJS.ProcessEnv = process.env): str
  * @param typedIn the folder in which the package manager was started, if there was one
  */
 function findName(typedIn: string | undefined): string {
-  const isClone = existsSync(packagePath('src'));
-  if (isClone || (typedIn && workspaceAround(typedIn))) return 'dsc';
+  if (isClone() || (typedIn && workspaceAround(typedIn))) return 'dsc';
   return JSON.parse(readFileSync(packagePath('package.json'), 'utf8')).name;
 }

@@ -1,15 +1,11 @@
 /** Keeps a course folder safe from `git clean` in a repository around it. Git leaves a nested repository alone. */
-import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { promisify } from 'node:util';
+import { git } from '../../machine/git.ts';
 import { loadLessons } from '../lessons/sessions.ts';
 import { MANIFEST_FILE, readProgress } from './progress.ts';
 import { LOG_FILE } from './progress-log.ts';
 import { courseFolderOf } from './workspace.ts';
-
-/** Git sets these for hooks and aliases, and they would make it work on another repository. */
-const OTHER_REPOSITORY = { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined };
 
 /** With these, the first commit needs no identity and no key, and runs none of the learner's hooks. They aren't saved. */
 const OWN_SETTINGS = [
@@ -33,10 +29,10 @@ export async function protectFromGitClean(workspace: string): Promise<string | u
   if (seen.has(folder)) return undefined;
   seen.add(folder);
   const around = findRepository(folder);
-  if (around === undefined || around === folder || !(await isDisposable(folder, around))) return undefined;
-  if ((await git(folder, 'init')) === undefined) return undefined;
-  await git(workspace, ...OWN_SETTINGS, 'add', '--', ...(await courseEntries(workspace)));
-  const committed = await git(workspace, ...OWN_SETTINGS, 'commit', '--message=Start the course');
+  if (around === undefined || around === folder || !isDisposable(folder, around)) return undefined;
+  if (git(folder, 'init') === undefined) return undefined;
+  git(workspace, ...OWN_SETTINGS, 'add', '--', ...(await courseEntries(workspace)));
+  const committed = git(workspace, ...OWN_SETTINGS, 'commit', '--message=Start the course');
   const what = committed === undefined ? 'a git repository' : 'a git repository with one commit';
   return `${basename(folder)} is now ${what}, so git clean in the repository around it can't delete your work.`;
 }
@@ -57,18 +53,9 @@ function findRepository(folder: string): string | undefined {
 }
 
 /** Whether a repository tracks nothing in this folder, and never will: it ignores the folder, or is a clone of dsc. */
-async function isDisposable(folder: string, repository: string): Promise<boolean> {
-  const tracked = await git(folder, 'ls-files');
+function isDisposable(folder: string, repository: string): boolean {
+  const tracked = git(folder, 'ls-files');
   if (tracked !== '') return false;
   const isCloneOfDsc = existsSync(join(repository, 'bin', 'dsc.js'));
-  return isCloneOfDsc || (await git(folder, 'check-ignore', folder)) !== undefined;
-}
-
-/** @returns what git printed; undefined if it failed, or isn't installed */
-function git(cwd: string, ...words: string[]): Promise<string | undefined> {
-  const options = { cwd, env: { ...process.env, ...OTHER_REPOSITORY }, windowsHide: true };
-  return promisify(execFile)('git', words, options).then(
-    ({ stdout }) => stdout,
-    () => undefined,
-  );
+  return isCloneOfDsc || git(folder, 'check-ignore', folder) !== undefined;
 }

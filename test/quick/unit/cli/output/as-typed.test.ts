@@ -46,7 +46,7 @@ test.each([
   await writeTree(root, { 'package.json': '{"name":"@school/dsc"}' });
   const packageRoot = '../../../../../src/machine/package-root.ts';
   vi.resetModules();
-  vi.doMock(packageRoot, () => ({ packagePath: (path: string) => join(root, path) }));
+  vi.doMock(packageRoot, () => ({ packagePath: (...parts: string[]) => join(root, ...parts) }));
   onTestFinished(() => vi.doUnmock(packageRoot));
   const installed = await import('../../../../../src/cli/output/as-typed.ts');
   const text = installed.asTyped('dsc start, and then npx dsc', env);
