@@ -91,6 +91,7 @@ function clone(target) {
   run(target, 'git', 'clone', '--quiet', '--no-checkout', '--', wanted.source, '.');
   run(target, 'git', 'checkout', '--quiet', '--detach', wanted.hash);
   npm(target, 'ci', '--include=dev');
+  npm(target, 'run', 'build', '--if-present');
   return target;
 }
 

@@ -2,15 +2,15 @@
  * Builds the bundle and the book, and packs them with the other `files` in package.json.
  *   npm run tarball -- [the folder for it; by default, the clone]
  */
-import { cp, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
-import { execa } from 'execa';
 import { bookSource, buildBook } from '../src/book/mdbook/mdbook.ts';
 import { UNBUNDLED_PACKAGES } from '../src/machine/bundle/programs.ts';
 import { createTemporaryFolder, removeFolder } from '../src/machine/files/files.ts';
-import { INVENTORY, writeInventory } from '../src/machine/files/inventory.ts';
+import { writeInventory } from '../src/machine/files/inventory.ts';
 import { packagePath } from '../src/machine/package-root.ts';
 import { buildBundleIfOutdated } from './bundle/build.ts';
+import { npmPack, packageContents } from './package/npm-pack.ts';
 
 const destination = resolve(process.argv[2] ?? packagePath());
 
@@ -18,27 +18,13 @@ await buildBundleIfOutdated();
 await buildBook({ source: bookSource(), report: console.error, complain: console.error });
 const staging = createTemporaryFolder('tarball');
 try {
-  const { files } = await npmPack(packagePath(), '--dry-run');
-  for (const { path } of files) await cp(packagePath(path), join(staging, path));
-  // Some package managers rewrite package.json while they install, so the inventory doesn't list it.
-  await rm(join(staging, 'package.json'));
+  for (const path of await packageContents()) await cp(packagePath(path), join(staging, path));
   await writeInventory(staging);
   await writeFile(join(staging, 'package.json'), `${JSON.stringify(await shippedManifest(), null, 2)}\n`);
   const { filename } = await npmPack(staging, '--pack-destination', destination);
   console.log(join(destination, filename));
 } finally {
   await removeFolder(staging);
-}
-
-interface Packed {
-  filename: string;
-  files: { path: string }[];
-}
-
-async function npmPack(cwd: string, ...options: string[]): Promise<Packed> {
-  const { stdout } = await execa('npm', ['pack', '--json', '--ignore-scripts', ...options], { cwd });
-  // Some versions of npm print a list, and others an object by the package's name.
-  return Object.values<Packed>(JSON.parse(stdout))[0]!;
 }
 
 /**
@@ -54,7 +40,6 @@ async function shippedManifest(): Promise<object> {
   const inlined = all.filter((each) => !unbundled.includes(each));
   return {
     ...manifest,
-    files: [...manifest.files, INVENTORY],
     dependencies: Object.fromEntries(unbundled),
     inlinedDependencies: Object.fromEntries(inlined),
   };

@@ -88,7 +88,8 @@ function withNamedTerms(text: string): string {
   return text.replace(DEFINED_TERM, (_, term: string) => `<span id="${anchorOf(term)}">${term}</span>\n: `);
 }
 
-function addressOf(path: string): string {
+/** @param path a page's source, below `book/src` @returns the path in its URL */
+export function addressOf(path: string): string {
   return `/${path.replace(/\.md$/, '.html')}`;
 }
 

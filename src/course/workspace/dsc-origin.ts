@@ -1,10 +1,10 @@
-import { execFile } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
-import { promisify } from 'node:util';
 import * as v from 'valibot';
 import { readCache } from '../../machine/files/json-file.ts';
+import { git } from '../../machine/git.ts';
+import { isClone } from '../../machine/installation.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { compareWithOurs } from '../../machine/version.ts';
 import { type DscOrigin, MANIFEST_FILE, ManifestSchema, updateProgress } from './progress.ts';
@@ -24,9 +24,8 @@ export async function olderVersion(workspace: string): Promise<string | undefine
  */
 export async function recordOrigin(workspace: string, root = packagePath()): Promise<void> {
   const { name, version } = await manifestOf(root);
-  const isClone = existsSync(join(root, 'src', 'cli'));
-  const origin = isClone
-    ? await cloneOrigin(root, workspace)
+  const origin = isClone(root)
+    ? cloneOrigin(root, workspace)
     : await packageOrigin(root, `${name}@${version}`);
   await updateProgress(workspace, (progress) => {
     const { dsc } = progress;
@@ -45,17 +44,13 @@ async function manifestOf(root: string): Promise<{ name: string; version: string
   return JSON.parse(await readFile(join(root, 'package.json'), 'utf8'));
 }
 
-async function cloneOrigin(root: string, workspace: string): Promise<Origin> {
+function cloneOrigin(root: string, workspace: string): Origin {
   const origin = { from: 'clone', folder: relative(workspace, root).replaceAll(sep, '/') } as const;
   // Sources from a ZIP file can be inside some other repository.
   if (!existsSync(join(root, '.git'))) return origin;
   // Git can be missing, and a clone needn't have a remote.
-  const git = (...words: string[]) =>
-    promisify(execFile)('git', words, { cwd: root }).then(
-      ({ stdout }) => stdout.trim(),
-      () => undefined,
-    );
-  const [remote, hash] = await Promise.all([git('remote', 'get-url', 'origin'), git('rev-parse', 'HEAD')]);
+  const remote = git(root, 'remote', 'get-url', 'origin');
+  const hash = git(root, 'rev-parse', 'HEAD');
   return hash ? { ...origin, source: withoutLogin(remote ?? root), hash } : origin;
 }
 
@@ -64,7 +59,8 @@ async function packageOrigin(root: string, nameAndVersion: string): Promise<Orig
   const project = root.slice(0, root.lastIndexOf(`${sep}node_modules${sep}`) + 1);
   const list = await readCache(join(project, 'node_modules', '.package-lock.json'), InstalledSchema);
   const { resolved, integrity: hash } = list?.packages[root.slice(project.length).replaceAll(sep, '/')] ?? {};
-  if (!hash || resolved?.startsWith('git')) return { from: 'unknown' };
+  if (resolved?.startsWith('git')) return gitOrigin(resolved);
+  if (!hash) return { from: 'unknown' };
   if (resolved?.startsWith('file:')) {
     return { from: 'tarball', source: resolve(project, resolved.slice('file:'.length)), hash };
   }
@@ -73,7 +69,22 @@ async function packageOrigin(root: string, nameAndVersion: string): Promise<Orig
   return { from: 'tarball', source: withoutLogin(resolved), hash };
 }
 
-/** Learners publish `dsc.json` with their code. */
+/**
+ * Another machine clones the repository, which works whatever its npm allows.
+ * @param resolved as npm writes it: `git+ssh://git@host/path.git#<commit>`
+ */
+function gitOrigin(resolved: string): Origin {
+  const [, url, hash] = /^(?:git\+)?([^?#]+).*#([\da-f]{40,})/.exec(resolved) ?? [];
+  if (!url || !hash) return { from: 'unknown' };
+  const source = withoutLogin(url)
+    // For these forges, npm names SSH even if it used HTTPS, and a learner needn't have a key.
+    .replace(/^ssh:\/\/git@(github\.com|gitlab\.com|bitbucket\.org)[:/]/, 'https://$1/')
+    // Git reads `host:path` only without a scheme.
+    .replace(/^ssh:\/\/(?=[^/[]+:(?!\d+\/))/, '');
+  return { from: 'clone', source, hash };
+}
+
+/** Learners publish `dsc.json` with their code. SSH needs the user's name, but elsewhere, even that can be a token. */
 function withoutLogin(address: string): string {
-  return address.replace(/^(https?:\/\/)[^/]*@/, '$1');
+  return address.replace(/^(ssh:\/\/[^/:@]*):[^/]*@/, '$1@').replace(/^(?!ssh:)(\w+:\/\/)[^/]*@/, '$1');
 }

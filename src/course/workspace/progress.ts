@@ -26,13 +26,13 @@ export type DscOrigin = v.InferOutput<typeof DscOriginSchema>;
 
 const DscOriginSchema = v.object({
   version: v.string(),
-  /** `unknown` after a global install, or one that wasn't made by npm. */
+  /** `clone` also after an install from a git URL. `unknown` after a global install, or one that wasn't made by npm. */
   from: v.picklist(['registry', 'tarball', 'clone', 'unknown']),
   /** `name@version`, the tarball's path or URL, or the repository's address. */
   source: v.exactOptional(v.string()),
   /** The tarball's `sha512-...`, or the clone's commit. */
   hash: v.exactOptional(v.string()),
-  /** The clone's path, relative to the workspace. */
+  /** The clone's path, relative to the workspace, if the learner made one. */
   folder: v.exactOptional(v.string()),
 });
 

@@ -5,15 +5,21 @@ import * as v from 'valibot';
 import { withSlashes } from '../system.ts';
 import { atomicWrite } from './atomic-write.ts';
 
-export const INVENTORY = 'inventory.json';
+const INVENTORY = 'inventory.json';
 
 /** Each file's path in the folder, and its size in bytes. */
 const InventorySchema = v.array(v.tuple([v.string(), v.number()]));
 
-/** Lists a folder's files in a file of its own. Python's bytecode is left out, because it comes and goes. */
-export async function writeInventory(folder: string): Promise<void> {
-  const files = filesIn(folder).filter((file) => !file.endsWith('.pyc'));
-  const inventory = files.map((file) => [withSlashes(relative(folder, file)), statSync(file).size]);
+/**
+ * Lists a folder's files in a file of its own. Python's bytecode is left out, because it comes and goes.
+ * @param paths relative to the folder; by default, all of its files
+ */
+export async function writeInventory(
+  folder: string,
+  paths = filesIn(folder).map((file) => relative(folder, file)),
+): Promise<void> {
+  const lasting = paths.filter((path) => !path.endsWith('.pyc'));
+  const inventory = lasting.map((path) => [withSlashes(path), statSync(join(folder, path)).size]);
   await atomicWrite(join(folder, INVENTORY), JSON.stringify(inventory));
 }
 

@@ -1,6 +1,6 @@
-/** Which Node runs dsc and the scripts in package.json (scripts/node.js and bin/own-node.js). */
+/** Which Node runs dsc and the scripts in package.json (scripts/node.js and bin/own-node.js), and what npm prepares. */
 import { globSync } from 'node:fs';
-import { cp, readFile } from 'node:fs/promises';
+import { cp, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
@@ -18,15 +18,9 @@ const node = (cwd: string, words: string[]) => execa(process.execPath, words, { 
 /** The files of a clone that choose a Node. */
 async function cloneWith(packages: Record<string, string>): Promise<string> {
   const folder = await temporaryFolder();
-  for (const part of [
-    'bin',
-    'scripts/node.js',
-    'scripts/remove-addons.js',
-    'scripts/own-node',
-    'package.json',
-  ])
+  for (const part of ['bin', 'scripts/node.js', 'scripts/prepare.js', 'scripts/own-node', 'package.json'])
     await cp(packagePath(part), join(folder, part), { recursive: true });
-  await writeTree(folder, packages);
+  await writeTree(folder, { 'src/cli/main.ts': '', ...packages });
   return folder;
 }
 
@@ -76,6 +70,37 @@ test("add-ons that npm has compiled for the machine's Node are removed", async (
     'node_modules/cpu-features/build/Release/cpufeatures.node': '',
     'node_modules/ssh2/lib/protocol/crypto/build/Release/sshcrypto.node': '',
   });
-  await execa({ cwd })`npm run postinstall`;
+  await execa({ cwd })`npm run prepare`;
   expect(globSync('**/*.node', { cwd })).toEqual([]);
+});
+
+describe('npm prepares a package', () => {
+  const BUILD = { 'scripts/package/for-git-url.ts': "console.log('built', process.env._PACOTE_NO_PREPARE_)" };
+  const INSTALLED = { ...BUILD, 'node_modules/ws/package.json': '{}' };
+  const FOR_GIT_URL = { _PACOTE_NO_PREPARE_: 'git+file:///dsc' };
+  const prepare = async (files: Record<string, string>, env = {}) =>
+    execa(process.execPath, ['scripts/prepare.js'], { cwd: await cloneWith(files), env, reject: false });
+
+  test('for a git URL, but not in a clone, or again during that build', async () => {
+    expect(await prepare(INSTALLED, FOR_GIT_URL)).toMatchObject({ exitCode: 0, stdout: 'built undefined' });
+    expect(await prepare(INSTALLED)).toMatchObject({ exitCode: 0, stdout: '' });
+  });
+
+  test('unless --global keeps it from installing what the build needs', async () => {
+    expect(await prepare(BUILD, FOR_GIT_URL)).toMatchObject({
+      exitCode: ExitCode.environment,
+      stderr: expect.stringContaining('--global'),
+    });
+  });
+
+  test("and if it wasn't allowed to, every command names the tarball", async () => {
+    const cwd = await cloneWith({});
+    await rm(join(cwd, 'src'), { recursive: true });
+    expect(await node(cwd, ['bin/dsc.js', '--version'])).toMatchObject({
+      exitCode: ExitCode.environment,
+      stderr: expect.stringMatching(/not built.*--ignore-scripts.*dsc-[\d.]+tgz/s),
+    });
+    const { stderr } = await node(cwd, ['bin/dsc.js', 'start', '--json']);
+    expect(JSON.parse(stderr).error.code).toBe('not-built');
+  });
 });
