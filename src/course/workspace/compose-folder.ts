@@ -82,8 +82,7 @@ export async function writeComposeEnvironment(
   await atomicWrite(file, `${[...all, ...theirs].join('\n')}\n`);
 
   const before = present.filter(setsOneOf(variables));
-  const note = present.find(isNote);
-  const edited = note === undefined || (HAS_CHECKSUM.test(note) && note !== noteOn(before)) ? before : [];
+  const edited = present.find(isNote) === noteOn(before) ? [] : before;
   const chosen = present.filter((line) => setsOneOf(made)(line) && !isOutdated(line));
   return [...edited, ...chosen]
     .filter((line) => !all.includes(line))
@@ -148,7 +147,6 @@ export function portVariable(service: string): string {
 }
 
 const NOTE = '# dsc start writes the lines below';
-const HAS_CHECKSUM = /\([0-9a-f]{8}\)/;
 
 /** The comment above dsc's lines. Its checksum shows whether the learner changed them. */
 function noteOn(lines: readonly string[]): string {
