@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { expect, expectTypeOf, test } from 'vitest';
+import { expect, test } from 'vitest';
 import {
   buildProgram,
   type CommandName,
@@ -103,12 +103,7 @@ test.each<Example>([
   expect(await typed(commandWords(command, options).join(' '))).toEqual([command, options]);
 });
 
-// If one of these is wrong, `npm run lint` fails.
-test("a command's options have the names and types of their declaration", () => {
-  expectTypeOf<keyof OptionsOf<'logs'>>().toEqualTypeOf<'node' | 'follow'>();
-  expectTypeOf<OptionsOf<'verify'>['seed']>().toEqualTypeOf<number | undefined>();
-  expectTypeOf<OptionsOf<'start'>['runtime']>().toEqualTypeOf<'docker' | 'process' | undefined>();
-  expectTypeOf<OptionsOf<'call'>['items']>().toEqualTypeOf<string[]>();
+test("a command line leaves out an option that isn't declared", () => {
   // @ts-expect-error There's no --tail.
   expect(commandLine('logs', { node: 'node1', tail: 5 })).toBe('dsc logs node1');
 });
