@@ -172,6 +172,16 @@ test('the first stop of the Tab key leads past the table of contents', async () 
   expect(await page.locator('main :focus').count()).toBe(1);
 });
 
+test("the menu bar doesn't hide a control that the browser scrolls to, or its question", async () => {
+  const { page } = await read(book, ELECTION);
+  const question = page.locator('form.quiz fieldset').first();
+  await question
+    .locator('input')
+    .first()
+    .evaluate((option) => option.scrollIntoView());
+  expect((await question.boundingBox())!.y).toBeGreaterThan(50);
+});
+
 test.each([
   [ELECTION, 1440, ['12-raft-algorithm.html', '14-log-replication.html']],
   [ELECTION, 390, ['12-raft-algorithm.html', '14-log-replication.html']],
