@@ -231,6 +231,14 @@ describe("the chat's page", () => {
     },
   );
 
+  test("doesn't cut a long message, but says that it wasn't sent", async () => {
+    const alice = await enter('chat1', 'alice', roomOf('chat1', 'wordy'));
+    const text = 'x'.repeat(70_000);
+    await say(alice, text);
+    expect(await alice.getByRole('alert').textContent()).toBe('This message is too long.');
+    expect(await alice.locator('#messages li').allTextContents()).toEqual([`Not sent: ${text}`]);
+  });
+
   test('says that it shows only the latest messages', async () => {
     const roomId = roomOf('chat1', 'long');
     const alice = await enter('chat1', 'alice', roomId);
