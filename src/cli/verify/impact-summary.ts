@@ -1,6 +1,7 @@
 /** Tells briefly what a function's bug does to a cluster. */
 import { rethrowIfBug } from '../../machine/bugs.ts';
 import type { SessionPlan } from '../../session/plan.ts';
+import type { Engine } from '../../verify/engine.ts';
 import { impactCulpritOf } from '../../verify/outcome.ts';
 import { searchWords, TITLES } from '../../verify/report/wording.ts';
 import { firstToExplain, type VerifyResult } from '../../verify/result.ts';
@@ -47,10 +48,12 @@ export function impactCulprit(
 
 /**
  * If a function has failed, runs the short search, and prints what it finds.
+ * @param engine the search takes its threads, so it can't verify afterward
  * @param reportHeight how many of the lines above have to stay on the screen
  * @throws the signal's reason if it aborts
  */
 export async function printImpact(
+  engine: Engine,
   result: VerifyResult,
   reportHeight: number,
   plan: SessionPlan,
@@ -64,8 +67,9 @@ export async function printImpact(
   const progress = await ProgressLine.create(context);
   progress.step(searchWords(false));
   const { recordImpact } = await import('../../session/record-impact.ts');
+  const search = { name, seed, runs: 'recorded', signal, takesOver: engine.workers } as const;
   // If the search fails, the verdict is still valid.
-  const impact = await recordImpact(plan.target, { name, seed, runs: 'recorded', signal }, result)
+  const impact = await recordImpact(plan.target, search, result)
     .catch(rethrowIfBug)
     .finally(() => progress.stop());
   signal.throwIfAborted();

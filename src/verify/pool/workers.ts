@@ -31,6 +31,8 @@ interface Findings {
   runaway: AbortController;
 }
 
+const noFindings = (): Findings => ({ blocked: {}, runaway: new AbortController() });
+
 /** The lanes of the jobs running in this process. A lane picks the CPU that a job's Python nodes are pinned to. */
 const busyLanes = new Set<number>();
 
@@ -38,27 +40,31 @@ const busyLanes = new Set<number>();
 export class Workers {
   /** How many jobs can run at once. */
   readonly count: number;
+  /** The last one had a job most recently. It gets the next one, too, because V8 has optimized its code the most. */
   readonly #idle: Thread[];
   readonly #all: Set<Thread>;
   /** The jobs that are waiting for a free thread. */
   readonly #waiting: PromiseWithResolvers<Thread>[] = [];
   readonly #blockedAfterMs: number;
   #setup: Setup | undefined;
-  #found: Findings = { blocked: {}, runaway: new AbortController() };
+  #found = noFindings();
   #isClosed = false;
 
-  /** @param count by default, one for each processor */
-  constructor(count = availableParallelism(), blockedAfterMs = BLOCKED_AFTER_MS) {
+  /**
+   * @param count by default, one for each processor
+   * @param started idle threads to use before starting any
+   */
+  constructor(count = availableParallelism(), blockedAfterMs = BLOCKED_AFTER_MS, started: Thread[] = []) {
     this.#blockedAfterMs = blockedAfterMs;
     this.count = count;
-    this.#idle = Array.from({ length: count }, () => new Thread());
+    this.#idle = [...Array.from({ length: count - started.length }, () => new Thread()), ...started];
     this.#all = new Set(this.#idle);
   }
 
   /** Sets the code and the session for all jobs that follow. Earlier jobs that haven't begun are rejected. */
   setUp(setup: Setup): void {
     this.#setup = setup;
-    this.#found = { blocked: {}, runaway: new AbortController() };
+    this.#found = noFindings();
     this.#rejectWaiting('the workers got other code before this job began');
     for (const worker of this.#all) worker.postMessage({ type: 'setup', setup });
   }
@@ -79,15 +85,43 @@ export class Workers {
    * @throws the signal's reason if it aborts before the job has begun
    * @throws Error if `setUp` drops the job, or if its thread ends, as it does after `close`
    */
-  async judge(job: Job, signal?: AbortSignal): Promise<JobResult> {
+  judge(job: Job, signal?: AbortSignal): Promise<JobResult> {
+    return this.#judge(job, signal);
+  }
+
+  /** Judges other code on the same threads, between their jobs. A thread loads the code again for each such job. */
+  alongside(setup: Setup): Pick<Workers, 'judge'> {
+    const found = noFindings();
+    return { judge: (job, signal) => this.#judge(job, signal, { setup, found }) };
+  }
+
+  /** Closes these workers, but keeps up to `count` of their idle threads for new ones. @param count at least 1 */
+  handOver(count: number): Workers {
+    const kept = this.#idle.splice(-count);
+    for (const worker of kept) this.#all.delete(worker);
+    void this.close();
+    return new Workers(count, this.#blockedAfterMs, kept);
+  }
+
+  async close(): Promise<void> {
+    this.#isClosed = true;
+    this.#rejectWaiting(CLOSED);
+    await Promise.all([...this.#all].map((worker) => worker.terminate()));
+  }
+
+  async #judge(
+    job: Job,
+    signal?: AbortSignal,
+    other?: { setup: Setup; found: Findings },
+  ): Promise<JobResult> {
     if (this.#isClosed) throw new Error(CLOSED);
-    let worker = this.#idle.shift() ?? (await this.#nextFree());
+    let worker = this.#idle.pop() ?? (await this.#nextFree());
     if (signal?.aborted) {
       this.#release(worker);
       throw signal.reason;
     }
-    const setup = this.#setup!;
-    const { blocked, runaway } = this.#found;
+    const setup = other?.setup ?? this.#setup!;
+    const { blocked, runaway } = other?.found ?? this.#found;
     const endless = [...(job.endless ?? [])];
     const finish = (result: JobResult) => {
       const { unsimulated } = result;
@@ -99,6 +133,7 @@ export class Workers {
     try {
       for (;;) {
         if (blocked.by) return stopped(job, blocked.by);
+        if (other) worker.postMessage({ type: 'setup', setup });
         const outcome = await this.#run(worker, { ...job, endless }, programOf(job, setup));
         if ('result' in outcome) return finish(outcome.result);
         worker = this.#replace(worker);
@@ -115,14 +150,9 @@ export class Workers {
       worker = this.#replace(worker);
       throw error;
     } finally {
+      if (other && this.#setup) worker.postMessage({ type: 'setup', setup: this.#setup });
       this.#release(worker);
     }
-  }
-
-  async close(): Promise<void> {
-    this.#isClosed = true;
-    this.#rejectWaiting(CLOSED);
-    await Promise.all([...this.#all].map((worker) => worker.terminate()));
   }
 
   #nextFree(): Promise<Thread> {

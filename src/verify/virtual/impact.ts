@@ -55,6 +55,8 @@ export interface ImpactOptions extends Code {
   /** `recorded` is the short search: those from `loadImpactRuns` and one bad day, without shrinking. Default: `all`. */
   runs?: 'recorded' | 'all';
   signal: AbortSignal;
+  /** Workers that are no longer needed. The search closes them, and uses their threads instead of starting its own. */
+  takesOver?: Workers;
   /** Called before each run, with its number from 1, and the most runs that the search will try. */
   onProgress?: (run: number, of: number) => void;
   /**
@@ -92,16 +94,14 @@ export async function findImpact(options: ImpactOptions): Promise<Impact | NoImp
   const { lesson, name, signal } = options;
   signal.throwIfAborted();
   const copies = new Copies();
-  const threads = {
-    workers: new Workers(Math.min(THREADS, availableParallelism())),
-    control: new Workers(1),
-  };
-  const close = () => Promise.all([threads.workers.close(), threads.control.close()]);
+  const count = Math.min(THREADS, availableParallelism());
+  const workers = options.takesOver?.handOver(count) ?? new Workers(count);
+  const close = () => workers.close();
   signal.addEventListener('abort', close);
   try {
     // In a mixed cluster, the bug is usually in one language, so all nodes run that one.
     for (const language of new Set(options.languages)) {
-      const search = { ...options, ...threads, languages: [language], copies };
+      const search = { ...options, workers, languages: [language], copies };
       const functions = await loadFunctions(lesson.number, language);
       const named = functions.find(({ id }) => sameName(id, name))!;
       // The first function gets all of its inputs, even if it's from an earlier session.
@@ -135,11 +135,14 @@ export async function findImpact(options: ImpactOptions): Promise<Impact | NoImp
 }
 
 interface Search extends ImpactOptions {
-  /** The threads that run the code with the bug. */
   workers: Workers;
-  /** The threads that run the same code with our version of the function. */
-  control: Workers;
   copies: Copies;
+}
+
+/** A search whose `workers` have the code with the bug. */
+interface Trial extends Search {
+  /** Runs the same code with our version of the function. */
+  control: Pick<Workers, 'judge'>;
 }
 
 async function impactOf(
@@ -147,7 +150,7 @@ async function impactOf(
   others: FunctionCheck[],
   search: Search,
 ): Promise<Impact | NoImpact> {
-  const { lesson, workers, control, copies, seed, signal } = search;
+  const { lesson, workers, copies, seed, signal } = search;
   const theirs = { ...search, ...(await prepareCode(search)) };
   const withTheirs = await copyWithOurVersions(theirs, others, copies);
   const withOurs = await copyWithOurVersions(theirs, [...others, own], copies);
@@ -159,7 +162,7 @@ async function impactOf(
   signal.throwIfAborted();
   if (!withBug || !without) return 'unclear';
   workers.setUp(withBug);
-  control.setUp(without);
+  const trial = { ...search, control: workers.alongside(without) };
   const checks = await loadChecks(lesson.number);
   const known = (await loadImpactRuns(lesson.number))[nameIn(own.id, 'typescript')] ?? [];
   const recorded = known.filter((job) => checks.some(({ id }) => id === job.id));
@@ -192,7 +195,7 @@ async function impactOf(
   let tried = 0;
   const onRun = () => search.onProgress?.(++tried, all.length);
   const budget = { work: totalWork };
-  const bestOf = (some: Job[]) => unlessAborted(bestRun(some, search, budget, onRun, onFirst), signal);
+  const bestOf = (some: Job[]) => unlessAborted(bestRun(some, trial, budget, onRun, onFirst), signal);
   // A scripted check has a shorter timeline than a bad day.
   const inScripted = await bestOf(scripted);
   const found = typeof inScripted === 'string' ? await bestOf(days) : inScripted;
@@ -227,7 +230,7 @@ export function jobsFor({ chapter }: FunctionCheck, checks: readonly Check[], se
  */
 async function bestRun(
   jobs: readonly Job[],
-  { workers, control, runs }: Search,
+  { workers, control, runs }: Trial,
   budget: { work: number },
   onRun: () => void,
   onFirst: (run: FinishedJob) => Promise<void>,
@@ -237,7 +240,9 @@ async function bestRun(
   let best: FinishedJob | undefined;
   for (const [index, job] of jobs.entries()) {
     if (budget.work <= 0) break;
-    for (const next of jobs.slice(running.length, index + THREADS)) {
+    // The first run is often the only one that's needed.
+    const atOnce = index === 0 ? 1 : THREADS;
+    for (const next of jobs.slice(running.length, index + atOnce)) {
       const run = workers.judge(next);
       // A run that's no longer needed doesn't matter, even if it's an error.
       run.catch(() => {});

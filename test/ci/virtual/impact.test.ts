@@ -113,8 +113,8 @@ test.each([
     Object.assign(limits, { maxWork: 10, totalWork: 10 });
     const options = { name: VOTE.id, seed: 1, runs, signal: new AbortController().signal };
     expect(await recordImpact(await findTarget(workspace, '8'), options)).toBe('not-found');
-    // One run uses up the budget, while the other thread has begun the next.
-    expect(judge.mock.calls.filter(([job]) => !job.isFunction)).toHaveLength(2);
+    // One run uses up the budget.
+    expect(judge.mock.calls.filter(([job]) => !job.isFunction)).toHaveLength(1);
     judge.mockRestore();
   },
 );
