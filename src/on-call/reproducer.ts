@@ -4,13 +4,12 @@ import { brokenDeployment, type Deployment, fixedDeployment } from '../course/in
 import type { LoadedIncident } from '../course/incidents/incidents.ts';
 import type { Language } from '../course/lessons/languages.ts';
 import type { Lesson } from '../course/lessons/lesson.ts';
-import { writeTree } from '../machine/files/files.ts';
 import { type FaultLines, faultsIn, withoutFault } from '../scenario/fault-lines.ts';
 import { parseScenario } from '../scenario/scenario.ts';
 import { verdictOf } from '../verify/outcome.ts';
 import { Copies } from '../verify/pool/copies.ts';
 import type { JobResult, Setup } from '../verify/pool/jobs.ts';
-import { prepare } from '../verify/pool/prepare.ts';
+import { prepareOurs } from '../verify/pool/prepare.ts';
 import type { Workers } from '../verify/pool/workers.ts';
 import { scenarioTargetOf } from '../verify/scenario/scenario-check.ts';
 import { ON_CALL_SEED, SCENARIO_SEEDS, type ScenarioPlan } from '../verify/scenario/scenario-plan.ts';
@@ -124,11 +123,7 @@ export class Reproducer {
   async #setupOf({ code, language }: Deployment, lesson: Lesson): Promise<Setup> {
     this.#copies ??= new Copies();
     const copies = this.#copies;
-    const write = async () => {
-      const solution = { ...(await copies.ofSolution(lesson)), languages: [language] };
-      await writeTree(solution.code[language], code);
-      return prepare(solution);
-    };
+    const write = async () => prepareOurs(await copies.ofFiles(lesson, language, code));
     const key = JSON.stringify([...code]);
     if (!this.#setups.has(key)) this.#setups.set(key, write());
     return this.#setups.get(key)!.catch((error: unknown) => {

@@ -5,6 +5,7 @@ import { ExitCode, UserError } from '../../machine/user-error.ts';
 import { takeIncidentHints } from '../../on-call/incident-hints.ts';
 import { findTarget, type SessionTarget } from '../../session/session-target.ts';
 import { Engine } from '../../verify/engine.ts';
+import { Workers } from '../../verify/pool/workers.ts';
 import type { Context } from '../context.ts';
 import { ProgressLine } from '../output/progress.ts';
 import type { CommandName } from '../program/program.ts';
@@ -55,7 +56,8 @@ export function notInIncident(): UserError {
 
 /** Shows the hints so far, and one more. */
 async function giveHint(target: SessionTarget, context: Context): Promise<void> {
-  const engine = new Engine();
+  // A scenario is short, so another thread would take longer to start than it saves.
+  const engine = new Engine(new Workers(1));
   const progress = await ProgressLine.create(context, false);
   try {
     progress.step('looking at your scenario');

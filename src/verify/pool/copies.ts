@@ -1,12 +1,14 @@
 import { existsSync, lstatSync } from 'node:fs';
 import { cp, symlink, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { writeSolution } from '../../course/derive/write-solution.ts';
+import { solutionOf } from '../../course/derive/derive-tree.ts';
+import type { Sources } from '../../course/derive/our-versions.ts';
+import type { Language } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import { composeFile } from '../../course/workspace/compose-folder.ts';
 import { installNodePackages } from '../../course/workspace/node-packages.ts';
 import { createCodeFolder } from '../../machine/files/cache-folder.ts';
-import { removeFolder } from '../../machine/files/files.ts';
+import { removeFolder, writeTree } from '../../machine/files/files.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import type { Code, Swap } from './code.ts';
 
@@ -26,9 +28,17 @@ export class Copies {
   }
 
   /** Our solution, in TypeScript. */
-  async ofSolution(lesson: Lesson): Promise<Code> {
-    const code = await this.#create((folder) => writeSolution(folder, lesson.number));
-    return { lesson, languages: ['typescript'], code, composeFile: composeFile(packagePath(), lesson) };
+  ofSolution(lesson: Lesson): Promise<Code> {
+    return this.ofFiles(lesson, 'typescript', solutionOf('typescript', lesson.number));
+  }
+
+  /** All of a session's code in one language, with the course's Compose file. */
+  async ofFiles(lesson: Lesson, language: Language, files: Sources | Promise<Sources>): Promise<Code> {
+    const code = await this.#create(async (folder) => {
+      await writeTree(join(folder, language), await files);
+      await installNodePackages(folder);
+    });
+    return { lesson, languages: [language], code, composeFile: composeFile(packagePath(), lesson) };
   }
 
   async remove(): Promise<void> {

@@ -22,6 +22,16 @@ export async function prepare(code: Code, signal?: AbortSignal): Promise<Setup> 
   return { ...(await prepareCode(code)), cluster: await prepareCluster(code, signal) };
 }
 
+/** Like `prepare`, for the course's own code. It's known to load, and asking Node takes longer than most checks. */
+export async function prepareOurs(source: Code): Promise<Setup> {
+  const { model, mains } = await readLaunch(source);
+  const main = mains.typescript;
+  const program = main
+    ? await buildProgram(source.code.typescript, source.lesson.system, { main })
+    : undefined;
+  return { ...(await prepareCode(source)), cluster: { model, mains, program } };
+}
+
 /** Finds what workers need for both functions and checks. */
 export async function prepareCode(source: Code): Promise<Setup> {
   const { lesson, languages, code } = source;

@@ -2,7 +2,7 @@ import { rethrowIfBug } from '../../machine/bugs.ts';
 import type { Code, Swap } from '../pool/code.ts';
 import { Copies } from '../pool/copies.ts';
 import type { Job, JobResult } from '../pool/jobs.ts';
-import { prepare } from '../pool/prepare.ts';
+import { prepare, prepareOurs } from '../pool/prepare.ts';
 import { Workers } from '../pool/workers.ts';
 
 /**
@@ -24,7 +24,7 @@ export class Reference {
   async judge(job: Job, lesson: Code['lesson']): Promise<JobResult> {
     if (this.#session !== lesson.number) {
       const code = await this.#openCopies().ofSolution(lesson);
-      const setup = await prepare(code);
+      const setup = await prepareOurs(code);
       this.#open().setUp(setup);
       this.#session = lesson.number;
     }
