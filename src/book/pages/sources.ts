@@ -1,18 +1,18 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type CodeRegion, deriveRegions } from '../../course/derive/derive-tree.ts';
-import { loadPythonNames, type PythonNames } from '../../course/derive/python-names.ts';
-import { loadTasks, type Task } from '../../course/derive/tasks.ts';
+import type { CodeRegion } from '../../course/derive/derive-tree.ts';
+import type { PythonNames } from '../../course/derive/python-names.ts';
+import type { Task } from '../../course/derive/tasks.ts';
 import type { Chapter } from '../../course/lessons/chapter.ts';
-import { LANGUAGES, type Language } from '../../course/lessons/languages.ts';
+import type { Language } from '../../course/lessons/languages.ts';
 import type { Lesson } from '../../course/lessons/lesson.ts';
 import type { Problem } from '../../course/lessons/problem.ts';
-import { readChapters } from '../../course/lessons/read-chapters.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
 import { ifMissing } from '../../machine/files/if-missing.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { parseTranscript, type Transcript } from '../directives/transcript.ts';
 import { listPages, type PageEntry } from './list-pages.ts';
+import { loadParsedSources } from './parsed-sources.ts';
 
 /** Everything that directives can show. */
 export interface Sources {
@@ -32,26 +32,21 @@ export interface Sources {
 
 /** @throws Error if a solution's markers are wrong */
 export async function readSources(): Promise<Sources> {
-  const [pages, { chapters, problems }, lessons, compose, transcripts] = await Promise.all([
+  const [{ regions, pythonNames, ...parsed }, pages, lessons, compose, transcripts] = await Promise.all([
+    loadParsedSources(),
     listPages(),
-    readChapters(),
     loadLessons(),
     readCompose(),
     readTranscripts(),
   ]);
-  const regions = Object.fromEntries(
-    await Promise.all(LANGUAGES.map(async (language) => [language, await deriveRegions(language)] as const)),
-  ) as Sources['regions'];
   return {
-    regions,
+    ...parsed,
+    regions: { typescript: new Map(regions.typescript), python: new Map(regions.python) },
+    pythonNames: new Map(pythonNames),
     pages,
-    chapters,
     lessons,
-    tasks: await loadTasks(lessons),
-    pythonNames: await loadPythonNames(),
     compose,
     transcripts,
-    problems,
   };
 }
 
