@@ -3,6 +3,7 @@ import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
 import { BUNDLED_SIMULATOR, simulatorForPages } from '../../src/book/clusters/page-scripts.ts';
+import { BUNDLED_SOURCES, loadParsedSources } from '../../src/book/pages/parsed-sources.ts';
 import { panelFile } from '../../src/book/server/panel-files.ts';
 import {
   AUTHORING,
@@ -62,6 +63,7 @@ export async function buildBundle(): Promise<void> {
       .map(({ path, text }) => [basename(path), inAscii(text)] as const),
     ...programs.outputFiles.map(({ path, text }) => [basename(path), text] as const),
     [basename(BUNDLED_SIMULATOR), await simulatorForPages()],
+    [basename(BUNDLED_SOURCES), JSON.stringify(await loadParsedSources())],
     [CHAT_PERSON.bundled, await buildModule(CHAT_PERSON.source)],
     ['panel.js', await panelFile('panel.js')],
     ['panel.css', await panelFile('panel.css')],

@@ -5,12 +5,14 @@ import { withSlashes } from '../../src/machine/system.ts';
 /** Where the build records `describeSources`, for `bin/dsc.js`. */
 export const SOURCES_FILE = packagePath('dist/bundle-sources.json');
 
-/** Nothing imports a new session or check, so only its folder shows that it was added. */
+/** Nothing imports a new session, check, or chapter, so only its folder shows that it was added. */
 const SOURCES = [
   '{src,lessons,scripts/bundle}/**/*.{ts,tsx,css}',
   'lessons',
   'lessons/*/',
-  'lessons/*/checks',
+  'lessons/*/{checks,chapters}',
+  'lessons/*/{chapters/*.yaml,exercises.md}',
+  '{solutions,python/solutions}/**/*.{ts,py}',
   'package-lock.json',
 ];
 

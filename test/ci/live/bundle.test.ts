@@ -48,6 +48,16 @@ test('a new session counts as an edit', async () => {
   expect((await list()).match(/Timeouts, retries, and idempotency/g)).toHaveLength(2);
 });
 
+test.for([
+  'solutions/messaging/retry.ts',
+  'python/solutions/messaging/retry.py',
+  'lessons/session-01/exercises.md',
+  'lessons/session-01/chapters/01-what-is-ds.yaml',
+])('an edit of %s counts, because the bundle has parts of it for the book', async (path) => {
+  onTestFinished(await replaceIn(join(clone, path), /$/, '\n'));
+  expect(await list()).toContain('Timeouts, retries, and idempotency');
+});
+
 test('--verbose shows where an error came from in the sources', async () => {
   const { stderr } = await spawnDsc(['list', 'nowhere', '--verbose'], await temporaryFolder());
   const [, file = '', line] = /at parseSession \((.+):(\d+):\d+\)/.exec(stderr) ?? [];
