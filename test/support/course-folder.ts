@@ -1,4 +1,5 @@
-import { cp } from 'node:fs/promises';
+import { cpSync } from 'node:fs';
+import { ExitCode } from '../../src/machine/user-error.ts';
 import { dsc } from './dsc.ts';
 import { madeOnce } from './made-once.ts';
 
@@ -13,6 +14,24 @@ export async function courseIn(folder: string, ...words: string[]): Promise<stri
     await dsc(['stop', '--wipe'], made);
     if (exitCode !== 0) throw new Error(stderr);
   });
-  await cp(original, folder, { recursive: true, verbatimSymlinks: true });
+  return copy(original, folder);
+}
+
+/**
+ * Like `courseIn`, after `dsc oncall` for that session.
+ * @param flags for `dsc start`
+ */
+export async function courseOnCallIn(folder: string, session: string, ...flags: string[]): Promise<string> {
+  const original = await madeOnce(`on call ${[session, ...flags].join(' ')}`, async (made) => {
+    const { exitCode, stderr } = await dsc(['oncall', session], await courseIn(made, session, ...flags));
+    // A new incident isn't reproduced yet.
+    if (exitCode !== ExitCode.checksFailed) throw new Error(stderr);
+  });
+  return copy(original, folder);
+}
+
+function copy(original: string, folder: string): string {
+  // The version with promises takes eight times as long.
+  cpSync(original, folder, { recursive: true, verbatimSymlinks: true });
   return folder;
 }

@@ -3,7 +3,7 @@ import { PassThrough, Readable } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { execa } from 'execa';
-import { createContext } from '../../src/cli/context.ts';
+import { type Context, createContext } from '../../src/cli/context.ts';
 import { BUNDLE_FOLDER } from '../../src/machine/bundle/programs.ts';
 import { packagePath } from '../../src/machine/package-root.ts';
 
@@ -42,7 +42,19 @@ let isRunning = false;
  * Runs a command in this process, without a terminal.
  * @throws Error if another one is still running. Both would share `process.env`, so use `spawnDsc` for that.
  */
-export async function dsc(words: readonly string[], cwd: string, variables: Variables = {}): Promise<Run> {
+export function dsc(words: readonly string[], cwd: string, variables: Variables = {}): Promise<Run> {
+  return inThisProcess(cwd, variables, async (context) => {
+    const { main }: typeof import('../../src/cli/main.ts') = await import(pathToFileURL(MAIN).href);
+    return main(withDefaults(words), context);
+  });
+}
+
+/** Like `dsc`, for a part of a command. @param run returns the exit code */
+export async function inThisProcess(
+  cwd: string,
+  variables: Variables,
+  run: (context: Context) => Promise<Run['exitCode']>,
+): Promise<Run> {
   if (isRunning) throw new Error('Another command is still running. To run two at once, use spawnDsc.');
   isRunning = true;
   // The modules below src/cli, and the programs that they start, get their variables from `process.env`.
@@ -53,8 +65,7 @@ export async function dsc(words: readonly string[], cwd: string, variables: Vari
   const uninterrupted = { signal: new AbortController().signal, written: async () => {} };
   const context = createContext({ ...streams, cwd: () => cwd, env: process.env }, uninterrupted);
   try {
-    const { main }: typeof import('../../src/cli/main.ts') = await import(pathToFileURL(MAIN).href);
-    const exitCode = await main(withDefaults(words), context);
+    const exitCode = await run(context);
     stdout.end();
     stderr.end();
     const [out = '', error = ''] = (await printed).map((all) => all.replace(/\n$/, ''));
@@ -71,7 +82,7 @@ export function spawnDsc(words: readonly string[], cwd: string, variables: Varia
 }
 
 /** `dsc start` doesn't serve the book, which would have to be built each time, and `dsc verify` has a fixed seed. */
-function withDefaults(words: readonly string[]): string[] {
+export function withDefaults(words: readonly string[]): string[] {
   const quiet = words[0] === 'start' ? ['--no-book'] : [];
   const seed = words[0] === 'verify' && !words.includes('--seed') ? ['--seed', '1'] : [];
   return [...words, ...quiet, ...seed];

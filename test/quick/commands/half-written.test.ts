@@ -1,80 +1,24 @@
 /** The four rules for code that's half written (docs/ARCHITECTURE.md), on each track, in a terminal of 80x24. */
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Chalk } from 'chalk';
 import { describe, expect, test } from 'vitest';
-import { explainResult, plainPage } from '../../../src/cli/verify/verdict-text.ts';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
-import { loadLesson } from '../../../src/course/lessons/sessions.ts';
-import { firstToExplain } from '../../../src/verify/result.ts';
+import { halfWrittenOnOtherTracks } from '../../suites/half-written-tracks.ts';
 import { replaceIn } from '../../support/checkout.ts';
 import { writeTree } from '../../support/course-fixture.ts';
-import { courseIn } from '../../support/course-folder.ts';
-import { dsc, json } from '../../support/dsc.ts';
-import { reproduce } from '../../support/incidents.ts';
-import type { VerifyOutput } from '../../support/outputs.ts';
+import { courseIn, courseOnCallIn } from '../../support/course-folder.ts';
+import {
+  expectLoadFailure,
+  judge,
+  placeOf,
+  shownIn,
+  verifyIn,
+  write,
+  writingIn,
+} from '../../support/half-written.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-/** What the loop has left for a report, in lines. */
-const ROOM = 18;
-
-/** Runs a command. @returns its result, and what the loop would show without scrolling, with single spaces */
-async function judge(folder: string, ...words: string[]) {
-  const result = json<VerifyOutput>(await dsc([...words, '--json'], folder));
-  const page = plainPage({ paint: new Chalk({ level: 0 }), width: 80, cwd: folder });
-  const options = { ...page, command: 'dsc verify', height: ROOM, hasKeys: true };
-  const lines = explainResult(result, await loadLesson(result.session), options)
-    .join('\n')
-    .split('\n');
-  // An incident's screen shows the end of its steps.
-  const inView = result.incident?.text ? lines.slice(-ROOM) : lines.slice(0, ROOM);
-  return { result, first: firstToExplain(result.results), screen: inView.join(' ').replace(/\s+/g, ' ') };
-}
-
-/** Replaces a stub. In the new lines, STUB stands for it. */
-async function write(file: string, id: string, ...lines: string[]): Promise<void> {
-  const [stub, indent] = new RegExp(`^( *)\\S.*not implemented: ${id}\\b.*$`, 'm').exec(
-    await readFile(file, 'utf8'),
-  )!;
-  await replaceIn(file, stub, lines.map((line) => indent + line.replace('STUB', stub.trim())).join('\n'));
-}
-
-/** `retry.ts:44`, for the first line with this text. */
-async function placeOf(file: string, text: string): Promise<string> {
-  const line = (await readFile(file, 'utf8')).split('\n').findIndex((each) => each.includes(text)) + 1;
-  return `${file.split(/[\\/]/).at(-1)}:${line}`;
-}
-
-function expectLoadFailure({ first, screen }: Awaited<ReturnType<typeof judge>>): void {
-  expect(first?.property).toBe("Your code doesn't load.");
-  expect(screen).toContain("✖ Your code doesn't load.");
-  expect(screen).not.toMatch(/node1|broker |Stage|Hint|install|requirements/);
-}
-
-const LANGUAGES = {
-  ts: {
-    language: 'typescript',
-    print: (what: string) => `console.log('mine', ${what});`,
-    helper: 'export function find(value) {\n  return value.no.such;\n}\n',
-    importOf: (path: string) => `import { find } from '${path}';\n`,
-  },
-  py: {
-    language: 'python',
-    print: (what: string) => `print("mine", ${what})`,
-    helper: 'def find(value):\n    return value.no.such\n',
-    importOf: (path: string) => `from ${path} import find\n`,
-  },
-} as const;
-
 describe.for(['ts', 'py'] as const)('in %s', (lang) => {
-  const { language, print, helper, importOf } = LANGUAGES[lang];
-  const pick = <Value>(ts: Value, py: Value) => (lang === 'ts' ? ts : py);
-
-  /** Adds a file with a helper that crashes, and imports it. */
-  async function addHelper(file: string, imported: string): Promise<void> {
-    await writeTree(join(file, '..'), { [`helpers.${lang}`]: helper });
-    await replaceIn(file, /^(import|from) /m, `${importOf(imported)}$1 `);
-  }
+  const { language, print, pick, addHelper } = writingIn(lang);
 
   describe('a function', () => {
     const name = pick('backoffMs', 'backoff_ms');
@@ -82,7 +26,7 @@ describe.for(['ts', 'py'] as const)('in %s', (lang) => {
       const folder = await courseIn(await temporaryFolder(), '1', '--lang', lang);
       const file = join(folder, language, `messaging/retry.${lang}`);
       await write(file, 'backoff', ...lines);
-      return { file, verify: (...more: string[]) => judge(folder, 'verify', name, ...more) };
+      return { file, verify: (...more: string[]) => judge(folder, name, ...more) };
     }
 
     test('that prints above the stub is one to finish, with the same small input for any seed', async () => {
@@ -111,7 +55,7 @@ describe.for(['ts', 'py'] as const)('in %s', (lang) => {
         new RegExp(`^ To finish \`${name}.*${place} .* Delete that line`),
       );
       await write(file, 'send', pick('return backoffMs(0, timing);', 'return backoff_ms(0, timing)'));
-      const { first } = await judge(join(file, '../../..'), 'verify', 'sendWithRetry');
+      const { first } = await judge(join(file, '../../..'), 'sendWithRetry');
       expect(first?.outcome).toMatchObject({ kind: 'to-write', name, place: expect.stringContaining(place) });
     });
 
@@ -149,7 +93,7 @@ describe.for(['ts', 'py'] as const)('in %s', (lang) => {
         const copy = pick('  receive(message) {}\n', '    def receive(self, message): pass\n');
         await replaceIn(file, /^ +(async )?(def )?receive\(/m, `${copy}$&`);
         const line = Number((await placeOf(file, copy.trim())).split(':')[1]);
-        expect((await judge(folder, 'verify', 'receive')).screen).toContain(
+        expect((await judge(folder, 'receive')).screen).toContain(
           `receive is defined twice, on lines ${line} and ${line + 1}`,
         );
       },
@@ -169,7 +113,7 @@ describe.for(['ts', 'py'] as const)('in %s', (lang) => {
       await writeSolution(folder, 1);
       const file = join(folder, language, `messaging/retry.${lang}`);
       await replaceIn(file, /^( +)((const )?ceiling\b)/m, `$1${print('failures')}\n$1$2`);
-      const { result, screen } = await judge(folder, 'verify', name);
+      const { result, screen } = await judge(folder, name);
       expect([result.verdict, screen]).toEqual(['pass', expect.stringMatching(/Printed mine \d/)]);
     });
 
@@ -186,94 +130,6 @@ describe.for(['ts', 'py'] as const)('in %s', (lang) => {
     });
   });
 
-  describe("a project's method", () => {
-    async function begun(...lines: string[]) {
-      const course = await courseIn(await temporaryFolder(), '2', '--from-scratch', '--lang', lang);
-      const file = join(course, `workqueue/workqueue/queue.${lang}`);
-      await write(file, 'enqueue', ...lines);
-      return { file, verify: () => judge(course, 'verify', '--simulated') };
-    }
-
-    test('that prints above the stub is one to finish', async () => {
-      const { verify } = await begun(print('payload'), 'STUB');
-      expect((await verify()).screen).toMatch(
-        /Finish enqueue .* Delete that line .* Printed broker \| mine test/,
-      );
-    });
-
-    test('that has its own stub is one to finish', async () => {
-      const { verify } = await begun(pick("throw new Error('TODO');", 'raise NotImplementedError'));
-      expect((await verify()).screen).toMatch(/Finish enqueue .* Replace it with your code/);
-    });
-
-    test('that returns nothing is named, and its prints come before our stack frames', async () => {
-      const { file, verify } = await begun(print('payload'));
-      const { screen } = await verify();
-      expect(screen).toContain(`${await placeOf(file, ' enqueue(')} Our code crashed`);
-      expect(screen).toMatch(/the result of your enqueue\..* Printed broker \| mine test/);
-    });
-
-    test('that crashes in a new file gets that line', async () => {
-      const { file, verify } = await begun('return find(payload)');
-      await addHelper(file, pick('./helpers.ts', 'workqueue.helpers'));
-      expect((await verify()).screen).toMatch(/Where \S+helpers\.\w+:2 /);
-    });
-
-    test("with half a line doesn't load", async () => {
-      expectLoadFailure(await (await begun('task = ', 'STUB')).verify());
-    });
-  });
-
-  describe("an incident's fix", () => {
-    async function begun(...lines: string[]) {
-      const course = await courseIn(await temporaryFolder(), '1', '--lang', lang);
-      await dsc(['oncall', '1'], course);
-      const folder = join(course, 'on-call', 'session-1');
-      await reproduce(folder, '1');
-      const file = join(folder, language, `messaging/retry.${lang}`);
-      await replaceIn(
-        file,
-        /^( +)((const )?ceiling\b)/m,
-        `${lines.map((line) => `$1${line}\n`).join('')}$1$2`,
-      );
-      return { file, verify: () => judge(course, 'oncall', '1') };
-    }
-
-    test('shows its prints, and no place while it has no error', async () => {
-      const { screen } = await (await begun(print('failures'))).verify();
-      expect(screen).toMatch(/Reproduced: .* Printed node1 \| mine 0/);
-      expect(screen).not.toContain('Where');
-    });
-
-    test("that reaches a starter's line isn't a function to write, and gets that line", async () => {
-      const stub = pick(
-        "throw new Error('not implemented: backoff');",
-        'raise Exception("not implemented: backoff")',
-      );
-      const { file, verify } = await begun(stub);
-      const { first, screen } = await verify();
-      expect(first?.outcome.kind).toBe('broken');
-      expect(screen).toContain(await placeOf(file, 'not implemented'));
-    });
-
-    test('that crashes in a new file gets that line', async () => {
-      const { file, verify } = await begun('find(failures);');
-      await addHelper(file, pick('./helpers.ts', 'messaging.helpers'));
-      expect((await verify()).screen).toMatch(/Error node\d printed .* Where \S+helpers\.\w+:2 /);
-    });
-
-    test('has paths that exist from its own folder', async () => {
-      const { file } = await begun(print('failures'));
-      expect((await judge(join(file, '../../..'), 'oncall', '1')).screen).toContain(
-        'The files are in this folder.',
-      );
-    });
-
-    test("with an open parenthesis doesn't load", async () => {
-      expectLoadFailure(await (await begun('pause = min(')).verify());
-    });
-  });
-
   describe('a crash that only a timer sees', () => {
     async function verifyWith(...lines: string[]) {
       const folder = await courseIn(await temporaryFolder(), '2', '--lang', lang);
@@ -284,7 +140,7 @@ describe.for(['ts', 'py'] as const)('in %s', (lang) => {
       );
       const added = lines.map((line) => `        ${line}\n`).join('');
       await replaceIn(join(folder, language, `workqueue/broker.${lang}`), last, `$1${added}`);
-      return judge(folder, 'verify', 'expireLeases');
+      return judge(folder, 'expireLeases');
     }
 
     test("fails, even if it's the stub", async () => {
@@ -306,10 +162,13 @@ describe.for(['ts', 'py'] as const)('in %s', (lang) => {
   });
 });
 
+// test/ci/virtual has the same in Python.
+describe('in ts', () => halfWrittenOnOtherTracks('ts'));
+
 test("a project doesn't pass while a method that's begun still reaches its stub", async () => {
   const course = await courseIn(await temporaryFolder(), '6', '--from-scratch');
   await write(join(course, 'chat/chat/chat.ts'), 'onPing', `socket.send('{"type":"pong"}');`, 'STUB');
-  const { first } = await judge(course, 'verify', 'accepts-a-websocket', 'line-opens', '--simulated');
+  const { first } = await judge(course, 'accepts-a-websocket', 'line-opens', '--simulated');
   expect(first?.outcome).toMatchObject({ error: { message: 'Error: not implemented: onPing' } });
 });
 
@@ -321,9 +180,7 @@ test('a stage reports what went wrong, even if its run has also reached a stub',
     `socket.send('{"type":"error","code":"mine","message":"No."}');`,
     'STUB',
   );
-  expect((await judge(course, 'verify', 'line-opens', '--simulated')).screen).toMatch(
-    /Seen .*mine.* Finish onPing/,
-  );
+  expect((await judge(course, 'line-opens', '--simulated')).screen).toMatch(/Seen .*mine.* Finish onPing/);
 });
 
 test("the compiler's advice about brackets on a Map is shown", async () => {
@@ -333,18 +190,18 @@ test("the compiler's advice about brackets on a Map is shown", async () => {
     'join-leave',
     'return this.#members[roomId].size > 0;',
   );
-  const { result } = await judge(folder, 'verify', 'join');
+  const { result } = await judge(folder, 'join');
   expect(result.typeErrors?.first[0]?.message).toContain('Did you mean to call');
 });
 
 test.for(['to=nod2 type=add data.n:=30', '{"to": "node2"'])(
   "a request with %s isn't blamed on the lose-reply before it",
   async (body) => {
-    const course = await courseIn(await temporaryFolder(), '1');
-    await dsc(['oncall', '1'], course);
-    await writeTree(course, {
-      'on-call/session-1/scenario.txt': `lose-reply node2 node1\ncall node1 POST /send ${body}`,
-    });
-    expect((await judge(course, 'oncall', '1')).screen).toMatch(/Line 2 got a 40[04], so check its request/);
+    const course = await courseOnCallIn(await temporaryFolder(), '1');
+    const folder = join(course, 'on-call', 'session-1');
+    await writeTree(folder, { 'scenario.txt': `lose-reply node2 node1\ncall node1 POST /send ${body}` });
+    expect((await shownIn(course, await verifyIn(folder))).screen).toMatch(
+      /Line 2 got a 40[04], so check its request/,
+    );
   },
 );

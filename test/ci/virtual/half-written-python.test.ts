@@ -1,0 +1,3 @@
+import { halfWrittenOnOtherTracks } from '../../suites/half-written-tracks.ts';
+
+halfWrittenOnOtherTracks('py');
