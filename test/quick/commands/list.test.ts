@@ -2,10 +2,12 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { keepResults } from '../../../src/session/saved-results.ts';
+import { courseIn } from '../../support/course-folder.ts';
 import { courseMidway, passedAt, startedAt } from '../../support/course-midway.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { BROKEN, PASSED } from '../../support/outcomes.ts';
 import type { ListOutput, SessionOutput } from '../../support/outputs.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test("list shows each session's progress, and counts its incident's hints", async () => {
   const { course } = await courseMidway();
@@ -71,4 +73,15 @@ test("list with a session shows that session's last results, and how to get ther
   expect((await dsc(['list', '3'], course)).stdout).toMatch(/✔ bad-day.*Next: npx dsc$/s);
   const { checks } = json<SessionOutput>(await dsc(['list', '1', '--json'], course));
   expect(checks.at(-1)).toMatchObject({ id: 'bad-day', verdict: 'fail' });
+});
+
+test("list doesn't keep a pass that the last whole run never reached", async () => {
+  const course = await courseIn(await temporaryFolder(), '3');
+  await keepResults(course, 3, [{ id: 'bad-day', outcome: PASSED, hints: ['', ''] }], true);
+  expect((await dsc(['list', '3'], course)).stdout).toContain('✔ bad-day');
+
+  await dsc(['verify'], course);
+  const { stdout } = await dsc(['list', '3'], course);
+  expect(stdout).toContain('bad-day');
+  expect(stdout).not.toContain('✔ bad-day');
 });

@@ -96,6 +96,11 @@ test.each(['8', 'session-8'])('%s means a session to the book and the quiz, too'
   expect(quiz.stdout).toMatch(/^Quizzes in session 8:.*Answer with: dsc quiz chapter-11 /s);
 });
 
+test("a session's quiz is that one's, even in another session", async () => {
+  const { stdout } = await dsc(['quiz', 'session-3'], await inSession8());
+  expect(stdout).toMatch(/^Quizzes in session 3:.*Answer with: dsc quiz chapter-4 /s);
+});
+
 test('without a session, dsc start means the current one', async () => {
   const workspace = await inSession8();
   onTestFinished(async () => void (await dsc(['stop'], workspace)));
