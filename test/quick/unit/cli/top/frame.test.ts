@@ -59,7 +59,7 @@ const VIEWS: SystemView[] = [
     stats: { pending: 120, processing: 3, completed: 98_765, failed: 1 },
     tasks: NAMES.flatMap((name, at) => [
       { id: `producer-0000-1234567${at}`, status: 'pending', retries: at },
-      { id: `producer-1000-1234567${at}`, status: 'processing', retries: 0, worker: name },
+      { id: `producer-1000-7654321${at}`, status: 'processing', retries: 0, worker: name },
     ]),
   },
   {
@@ -284,7 +284,7 @@ test("after a function has failed, a frame names it, and doesn't count the other
   const text = renderFrame(model, { width: 80, height: 50, paint: new Chalk({ level: 0 }), keys: [] }).join(
     '\n',
   );
-  expect(text).toMatch(/Checks failed · 1 not run this time\n. majorityIndex is right/);
+  expect(text).toMatch(/Checks failed · 2 not run this time\n. majorityIndex is right/);
   expect(text).not.toContain('elects');
 });
 
