@@ -36,8 +36,11 @@ export function fetchOf(network: Network, process: SimulatedProcess): typeof fet
       reject(signal.reason);
     };
     signal.addEventListener('abort', abort);
+    const stopListening = () => signal.removeEventListener('abort', abort);
+    // Node keeps a request's signal, so a listener that stays would keep the whole world in memory.
+    const forget = process.onEnd(stopListening);
     exchange.send(Number(port || 80));
-    const whole = await promise.finally(() => signal.removeEventListener('abort', abort));
+    const whole = await promise.finally(stopListening).finally(forget);
     const response = responseOf(whole, signal);
     const location = REDIRECTS.includes(whole.status) && response.headers.get('location');
     if (!location || request.redirect === 'manual')

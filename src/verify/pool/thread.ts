@@ -12,6 +12,8 @@ import { serveCalls } from './main-thread.ts';
  */
 const YOUNG_MB = 96;
 
+const MB = 2 ** 20;
+
 /** Shared by all threads of this process, because Node attaches only the first inspector to threads. */
 let inspector: Inspector | undefined;
 
@@ -23,6 +25,8 @@ export interface Usage {
   cpuMs: number;
   /** Its memory, including garbage. */
   mb: number;
+  /** The part of that which isn't in buffers; 0 if Node can't tell. */
+  heapMb: number;
   /** As in a `Hang`. */
   event: number;
 }
@@ -70,7 +74,8 @@ export class Thread extends Worker {
     const cpuMs = ((await this.cpuUsage?.())?.user ?? process.cpuUsage().user / running) / 1_000;
     const heap = await this.getHeapStatistics?.();
     const bytes = heap ? heap.used_heap_size + heap.external_memory : process.memoryUsage.rss() / running;
-    return { cpuMs, mb: bytes / 2 ** 20, event: Atomics.load(this.#counter, 0) };
+    const heapMb = (heap?.used_heap_size ?? 0) / MB;
+    return { cpuMs, mb: bytes / MB, heapMb, event: Atomics.load(this.#counter, 0) };
   }
 
   /** See `Inspector.findLeak`. */

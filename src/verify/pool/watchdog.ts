@@ -8,8 +8,11 @@ const STUCK_AFTER_MS = 2_000;
 /** A thread that needs this much CPU time to respond is too slow to wait for, even if its events end, ms. */
 const SLOW_AFTER_MS = 8_000;
 
-/** How much memory a job can keep, for all of its nodes together, MB. */
+/** How much memory one event can keep, and how much a job's nodes can keep in objects, MB. */
 const MAX_MB = 300;
+
+/** How much a job can keep in all, MB. Its buffers include the simulated disks, so they prove no leak. */
+const MAX_JOB_MB = 700;
 
 /** How often to check on a thread, ms. */
 const POLL_EVERY_MS = 100;
@@ -17,7 +20,8 @@ const POLL_EVERY_MS = 100;
 /**
  * - `loop`: the current event doesn't end.
  * - `memory`: the current event has used up the memory.
- * - `leak`: many events have. `place` is where the function begins that keeps most of it, if that's known.
+ * - `leak`: many events have. `place` is where the function begins that keeps most of it, unless that isn't known, or
+ *   the memory might be the simulation's own.
  * - `slow`: its events end, but each takes very long.
  * - `blocked`: it's waiting for something that never happens.
  * - `frozen`: the same, and it can't even say where.
@@ -41,7 +45,7 @@ export class Watchdog {
   readonly #alarm = Promise.withResolvers<Alarm>();
   readonly #polls = setInterval(() => this.#poll(), POLL_EVERY_MS).unref();
   #silence: Silence | undefined;
-  #firstMb: number | undefined;
+  #first: Usage | undefined;
   #isWeighing = false;
 
   /**
@@ -81,25 +85,30 @@ export class Watchdog {
 
   async #look(silence: Silence): Promise<void> {
     const usage = await this.#thread.usage();
-    this.#firstMb ??= usage.mb;
+    this.#first ??= usage;
     silence.first ??= usage;
     if (silence.inEvent?.event !== usage.event) silence.inEvent = usage;
     if (usage.cpuMs - silence.inEvent.cpuMs > STUCK_AFTER_MS) this.#alarm.resolve({ kind: 'loop' });
     else if (usage.cpuMs - silence.first.cpuMs > SLOW_AFTER_MS) this.#alarm.resolve({ kind: 'slow' });
-    else if (this.#isTooLarge(usage) && !this.#isWeighing) await this.#weigh(usage);
+    else if (this.#excess(usage, silence.inEvent) && !this.#isWeighing) await this.#weigh(silence.inEvent);
   }
 
   /** Much of a thread's memory can be garbage. This collects it, and measures again. */
-  async #weigh(before: Usage): Promise<void> {
+  async #weigh(inEvent: Usage): Promise<void> {
     this.#isWeighing = true;
     const place = await this.#thread.findLeak(this.#program);
     const after = await this.#thread.usage();
     this.#isWeighing = false;
-    if (!this.#isTooLarge(after)) return;
-    this.#alarm.resolve(after.event === before.event ? { kind: 'memory' } : { kind: 'leak', place });
+    const excess = this.#excess(after, inEvent);
+    if (excess === 'event') this.#alarm.resolve({ kind: 'memory' });
+    else if (excess) this.#alarm.resolve({ kind: 'leak', place: excess === 'objects' ? place : undefined });
   }
 
-  #isTooLarge({ mb }: Usage): boolean {
-    return mb - this.#firstMb! > MAX_MB;
+  /** Which limit it's above. @param inEvent when the current event was first seen */
+  #excess({ mb, heapMb, event }: Usage, inEvent: Usage): 'event' | 'objects' | 'job' | undefined {
+    const hasManyObjects = heapMb - this.#first!.heapMb > MAX_MB;
+    if (event === inEvent.event && (hasManyObjects || mb - inEvent.mb > MAX_MB)) return 'event';
+    if (hasManyObjects) return 'objects';
+    return mb - this.#first!.mb > MAX_JOB_MB ? 'job' : undefined;
   }
 }
