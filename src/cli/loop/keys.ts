@@ -113,11 +113,18 @@ function activityKeys(state: LoopState): Key[] {
   }
   if (activity?.skip) {
     const does = activity.deployment === 'done' ? 'next step' : 'skip';
-    keys.push({ name: '→', does, press: () => [{ type: 'skip-activity', activity }] });
+    const press = (): Effect[] => {
+      state.view.stepsBack = Math.max(0, activity.stepsBack - 1);
+      return [{ type: 'skip-activity', activity, stepsBack: state.view.stepsBack }];
+    };
+    keys.push({ name: '→', does, press });
   }
   if (activity && activity.at > 0) {
-    const stepsBack = activity.stepsBack + 1;
-    keys.push({ name: '←', does: 'previous step', press: () => [{ type: 'load-activity', stepsBack }] });
+    const press = (): Effect[] => {
+      state.view.stepsBack = activity.stepsBack + 1;
+      return [{ type: 'load-activity', stepsBack: state.view.stepsBack }];
+    };
+    keys.push({ name: '←', does: 'previous step', press });
   }
   return keys;
 }

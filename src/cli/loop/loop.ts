@@ -180,10 +180,7 @@ class Loop {
         return this.#poll(effect.activity, signal);
       case 'skip-activity':
         await effect.activity.skip?.();
-        return this.#perform({
-          type: 'load-activity',
-          stepsBack: Math.max(0, effect.activity.stepsBack - 1),
-        });
+        return this.#perform({ type: 'load-activity', stepsBack: effect.stepsBack });
       case 'take-hint': {
         // Hints depend on the results that the run saves.
         const hint = await this.#runs.run(() =>

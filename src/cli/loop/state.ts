@@ -68,6 +68,8 @@ export interface View {
   impact?: ImpactSearch;
   /** What to do next, after a pass. */
   activity?: Activity;
+  /** See `Activity`. It changes with the key, before the step is loaded. */
+  stepsBack?: number;
   /** Whether the learner has gone to another step since that pass. */
   hasMovedOn?: boolean;
   /** Text that's shown in place of the verdict. Its lines are empty until they're loaded. */
@@ -157,7 +159,7 @@ export type Effect =
   | { type: 'load-activity'; stepsBack: number }
   /** Loads it again after a pause, unless the learner has left it by then. */
   | { type: 'poll-activity'; activity: Activity }
-  | { type: 'skip-activity'; activity: Activity }
+  | { type: 'skip-activity'; activity: Activity; stepsBack: number }
   | { type: 'take-hint'; id: string }
   | { type: 'take-incident-hints'; wanted: 'seen' | 'next' }
   | { type: 'load-page'; content: PageContent }

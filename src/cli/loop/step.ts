@@ -72,7 +72,7 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
       view.impact = event.search.state === 'searching' ? { ...view.impact, ...event.search } : event.search;
       return [];
     case 'activity-loaded':
-      if (!view.judged?.result.passed) return [];
+      if (!view.judged?.result.passed || event.activity.stepsBack !== (view.stepsBack ?? 0)) return [];
       if (view.activity && view.activity.at !== event.activity.at) view.hasMovedOn = true;
       view.activity = event.activity;
       view.busy = undefined;
@@ -103,8 +103,8 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
   }
 }
 
-function reloadActivity({ view: { activity } }: LoopState): Effect[] {
-  return activity ? [{ type: 'load-activity', stepsBack: activity.stepsBack }] : [];
+function reloadActivity({ view: { activity, stepsBack = 0 } }: LoopState): Effect[] {
+  return activity ? [{ type: 'load-activity', stepsBack }] : [];
 }
 
 /** Handles changes that other commands made to the learner's progress, such as starting another session. */
