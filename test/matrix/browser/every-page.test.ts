@@ -5,6 +5,7 @@ import { drawn, PHONE, read, WIDE } from '../../support/read-book.ts';
 import { BOOK_URL, type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 
 /** These are tested on a wide screen with only two pages, which have a bit of everything. */
+/** Our menu has only the first, but another book at the same address can have saved any of them. */
 const OTHER_THEMES = ['navy', 'rust', 'coal', 'ayu'] as const;
 const VARIED = ['introduction.html', 'fundamentals/03-queue-system.html'];
 
@@ -15,16 +16,6 @@ beforeAll(async () => {
 });
 
 afterAll(() => book?.close());
-
-/** Selects a theme in the menu. Code has separate stylesheets, which load at that moment. */
-async function choose(page: Page, theme: string): Promise<void> {
-  await page.evaluate((name) => document.querySelector<HTMLElement>(`#mdbook-theme-${name}`)!.click(), theme);
-  await page.waitForFunction(() =>
-    [...document.querySelectorAll<HTMLLinkElement>('link[rel=stylesheet]')].every(
-      ({ disabled, sheet }) => disabled || sheet,
-    ),
-  );
-}
 
 /** Each figure's label, the length of its description, and any colors that don't come from the theme. */
 const figuresOf = (page: Page) =>
@@ -141,13 +132,12 @@ test.for([
 );
 
 test.for(VARIED)('%s is readable in the other themes', async (path) => {
-  const { page } = await read(book, path);
-  await drawn(page);
   for (const theme of OTHER_THEMES) {
-    await choose(page, theme);
+    const { page } = await read(book, path, { theme });
+    await drawn(page);
     expect({ theme, found: await contrastViolations(page) }).toEqual({ theme, found: [] });
+    await page.context().close();
   }
-  await page.context().close();
 });
 
 type Printed = typeof window & { printed: { figures: number; drawings: number } };

@@ -23,7 +23,7 @@ const WIDE = { width: 1600, height: 1000 };
 const LAPTOP = { width: 1366, height: 768 };
 const MEDIUM = { width: 1100, height: 900 };
 const PHONE = { width: 390, height: 844 };
-const THEMES = ['light', 'rust', 'coal', 'navy', 'ayu'];
+const THEMES = ['light', 'navy'];
 /** The folder for screenshots of the panel that a person can look at. By default, there are none. */
 const PICTURES = process.env.DSC_PICTURES;
 
