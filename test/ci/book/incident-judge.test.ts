@@ -17,9 +17,6 @@ import { repeats } from '../../support/repeats.ts';
 
 const SEEDS = repeats([0, 2, 4, 6, 8, 10]).flatMap((seed) => [seed, seed + 1]);
 
-// Vitest sets it, and the Compose file of session 3 reads it.
-delete process.env.MODE;
-
 const { signal } = new AbortController();
 const engine = new Engine();
 afterAll(() => engine.close());
