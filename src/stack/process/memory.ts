@@ -1,9 +1,9 @@
 /**
- * Keeps local processes from taking the machine's memory. Node and the JVM size their heaps by the machine, so they use
+ * Keeps local processes from taking the machine's memory. Node sizes its heap by the machine, so it uses
  * more than in a container. That's why `mem_limit` counts only once all nodes together use a lot.
  */
 import { appendFile, mkdir, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, parse } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import * as v from 'valibot';
 import { readCache } from '../../machine/files/json-file.ts';
@@ -26,6 +26,17 @@ export async function writeMemoryLimit(
 ): Promise<void> {
   await mkdir(recordsFolder(home), { recursive: true });
   await writeFile(fileOf(home, service), JSON.stringify({ bytes, isExceeded: false }));
+}
+
+/**
+ * Gives a JVM the heap that it would choose in a small container: half of the limit. Otherwise, it lets garbage pile up
+ * far beyond that. Other commands stay as they are, and so does one that names a size.
+ */
+export function withHeapLimit(command: readonly string[], bytes: number | undefined): string[] {
+  const [program = '', ...args] = command;
+  const isJava = parse(program).name === 'java';
+  if (!bytes || !isJava || args.some((arg) => /^-Xm[sx]/.test(arg))) return [...command];
+  return [program, `-Xmx${Math.ceil(bytes / 2 / 2 ** 20)}m`, ...args];
 }
 
 /** @returns the node's limit, if that's what killed its latest process */
