@@ -7,7 +7,8 @@ export const lesson: Lesson = {
   stack: '02-store',
   chapters: ['data-store/04-data-partitioning.md', 'data-store/05-cap-theorem.md'],
   steps: {
-    review: 'In pairs: Why can two workers run the same task? Then ask which questions of the last quiz were hard.',
+    review:
+      'In pairs: Why can two workers run the same task? Then ask which questions of the last quiz were hard.',
     concept: 'Who owns a key; what you have to give up during a network partition',
     diagram:
       '[The ring](../data-store/04-data-partitioning.md#the-ring): have the class place a key, and add a node. Then [the partition](../data-store/05-cap-theorem.md#architecture-diagram): what can each side promise?',
