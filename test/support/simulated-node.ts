@@ -19,9 +19,13 @@ export async function folderWith(code: string, more: object = {}): Promise<strin
 }
 
 /** Runs a simulated node for a second. @returns what it prints */
-export async function simulate(folder: string, world = new World(1)): Promise<string> {
+export async function simulate(folder: string, world?: World): Promise<string> {
+  return (await runForASecond(folder, world)).output.join('\n');
+}
+
+export async function runForASecond(folder: string, world = new World(1)): Promise<NodeProcess> {
   const node = new NodeProcess(world, 'node1', compile(await buildProgram(folder, 'app')), []);
   node.after(0, () => node.run([], { DATA_DIR: '/data/node1' }));
   await drive(world, new Promise<void>((resolve) => world.scheduler.after(1_000, undefined, resolve)));
-  return node.output.join('\n');
+  return node;
 }

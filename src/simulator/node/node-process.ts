@@ -109,14 +109,24 @@ export class NodeProcess extends ProgramProcess {
     return super.after(ms, this.#seesContext ? AsyncResource.bind(run) : run);
   }
 
+  /** As in Node, a program that has started nothing ends right away. */
+  override async run(args: string[], env: Record<string, string>): Promise<void> {
+    await super.run(args, env);
+    if (this.isIdle) this.after(IDLE_POLL_MS, () => this.#exitIfIdle());
+  }
+
   /** A program doesn't have to call `process.exit`. It's enough to close its server. */
   override terminate(): void {
     super.terminate();
-    const exitIfIdle = () => {
-      if (this.isIdle) this.end(Number(Object(this.#globals.process).exitCode ?? 0));
-      else this.after(IDLE_POLL_MS, exitIfIdle);
+    const poll = () => {
+      this.#exitIfIdle();
+      if (this.isAlive) this.after(IDLE_POLL_MS, poll);
     };
-    this.after(IDLE_POLL_MS, exitIfIdle);
+    this.after(IDLE_POLL_MS, poll);
+  }
+
+  #exitIfIdle(): void {
+    if (this.isIdle) this.end(Number(Object(this.#globals.process).exitCode ?? 0));
   }
 
   override leave(what: string, place?: Place): never {

@@ -72,9 +72,9 @@ export abstract class ProgramProcess extends SimulatedProcess {
   /** @param process the members of `process` that are the same on all platforms */
   protected abstract surroundings(process: Record<string, unknown>): Surroundings;
 
-  /** Runs the program from its beginning. */
-  run(args: string[], env: Record<string, string>): void {
-    this.load(args, env).catch((error) => this.crash(error));
+  /** Runs the program from its beginning. Resolves once it has loaded or crashed. */
+  async run(args: string[], env: Record<string, string>): Promise<void> {
+    await this.load(args, env).catch((error) => this.crash(error));
   }
 
   /** Runs the program until it has loaded. @returns what it exports */

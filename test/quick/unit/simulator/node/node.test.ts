@@ -11,7 +11,7 @@ import { buildLibrary } from '../../../../../src/simulator/node/program.ts';
 import { PARAMETERS } from '../../../../../src/simulator/world/program-process.ts';
 import { TypeScriptLibrary } from '../../../../../src/verify/functions/calling/typescript-library.ts';
 import { NotCallable } from '../../../../../src/verify/functions/test-case.ts';
-import { folderWith, simulate } from '../../../../support/simulated-node.ts';
+import { folderWith, runForASecond, simulate } from '../../../../support/simulated-node.ts';
 import { SMALL_PROGRAMS } from '../../../../support/small-programs.ts';
 
 const require = createRequire(import.meta.url);
@@ -307,4 +307,17 @@ test.for([
     for (const _ of [1, 2, 3]) (async () => { for (;;) { await fetch('http://127.0.0.1:8000/again', { method: 'POST' }); ${pause} } })();`;
   await simulate(await folderWith(code), world).catch(() => {});
   expect(world.unsimulated?.what).toBe(what);
+});
+
+test.each([
+  ['', 0],
+  ["import http from 'node:http'; http.createServer(); process.exitCode = 3;", 3],
+  ["import http from 'node:http'; http.createServer().listen(80);", undefined],
+  [
+    "import http from 'node:http'; void import('./helper.ts').then(() => http.createServer().listen(80));",
+    undefined,
+  ],
+])('a program ends by itself only if it has started nothing: %s', async (code, exitCode) => {
+  const node = await runForASecond(await folderWith(code));
+  expect(node.exit?.exitCode).toBe(exitCode);
 });
