@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { dirname, join, relative } from 'node:path';
 import type { Lesson } from '../course/lessons/lesson.ts';
-import { composeFile, type IgnoredLine } from '../course/workspace/compose-folder.ts';
+import { checkVariables, composeFile, type IgnoredLine } from '../course/workspace/compose-folder.ts';
 import { decodeText, readText } from '../machine/files/files.ts';
 import { packagePath } from '../machine/package-root.ts';
 import { ExitCode, UserError } from '../machine/user-error.ts';
@@ -79,7 +79,7 @@ export async function courseSettings(
   workspace: string,
   lesson: Lesson,
 ): Promise<{ settings: Environments; ignored: IgnoredLine[] }> {
-  const environment = { COMPOSE_PROJECT_NAME: stack.project };
+  const environment = { ...checkVariables(), COMPOSE_PROJECT_NAME: stack.project };
   const course = await readCompose(composeFile(packagePath(), lesson), { environment });
   const missing =
     course.services.find(({ name }) => !stack.services.includes(name))?.name ??

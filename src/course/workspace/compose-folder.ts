@@ -21,6 +21,15 @@ export function composeFile(root: string, lesson: Lesson): string {
   return join(root, 'compose', lesson.stack, 'docker-compose.yml');
 }
 
+/**
+ * The variables with which the checks read the course's Compose files. Any other of the shell's, such as a MODE, would
+ * change the verdict. With the profile `five`, Raft's checks use five nodes (lessons/consensus/nodes.ts).
+ */
+export function checkVariables(): Record<string, string> {
+  if (!process.env.COMPOSE_PROFILES?.split(',').includes('five')) return {};
+  return { COMPOSE_PROFILES: 'five', MORE_PEERS: ',node4=http://node4:9000,node5=http://node5:9000' };
+}
+
 /** A session's Compose file, to be written into a workspace. */
 export async function composeFiles(source: string, lesson: Lesson): Promise<GivenFile[]> {
   const content = await readFile(composeFile(source, lesson), 'utf8');

@@ -1,7 +1,12 @@
 /** Finds out which program the nodes start, so that the simulation never judges different code than live nodes run. */
 import { relative } from 'node:path';
 import { folderOfNode, isCourseLanguage, type Language, languageOf } from '../../course/lessons/languages.ts';
-import { codeVariable, composeFile, serviceNames } from '../../course/workspace/compose-folder.ts';
+import {
+  checkVariables,
+  codeVariable,
+  composeFile,
+  serviceNames,
+} from '../../course/workspace/compose-folder.ts';
 import { readCommands } from '../../course/workspace/program-commands.ts';
 import { packagePath } from '../../machine/package-root.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
@@ -26,8 +31,7 @@ export async function readServices(source: AnyCode): Promise<{ model: ComposeMod
   const services = await serviceNames(ours);
   const folders = services.map((name, index) => [codeVariable(name), folderOfNode(source, index)]);
   const variables = { COMPOSE_PROJECT_NAME: 'simulated', ...Object.fromEntries(folders) };
-  // Without the shell's variables, because a MODE or REPLICAS there would change the verdict.
-  const model = await readCompose(ours, { environment: variables });
+  const model = await readCompose(ours, { environment: { ...checkVariables(), ...variables } });
   const environment = { ...process.env, ...variables };
   const isOurs = source.composeFile === ours || (await whyNotStartable(source.composeFile));
   const own = isOurs ? model : await readCompose(source.composeFile, { environment });
