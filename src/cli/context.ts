@@ -5,7 +5,10 @@ import { Interruption } from './program/interruption.ts';
 
 /** A command's environment. */
 export interface Context {
+  /** The folder that the command works in. */
   readonly cwd: string;
+  /** Where the user's shell is, so paths are shown from here. It's `cwd`, unless the command has entered an incident. */
+  readonly shellFolder: string;
   env: NodeJS.ProcessEnv;
   stdin: NodeJS.ReadStream;
   /** For the terminal's size, and for moving the cursor. Text goes through `print`, or at least `printable`. */
@@ -69,6 +72,9 @@ export function createContext(
   return {
     get cwd() {
       return cwd(); // Throws if the folder was removed.
+    },
+    get shellFolder() {
+      return cwd();
     },
     env,
     stdin,

@@ -48,7 +48,7 @@ function feedbackFor(
   const lang = language && formatLanguages([language]);
   const typed = { session: String(lesson.number), lang };
   const lines = explainResult(result, lesson, {
-    ...plainPage({ paint: new Chalk({ level: 0 }), width: 80, cwd: sandbox.workspace }),
+    ...plainPage({ paint: new Chalk({ level: 0 }), width: 80, shellFolder: sandbox.workspace }),
     command: commandLine('verify', typed),
     again: commandLine('verify', phase === 'live' ? { ...typed, live: true } : typed),
     flags: { lang },

@@ -69,12 +69,12 @@ export function incidentLines(
 }
 
 /** What to do about the ticket now, and in which file. Undefined once the incident is solved. */
-export function nextAction({ folder, phase }: IncidentReport, cwd: string): string | undefined {
-  const scenario = shownPath(cwd, join(folder, SCENARIO_FILE));
+export function nextAction({ folder, phase }: IncidentReport, shellFolder: string): string | undefined {
+  const scenario = shownPath(shellFolder, join(folder, SCENARIO_FILE));
   return {
     reproduce: `To reproduce it, add faults and requests to ${scenario}.`,
     narrow: `To narrow it down, remove faults from ${scenario}.`,
-    fix: `To fix it, edit the code in ${folderWords(shownPath(cwd, folder))}.`,
+    fix: `To fix it, edit the code in ${folderWords(shownPath(shellFolder, folder))}.`,
     solved: undefined,
   }[phase];
 }

@@ -80,12 +80,13 @@ export interface SummaryOptions extends StartFailuresPage {
 }
 
 /** Options for a report on a learner's whole session, without a limit on its height, a recording, or next steps. */
-export function plainPage({ paint, width, cwd }: Page & { cwd: string }): Omit<SummaryOptions, 'command'> {
+export function plainPage(page: Page & { shellFolder: string }): Omit<SummaryOptions, 'command'> {
+  const { paint, width, shellFolder } = page;
   return {
     paint,
     width,
     height: Infinity,
-    shownPath: (path) => shownPath(cwd, path),
+    shownPath: (path) => shownPath(shellFolder, path),
     own: true,
     whole: true,
     nodesRun: true,

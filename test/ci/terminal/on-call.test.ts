@@ -83,11 +83,11 @@ test('an incident needs no course folder, and its cluster runs live', async () =
   expect(existsSync(join(folder, 'changes.md'))).toBe(true);
   await reproduce(folder, '1');
   expect(await dsc(['start', '--runtime', 'process'], folder)).toMatchObject({ exitCode: 0 });
-  // To dsc, this looks like a machine that keeps falling asleep. That can't explain a double charge.
+  // This keeps stopping dsc for a moment. That can't explain a double charge.
   const sleepy = join(cwd, 'sleepy.cjs');
   await writeFile(
     sleepy,
-    'const { now } = Date; Date.now = () => now() + Math.floor(performance.now() / 100) * 400;',
+    'setInterval(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 400), 900).unref();',
   );
   const env = { NODE_OPTIONS: `--require ${JSON.stringify(sleepy)}` };
   const { outcome } = json<ScenarioOutput>(
