@@ -17,7 +17,7 @@ export type Cell = string | number | Item[];
 
 export const UNKNOWN = '?';
 
-const characters = new Intl.Segmenter();
+const characters = new Intl.Segmenter('en');
 
 /** The start of the character at this index, which is further left in the middle of an emoji. */
 export function characterStart(text: string, index: number): number {
