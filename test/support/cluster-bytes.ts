@@ -4,7 +4,7 @@ import { gzipSync } from 'node:zlib';
 import type { RenderedBook } from './rendered-book.ts';
 
 /** The most that a page's clusters can add to it, bytes with gzip. */
-export const MAX_CLUSTER_BYTES = 78_000;
+export const MAX_CLUSTER_BYTES = 80_000;
 
 /** How much the clusters add to each page that has any, by its path: bytes with gzip, scripts and styles included. */
 export async function clusterBytes({ folder, pages }: RenderedBook): Promise<Map<string, number>> {

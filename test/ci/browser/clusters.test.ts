@@ -280,7 +280,7 @@ test('nothing is loaded until a cluster is near the view, and nothing runs while
   await context.close();
 });
 
-test('clusters add about 75 kB to a page', async () => {
+test('clusters add less than 80 kB to a page', async () => {
   const bytes = await clusterBytes(book);
   expect(bytes.size).toBeGreaterThanOrEqual(7);
   expect([...bytes].filter(([, added]) => added > MAX_CLUSTER_BYTES)).toEqual([]);
