@@ -297,7 +297,7 @@ class Leaving(unittest.TestCase):
         def test_follows_a_call_that_blocks_and_dsc_hears_from_it_until_then(self) -> None:
             write("import simulation.watchdog as w; w.MAX_IDLE_CHECKS = 2", "os.read(os.pipe()[0], 1)")
             self.assert_leaves(
-                "a call that blocks outside the simulation", BODY, "learner.py", {"hasBlocked": True}
+                "a call that blocks outside the simulation", BODY, "learner.py", {"runaway": "blocks"}
             )
             node = host.start()
             node.turn()

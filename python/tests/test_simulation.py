@@ -34,7 +34,7 @@ class Time(unittest.TestCase):
             async def main():
                 began = time.monotonic(), time.time(), datetime.now(timezone.utc)
                 await asyncio.sleep(3600)
-                time.sleep(1800)
+                time.sleep(9)
                 ended = time.monotonic(), time.time(), datetime.now(timezone.utc)
                 print([round(after - before, 3) for before, after in zip(began[:2], ended[:2])])
                 print(round((ended[2] - began[2]).total_seconds(), 3), int(began[1]), int(began[2].timestamp()))
@@ -42,14 +42,14 @@ class Time(unittest.TestCase):
 
             asyncio.run(main())
             """)
-        self.assertEqual(output, f"[5400.0, 5400.0]\n5400.0 {EPOCH} {EPOCH}\nTrue True\n")
+        self.assertEqual(output, f"[3609.0, 3609.0]\n3609.0 {EPOCH} {EPOCH}\nTrue True\n")
         self.assertEqual(ended, ["exit", 0])
 
     def test_is_exact_enough_to_end_every_sleep(self) -> None:
         code = """
             import time
             for number in range(1000):
-                time.sleep(number / 7000)
+                time.sleep(number / 70_000)
             """
         self.assertEqual(outcome(code), (["exit", 0], ""))
 

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
-import { join } from 'node:path';
+import { rm, writeFile } from 'node:fs/promises';
+import { delimiter, join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
@@ -28,9 +28,13 @@ const processes = async () => (await execa('pgrep', ['-af', clone], { reject: fa
 test('dsc start serves the book until dsc stop, even right after a fresh clone', async () => {
   const workspace = join(await temporaryFolder(), 'course');
   const words = ['start', 'session-1', '--runtime', 'process', '--yes', '--dir', workspace, '--json'];
-  const start = async () => json<StartOutput>(await dscIn(clone, words, '/tmp')).book as string;
+  const start = async (env = {}) => json<StartOutput>(await dscIn(clone, words, '/tmp', env)).book as string;
+  const endless = await temporaryFolder();
+  const script = '#!/bin/sh\n[ "$1" = --version ] && echo mdbook v0.5.2 || while :; do sleep 1; done';
+  await writeFile(join(endless, 'mdbook'), script, { mode: 0o755 });
   try {
-    const first = await start();
+    const first = await start({ PATH: `${endless}${delimiter}${process.env.PATH}` });
+    await expect.poll(processes, { timeout: 30_000 }).toContain('mdbook build');
     expect(await text(first)).toContain('The full book is being built.');
     expect((await dscIn(clone, ['stop'], workspace)).exitCode).toBe(0);
     await expect.poll(processes).toBe('');

@@ -75,7 +75,8 @@ test("Node doesn't warn about the bundled packages", async () => {
 });
 
 test('no module finds a file by its own place, which is different in the bundle', async () => {
-  const exempt = /^src\/machine\/(package-root|bundle\/start)\.ts/;
+  // A preload is one file in the bundle, too.
+  const exempt = /^src\/machine\/(package-root|bundle\/start|processes\/stuck-preload)\.ts/;
   const ownPlace = /import\.meta\.(dirname|filename|resolve\()|(?<!createRequire\()import\.meta\.url/;
   const paths = findPaths(['{src,lessons}/**/*.ts']).filter((path) => !exempt.test(path));
   for (const path of paths) expect(await readFile(packagePath(path), 'utf8'), path).not.toMatch(ownPlace);

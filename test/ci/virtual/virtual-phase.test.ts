@@ -106,6 +106,7 @@ test('a check that can only be judged live keeps no other check from failing', a
       addCluster: workers.addCluster.bind(workers),
       judge: judgeJob,
       count: workers.count,
+      runaway: workers.runaway,
     } as Workers,
   });
   expect(verdict).toBe('fail');
