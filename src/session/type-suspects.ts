@@ -32,9 +32,11 @@ export interface Suspects {
 }
 
 /** A function or another declaration in the learner's code. */
-interface Part extends Lines {
+interface Part extends Span {
   name: string;
-  text: string;
+  file: string;
+  /** The whole file's text. */
+  source: string;
 }
 
 const NONE: Suspects = { roots: [], lines: [] };
@@ -86,16 +88,16 @@ async function suspectFunctions({ id, outcome }: CheckResult, target: SessionTar
     const file = exerciseFile(each.file, 'typescript');
     const source = (await readText(join(code.typescript, file))) ?? '';
     const definition = findDefinition(source, each.id, 'typescript');
-    if (definition) parts.add(partOf(definition, file, source));
+    if (definition) parts.add({ ...definition, file, source });
   }
   const roots = [...new Set([...parts].map(({ file }) => file))];
   const helpers = await addedParts(target);
   // The loop also visits the helpers that it adds.
-  for (const { text } of parts) {
-    const words = wordsOf(text, 'typescript');
+  for (const { source, from, to } of parts) {
+    const words = wordsOf(source.slice(from, to), 'typescript');
     for (const helper of helpers) if (words.includes(helper.name.replace('#', ''))) parts.add(helper);
   }
-  return { roots, lines: [...parts] };
+  return { roots, lines: [...parts].map(linesOf) };
 }
 
 /** The declarations that the learner has added, to our files or in new ones. */
@@ -110,11 +112,11 @@ async function addedParts({ lesson, code }: SessionTarget): Promise<Part[]> {
     if (source === ours) continue;
     const provided = new Set(declarationsIn(ours).map(({ name }) => name));
     const added = declarationsIn(source).filter(({ name }) => !provided.has(name));
-    parts.push(...added.map((declaration) => partOf(declaration, file, source)));
+    parts.push(...added.map((declaration) => ({ ...declaration, file, source })));
   }
   return parts;
 }
 
-function partOf({ name, from, to }: Span & { name: string }, file: string, source: string): Part {
-  return { name, file, first: lineAt(source, from), last: lineAt(source, to), text: source.slice(from, to) };
+function linesOf({ file, source, from, to }: Part): Lines {
+  return { file, first: lineAt(source, from), last: lineAt(source, to) };
 }
