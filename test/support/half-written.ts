@@ -23,7 +23,7 @@ export async function judge(folder: string, ...words: string[]) {
 
 /** @returns the result, and what the loop would show of it without scrolling, with single spaces */
 export async function shownIn(folder: string, result: VerifyOutput) {
-  const page = plainPage({ paint: new Chalk({ level: 0 }), width: 80, cwd: folder });
+  const page = plainPage({ paint: new Chalk({ level: 0 }), width: 80, shellFolder: folder });
   const options = { ...page, command: 'dsc verify', height: ROOM, hasKeys: true };
   const lines = explainResult(result, await loadLesson(result.session), options)
     .join('\n')

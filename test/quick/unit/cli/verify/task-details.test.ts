@@ -18,7 +18,7 @@ import { findToWrite } from '../../../../../src/verify/report/to-write.ts';
 import { madeUpResult } from '../../../../support/outcomes.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
-const page = { paint: new Chalk({ level: 0 }), width: 80, cwd: '/' };
+const page = { paint: new Chalk({ level: 0 }), width: 80, shellFolder: '/' };
 
 const lettersOf = (text: string) => text.replace(/[^a-z]/gi, '');
 
