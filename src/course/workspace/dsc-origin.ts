@@ -84,7 +84,13 @@ function gitOrigin(resolved: string): Origin {
   return { from: 'clone', source, hash };
 }
 
-/** Learners publish `dsc.json` with their code. SSH needs the user's name, but elsewhere, even that can be a token. */
+/**
+ * Learners publish `dsc.json` with their code. SSH needs the user's name, but elsewhere, even that can be a token, and
+ * so can a query.
+ */
 function withoutLogin(address: string): string {
-  return address.replace(/^(ssh:\/\/[^/:@]*):[^/]*@/, '$1@').replace(/^(?!ssh:)(\w+:\/\/)[^/]*@/, '$1');
+  return address
+    .replace(/^(ssh:\/\/[^/:@]*):[^/]*@/, '$1@')
+    .replace(/^(?!ssh:)(\w+:\/\/)[^/]*@/, '$1')
+    .replace(/^(https?:[^?]*)\?.*/, '$1');
 }
