@@ -34,7 +34,7 @@ test('dsc start serves the book until dsc stop, even right after a fresh clone',
   await writeFile(join(endless, 'mdbook'), script, { mode: 0o755 });
   try {
     const first = await start({ PATH: `${endless}${delimiter}${process.env.PATH}` });
-    await expect.poll(processes, { timeout: 30_000 }).toContain('mdbook build');
+    await expect.poll(processes).toContain('mdbook build');
     expect(await text(first)).toContain('The full book is being built.');
     expect((await dscIn(clone, ['stop'], workspace)).exitCode).toBe(0);
     await expect.poll(processes).toBe('');
