@@ -22,7 +22,10 @@ import type { SessionTarget } from './session-target.ts';
 /** The files that dsc leaves to Node, Python, a compiler, or Docker to read. */
 const READ_AS_UTF_8 = /(\.([cm]?[jt]s|py|go|java|rs)|(^|\/)(package\.json|go\.mod|Cargo\.toml|Dockerfile))$/;
 
-/** @throws UserError like `requireReadableCode`, or `other-session` if the code that's in place isn't the learner's for this session */
+/**
+ * @throws UserError like `requireReadableCode`, or `other-session` if the code that's in place isn't the learner's for
+ * this session
+ */
 export async function requireUsableCode(target: SessionTarget): Promise<void> {
   await requireReadableCode(target);
   const { workspace, lesson, languages, track } = target;

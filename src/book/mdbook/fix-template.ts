@@ -2,8 +2,8 @@ import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 
 /**
- * Fixes for invalid HTML in mdBook 0.5's page template, and for themes that look like two others in this book. We don't replace the whole template, because ours
- * would miss mdBook's later changes.
+ * Fixes for invalid HTML in mdBook 0.5's page template, and for themes that look like two others in this book. We don't
+ * replace the whole template, because ours would miss mdBook's later changes.
  */
 const FIXES: readonly [RegExp, string][] = [
   [/(<iframe class="sidebar-iframe-outer")(?! title)/g, '$1 title="Table of contents"'],

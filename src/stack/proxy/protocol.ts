@@ -72,7 +72,10 @@ export type MessageOutcome =
    */
   | 'abandoned';
 
-/** A request between two nodes, as the proxy recorded it. Times are epoch ms, with decimals. A stack converts them to dsc's clock. */
+/**
+ * A request between two nodes, as the proxy recorded it. Times are epoch ms, with decimals. A stack converts them to
+ * dsc's clock.
+ */
 export interface ProxyMessage {
   seq: number;
   from: string;
