@@ -42,9 +42,10 @@ test("a class gets points for its code, however it's packed", async () => {
     truncated: like(/^inconclusive .* damaged/),
   });
   const eighth = await sessionPoints(8);
+  const setAside = 'dsc graded typescript/consensus/election.ts.unfinished rather than election.ts.';
   expect.soft(await grade('8 session-8/*')).toEqual({
     'three-of-four': `${eighth.ofFirst(3)}/${eighth.total}`,
-    'votes-twice': `${eighth.total - eighth.of('onRequestVote', 'whole-system')}/${eighth.total}`,
+    'votes-twice': `${eighth.total - eighth.of('onRequestVote', 'whole-system')}/${eighth.total} ${setAside}`,
   });
   expect
     .soft(await grade('1 scratch/* --from-scratch --output scratch-grades'))
