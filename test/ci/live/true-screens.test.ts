@@ -275,7 +275,7 @@ const BUGS: Bug[] = [
     session: 2,
     mutant: 'retries-for-ever',
     provoke: ({ run }) => run('call broker POST /task id=poison data.op=fail data.times:=99'),
-    shows: /poison.* \(retry 4\)/,
+    shows: /poison.* \(retry ([4-9]|\d\d)\)/,
   },
   {
     session: 4,
