@@ -25,7 +25,7 @@ export async function measureStack(): Promise<string[]> {
   return [
     'On both sides, starting follows an edit, and includes the wait until every node responds to `/health`.',
     'Before the nodes, dsc also starts a container for the proxy that injects network faults.',
-    'Both sides build on `node:24-bookworm-slim` and `python:3.13-slim-bookworm`. In `test/rig`, those are look-alikes of the official images.',
+    'Both sides build on `node:26-bookworm-slim` and `python:3.15-slim-bookworm`. In `test/rig`, those are look-alikes of the official images.',
     '',
     ...comparisons(rows),
   ];

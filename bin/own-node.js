@@ -39,7 +39,7 @@ export function continueIn(node, words) {
 
 /** Says which Node to install, because this one is too old, and there's no other. */
 export function refuseOldNode() {
-  refuse(`dsc needs Node.js 22.19 or newer; this is ${process.version}. Get it from nodejs.org.`);
+  refuse(`dsc needs Node.js 26 or newer; this is ${process.version}. Get it from nodejs.org.`);
   if (lacksPackages) refuse("Or run npm ci in dsc's clone, which installs one on most machines.");
 }
 

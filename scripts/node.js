@@ -3,8 +3,7 @@
 //   node scripts/node.js <script> [argument...]
 import { continueIn, lacksPackages, ownNode, refuse, refuseOldNode } from '../bin/own-node.js';
 
-const [major, minor] = process.version.slice(1).split('.').map(Number);
-const isNewEnough = major > 22 || (major === 22 && minor >= 19);
+const isNewEnough = Number.parseInt(process.version.slice(1), 10) >= 26;
 const node = ownNode() || (isNewEnough && process.execPath);
 
 if (!node) refuseOldNode();

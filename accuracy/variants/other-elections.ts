@@ -165,7 +165,7 @@ pre_votes: set[str] = set()
   elsewhere: {
     'consensus/messages.py': [
       [
-        'Data = TypeVar("Data")\n',
+        '@dataclass(slots=True)\nclass Message[Data]:\n',
         `@dataclass
 class PreVote:
     last_log_index: int
@@ -177,7 +177,8 @@ class PreVoteResponse:
     vote_granted: bool
 
 
-Data = TypeVar("Data")
+@dataclass(slots=True)
+class Message[Data]:
 `,
       ],
       [

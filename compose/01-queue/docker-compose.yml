@@ -13,9 +13,9 @@ x-node: &node
   stop_grace_period: 5s
 
 x-build-args: &build-args
-  NODE_IMAGE: ${NODE_IMAGE:-node:24-bookworm-slim}
-  PYTHON_IMAGE: ${PYTHON_IMAGE:-python:3.13-slim-bookworm}
-  GO_IMAGE: ${GO_IMAGE:-golang:1.26-bookworm}
+  NODE_IMAGE: ${NODE_IMAGE:-node:26-bookworm-slim}
+  PYTHON_IMAGE: ${PYTHON_IMAGE:-python:3.15-slim-bookworm}
+  GO_IMAGE: ${GO_IMAGE:-golang:1.27-bookworm}
 
 x-environment: &environment
   HOST: 0.0.0.0

@@ -25,9 +25,8 @@ class Clock:
 
     def begin(self, epoch: float) -> None:
         self.epoch = epoch
-        # For `relativeCreated`. From Python 3.13 on, it's in ns.
-        is_ns = isinstance(logging._startTime, int)  # type: ignore[attr-defined]
-        logging._startTime = int(epoch * 1e9) if is_ns else float(epoch)  # type: ignore[attr-defined]
+        # For `relativeCreated`, in ns.
+        logging._startTime = int(epoch * 1e9)  # type: ignore[attr-defined]
 
     def advance(self, now: float) -> None:
         """Sets the clock forward, but never back: the node may be ahead of the simulation."""
@@ -95,21 +94,21 @@ class _LikeReal(type):
 
 class _Date(_RealDate, metaclass=_LikeReal):
     @classmethod
-    def today(cls) -> "_Date":
+    def today(cls) -> _Date:
         return cls.fromtimestamp(time.time())
 
 
 class _DateTime(_RealDateTime, metaclass=_LikeReal):
     @classmethod
-    def now(cls, tz: datetime.tzinfo | None = None) -> "_DateTime":
+    def now(cls, tz: datetime.tzinfo | None = None) -> _DateTime:
         return cls.fromtimestamp(time.time(), tz)
 
     @classmethod
-    def today(cls) -> "_DateTime":
+    def today(cls) -> _DateTime:
         return cls.now()
 
     @classmethod
-    def utcnow(cls) -> "_DateTime":
+    def utcnow(cls) -> _DateTime:
         return cls.now(datetime.UTC).replace(tzinfo=None)
 
 

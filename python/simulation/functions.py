@@ -85,7 +85,7 @@ class Functions:
         if self._running and text.endswith("\n"):
             self._running.note_prints()
 
-    def _run(self, performance: "Performance") -> None:
+    def _run(self, performance: Performance) -> None:
         """Runs a test case until it ends or its time is up. The outcome says which calls haven't ended."""
         loop: Any = asyncio.new_event_loop()
         # A call that spins is a result here.
@@ -293,7 +293,7 @@ class Performance:
                 ended["container"] = "iterator" if isinstance(returned, Iterator) else "set"
             if self._watched:
                 self._types.note(returned, call["name"])
-        except (NotCallable, Ended):
+        except NotCallable, Ended:
             raise
         except BaseException as error:
             has_begun = error.__traceback__ and error.__traceback__.tb_next

@@ -21,7 +21,6 @@ from simulation.alone import Alone
 from simulation.blocking import BlockingCalls
 from simulation.channel import Channel, Pipes, SimulationEnded
 from simulation.clock import Clock
-from simulation.dataclass_speed import speed_up_asdict
 from simulation.entropy import Entropy
 from simulation.event_loop import VirtualEventLoop, suspended_frames
 from simulation.functions import Functions
@@ -72,7 +71,6 @@ class Node:
     def _install(self) -> None:
         """Replaces the parts of Python that depend on the operating system."""
         number_objects()
-        speed_up_asdict()
         self._clock.install()
         self._entropy.install()
         self._blocking.install()

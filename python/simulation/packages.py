@@ -42,7 +42,7 @@ def direct_package(running: Sequence[str], own_files: Iterable[str]) -> str:
 def _imports_in(file: str) -> Iterable[str]:
     try:
         tree = ast.parse(Path(file).read_bytes())
-    except (OSError, SyntaxError):
+    except OSError, SyntaxError:
         # The learner is editing it.
         return
     for node in ast.walk(tree):

@@ -248,6 +248,12 @@ class Server(asyncio.AbstractServer):
             self.sockets = ()
             self._on_close(self._port)
 
+    def close_clients(self) -> None:
+        self._guard.notice("Server.close_clients")
+
+    def abort_clients(self) -> None:
+        self._guard.notice("Server.abort_clients")
+
     async def wait_closed(self) -> None:
         await asyncio.sleep(0)
 

@@ -4,6 +4,7 @@ The test case says what a dict has to become, so type hints don't matter. Names 
 and snake_case in Python.
 """
 
+import annotationlib
 import contextlib
 import copy
 import dataclasses
@@ -25,14 +26,6 @@ from collections.abc import Set as AbstractSet
 from typing import Any
 
 from simulation.identity import address_of
-
-if sys.version_info >= (3, 14):
-    import annotationlib
-
-    # Python evaluates type hints only when someone asks for them (PEP 649), so correct code can have some that fail.
-    _AS_TEXT = {"annotation_format": annotationlib.Format.STRING}
-else:
-    _AS_TEXT: dict[str, Any] = {}
 
 _PLAIN = {types.NoneType, bool, int, str}
 # See `GETTER_DEPTH` in src/verify/functions/calling/inputs.ts.
@@ -80,9 +73,11 @@ def _module(file: str) -> types.ModuleType:
 def includes(value: Any, wanted: Any) -> bool:
     """Whether a value includes everything that the other one has."""
     if isinstance(wanted, dict):
-        return isinstance(value, dict) and all(map(includes, map(value.get, wanted), wanted.values()))
+        return isinstance(value, dict) and all(
+            map(includes, map(value.get, wanted), wanted.values(), strict=True)
+        )
     if isinstance(wanted, list):
-        return isinstance(value, list) and all(map(includes, value, wanted))
+        return isinstance(value, list) and all(map(includes, value, wanted, strict=False))
     return bool(value == wanted)
 
 
@@ -205,7 +200,7 @@ class Values:
             for key in path:
                 is_item = isinstance(key, int) or isinstance(found, Mapping)
                 found = found[key] if is_item else getattr(found, in_python(key))
-        except (LookupError, AttributeError, TypeError):
+        except LookupError, AttributeError, TypeError:
             return {}
         return dict(_fields_of(found) or ())
 
@@ -319,7 +314,7 @@ def _type_hints() -> Iterator[tuple[str, object]]:
     for owner in [*modules, *_learners_classes()]:
         for name, member in list(vars(owner).items()):
             if inspect.isfunction(member):
-                yield name, inspect.signature(member, **_AS_TEXT).return_annotation
+                yield name, _signature(member).return_annotation
         if dataclasses.is_dataclass(owner):
             yield from ((field.name, field.type) for field in dataclasses.fields(owner))
 
@@ -342,7 +337,7 @@ def _watch(kind: Any, read: list[str]) -> None:
 
 def parameter_names(function: Any) -> list[str]:
     """Empty if a decorator hides them."""
-    parameters = inspect.signature(function, **_AS_TEXT).parameters.values()
+    parameters = _signature(function).parameters.values()
     return [each.name for each in parameters if each.kind not in _VARIADIC]
 
 
@@ -356,7 +351,7 @@ def _creator(path: str) -> Any:
 def _parameters(creator: Any) -> tuple[set[str], list[str]]:
     """The names of a constructor's parameters, and of the required ones. Both are empty if it takes anything."""
     try:
-        parameters = inspect.signature(creator, **_AS_TEXT).parameters
+        parameters = _signature(creator).parameters
     except ValueError:  # A TypedDict, or an error without a constructor of its own.
         return set(), []
     if any(each.kind in _VARIADIC for each in parameters.values()):
@@ -399,7 +394,7 @@ def _replace_method(owner: Any, name: str, fake: Callable[..., Any]) -> None:
         if not (named and real):
             return fake(*args, **named)
         # Keyword arguments can come in any order.
-        bound = inspect.signature(real, **_AS_TEXT).bind(owner, *args, **named)
+        bound = _signature(real).bind(owner, *args, **named)
         return fake(*bound.args[1:], **bound.kwargs)
 
     try:
@@ -465,3 +460,8 @@ def _learners_classes() -> Iterator[Any]:
 def _is_in_folder(module: object, folder: str) -> bool:
     file = getattr(module, "__file__", None) or ""
     return file.startswith(folder + os.sep) and "site-packages" not in file
+
+
+def _signature(function: Callable[..., Any]) -> inspect.Signature:
+    """Python evaluates type hints only on request (PEP 649), so correct code can have some that fail."""
+    return inspect.signature(function, annotation_format=annotationlib.Format.STRING)

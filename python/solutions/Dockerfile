@@ -1,4 +1,4 @@
-ARG PYTHON_IMAGE=python:3.13-slim-bookworm
+ARG PYTHON_IMAGE=python:3.15-slim-bookworm
 FROM ${PYTHON_IMAGE}
 WORKDIR /app
 # Copied before the code, so that a change to the code does not reinstall the packages.

@@ -32,7 +32,7 @@ const COMMON = {
   absWorkingDir: packagePath(),
   bundle: true,
   platform: 'node',
-  target: 'node22',
+  target: 'node26',
   // Only a clone needs jsdom, to check the book's diagrams.
   external: ['esbuild', 'jsdom', ...NATIVE_EXTRAS],
   // They're in LICENSES.txt.

@@ -85,7 +85,7 @@ export class RecordedTerminal {
 
   /** Gives viewers time to read, ms. */
   async watch(ms: number): Promise<void> {
-    for (const end = this.#now + ms; this.#now < end; ) await this.#recordFrame();
+    for (const end = this.#now + ms; this.#now < end;) await this.#recordFrame();
   }
 
   /** Scrolls back by this many lines. */

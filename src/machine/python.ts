@@ -20,8 +20,8 @@ const INSTALL_WITHIN_MS = 300_000;
 
 const REQUIREMENTS = 'python/solutions/requirements.txt';
 
-/** The course's code needs Python 3.11. */
-const LEAST_MINOR = 11;
+/** The course's code needs Python 3.15. */
+const LEAST_MINOR = 15;
 
 /** The environment variables of every Python that runs a learner's code. The contract lists them. */
 export const PYTHON_SETTINGS = {
@@ -70,7 +70,7 @@ const PRINT_PATH_AND_VERSION = [
 
 interface Python {
   path: string;
-  /** `3.13.1` */
+  /** `3.15.1` */
   version: string;
 }
 
@@ -82,7 +82,7 @@ const working = new Map<string, Python>();
  * is missing or has changed, creates it again. Only then does it matter which Python the shell has.
  * @param code a folder whose `requirements.txt` can list more packages. As in Docker, they're installed second.
  * @returns absolute path of the environment's Python
- * @throws UserError if there's no Python >= 3.11, or the packages can't be installed; the signal's reason
+ * @throws UserError if there's no Python >= 3.15, or the packages can't be installed; the signal's reason
  */
 export async function pythonEnvironment(
   report: (step: string) => void,
@@ -291,7 +291,7 @@ function lastLine(output: string): string {
 
 /**
  * Downloads the course's packages for the Python in a Linux container, with this machine's pip and its settings.
- * @param target `{ version: '3.13', architecture: 'arm64' }`
+ * @param target `{ version: '3.15', architecture: 'arm64' }`
  * @returns each file by its name; none if this machine has no pip, or pip can't get them
  * @throws the signal's reason
  */
@@ -368,7 +368,7 @@ function pathsToSearch(): string[] {
   return [...new Set([others.join(delimiter), PATH])];
 }
 
-/** The names to try, in order. Those with a version, such as `python3.13`, come from PATH, newest first. */
+/** The names to try, in order. Those with a version, such as `python3.15`, come from PATH, newest first. */
 async function* pythonNames(): AsyncIterable<string> {
   // `py` is the launcher that Python's installer for Windows puts on PATH. By default, it adds nothing else.
   yield* isWindows ? ['py', 'python', 'python3'] : ['python3'];

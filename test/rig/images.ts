@@ -6,11 +6,11 @@ import { hash } from 'node:crypto';
 import { chmod, mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { installFromConda, installOnce } from './tools.ts';
+import { installFromConda, installOnce, PYTHON } from './tools.ts';
 
 const DEBIAN_PACKAGES =
   `bash dash coreutils grep sed libc6 libc-bin libgcc-s1 libstdc++6 libtinfo6 libselinux1
-  libpcre2-8-0 libacl1 libattr1 libgmp10`.split(/\s+/);
+  libpcre2-8-0 libatomic1 libacl1 libattr1 libgmp10`.split(/\s+/);
 
 const PATH = 'PATH=/usr/local/go/bin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
@@ -41,8 +41,8 @@ const LAYERS = {
   async python(root: string) {
     const conda = await installFromConda();
     await inUsrLocal(root, [
-      `cp -a '${conda}'/bin/python{,3,3.13} bin`,
-      `cp -a '${conda}'/lib/{python3.13,lib{ssl,crypto,z,ffi,bz2,lzma,expat,uuid,mpdec,sqlite3,icu*}.so*} lib`,
+      `cp -a '${conda}'/bin/python{,3,${PYTHON}} bin`,
+      `cp -a '${conda}'/lib/{python${PYTHON},lib{ssl,crypto,z,ffi,bz2,lzma,expat,uuid,mpdec,sqlite3,zstd,icu*}.so*} lib`,
       'find . -name __pycache__ -prune -exec rm -r {} +',
       script('pip', 'exec python3 -m pip'),
     ]);
@@ -88,7 +88,7 @@ export async function lookAlikes(variables: Record<string, string>): Promise<Map
       Entrypoint: ['docker-entrypoint.sh'],
       Cmd: ['node'],
     },
-    python: { Env: [...Env, 'PYTHON_VERSION=3.13.0'], Cmd: ['python3'] },
+    python: { Env: [...Env, `PYTHON_VERSION=${PYTHON}.0`], Cmd: ['python3'] },
     curl: { Env: [...Env, 'LD_LIBRARY_PATH=/usr/local/lib'], Entrypoint: ['curl'] },
     golang: { Env: [...Env, 'GOPATH=/go', 'GOTOOLCHAIN=local'], WorkingDir: '/go', Cmd: ['bash'] },
   };
@@ -118,7 +118,7 @@ export async function lookAlikes(variables: Record<string, string>): Promise<Map
 
 /** @returns the compressed archive, and the digest of the uncompressed one */
 async function layer(name: keyof typeof LAYERS): Promise<{ body: Buffer; diffId: string }> {
-  const folder = await installOnce(`layer-${name}`, async (cwd) => {
+  const folder = await installOnce(`layer-${name}-${process.version}-${PYTHON}`, async (cwd) => {
     await mkdir(join(cwd, 'root'));
     await LAYERS[name](join(cwd, 'root'));
     await execa({ cwd })`tar -C root --mode=a+rX -cf layer .`;

@@ -7,11 +7,14 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { cacheFolder } from '../../src/machine/files/cache-folder.ts';
 import { withLock } from '../../src/machine/files/lock.ts';
-import { courseRequirements } from '../../src/machine/python.ts';
+import { courseRequirements, findPython } from '../../src/machine/python.ts';
 import { FRAMEWORKS } from '../support/frameworks.ts';
 
 /** The suite of Debian that has a current engine. Its programs also run on Debian 12, except for runc. */
 const SUITE = 'forky';
+
+/** The version of Python that the official image has. */
+export const PYTHON = '3.15';
 
 /** It has a folder for each tool, and every user can read those. */
 export const TOOLS = cacheFolder('test-rig');
@@ -60,10 +63,10 @@ export function installEngine(): Promise<string> {
   });
 }
 
-/** Installs Compose, and the version of Python that the official image has. */
+/** Installs Compose and Python. */
 export function installFromConda(): Promise<string> {
-  const packages = ['docker-compose', 'python=3.13', 'pip'];
-  return installOnce('conda', async (folder) => {
+  const packages = ['docker-compose', `python=${PYTHON}`, 'pip'];
+  return installOnce(`conda-${PYTHON}`, async (folder) => {
     await rm(folder, { recursive: true });
     await execa`micromamba create --yes --quiet --prefix ${folder} --channel conda-forge ${packages}`;
   });
@@ -79,9 +82,9 @@ export async function downloadWheels(): Promise<string> {
     'uv',
     ...FRAMEWORKS.fastapi.packages,
   ];
-  return installOnce(`wheels-${hash('sha256', packages.join()).slice(0, 8)}`, async (folder) => {
+  return installOnce(`wheels-${hash('sha256', [PYTHON, ...packages].join()).slice(0, 8)}`, async (folder) => {
     // The images have one Python, and the simulation uses the machine's.
-    for (const each of [python, '/usr/bin/python3'])
+    for (const each of [python, (await findPython()).path])
       await execa`${python} -m pip --python ${each} download --dest ${folder} ${packages}`;
   });
 }

@@ -6,8 +6,8 @@ import { madeOnce } from './made-once.ts';
 
 const { engines } = JSON.parse(readFileSync(packagePath('package.json'), 'utf8'));
 
-/** The oldest version that dsc accepts: `22.19.0`. */
-export const OLDEST_NODE = `${engines.node.replace('>=', '')}.0`;
+/** The oldest version that dsc accepts: `26.0.0`. */
+export const OLDEST_NODE = `${engines.node.replace('>=', '')}.0.0`;
 
 /**
  * Installs a version of Node, once for all test files of a run.

@@ -68,7 +68,7 @@ function ruff(...settings: string[]): Style['apply'] {
   return async (files) => {
     const folder = await temporaryFolder();
     await writeTree(folder, files);
-    const all = ['target-version="py311"', ...settings].flatMap((setting) => ['--config', setting]);
+    const all = ['target-version="py315"', ...settings].flatMap((setting) => ['--config', setting]);
     await execa('ruff', ['format', '--isolated', '--no-cache', ...all], { cwd: folder });
     return new Map([...files.keys()].map((path) => [path, readFileSync(join(folder, path), 'utf8')]));
   };

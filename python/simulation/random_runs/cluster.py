@@ -36,7 +36,7 @@ class Adapter:
     value_of: Callable[[Entry], Any]
     """What a client wrote in this entry. None if none did."""
     to_wire: Callable[[Any], Any]
-    start: Callable[["RandomCluster", Node], Protocol]
+    start: Callable[[RandomCluster, Node], Protocol]
     """Starts the learner's code with what's on the node's disk."""
 
 

@@ -43,7 +43,7 @@ class Listener(Protocol):
 class Process(asyncio.BaseEventLoop):
     """A node's process, which is also its event loop. Its events are dropped once it's killed."""
 
-    def __init__(self, host: "Host", name: str) -> None:
+    def __init__(self, host: Host, name: str) -> None:
         super().__init__()
         self.name = name
         self.is_alive = True

@@ -117,7 +117,7 @@ class Call:
     """A request on its way."""
 
     request: Request
-    sender: "Node"
+    sender: Node
     on_end: OnEnd | None
     """None if no one waits for the response, as with a copy."""
     number: int

@@ -21,7 +21,7 @@ class Journal:
         self._storage = storage
 
     @staticmethod
-    def open(data_dir: str) -> tuple["Journal", list[JournalRecord]]:
+    def open(data_dir: str) -> tuple[Journal, list[JournalRecord]]:
         """Opens the journal and reads its messages."""
         storage, records = Storage.open(data_dir, FILE)
         known = [

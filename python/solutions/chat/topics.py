@@ -1,6 +1,6 @@
 import asyncio
 from collections.abc import Awaitable, Sequence
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from chat.context import ChatContext
 from chat.frames import FrameError
@@ -11,8 +11,6 @@ from chat.sequence import sequence
 from chat.subscriber import BATCH, Subscriber
 from shared.config import wall_clock
 from shared.rpc_client import NoAnswer
-
-_Answer = TypeVar("_Answer")
 
 # How long a client should wait before it tries again, in ms.
 RETRY_AFTER_MS = 1000
@@ -133,7 +131,7 @@ class Topics:
         return subscribers
 
 
-async def _or_unavailable(asked: Awaitable[_Answer]) -> _Answer:
+async def _or_unavailable[Answer](asked: Awaitable[Answer]) -> Answer:
     try:
         return await asked
     except NoAnswer as error:

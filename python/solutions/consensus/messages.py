@@ -1,6 +1,6 @@
 from collections.abc import Sequence
 from dataclasses import asdict, dataclass
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from shared.http_error import HttpError
 from shared.json_body import MAX_INTEGER, any_field, object_body, string_field
@@ -73,11 +73,8 @@ class AppendEntriesResponse:
     """Where the leader can try next if the follower refuses."""
 
 
-Data = TypeVar("Data")
-
-
 @dataclass(slots=True)
-class Message(Generic[Data]):
+class Message[Data]:
     term: int
     """The sender's term."""
     from_: str

@@ -23,7 +23,7 @@ class RaftStorage:
         self._written = written
 
     @staticmethod
-    def open(data_dir: str) -> tuple["RaftStorage", PersistentState]:
+    def open(data_dir: str) -> tuple[RaftStorage, PersistentState]:
         """Opens the file, and reads what the node has saved."""
         storage, records = Storage.open(data_dir, FILE)
         durable = replay(records)

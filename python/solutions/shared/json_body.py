@@ -18,7 +18,7 @@ def parse_json(data: bytes) -> Any:
         value = json.loads(
             data.decode("utf-8"), parse_constant=_refuse, parse_float=_finite, parse_int=_integer
         )
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise HttpError(400, "bad_json", "The body isn't JSON.") from None
     if _is_deeper_than(value, MAX_DEPTH):
         raise HttpError(400, "bad_json", f"The body is nested more than {MAX_DEPTH} levels deep.")
@@ -76,7 +76,7 @@ def same_json(one: Any, other: Any) -> bool:
     if isinstance(one, dict) and isinstance(other, dict):
         return one.keys() == other.keys() and all(same_json(one[name], other[name]) for name in one)
     if isinstance(one, list) and isinstance(other, list):
-        return len(one) == len(other) and all(map(same_json, one, other))
+        return len(one) == len(other) and all(map(same_json, one, other, strict=True))
     return isinstance(one, bool) == isinstance(other, bool) and bool(one == other)
 
 

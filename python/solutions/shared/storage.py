@@ -25,7 +25,7 @@ class Storage:
         self._planned_write: asyncio.Task[None] | None = None
 
     @staticmethod
-    def open(data_dir: str, name: str) -> tuple["Storage", Iterator[Any]]:
+    def open(data_dir: str, name: str) -> tuple[Storage, Iterator[Any]]:
         """Opens or creates a log and reads its records. If the last record is torn, it's cut off.
 
         Raises:

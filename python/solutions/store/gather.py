@@ -1,18 +1,15 @@
 import asyncio
 from collections.abc import Awaitable, Callable, Sequence
-from typing import TypeVar
 
 from shared.http_error import HttpError
 from shared.rpc_client import NoAnswer
-
-T = TypeVar("T")
 
 # The requests that are no longer needed. If nothing refers to a task, Python might discard it before it's done.
 _stragglers: set[asyncio.Task[None]] = set()
 
 
 # ANCHOR: gather
-async def gather(
+async def gather[T](
     nodes: Sequence[str], ask: Callable[[str], Awaitable[T]], enough: Callable[[int], bool]
 ) -> dict[str, T]:
     """Asks several nodes at once. Leaves out nodes that refuse or don't respond, and waits for them no longer
@@ -31,7 +28,7 @@ async def gather(
     async def settle(node: str) -> None:
         try:
             answers[node] = await ask(node)
-        except (NoAnswer, HttpError):
+        except NoAnswer, HttpError:
             pass
 
     waiting = {asyncio.create_task(settle(node)) for node in nodes}

@@ -1,6 +1,6 @@
 from collections.abc import Awaitable, Callable, Iterator
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any
 
 from shared.storage import Storage
 from workqueue.broker import Broker
@@ -8,8 +8,6 @@ from workqueue.journal import Journal, replay
 from workqueue.lease import now_ms
 from workqueue.task import BrokerSettings, Grant, Task, TaskStatus
 from workqueue.task_table import TaskTable
-
-Data = TypeVar("Data")
 
 
 class Queue:
@@ -65,14 +63,14 @@ class Queue:
     def stop(self) -> None:
         self._tasks.let_go()
 
-    async def _read(self, take_copy: Callable[[], Data]) -> Data:
+    async def _read[Data](self, take_copy: Callable[[], Data]) -> Data:
         """Reads wait for the disk, too, so that a crash can't undo what a client has seen."""
         self._broker.expire_due()
         copy = take_copy()
         await self._tasks.sync()
         return copy
 
-    async def _sync_if_refused(self, change: Awaitable[Data]) -> Data:
+    async def _sync_if_refused[Data](self, change: Awaitable[Data]) -> Data:
         """A refusal, such as "that task exists," also tells a client something that a crash must not undo."""
         try:
             return await change

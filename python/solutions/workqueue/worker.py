@@ -20,7 +20,7 @@ STOP_GRACE_MS = 1500
 class Worker:
     """A worker's process. It serves `GET /health`, and runs the loop that decides what to send to the broker."""
 
-    def __init__(self, config: Config, lease_ms: float, loop: Callable[["Worker"], Awaitable[None]]) -> None:
+    def __init__(self, config: Config, lease_ms: float, loop: Callable[[Worker], Awaitable[None]]) -> None:
         self.id = config.node_id
         self.lease_ms = lease_ms
         self._loop = loop

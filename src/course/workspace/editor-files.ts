@@ -68,9 +68,9 @@ function json(value: unknown): string {
 
 const TSCONFIG = {
   compilerOptions: {
-    target: 'es2024',
+    target: 'es2026',
     module: 'nodenext',
-    lib: ['es2024'],
+    lib: ['es2026'],
     types: ['node'],
     strict: true,
     noImplicitOverride: true,
@@ -128,7 +128,7 @@ with tempfile.TemporaryDirectory() as folder:
 const pyproject = ({ hasProvidedCode }: Track) => `[project]
 name = "dsc-course"
 version = "0.1.0"
-requires-python = ">=3.11"
+requires-python = ">=3.15"
 # These are for editors and uv. Your nodes get the packages in their requirements.txt.
 dependencies = ${JSON.stringify(courseRequirements(), null, 4)}
 

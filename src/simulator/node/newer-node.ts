@@ -1,4 +1,4 @@
-/** What Node has added since 22.19 that follows virtual time. A program gets each of these only if the real Node has it. */
+/** What only some builds of Node have, and what follows virtual time. A program gets each of these only if the real Node has it. */
 import crypto from 'node:crypto';
 
 /** Reads a node's clock, epoch ms. */

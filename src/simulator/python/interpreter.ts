@@ -51,7 +51,7 @@ export class PythonChild {
   /** Sends a message, and waits for the response. @returns undefined if the process has ended */
   exchange(message: unknown): unknown {
     const line = Buffer.from(`${JSON.stringify(message)}\n`);
-    for (let sent = 0; sent < line.length; ) sent += writeSync(this.#inbox, line, sent);
+    for (let sent = 0; sent < line.length;) sent += writeSync(this.#inbox, line, sent);
     return this.receive();
   }
 

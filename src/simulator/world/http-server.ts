@@ -1,3 +1,4 @@
+import type { EventEmitter } from 'events';
 import { validateHeaderValue } from 'http';
 import {
   addHeaders,
@@ -103,7 +104,7 @@ export class HttpServer extends Server {
     const response = new ServerResponse(arrived, request);
     Object.assign(request, { method, url });
     connection.setTimeout(this.timeout).on('timeout', () => {
-      const heard = [response, this].filter((each) => each.emit('timeout', connection));
+      const heard = [response, this].filter((each: EventEmitter) => each.emit('timeout', connection));
       if (heard.length === 0) connection.destroy();
     });
     this[TRACK](connection);

@@ -8,9 +8,9 @@ const COMPOSE_VERSION = '2.0.0';
 
 /** The default images of the Dockerfiles and Compose files. */
 export const OFFICIAL_IMAGES = {
-  node: 'node:24-bookworm-slim',
-  python: 'python:3.13-slim-bookworm',
-  go: 'golang:1.26-bookworm',
+  node: 'node:26-bookworm-slim',
+  python: 'python:3.15-slim-bookworm',
+  go: 'golang:1.27-bookworm',
 } as const;
 
 export type BaseLanguage = keyof typeof OFFICIAL_IMAGES;

@@ -209,9 +209,7 @@ function unexpectedToken({ place }: Found): Cause {
 }
 
 function badFString(): Cause {
-  return {
-    fix: `Close every brace. Before Python 3.12, use neither a backslash nor the string's own quotes between them: f"{task['id']}"`,
-  };
+  return { fix: 'Close every brace. To show a brace itself, write it twice.' };
 }
 
 /** The parser notices an unfinished line only in the next one, and an open brace even later. */

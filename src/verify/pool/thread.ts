@@ -17,15 +17,12 @@ const MB = 2 ** 20;
 /** Shared by all threads of this process, because Node attaches only the first inspector to threads. */
 let inspector: Inspector | undefined;
 
-/** How many threads are running. */
-let running = 0;
-
 /** What a thread has used so far. */
 export interface Usage {
   cpuMs: number;
   /** Its memory, including garbage. */
   mb: number;
-  /** The part of that which isn't in buffers; 0 if Node can't tell. */
+  /** The part of that which isn't in buffers. */
   heapMb: number;
   /** As in a `Hang`. */
   event: number;
@@ -60,8 +57,6 @@ export class Thread extends Worker {
     this.on('error', (error: NodeJS.ErrnoException) => {
       if (error.code !== 'ERR_WORKER_OUT_OF_MEMORY' && this.listenerCount('error') === 1) throw error;
     });
-    running++;
-    this.once('exit', () => running--);
   }
 
   override postMessage(message: ToWorker): void {
@@ -70,12 +65,11 @@ export class Thread extends Worker {
 
   /** This works during a loop, but not during a call that blocks. @throws Error if the thread has ended */
   async usage(): Promise<Usage> {
-    // Node 23 and the first versions of 24 can only measure all threads together.
-    const cpuMs = ((await this.cpuUsage?.())?.user ?? process.cpuUsage().user / running) / 1_000;
-    const heap = await this.getHeapStatistics?.();
-    const bytes = heap ? heap.used_heap_size + heap.external_memory : process.memoryUsage.rss() / running;
-    const heapMb = (heap?.used_heap_size ?? 0) / MB;
-    return { cpuMs, mb: bytes / MB, heapMb, event: Atomics.load(this.#counter, 0) };
+    const cpuMs = (await this.cpuUsage()).user / 1_000;
+    const heap = await this.getHeapStatistics();
+    const heapMb = heap.used_heap_size / MB;
+    const mb = heapMb + heap.external_memory / MB;
+    return { cpuMs, mb, heapMb, event: Atomics.load(this.#counter, 0) };
   }
 
   /** See `Inspector.findLeak`. */

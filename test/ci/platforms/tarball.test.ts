@@ -13,8 +13,8 @@ import { installNode, installNpm, OLDEST_NODE } from '../../support/other-node.t
 import { packedTarball } from '../../support/tarball.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-/** The one that comes with Node 22.19. */
-const NPM_OF_OLDEST_NODE = '10.9.3';
+/** The one that comes with Node 26.0. */
+const NPM_OF_OLDEST_NODE = '11.12.1';
 
 let tarball: string;
 beforeAll(async () => {

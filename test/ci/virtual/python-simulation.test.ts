@@ -71,6 +71,10 @@ test.each([
         { what: 'os.sync', code: '__import__("os").sync()' },
         { what: 'F_FULLFSYNC', code: '__import__("fcntl").fcntl(1, 51)' },
       ]),
+  ...['close_clients', 'abort_clients'].map((method) => ({
+    what: `Server.${method}`,
+    code: `(await asyncio.start_server(print, port=81)).${method}()`,
+  })),
   { what: 'a child process', code: '__import__("subprocess").run(["true"])' },
   {
     what: 'a socket of its own',

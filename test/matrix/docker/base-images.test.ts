@@ -43,9 +43,9 @@ describe('a base image', () => {
     expect(await runLockedDown(variables.NODE_IMAGE!, command)).toEqual({ exitCode: 0, output: 'WebSocket' });
   });
 
-  test("runs Python 3.11 or newer, with its standard library and the course's packages", async () => {
+  test("runs Python 3.15 or newer, with its standard library and the course's packages", async () => {
     const { variables } = await ensureBaseImages(engine, ['python'], { report });
-    const code = 'import aiohttp, websockets, ssl, sqlite3, sys, zlib; print(sys.version_info >= (3, 11))';
+    const code = 'import aiohttp, websockets, ssl, sqlite3, sys, zlib; print(sys.version_info >= (3, 15))';
     expect(await runLockedDown(variables.PYTHON_IMAGE!, ['python3', '-c', code])).toEqual({
       exitCode: 0,
       output: 'True',

@@ -120,7 +120,7 @@ const MISTAKES: Record<'ts' | 'py', Record<string, Mistake>> = {
       last: 'print(f"{vars()["a"]")',
       message: 'SyntaxError: f-string',
       underlined: '',
-      fix: 'Before Python 3.12',
+      fix: 'Close every brace',
     },
     indentation: { last: '  x = 1', message: 'IndentationError: unindent does not match', underlined: '' },
     'unknown name': {

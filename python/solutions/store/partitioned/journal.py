@@ -46,7 +46,7 @@ class Journal:
         self._storage = storage
 
     @staticmethod
-    def open(data_dir: str) -> tuple["Journal", Remembered]:
+    def open(data_dir: str) -> tuple[Journal, Remembered]:
         """Opens the journal and replays it."""
         storage, records = Storage.open(data_dir, FILE)
         return Journal(storage), replay(records)

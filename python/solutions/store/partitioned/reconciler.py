@@ -4,7 +4,7 @@ import json
 import traceback
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import asdict
-from typing import Any, TypeVar
+from typing import Any
 
 from shared.http_error import HttpError
 from shared.json_body import any_field, string_field
@@ -16,8 +16,6 @@ from store.partitioned.messages import Message, Network
 from store.partitioned.replica import Replica
 from store.partitioned.ring import RingState
 from store.partitioned.settings import StoreSettings
-
-T = TypeVar("T")
 
 # How many stamps fit in one message.
 STAMPS_AT_ONCE = 500
@@ -161,7 +159,7 @@ def _is_pair(stamp: Any) -> bool:
     return isinstance(stamp, list) and len(stamp) == 2 and isinstance(stamp[0], str)
 
 
-def _in_batches(items: Iterable[T], most: int, size: Callable[[T], int]) -> Iterator[list[T]]:
+def _in_batches[T](items: Iterable[T], most: int, size: Callable[[T], int]) -> Iterator[list[T]]:
     """Splits a list into batches of at most this total size, unless a single item is larger."""
     batch: list[T] = []
     total = 0

@@ -10,7 +10,7 @@ import { writeTree } from '../../../support/course-fixture.ts';
 import { temporaryFolder } from '../../../support/temporary-folder.ts';
 
 const OLD = ['--import', "data:text/javascript,Object.defineProperty(process,'version',{value:'v20.1.0'})"];
-const WHICH_NODE = 'dsc needs Node.js 22.19 or newer; this is v20.1.0. Get it from nodejs.org.';
+const WHICH_NODE = 'dsc needs Node.js 26 or newer; this is v20.1.0. Get it from nodejs.org.';
 const SCRIPT = ['scripts/node.js', '--print', 'process.exitCode = 7; process.execPath'];
 
 const node = (cwd: string, words: string[]) => execa(process.execPath, words, { cwd, reject: false });
