@@ -68,7 +68,7 @@ function json(value: unknown): string {
 
 const TSCONFIG = {
   compilerOptions: {
-    target: 'es2026',
+    target: 'es2025',
     module: 'nodenext',
     lib: ['es2026'],
     types: ['node'],
