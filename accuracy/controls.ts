@@ -2,7 +2,7 @@
  * Verifies the controls: whole systems that were written from the contract alone. If one fails a check, either the
  * check or the contract is probably wrong.
  *   npm run accuracy -- controls [--session n] [--only check] [--every n] [--seed n] [--runtime simulated|process]
- * The one in Go needs Go 1.22 or later, and always runs live. Exits with 1 if a check doesn't pass.
+ * The one in Go needs Go 1.27 or later, and always runs live. Exits with 1 if a check doesn't pass.
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';

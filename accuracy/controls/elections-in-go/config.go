@@ -62,7 +62,7 @@ func readPeers() map[string]string {
 	if os.Getenv("PEERS") == "" {
 		return peers
 	}
-	for _, peer := range strings.Split(os.Getenv("PEERS"), ",") {
+	for peer := range strings.SplitSeq(os.Getenv("PEERS"), ",") {
 		id, url, _ := strings.Cut(peer, "=")
 		if id == "" || url == "" {
 			badSetting("PEERS", "must look like node2=http://node2:8080,node3=http://node3:8080")

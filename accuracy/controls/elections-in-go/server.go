@@ -75,8 +75,7 @@ func (n *Node) serveStatus(w http.ResponseWriter, r *http.Request) {
 
 func (n *Node) serveRaft(w http.ResponseWriter, r *http.Request) {
 	body, err := io.ReadAll(http.MaxBytesReader(w, r.Body, maxMessageBytes))
-	var tooLarge *http.MaxBytesError
-	if errors.As(err, &tooLarge) {
+	if _, tooLarge := errors.AsType[*http.MaxBytesError](err); tooLarge {
 		refuse(w, http.StatusRequestEntityTooLarge, "too_large", "The body is over the limit.")
 		return
 	}
