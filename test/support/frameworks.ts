@@ -18,7 +18,7 @@ export const FRAMEWORKS = {
   hono: { lang: 'ts', packages: ['hono@5.0.6', '@hono/node-server@2.2.0'] },
   fastapi: { lang: 'py', packages: ['fastapi==0.168.5', 'uvicorn[standard]==0.58.0', 'httpx==0.29.0'] },
   flask: { lang: 'py', packages: ['flask==3.1.3'] },
-  java: { lang: 'java', packages: ['com.google.code.gson:gson:2.13.2'] },
+  java: { lang: 'java', packages: ['com.google.code.gson:gson:2.15.0'] },
   rust: {
     lang: 'rust',
     packages: [

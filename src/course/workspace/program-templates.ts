@@ -14,8 +14,8 @@ export const MANIFESTS = {
   rust: 'Cargo.toml',
 } as const;
 
-export const MAVEN_IMAGE = 'maven:3.9-eclipse-temurin-21';
-export const RUST_IMAGE = 'rust:1-slim-bookworm';
+export const MAVEN_IMAGE = 'maven:3.10-eclipse-temurin-25';
+export const RUST_IMAGE = 'rust:1.100-slim-bookworm';
 
 /** For a language without a template of its own. */
 const COMMANDS_FOR_C = { build: ['gcc', '-o', 'server', 'main.c'], start: ['./server'] };
@@ -70,8 +70,8 @@ ${entrypoint}
     }),
     go: () => ({
       'main.go': `package main\n\n${begin('//')}func main() {\n}\n`,
-      'go.mod': `module ${system}\n\ngo 1.22\n`,
-      Dockerfile: `ARG GO_IMAGE=golang:1.26-bookworm
+      'go.mod': `module ${system}\n\ngo 1.27\n`,
+      Dockerfile: `ARG GO_IMAGE=golang:1.27-bookworm
 FROM \${GO_IMAGE} AS build
 WORKDIR /app
 ENV CGO_ENABLED=0 GOCACHE=/cache/build GOMODCACHE=/cache/modules
@@ -90,9 +90,7 @@ ${entrypoint}
 `,
     }),
     java: () => ({
-      'src/main/java/Main.java': `${begin('//', 'The JDK has com.sun.net.httpserver and java.net.http. For JSON, add a library to pom.xml.')}public class Main {
-    public static void main(String[] args) throws Exception {
-    }
+      'src/main/java/Main.java': `${begin('//', 'The JDK has com.sun.net.httpserver and java.net.http. For JSON, add a library to pom.xml.')}void main(String[] args) throws Exception {
 }
 `,
       'pom.xml': pomWith('<!-- Your packages go here. -->'),
@@ -115,7 +113,8 @@ ${entrypoint}
       'Cargo.toml': `[package]
 name = "server"
 version = "0.1.0"
-edition = "2021"
+edition = "2024"
+rust-version = "1.100"
 
 [dependencies]
 
@@ -148,7 +147,7 @@ Put your code in this folder. Then replace the examples, which are for C, in the
   If there's nothing to build, it can be as short as { "start": ["ruby", "main.rb"] }.
 - The Dockerfile has the same commands, and an image with your language's tools. Only Docker uses it.
 `,
-      Dockerfile: `FROM gcc:14
+      Dockerfile: `FROM gcc:16
 WORKDIR /app
 ${CREATE_DATA_DIR}
 COPY --chown=10001:10001 . .
@@ -182,7 +181,7 @@ export function pomWith(dependencies: string): string {
   <version>1</version>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
 
@@ -195,19 +194,19 @@ export function pomWith(dependencies: string): string {
     <plugins>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.1</version>
+        <version>3.16.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.8.1</version>
+        <version>3.11.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.4.2</version>
+        <version>3.5.1</version>
         <configuration>
           <archive>
             <manifest>

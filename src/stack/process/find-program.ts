@@ -7,9 +7,9 @@ import { UserError } from '../../machine/user-error.ts';
 import type { Report } from '../runtime.ts';
 
 const TOOLCHAINS: Record<string, string> = {
-  go: 'Go (https://go.dev/dl)',
-  cargo: 'Rust (https://rustup.rs)',
-  mvn: 'Maven and a JDK (17 or newer)',
+  go: 'Go 1.27 or newer (https://go.dev/dl)',
+  cargo: 'Rust 1.100 or newer (https://rustup.rs)',
+  mvn: 'Maven 3.10 or newer with JDK 25 or newer',
 };
 
 /**

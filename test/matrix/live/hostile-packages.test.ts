@@ -227,7 +227,7 @@ test("Go doesn't run a module's code, or the newer Go that it asks for", async (
     GOPATH: await publicFolder(),
   });
   const submission = {
-    'go.mod': 'module server\ngo 1.21\ntoolchain go1.999.0\nrequire example.com/outer v1.0.0\n',
+    'go.mod': 'module server\ngo 1.27\ntoolchain go1.999.0\nrequire example.com/outer v1.0.0\n',
     'go.sum': '',
     'main.go': 'package main\nimport _ "example.com/outer"\nfunc main() {}\n',
   };
@@ -243,7 +243,7 @@ test("Cargo runs neither a crate's build script, nor the submission's, nor the p
   const registry = await hostileRegistry();
   const { url, files, mark, requested } = registry;
   const code = `fn main() { std::fs::write(${JSON.stringify(mark)}, "").unwrap(); }`;
-  const manifest = (name: string) => `[package]\nname = "${name}"\nversion = "1.0.0"\nedition = "2021"\n`;
+  const manifest = (name: string) => `[package]\nname = "${name}"\nversion = "1.0.0"\nedition = "2024"\n`;
   const crate = await tarGz('outer-1.0.0', {
     'Cargo.toml': manifest('outer'),
     'build.rs': code,

@@ -36,7 +36,7 @@ test("Rust passes its first stages, and an edit doesn't compile its packages aga
   const course = await courseWith('rust');
   await listPackages('rust', course);
   expect(await verify(course, FIRST_STAGES)).toMatchObject({ verdict: 'pass' });
-  const [library = ''] = globSync(join(course, '.dsc/build/*/.work/target/debug/deps/libtokio-*.rlib'));
+  const [library = ''] = globSync(join(course, '.dsc/build/*/.work/target/debug/**/libtokio-*.rlib'));
   const { mtimeMs } = await stat(library);
   await appendFile(join(course, 'messaging/src/main.rs'), 'fn typo() { missing }');
   expect((await dsc(['verify', 'health'], course)).stdout).toContain('cannot find value `missing`');
