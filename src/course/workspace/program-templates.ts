@@ -17,6 +17,14 @@ export const MANIFESTS = {
 export const MAVEN_IMAGE = 'maven:3.10-eclipse-temurin-25';
 export const RUST_IMAGE = 'rust:1.100-slim-bookworm';
 
+/** The versions of Maven's plugins that a learner's `pom.xml` can have from dsc. A new one gets the first. */
+const MAVEN_PLUGINS = {
+  'maven-resources-plugin': ['3.5.0', '3.3.1'],
+  'maven-compiler-plugin': ['3.16.0', '3.14.1'],
+  'maven-dependency-plugin': ['3.11.0', '3.8.1'],
+  'maven-jar-plugin': ['3.5.1', '3.4.2'],
+};
+
 /** For a language without a template of its own. */
 const COMMANDS_FOR_C = { build: ['gcc', '-o', 'server', 'main.c'], start: ['./server'] };
 
@@ -172,8 +180,17 @@ export function asList(words: readonly string[]): string {
   return `[${words.map((word) => JSON.stringify(word)).join(', ')}]`;
 }
 
-/** A `pom.xml` that builds `target/server.jar`. @param dependencies XML */
-export function pomWith(dependencies: string): string {
+/**
+ * A `pom.xml` that builds `target/server.jar`.
+ * @param dependencies XML
+ * @param learnersPom its plugins keep their versions, if those are from dsc
+ */
+export function pomWith(dependencies: string, learnersPom = ''): string {
+  const tags = learnersPom.replace(/\s/g, '');
+  const versionOf = (plugin: keyof typeof MAVEN_PLUGINS) => {
+    const isUsed = (version: string) => tags.includes(`${plugin}</artifactId><version>${version}<`);
+    return MAVEN_PLUGINS[plugin].find(isUsed) ?? MAVEN_PLUGINS[plugin][0];
+  };
   return `<project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>course</groupId>
@@ -194,19 +211,19 @@ export function pomWith(dependencies: string): string {
     <plugins>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.5.0</version>
+        <version>${versionOf('maven-resources-plugin')}</version>
       </plugin>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.16.0</version>
+        <version>${versionOf('maven-compiler-plugin')}</version>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>${versionOf('maven-dependency-plugin')}</version>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
-        <version>3.5.1</version>
+        <version>${versionOf('maven-jar-plugin')}</version>
         <configuration>
           <archive>
             <manifest>

@@ -128,9 +128,10 @@ export function installationOf(
     };
   }
   if (contents.has(MANIFESTS.java)) {
+    const pom = String(read(MANIFESTS.java));
     return {
       manifest: MANIFESTS.java,
-      files: { 'pom.xml': pomWith(mavenDependencies(String(read(MANIFESTS.java)))) },
+      files: { 'pom.xml': pomWith(mavenDependencies(pom), pom) },
       commands: [DEFAULT_COMMANDS.java.build],
       variables: { MAVEN_OPTS: `-Dmaven.repo.local=${folder}/maven` },
     };

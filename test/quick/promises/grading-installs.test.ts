@@ -160,6 +160,15 @@ describe.for([
       'pom.xml': pomWith(`<dependency>${dependency.replace('&evil;', 'evil')}</dependency>`),
     });
   });
+
+  test.for([
+    ['3.4.2', '3.4.2'],
+    ['2.0', '3.5.1'],
+  ])("only our versions of Maven's plugins: for %s, %s", async ([listed, installed]) => {
+    const pomFor = (version = '') => pomWith('').replace('3.5.1', version);
+    const { files } = await install({ 'pom.xml': pomFor(listed) });
+    expect(files).toEqual({ 'pom.xml': pomFor(installed) });
+  });
 });
 
 test.runIf(canSwitchUser)('no submission runs as the user who owns the installed packages', () => {
