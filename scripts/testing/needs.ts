@@ -28,7 +28,7 @@ const NEEDS: readonly Need[] = [
   },
   programs(/\/platforms\/podman\./, 'podman'),
   programs(/\/platforms\/shells\./, 'pwsh', 'zsh'),
-  programs(/\/platforms\/(other-laptops|newest)\./, 'micromamba'),
+  programs(/\/platforms\/(gradescope|other-laptops|newest)\./, 'micromamba'),
   programs(/\/platforms\/other-laptops-live\./, 'gcc', 'ip', 'iptables', 'unshare'),
   programs(/\/platforms\/windows/, 'wine', 'ld', 'micromamba'),
   programs(/\/platforms\/(bad-networks|older-engines)\./, 'apt-get', 'dockerd', 'go', 'ip', 'micromamba'),
