@@ -21,7 +21,7 @@ jobs:
     # .ci/run needs Debian and root. It starts its own Docker engines, which keep their files in /tmp.
     # In a cgroup namespace of its own, they couldn't limit a container's memory. Some tests need the address ::1.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --privileged --cgroupns=host --init --volume /tmp --sysctl net.ipv6.conf.lo.disable_ipv6=0
     steps:
       - uses: actions/checkout@v7

@@ -26,6 +26,9 @@ jobs:
         with:
           persist-credentials: false
           fetch-depth: 0
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - run: npm ci
       - id: list
         run: |

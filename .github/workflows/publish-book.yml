@@ -25,7 +25,9 @@ jobs:
           persist-credentials: false
       - uses: actions/configure-pages@v6
         id: pages
-      # This also installs the project's own Node, which dsc runs on if the runner's is too old.
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - run: npm ci
       - run: npx dsc book --build
         env:

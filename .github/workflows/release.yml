@@ -24,6 +24,9 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - name: The tag, the package, and the changelog agree
         run: |
           version=$(node bin/dsc.js --version)
@@ -80,7 +83,7 @@ jobs:
         with:
           name: release
       # Its npm is new enough for trusted publishing, which needs no token.
-      - uses: actions/setup-node@249970729cb0ef3589644e2896645e5dc5ba9c38 # v6.5.0
+      - uses: actions/setup-node@8fccf151e3ba8038c300f83b40c8fd1e94f9c5ce # v7.2.0
         with:
-          node-version: 24
+          node-version: 26
       - run: npm publish ./*.tgz --provenance --access public

@@ -51,9 +51,12 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-node@v7
         with:
-          python-version: "3.x"
+          node-version: 26
+      - uses: actions/setup-python@v7
+        with:
+          python-version: "3.15"
       # The README's command. Each step runs in the system's own shell.
       - run: npm run setup
       - name: The starter fails
