@@ -44,9 +44,9 @@ export interface Sandbox {
   user: number | undefined;
 }
 
-/** How Node, Python, Go, and Cargo say that a package, a file, or an imported name doesn't exist. */
+/** How a language's tools say that a package, a file, an imported name, or their newer version is missing. */
 const MISSING_IMPORT =
-  /Cannot find (package|module)|provide an export named|No module named|cannot import name|GOPROXY=off|go\.mod requires go|offline mode/;
+  /Cannot find (package|module)|provide an export named|No module named|cannot import name|GOPROXY=off|go\.mod requires go|requires rustc|release version \d+ not supported|offline mode/;
 
 const UNKNOWN_NAME = /(Attribute|Name|Reference)Error|is not a function/;
 
