@@ -46,6 +46,9 @@ const PIP_INSTALL_WHEELS = [
   '--no-cache-dir',
 ];
 
+/** Maven would create lock files among its packages, which a submission's build can only read. */
+const MAVEN_WITHOUT_LOCKS = '-Daether.syncContext.named.factory=noop';
+
 /** These match a package from a registry, but no URL, path, or option. */
 const NPM_VERSION = /^(?!\.|.*\.(tgz|tar|gz)$)[\w.^~<>=*|+ -]*$/;
 const PIP_REQUIREMENT = /^(?!.*\s-)\w[\w.,;<>=!~*"'()[\] +-]*$/;
@@ -133,7 +136,7 @@ export function installationOf(
       manifest: MANIFESTS.java,
       files: { 'pom.xml': pomWith(mavenDependencies(pom), pom) },
       commands: [DEFAULT_COMMANDS.java.build],
-      variables: { MAVEN_OPTS: `-Dmaven.repo.local=${folder}/maven` },
+      variables: { MAVEN_OPTS: `-Dmaven.repo.local=${folder}/maven ${MAVEN_WITHOUT_LOCKS}` },
     };
   }
   return undefined;

@@ -3,8 +3,10 @@ import { appendFile, readFile, stat, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { firstToExplain } from '../../../src/verify/result.ts';
-import { dsc } from '../../support/dsc.ts';
+import { dsc, json } from '../../support/dsc.ts';
 import { courseWith, FIRST_STAGES, listPackages, runtimesOf, verify } from '../../support/frameworks.ts';
+import type { GradeOutput } from '../../support/outputs.ts';
+import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('FastAPI passes session 1, and never leaves the simulation', async () => {
   const course = await courseWith('fastapi');
@@ -31,6 +33,14 @@ test('a JVM passes its first stages, even if it takes its time after it has open
   await writeFile(main, code.replace('server.start();', 'Thread.sleep(3500); $&'));
   expect(await verify(course, 'health')).toMatchObject({ verdict: 'pass' });
 });
+
+test('grading builds a program in Java, with packages that it can only read', async () => {
+  const course = await courseWith('java');
+  await listPackages('java', course);
+  const words = ['grade', '1', course, '--from-scratch', '--no-container', '--json'];
+  const { submissions } = json<GradeOutput>(await dsc(words, await temporaryFolder()));
+  expect(submissions[0]?.points).toBeGreaterThanOrEqual(FIRST_STAGES.split(',').length);
+}, 600_000);
 
 test("Rust passes its first stages, and an edit doesn't compile its packages again", async () => {
   const course = await courseWith('rust');

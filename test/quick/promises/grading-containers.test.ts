@@ -83,6 +83,7 @@ function containerFor({ phase }: PhaseRequest) {
       'NODE_COMPILE_CACHE=/sandbox/.cache/dsc/compiled',
       'GOPROXY=off',
       'CARGO_NET_OFFLINE=true',
+      'MAVEN_ARGS=--offline',
     ],
     Labels: { 'dsc.grader': String(process.pid) },
     OpenStdin: true,
