@@ -98,7 +98,9 @@ ${entrypoint}
 `,
     }),
     java: () => ({
-      'src/main/java/Main.java': `${begin('//', 'The JDK has com.sun.net.httpserver and java.net.http. For JSON, add a library to pom.xml.')}void main(String[] args) throws Exception {
+      'src/main/java/Main.java': `${begin('//', 'The JDK has com.sun.net.httpserver and java.net.http. For JSON, add a library to pom.xml.')}public class Main {
+    public static void main(String[] args) throws Exception {
+    }
 }
 `,
       'pom.xml': pomWith('<!-- Your packages go here. -->'),

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { addedDependencies } from '../../course/workspace/node-packages.ts';
 import { COMMANDS_FILE } from '../../course/workspace/program-commands.ts';
-import { isChanged, providedVersions, withoutLayout } from '../../course/workspace/provided-versions.ts';
+import { essenceOf, isChanged, providedVersions } from '../../course/workspace/provided-versions.ts';
 import { readText } from '../../machine/files/files.ts';
 import { UserError } from '../../machine/user-error.ts';
 import type { Build } from '../compose/model.ts';
@@ -33,7 +33,7 @@ function learnersCommand(instruction: string): string | undefined {
   const [, command] = /^RUN(?:\s+--\S+)*\s+(.+)/is.exec(instruction) ?? [];
   if (!command) return undefined;
   const isIn = (name: string, text: string) =>
-    providedVersions(name).some((provided) => provided.includes(withoutLayout(text)));
+    providedVersions(name).some((provided) => provided.includes(essenceOf(text)));
   const isCompiler = isIn(COMMANDS_FILE, JSON.stringify(command.split(' ')));
   return isCompiler || !isIn('Dockerfile', instruction) ? command.replace(/\s+/g, ' ') : undefined;
 }
