@@ -1,16 +1,17 @@
-/** Works around Wine's own faults, in Node and in every Node that it starts. Real Windows needs none of this. */
-const { prototype } = require('node:child_process').ChildProcess;
+/**
+ * Goes at the end of koffi's main module. Wine 10 reads six arguments of every system call. If a call has only one, the
+ * others are beyond the end of koffi's stack, and the process hangs. Real Windows reads only what it needs.
+ */
+const koffi = module.exports;
+const { load } = koffi;
 
-// Wine 8 rejects TCP_KEEPALIVE, and the connection fails with UNKNOWN.
-process.binding('tcp_wrap').TCP.prototype.setKeepAlive = () => 0;
-
-const { spawn } = prototype;
-prototype.spawn = function (options) {
-  const own = options.envPairs.find((pair) => pair.startsWith('NODE_OPTIONS=')) ?? 'NODE_OPTIONS=';
-  const envPairs = [
-    ...options.envPairs.filter((pair) => pair !== own),
-    `${own} --no-deprecation --require C:/wine-faults.cjs`,
-    'NODE_SKIP_PLATFORM_CHECK=1',
-  ];
-  return spawn.call(this, { ...options, envPairs });
+koffi.load = (name) => {
+  const library = load(name);
+  return {
+    func(declaration, ...types) {
+      if (!/Nt(Suspend|Resume)Process/.test(declaration)) return library.func(declaration, ...types);
+      const padded = library.func(declaration.replace(')', ', int, int, int, int, int)'));
+      return (handle) => padded(handle, 0, 0, 0, 0, 0);
+    },
+  };
 };
