@@ -10,10 +10,14 @@ const LIST = here('../scripts/own-node/package.json');
 /** Whether this is a clone in which `npm ci` hasn't run. */
 export const lacksPackages = existsSync(LIST) && !existsSync(here('../node_modules'));
 
+/** @param version as Node prints it: `v26.1.0` */
+export const isNewEnough = (version) => Number.parseInt(version.slice(1), 10) >= 26;
+
 /**
  * Finds the package from scripts/own-node that npm has installed for this machine. `node_modules/.bin/node` won't do,
  * because most versions of npm delete that link along with the other platforms' packages.
- * @returns the program's path; undefined if there's none, or if it doesn't start, as with another C library
+ * @returns the program's path; undefined if there's none, if it doesn't start, as with another C library, or if it's
+ * too old, as between `git pull` and `npm ci`
  */
 export function ownNode() {
   if (!existsSync(LIST)) return undefined;
@@ -21,7 +25,8 @@ export function ownNode() {
     const manifest = here(`../node_modules/${name}/package.json`);
     if (!existsSync(manifest)) continue;
     const program = here(`../node_modules/${name}/${readJson(manifest).bin.node}`);
-    if (spawnSync(program, ['--version']).status === 0) return program;
+    const { status, stdout } = spawnSync(program, ['--version'], { encoding: 'utf8' });
+    if (status === 0 && isNewEnough(stdout)) return program;
   }
   return undefined;
 }
@@ -40,7 +45,7 @@ export function continueIn(node, words) {
 /** Says which Node to install, because this one is too old, and there's no other. */
 export function refuseOldNode() {
   refuse(`dsc needs Node.js 26 or newer; this is ${process.version}. Get it from nodejs.org.`);
-  if (lacksPackages) refuse("Or run npm ci in dsc's clone, which installs one on most machines.");
+  if (existsSync(LIST)) refuse("Or run npm ci in dsc's clone, which installs one on most machines.");
 }
 
 /** Prints a line, and sets the exit code for a problem with this machine. */

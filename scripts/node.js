@@ -1,10 +1,9 @@
 // Runs a script on the clone's own Node, or else on this one. Every script in package.json starts here, because
 // `node` itself can be too old for TypeScript. This file must parse on Node 12.20 and later.
 //   node scripts/node.js <script> [argument...]
-import { continueIn, lacksPackages, ownNode, refuse, refuseOldNode } from '../bin/own-node.js';
+import { continueIn, isNewEnough, lacksPackages, ownNode, refuse, refuseOldNode } from '../bin/own-node.js';
 
-const isNewEnough = Number.parseInt(process.version.slice(1), 10) >= 26;
-const node = ownNode() || (isNewEnough && process.execPath);
+const node = ownNode() || (isNewEnough(process.version) && process.execPath);
 
 if (!node) refuseOldNode();
 else if (lacksPackages) refuse("This clone's packages aren't installed. Run npm ci first.");
