@@ -30,7 +30,7 @@ const NEEDS: readonly Need[] = [
   programs(/\/platforms\/shells\./, 'pwsh', 'zsh'),
   programs(/\/platforms\/(gradescope|other-laptops|newest)\./, 'micromamba'),
   programs(/\/platforms\/other-laptops-live\./, 'gcc', 'ip', 'iptables', 'unshare'),
-  programs(/\/platforms\/windows/, 'wine', 'ld', 'micromamba'),
+  programs(/\/platforms\/windows/, 'apt-get', 'micromamba'),
   programs(/\/platforms\/(bad-networks|older-engines)\./, 'apt-get', 'dockerd', 'go', 'ip', 'micromamba'),
   {
     files: /\/docker\/(builds|compose-up|docker-project|docker-runtime|next-day)\./,

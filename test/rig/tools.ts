@@ -39,27 +39,32 @@ export async function installOnce(name: string, fill: (folder: string) => Promis
   return folder;
 }
 
-/** Unpacks Docker's engine, client, and buildx, without touching the machine's own packages. */
+/** Unpacks packages from a suite of Debian, without touching the machine's own. */
+export async function unpackPackages(folder: string, suite: string, packages: string[]): Promise<void> {
+  const run = execa({ cwd: folder });
+  const mirrors = await run('apt-get', ['indextargets', '--format=$(REPO_URI)', 'Label: Debian']);
+  await writeFile(join(folder, 'sources.list'), `deb ${mirrors.stdout.split('\n')[0]} ${suite} main\n`);
+  await mkdir(join(folder, 'lists', 'partial'), { recursive: true });
+  const options = [
+    `-oDir::Etc::SourceList=${folder}/sources.list`,
+    '-oDir::Etc::SourceParts=-',
+    `-oDir::State::Lists=${folder}/lists`,
+    '-oDir::State::status=/dev/null',
+    `-oDir::Cache=${folder}`,
+  ];
+  await run`apt-get ${options} update`;
+  await run`apt-get ${options} download ${packages}`;
+  for (const file of await readdir(folder)) {
+    if (file.endsWith('.deb')) await run`dpkg-deb --extract ${file} .`;
+  }
+}
+
+/** Unpacks Docker's engine, client, and buildx. */
 export function installEngine(): Promise<string> {
   return installOnce('engine', async (folder) => {
-    const run = execa({ cwd: folder });
-    const mirrors = await run('apt-get', ['indextargets', '--format=$(REPO_URI)', 'Label: Debian']);
-    await writeFile(join(folder, 'sources.list'), `deb ${mirrors.stdout.split('\n')[0]} ${SUITE} main\n`);
-    await mkdir(join(folder, 'lists', 'partial'), { recursive: true });
-    const options = [
-      `-oDir::Etc::SourceList=${folder}/sources.list`,
-      '-oDir::Etc::SourceParts=-',
-      `-oDir::State::Lists=${folder}/lists`,
-      '-oDir::State::status=/dev/null',
-      `-oDir::Cache=${folder}`,
-    ];
-    await run`apt-get ${options} update`;
-    await run`apt-get ${options} download docker.io docker-cli docker-buildx containerd`;
-    for (const file of await readdir(folder)) {
-      if (file.endsWith('.deb')) await run`dpkg-deb --extract ${file} .`;
-    }
+    await unpackPackages(folder, SUITE, ['docker.io', 'docker-cli', 'docker-buildx', 'containerd']);
     // This is a link to a file of another package. The machine's own is used instead.
-    await run`rm --force usr/bin/docker-init`;
+    await rm(join(folder, 'usr/bin/docker-init'), { force: true });
   });
 }
 

@@ -1,9 +1,8 @@
 /** Wine 10 from Debian 13. Debian 12 has Wine 8, where Node 26 doesn't start. */
-
-import { mkdir, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { installOnce } from '../rig/tools.ts';
+import { installOnce, unpackPackages } from '../rig/tools.ts';
 
 const SUITE = 'trixie';
 /** Wine's other dependencies are for graphics, sound, and devices. */
@@ -19,32 +18,13 @@ const SERVER = 'usr/lib/wine/wineserver64';
  */
 export async function unpackWine(): Promise<{ wine: string; server: string }> {
   const folder = await installOnce(`wine-${SUITE}`, async (folder) => {
-    await unpackPackages(folder);
+    await unpackPackages(folder, SUITE, PACKAGES);
     await linkToOwnLibraries(folder);
     await addZlib(folder);
     // The server looks for its code pages in share/wine/wine, and otherwise only in the machine's own folders.
     await symlink('.', join(folder, 'usr/share/wine/wine'));
   });
   return { wine: join(folder, WINE), server: join(folder, SERVER) };
-}
-
-async function unpackPackages(folder: string): Promise<void> {
-  const run = execa({ cwd: folder });
-  const mirrors = await run('apt-get', ['indextargets', '--format=$(REPO_URI)', 'Label: Debian']);
-  await writeFile(join(folder, 'sources.list'), `deb ${mirrors.stdout.split('\n')[0]} ${SUITE} main\n`);
-  await mkdir(join(folder, 'lists', 'partial'), { recursive: true });
-  const options = [
-    `-oDir::Etc::SourceList=${folder}/sources.list`,
-    '-oDir::Etc::SourceParts=-',
-    `-oDir::State::Lists=${folder}/lists`,
-    '-oDir::State::status=/dev/null',
-    `-oDir::Cache=${folder}`,
-  ];
-  await run`apt-get ${options} update`;
-  await run`apt-get ${options} download ${PACKAGES}`;
-  for (const file of await readdir(folder)) {
-    if (file.endsWith('.deb')) await run`dpkg-deb --extract ${file} .`;
-  }
 }
 
 /** The machine's libc can be too old for Wine, and for patchelf too. */
