@@ -1,12 +1,13 @@
 """Runs programs in virtual time. Use pytest, or: python3 -m unittest discover -s python/tests"""
 
 import contextlib
+import sys
 import tempfile
 import unittest
 from pathlib import Path
 from typing import Any
 
-from counterpart import EPOCH, ROOM, Host, Node, Programs
+from counterpart import EPOCH, ROOM, TOGETHER, Host, Node, Programs
 
 SOLUTIONS = Path(__file__).parent.parent / "solutions"
 
@@ -152,10 +153,12 @@ class Chance(unittest.TestCase):
 
             things = [Thing() for _ in range(100)]
             print([things.index(thing) for thing in set(things)])
-            print([function() for function in {(lambda number=number: number) for number in range(100)}])
             print(set("abcdefgh"), random.random(), random.Random().random(), secrets.token_hex())
             print(uuid.uuid4(), uuid.uuid1(), os.urandom(8), os.getpid())
             """
+        # A function's hash is its address, which only Linux can keep the same. One interpreter is for Windows.
+        if sys.platform == "linux" and not TOGETHER:
+            code += "print([function() for function in {(lambda n=n: n) for n in range(100)}])"
         outputs = []
         for seed in (1, 1, 2):
             with contextlib.closing(Programs()) as others:
