@@ -3,6 +3,7 @@
  * pip, several compressed layers, and neither the course's packages nor Python's bytecode. They lack apt and gcc.
  */
 import { hash } from 'node:crypto';
+import { realpathSync } from 'node:fs';
 import { chmod, mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
@@ -21,7 +22,9 @@ const LAYERS = {
     const files = listed.stdout
       .map((path) => path.replace(/^(\/usr)?\//, 'usr/'))
       .filter((path) => /^usr\/(s?bin|lib|lib64)\//.test(path) && !path.includes('gconv'));
-    const input = [...new Set(files)].join('\n');
+    // A link can lead to a newer library than the package has.
+    const targets = files.map((path) => realpathSync(`/${path}`).slice(1));
+    const input = [...new Set([...files, ...targets])].join('\n');
     await execa({ input, buffer: false })`tar -C / --no-recursion -c -T -`.pipe`tar -C ${root} -x`;
     for (const name of ['bin', 'sbin', 'lib', 'lib64']) await symlink(`usr/${name}`, join(root, name));
     for (const name of ['etc', 'root', 'tmp', 'var/tmp']) await mkdir(join(root, name), { recursive: true });
@@ -118,7 +121,7 @@ export async function lookAlikes(variables: Record<string, string>): Promise<Map
 
 /** @returns the compressed archive, and the digest of the uncompressed one */
 async function layer(name: keyof typeof LAYERS): Promise<{ body: Buffer; diffId: string }> {
-  const folder = await installOnce(`layer-${name}-${process.version}-${PYTHON}`, async (cwd) => {
+  const folder = await installOnce(`layer-${name}`, async (cwd) => {
     await mkdir(join(cwd, 'root'));
     await LAYERS[name](join(cwd, 'root'));
     await execa({ cwd })`tar -C root --mode=a+rX -cf layer .`;

@@ -16,8 +16,8 @@ const SUITE = 'forky';
 /** The version of Python that the official image has. */
 export const PYTHON = '3.15';
 
-/** It has a folder for each tool, and every user can read those. */
-export const TOOLS = cacheFolder('test-rig');
+/** It has a folder for each tool, and every user can read those. The images contain these versions. */
+export const TOOLS = cacheFolder('test-rig', `node-${process.versions.node}-python-${PYTHON}`);
 
 /**
  * Fills one of those folders, unless an earlier run has.
@@ -71,7 +71,7 @@ export function installEngine(): Promise<string> {
 /** Installs Compose and Python. */
 export function installFromConda(): Promise<string> {
   const packages = ['docker-compose', `python=${PYTHON}`, 'pip'];
-  return installOnce(`conda-${PYTHON}`, async (folder) => {
+  return installOnce('conda', async (folder) => {
     await rm(folder, { recursive: true });
     await execa`micromamba create --yes --quiet --prefix ${folder} --channel conda-forge ${packages}`;
   });
@@ -87,7 +87,7 @@ export async function downloadWheels(): Promise<string> {
     'uv',
     ...FRAMEWORKS.fastapi.packages,
   ];
-  return installOnce(`wheels-${hash('sha256', [PYTHON, ...packages].join()).slice(0, 8)}`, async (folder) => {
+  return installOnce(`wheels-${hash('sha256', packages.join()).slice(0, 8)}`, async (folder) => {
     // The images have one Python, and the simulation uses the machine's.
     for (const each of [python, (await findPython()).path])
       await execa`${python} -m pip --python ${each} download --dest ${folder} ${packages}`;
