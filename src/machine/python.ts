@@ -245,7 +245,8 @@ async function findSufficient(list: string): Promise<string | undefined> {
 /** An environment's name in the cache. Each list of packages has its own, and so does each value of DSC_PYTHON. */
 export function environmentName(added: readonly string[] = []): string {
   // Different machines can share a home folder.
-  const key = [courseRequirements(), process.env.DSC_PYTHON, process.platform, process.arch].join();
+  const machine = [process.env.DSC_PYTHON, process.platform, process.arch];
+  const key = [LEAST_MINOR, courseRequirements(), ...machine].join();
   const suffix = added.length > 0 ? `-${hash('sha256', added.join()).slice(0, 8)}` : '';
   return `python-${hash('sha256', key).slice(0, 12)}${suffix}`;
 }
