@@ -171,13 +171,13 @@ function ungrouped(line: string): string {
   return line.replace(/^ +\| ?/, '').replace(/^ +\+/, '+');
 }
 
-/** @param underline carets; Python adds `~` for the rest of the expression */
+/** @param underline `^` and `~`. Both count, because a call has its carets only below the arguments. */
 function underlinedPart(source: string, underline: string): Underlined {
   const indentation = source.length - source.trimStart().length;
-  const [carets = underline.trim()] = /\^+/.exec(underline) ?? [];
+  const marks = underline.trim();
   return {
     text: source.trim(),
-    from: underline.indexOf(carets) - indentation,
-    width: carets.length,
+    from: underline.indexOf(marks) - indentation,
+    width: marks.length,
   };
 }

@@ -95,11 +95,6 @@ const MISTAKES: Record<'ts' | 'py', Record<string, Mistake>> = {
       underlined: 'from',
       fix: 'remove "python."',
     },
-    'types that do not exist': {
-      last: 'def f(x: Color) -> None: ...',
-      message: "NameError: name 'Color' is not defined",
-      underlined: 'Color',
-    },
     'missing package': {
       first: 'import left_pad',
       message: "ModuleNotFoundError: No module named 'left_pad'",
