@@ -81,6 +81,12 @@ const IN_PYTHON: Record<string, Expected> = {
     "ModuleNotFoundError: No module named 'left_pad'",
     'requirements.txt, and dsc will install it',
   ],
+  'a missing package with a name like a module': [
+    1,
+    'import httpx',
+    "ModuleNotFoundError: No module named 'httpx'",
+    'requirements.txt, and dsc will install it',
+  ],
   'an unknown name': [1, 'backof', "NameError: name 'backof' is not defined"],
   'a missing environment variable': [3, "['MY_KEY']", "KeyError: 'MY_KEY'", 'in the Compose file'],
   'an error that led to another': [4, "raise ValueError('no peers') from error", 'ValueError: no peers'],
@@ -100,7 +106,8 @@ test.each(recorded)('$runtime: $name', async ({ runtime, name, source, output })
   const code = await OwnCode.of({ context: join(folder, language), dockerfile: 'Dockerfile' });
   const { message, place, fix = '' } = (await findCodeError(output, code))!;
   const [line, underlined, text, advice = ''] = (inNode ? IN_TYPESCRIPT : IN_PYTHON)[name]!;
-  expect(message).toBe(text);
+  // What Python suggests depends on its version.
+  expect(message.split('. Did you mean')[0]).toBe(text);
   expect(place).toMatchObject({ name: `${language}/messaging/inbox.${ending}`, line });
   expect(place!.source.slice(place!.column - 1)).toContain(underlined);
   expect(fix).toContain(advice);
