@@ -830,7 +830,7 @@ from collections.abc`,
   {
     id: 'terms-compared-with-is',
     mistake:
-      'Compares terms with `is`. Python has only one object for each number up to 256, so this works until a node was cut off for a few minutes and comes back with a higher term.',
+      'Compares terms with `is`. Python has only one object for each number up to 1,024, so this works until a node was cut off for a quarter of an hour and comes back with a higher term.',
     file: 'store/replicated/take_over.py',
     replace: [
       [

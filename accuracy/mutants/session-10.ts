@@ -984,7 +984,7 @@ export const python: Mutant[] = [
   },
   {
     id: 'same-number-same-object',
-    mistake: 'compares request numbers with "is", which works only up to 256',
+    mistake: 'compares request numbers with "is", which works only up to 1,024',
     file: PY_MACHINE,
     replace: [['        if request_id == last_id:\n', '        if request_id is last_id:\n']],
   },

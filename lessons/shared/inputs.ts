@@ -8,13 +8,13 @@ export const int = (min: number, max: number) => fc.integer({ min, max: Math.max
 
 /**
  * Counters, such as indexes and terms. 9 and 10 are in a different order if they're sorted as strings, Python has one
- * object per number only up to 256, and some types have room for only 16 or 32 bits.
+ * object per number only up to 1,024, and some types have room for only 16 or 32 bits.
  */
 export const counter = simplestOf(
   int(0, 4),
   int(8, 11),
   int(98, 101),
-  int(255, 258),
+  int(1_023, 1_026),
   fc.constantFrom(65_535, 65_536, 2 ** 31, 2 ** 32),
 );
 

@@ -11,14 +11,14 @@ export const ENTRY = 'store/replicated/entry#ReplicationLogEntry';
 export const node = fc.constantFrom('node1', 'node2', 'node10');
 
 /**
- * A log whose terms never go down. Some entries change nothing. Python has one object per number only up to 256, so
+ * A log whose terms never go down. Some entries change nothing. Python has one object per number only up to 1,024, so
  * some terms are higher.
  */
 export const log = (maxLength: number) =>
   fc
     .tuple(
       fc.array(fc.tuple(int(1, 4), fc.constantFrom('x', 'y', null), int(0, 9)), { maxLength }),
-      fc.constantFrom(0, 0, 300),
+      fc.constantFrom(0, 0, 1_100),
     )
     .map(([all, earlier]) =>
       all

@@ -17,8 +17,8 @@ const request = fc.record({
   ),
 });
 
-/** The first number that the clients use. Python has one object per number only up to 256. */
-const firstRequest = fc.constantFrom(8, 0, 255);
+/** The first number that the clients use. Python has one object per number only up to 1,024. */
+const firstRequest = fc.constantFrom(8, 0, 1_023);
 
 /**
  * When the clients repeat their last requests, if at all. It shrinks step by step, so the simplest example has a month's
