@@ -337,7 +337,7 @@ export const catchUp: FunctionDescription<Joins, Record<`${Window}.roomIds`, unk
   records: CHAT_RECORDS,
   testCases: fc
     .tuple(
-      fc.constantFrom(0, 0, 255, 2 ** 31),
+      fc.constantFrom(0, 0, 1_023, 2 ** 31),
       fc.boolean(),
       fc.array(joining, { minLength: 1, maxLength: 2 }),
       // Someone else, or Bob himself in another window.
