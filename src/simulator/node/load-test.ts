@@ -9,7 +9,7 @@ const WITHIN_MS = 30_000;
 
 /**
  * The ReferenceErrors that no setting, and nothing in `main.ts`, could prevent. If any module has a top-level `await`,
- * Node 22 reports the first kind as a doubt about the module format.
+ * Node can report the first kind as a doubt about the module format.
  */
 const ALWAYS = /^(require|module|exports|__dirname|__filename) |before initialization|intended module format/;
 
