@@ -16,8 +16,8 @@ export const isNewEnough = (version) => Number.parseInt(version.slice(1), 10) >=
 /**
  * Finds the package from scripts/own-node that npm has installed for this machine. `node_modules/.bin/node` won't do,
  * because most versions of npm delete that link along with the other platforms' packages.
- * @returns the program's path; undefined if there's none, if it doesn't start, as with another C library, or if it's
- * too old, as between `git pull` and `npm ci`
+ * @returns the program's path; undefined if it's missing, too old (between `git pull` and `npm ci`), or doesn't start
+ * (with another C library)
  */
 export function ownNode() {
   if (!existsSync(LIST)) return undefined;

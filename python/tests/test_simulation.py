@@ -156,7 +156,7 @@ class Chance(unittest.TestCase):
             print(set("abcdefgh"), random.random(), random.Random().random(), secrets.token_hex())
             print(uuid.uuid4(), uuid.uuid1(), os.urandom(8), os.getpid())
             """
-        # A function's hash is its address, which only Linux can keep the same. One interpreter is for Windows.
+        # A function's hash is its address, which is fixed only for forked nodes on Linux.
         if sys.platform == "linux" and not TOGETHER:
             code += "print([function() for function in {(lambda n=n: n) for n in range(100)}])"
         outputs = []

@@ -16,7 +16,7 @@ const SUITE = 'forky';
 /** The version of Python that the official image has. */
 export const PYTHON = '3.15';
 
-/** It has a folder for each tool, and every user can read those. The images contain these versions. */
+/** It has a folder for each tool, and every user can read those. A new Node or Python needs new images. */
 export const TOOLS = cacheFolder('test-rig', `node-${process.versions.node}-python-${PYTHON}`);
 
 /**

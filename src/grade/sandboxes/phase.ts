@@ -44,7 +44,7 @@ export interface Sandbox {
   user: number | undefined;
 }
 
-/** How a language's tools say that a package, a file, an imported name, or their newer version is missing. */
+/** How a language's tools say that they're too old, or that a package, a file, or an imported name doesn't exist. */
 const MISSING_IMPORT =
   /Cannot find (package|module)|provide an export named|No module named|cannot import name|GOPROXY=off|go\.mod requires go|requires rustc|release version \d+ not supported|offline mode/;
 

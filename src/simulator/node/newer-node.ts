@@ -1,4 +1,4 @@
-/** What only some builds of Node have, and what follows virtual time. A program gets each of these only if the real Node has it. */
+/** Features that only some builds of Node have, in virtual time. A program gets one only if the real Node has it. */
 import crypto from 'node:crypto';
 
 /** Reads a node's clock, epoch ms. */

@@ -77,7 +77,7 @@ const CAUSES: readonly [RegExp, Explain][] = [
     EXTRA_ARGUMENT,
     () => ({ fix: "Nodes get their system's name as an argument, so start a file that accepts it." }),
   ],
-  [/^No module named '([^']+)'($|\.)/, missingModule],
+  [/^No module named '([^']+)'(?:$|\.)/, missingModule],
   [/^source code (string )?cannot contain null bytes$/, (found) => notUtf8(found, '.py')],
   [/^Unexpected character '(\ufffd|\0|\\0)'/, (found) => notUtf8(found, '.ts')],
   [/^cannot import name '(.+?)' from '(.+?)'/, missingName],

@@ -3,22 +3,23 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
+import { condaPython } from '../../support/conda.ts';
 import { sessionPoints } from '../../support/points.ts';
 import { writeSubmission } from '../../support/submissions.ts';
 import { packedTarball } from '../../support/tarball.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 /** The version in Ubuntu 22.04, which is Gradescope's base image. */
-const OLD_PYTHON = ['python=3.10', 'pip'];
+const OLD_PYTHON = '3.10';
 
 test("Gradescope's scripts get from Python 3.10 to a score", async () => {
   const cwd = await temporaryFolder();
   await chmod(cwd, 0o755);
-  await execa`micromamba create --yes --quiet --prefix ${cwd}/base --channel conda-forge ${OLD_PYTHON}`;
+  const base = await condaPython(OLD_PYTHON);
   await cp(await packedTarball(), join(cwd, 'autograder/source/dsc-1.tgz'));
   const onBase = execa({
     cwd,
-    env: { PATH: `${cwd}/base/bin:/usr/bin:/bin` },
+    env: { PATH: `${base}/bin:/usr/bin:/bin` },
     reject: false,
     all: true,
   });

@@ -81,7 +81,7 @@ const IN_PYTHON: Record<string, Expected> = {
     "ModuleNotFoundError: No module named 'left_pad'",
     'requirements.txt, and dsc will install it',
   ],
-  'a missing package with a name like a module': [
+  'a missing package whose name resembles another': [
     1,
     'import httpx',
     "ModuleNotFoundError: No module named 'httpx'",
