@@ -11,4 +11,9 @@ export class Queue {
     this.#last = ended;
     return ended;
   }
+
+  /** Waits until the tasks that have been added so far have finished, or failed. */
+  idle(): Promise<void> {
+    return this.run(async () => {});
+  }
 }

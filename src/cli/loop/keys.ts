@@ -8,6 +8,7 @@ import { causeOf } from '../../verify/outcome.ts';
 import { type CheckResult, firstToExplain, printsToShow, subjectOf } from '../../verify/result.ts';
 import type { IncidentDocument } from '../on-call/documents.ts';
 import { isShortened } from '../on-call/played-lines.ts';
+import type { Activity } from './after-pass.ts';
 import { requestRun, searchForImpact } from './runs.ts';
 import type { Effect, Foreground, Judged, LoopState, PageContent } from './state.ts';
 
@@ -112,21 +113,26 @@ function activityKeys(state: LoopState): Key[] {
     });
   }
   if (activity?.skip) {
+    const { skip, stepsBack } = activity;
     const does = activity.deployment === 'done' ? 'next step' : 'skip';
-    const press = (): Effect[] => {
-      state.view.stepsBack = Math.max(0, activity.stepsBack - 1);
-      return [{ type: 'skip-activity', activity, stepsBack: state.view.stepsBack }];
-    };
+    const press = (): Effect[] => [
+      { type: 'skip-activity', skip },
+      leaveActivity(state, activity, Math.max(0, stepsBack - 1)),
+    ];
     keys.push({ name: '→', does, press });
   }
   if (activity && activity.at > 0) {
-    const press = (): Effect[] => {
-      state.view.stepsBack = activity.stepsBack + 1;
-      return [{ type: 'load-activity', stepsBack: state.view.stepsBack }];
-    };
+    const press = () => [leaveActivity(state, activity, activity.stepsBack + 1)];
     keys.push({ name: '←', does: 'previous step', press });
   }
   return keys;
+}
+
+/** Until the other step is loaded, this one stays on the screen, but Enter no longer takes it. */
+function leaveActivity({ view }: LoopState, { enter: _, ...left }: Activity, stepsBack: number): Effect {
+  view.activity = left;
+  view.stepsBack = stepsBack;
+  return { type: 'load-activity', stepsBack };
 }
 
 /**
@@ -154,7 +160,7 @@ function readKey(state: LoopState, check: CheckResult | undefined): Key {
   if (state.view.hasOpenedBrowser) {
     return { name: 'r', does: 'read here', press: () => openPage(state, { name: 'read', place }) };
   }
-  return { name: 'r', does: 'read', press: () => [{ type: 'open-browser', place }] };
+  return { name: 'r', does: 'read', press: () => [{ type: 'find-book', place }] };
 }
 
 function verdictKeys(state: LoopState, judged: Judged, check: CheckResult | undefined): Key[] {

@@ -138,7 +138,7 @@ export type LoopEvent =
   | { type: 'hint-taken'; hint: Hint }
   | { type: 'incident-hints-taken'; hints: IncidentHints }
   | { type: 'page-loaded'; content: PageContent; lines: string[] }
-  | { type: 'browser-opened'; url: string }
+  | { type: 'book-found'; url: string }
   | { type: 'book-not-served'; place: string }
   /** An error that the learner can do something about. */
   | { type: 'error'; error: unknown };
@@ -148,7 +148,7 @@ export type Effect =
   | { type: 'plan' }
   /** Ends with `run-ended`. */
   | { type: 'verify'; plan: SessionPlan; liveDelayMs: number }
-  /** Cancels the run, and the searches for its impact and a type error. */
+  /** Cancels the run, and all that's being read for its screen. */
   | { type: 'cancel' }
   | { type: 'cancel-search' }
   | { type: 'save-last-run'; run: LastRun }
@@ -157,13 +157,15 @@ export type Effect =
   | { type: 'read-session' }
   | { type: 'read-code' }
   | { type: 'load-activity'; stepsBack: number }
-  /** Loads it again after a pause, unless the learner has left it by then. */
-  | { type: 'poll-activity'; activity: Activity }
-  | { type: 'skip-activity'; activity: Activity; stepsBack: number }
+  /** Loads it after a pause. */
+  | { type: 'poll-activity'; stepsBack: number }
+  | { type: 'skip-activity'; skip(): Promise<void> }
   | { type: 'take-hint'; id: string }
   | { type: 'take-incident-hints'; wanted: 'seen' | 'next' }
   | { type: 'load-page'; content: PageContent }
-  | { type: 'open-browser'; place: string }
+  /** Ends with `book-found` or `book-not-served`. */
+  | { type: 'find-book'; place: string }
+  | { type: 'open-browser'; url: string }
   /** Gives up the terminal. Unless the learner quits, `shown` follows. */
   | { type: 'leave'; to: Foreground | 'quit' };
 

@@ -72,12 +72,12 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
       view.impact = event.search.state === 'searching' ? { ...view.impact, ...event.search } : event.search;
       return [];
     case 'activity-loaded':
-      if (!view.judged?.result.passed || event.activity.stepsBack !== (view.stepsBack ?? 0)) return [];
+      if (!view.judged?.result.passed) return [];
       if (view.activity && view.activity.at !== event.activity.at) view.hasMovedOn = true;
       view.activity = event.activity;
       view.busy = undefined;
       if (!event.activity.deployment || event.activity.deployment === 'done') return [];
-      return [{ type: 'poll-activity', activity: event.activity }];
+      return [{ type: 'poll-activity', stepsBack: event.activity.stepsBack }];
     case 'hint-taken':
       return view.page?.content.name === 'hint' ? openPage(state, { name: 'hint', hint: event.hint }) : [];
     case 'incident-hints-taken': {
@@ -88,11 +88,11 @@ export function step(state: LoopState, event: LoopEvent): Effect[] {
     case 'page-loaded':
       if (view.page?.content === event.content) view.page.lines = event.lines;
       return [];
-    case 'browser-opened':
+    case 'book-found':
       view.hasOpenedBrowser = true;
       view.page = undefined;
       view.link = `If your browser doesn't open: ${event.url}`;
-      return [];
+      return [{ type: 'open-browser', url: event.url }];
     case 'book-not-served':
       return openPage(state, { name: 'read', place: event.place });
     case 'error':

@@ -3,6 +3,7 @@ import { join, relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { foldersOfNodes } from '../../course/lessons/languages.ts';
 import { rethrowIfBug } from '../../machine/bugs.ts';
+import { Queue } from '../../machine/queue.ts';
 import { codeVersion } from '../../stack/code-version.ts';
 import type { AnyCode } from '../../verify/pool/code.ts';
 import type { ClusterEvent } from '../model/events.ts';
@@ -39,13 +40,15 @@ export function watchJudgedCode(workspace: string, emit: Emit, signal: AbortSign
     judged.isSame = isSame;
     emit({ type: 'verify', at: Date.now(), run, event: { type: 'code-compared', isSame } });
   };
-  const timer = setInterval(compare, COMPARE_EVERY_MS);
+  // Comparisons take turns, so that a slow one can't overwrite a later one.
+  const turns = new Queue();
+  const timer = setInterval(() => turns.run(compare), COMPARE_EVERY_MS);
   signal.addEventListener('abort', () => clearInterval(timer));
   return (event) => {
     emit(event);
     if (event.type !== 'verify' || event.event.type !== 'code-judged') return;
     last = { run: event.run, versions: event.event.versions, isSame: true };
-    void compare();
+    void turns.run(compare);
   };
 }
 

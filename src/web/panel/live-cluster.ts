@@ -1,3 +1,4 @@
+import { LatestRead } from '../../machine/latest-read.ts';
 import { WorkspaceModel } from '../../observe/model/workspace-model.ts';
 import { Announcer } from '../widgets/announcer.ts';
 import type { OnFault } from '../widgets/cluster-faults.tsx';
@@ -36,6 +37,8 @@ export class LiveCluster {
   key = 0;
   /** How late the last events arrived, ms. */
   lagMs = 0;
+  /** Only the response to the reader's last action is shown, and only while its cluster is. */
+  readonly #response = new LatestRead();
   /** The kind of fault that the reader has just asked for. The server's response announces it. */
   #asked: string | undefined;
   /** The ids of the faults that the reader has asked to heal. The response announces that, too. */
@@ -66,26 +69,33 @@ export class LiveCluster {
   readonly act: OnFault = async (what, args = []) => {
     const words = [what, ...args].join(' ');
     if (this.pending.has(words)) return;
-    const { key } = this;
+    const outdated = this.#response.begin();
     const action = { do: what, args };
     this.pending.add(words);
     this.failure = undefined;
     this.#asked = what;
-    if (what === 'heal') this.#healing = new Set(this.model.faults.map(({ id }) => id));
-    try {
-      const did = await act(action);
-      if (did && key === this.key) this.announcer.say(did, 'action');
-    } catch (thrown) {
-      this.#asked = undefined;
-      this.#healing.clear();
-      const error = thrown instanceof Refused ? thrown : new Refused((thrown as Error).message);
-      if (key === this.key) this.failure = { ...action, error, situation: situationOf(this.model) };
-    }
+    this.#healing = new Set(what === 'heal' ? this.model.faults.map(({ id }) => id) : []);
+    const response = await act(action).catch(asRefusal);
     this.pending.delete(words);
+    if (outdated.aborted) return;
+    if (response instanceof Refused) {
+      this.#expectNoResponse();
+      this.failure = { ...action, error: response, situation: situationOf(this.model) };
+    } else if (response) {
+      this.announcer.say(response, 'action');
+    }
   };
+
+  /** From now on, the cluster's events announce everything. */
+  #expectNoResponse(): void {
+    this.#asked = undefined;
+    this.#healing.clear();
+  }
 
   #changeKey(): void {
     this.key += 1;
+    this.#response.cancel();
+    this.#expectNoResponse();
     this.failure = undefined;
     this.announcer.clear();
   }
@@ -118,6 +128,10 @@ export class LiveCluster {
     if (this.failure?.situation !== situationOf(model)) this.failure = undefined;
     this.lagMs = this.now - sentAt;
   }
+}
+
+function asRefusal(error: Error): Refused {
+  return error instanceof Refused ? error : new Refused(error.message);
 }
 
 /** All that a refusal can be about, as a text to compare. What the checks do to the nodes doesn't count. */

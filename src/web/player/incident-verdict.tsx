@@ -1,5 +1,6 @@
 import type { VNode } from 'preact';
 import { PROVES_NOTHING } from '../../course/incidents/texts.ts';
+import { LatestRead } from '../../machine/latest-read.ts';
 import { Queue } from '../../machine/queue.ts';
 import { inOneLine } from '../../machine/user-error.ts';
 import type { Judgment } from '../../observe/playback/incident-judge.ts';
@@ -16,7 +17,7 @@ export class IncidentVerdict {
   #scenario = '';
   /** Undefined while the scenario is being played. */
   #words: string | undefined = NOT_YET;
-  #outdated = new AbortController();
+  readonly #latest = new LatestRead();
 
   constructor(id: string, judge: Judge) {
     this.#id = id;
@@ -36,9 +37,7 @@ export class IncidentVerdict {
   async #update(scenario: string): Promise<void> {
     this.#scenario = scenario;
     this.#words = undefined;
-    this.#outdated.abort();
-    this.#outdated = new AbortController();
-    const { signal } = this.#outdated;
+    const signal = this.#latest.begin();
     const judging = this.#judgments.run(() => this.#judge(scenario, signal));
     const words = await judging.then((judgment) => verdictWords(judgment, this.#id), inOneLine);
     if (!signal.aborted) this.#words = words;
