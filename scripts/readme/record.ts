@@ -1,4 +1,3 @@
-import { delimiter, dirname } from 'node:path';
 import { execa } from 'execa';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { type Failure, TERMINAL, writeReport } from './failure.ts';
@@ -14,8 +13,7 @@ const LEADER = /^.(\d) . node\d +running +leader/m;
  */
 export async function recordReadme({ command }: Failure, workspace: string, folder: string): Promise<void> {
   const terminal = new RecordedTerminal(folder);
-  const { HOME, XDG_CACHE_HOME } = process.env;
-  const PATH = [dirname(process.execPath), process.env.PATH].join(delimiter);
+  const { HOME, XDG_CACHE_HOME, PATH } = process.env;
   try {
     await terminal.open(workspace, { HOME, XDG_CACHE_HOME, PATH, npm_config_update_notifier: 'false' });
     await terminal.type('# Three nodes run your Raft. What if you kill their leader?');

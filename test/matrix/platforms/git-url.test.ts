@@ -58,7 +58,7 @@ test(
 );
 
 test(
-  'with npm 10, and no way to get mdBook, the book has plain pages, and doctor notices a missing one',
+  'with npm 11, and no way to get mdBook, the book has plain pages, and doctor notices a missing one',
   async () => {
     const [project, tools, cache] = [
       await temporaryFolder(),
@@ -68,7 +68,7 @@ test(
     const failing = ['mdbook', 'micromamba', 'mamba', 'cargo'];
     await writeTree(tools, Object.fromEntries(failing.map((name) => [name, '#!/bin/sh\nexit 1\n'])));
     await execa({ cwd: tools })`chmod +x ${failing}`;
-    const run = await machineWith('10', [tools], { XDG_CACHE_HOME: cache, PIP_NO_INDEX: '1' });
+    const run = await machineWith('11', [tools], { XDG_CACHE_HOME: cache, PIP_NO_INDEX: '1' });
     await run(project)`npm install ${GIT_URL}`;
     expect((await run(project)`npx dsc doctor`).stdout).not.toContain('✖');
 
