@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import { deriveTree } from '../../../src/course/derive/derive-tree.ts';
 import { readProgress, updateProgress } from '../../../src/course/workspace/progress.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
 import { keepResults } from '../../../src/session/saved-results.ts';
@@ -9,19 +8,6 @@ import { dsc } from '../../support/dsc.ts';
 import { BROKEN, PASSED } from '../../support/outcomes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-test("a task's steps are its third hint, and no number of hints shows our version", async () => {
-  const STEP = 'Refuse a leader from an earlier term';
-  const starter = await deriveTree('python', { session: 9, kind: 'starter' });
-  expect(starter.get('consensus/replication.py')).not.toContain(STEP);
-  const folder = await temporaryFolder();
-  await courseIn(folder, '9');
-  for (const count of [1, 2, 3, 4]) {
-    const { stdout } = await dsc(['hint', 'onAppendEntries'], folder);
-    expect(stdout.includes(STEP)).toBe(count >= 3);
-    expect(stdout).not.toContain('return {');
-  }
-});
-
 test('a stage without hints has its task, and a report suggests the command only if it has more', async () => {
   const course = await courseIn(await temporaryFolder(), '3', '--from-scratch');
   const { stdout } = await dsc(['hint', 'put-and-get'], course);
@@ -29,12 +15,6 @@ test('a stage without hints has its task, and a report suggests the command only
   expect(stdout).not.toContain('no hint');
   const commandFor = (where: string) => hintCommandOf({ id: 'ties', outcome: BROKEN, hints: ['', where] });
   expect([commandFor(''), commandFor('A place.')]).toEqual([undefined, 'dsc hint ties']);
-});
-
-test('if the last run was of another session, hint says so', async () => {
-  const course = await courseIn(await temporaryFolder(), '9');
-  await keepResults(course, 8, [], true);
-  expect((await dsc(['hint'], course)).stdout).toContain('Your last run was of session 8');
 });
 
 test("--solution shows our version in the learner's language, and counts for the function's session", async () => {

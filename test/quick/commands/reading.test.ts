@@ -1,19 +1,13 @@
 import { join } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
-import { findPage } from '../../../src/book/pages/list-pages.ts';
-import { bookCommand } from '../../../src/cli/output/book-command.ts';
+import { expect, test } from 'vitest';
 import { rightLetter } from '../../../src/course/lessons/quiz.ts';
 import { loadChapters } from '../../../src/course/lessons/read-chapters.ts';
-import { availableSessions } from '../../../src/course/lessons/sessions.ts';
-import { readProgress, updateProgress } from '../../../src/course/workspace/progress.ts';
+import { readProgress } from '../../../src/course/workspace/progress.ts';
 import { createWorkspace } from '../../../src/course/workspace/workspace.ts';
-import { keepResults } from '../../../src/session/saved-results.ts';
-import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
-import { loadChecks } from '../../../src/verify/load-checks.ts';
 import { answerWith, atKeyboard } from '../../support/at-keyboard.ts';
 import { dsc, json } from '../../support/dsc.ts';
-import { PASSED } from '../../support/outcomes.ts';
-import type { ListOutput, QuizOutput, StartOutput } from '../../support/outputs.ts';
+import type { ListOutput, QuizOutput } from '../../support/outputs.ts';
+import { inSession8 } from '../../support/reader.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 test('without a terminal, a quiz shows its questions but not the answers', async () => {
@@ -41,53 +35,6 @@ test('answers are graded and explained, and the best result is kept', async () =
   expect(quizzes).toEqual({ '01-what-is-ds': { right: right.length, of: right.length } });
 });
 
-/** A course folder in session 8, where the quiz of its first chapter is answered. */
-async function inSession8(): Promise<string> {
-  const workspace = await createWorkspace(await temporaryFolder(), ['python']);
-  await updateProgress(workspace, (progress) => {
-    progress.session = 8;
-    progress.quizzes = { '11-what-is-consensus': { right: 2, of: 6 } };
-  });
-  return workspace;
-}
-
-test("without a chapter, the quiz asks what the session's learner hasn't answered, chapter by chapter", async () => {
-  const workspace = await inSession8();
-  const piped = (await dsc(['quiz'], workspace)).stdout;
-  expect(piped).toMatch(/dsc quiz chapter-11 +What Is Consensus\? \(2 of 6 right\)/);
-  expect(piped).toContain('Answer with: dsc quiz chapter-12 --answers');
-  expect(json<QuizOutput>(await dsc(['quiz', '--json'], workspace)).chapter).toBe('12-raft-algorithm');
-  for (const [number, { quiz }] of [...(await loadChapters()).entries()].slice(11, 13))
-    await dsc(['quiz', `chapter-${number + 1}`, '--answers', quiz.map(rightLetter).join('')], workspace);
-  const again = (await dsc(['quiz'], workspace)).stdout;
-  expect(again).toContain("You've answered every quiz in session 8");
-  expect(again).not.toContain('Answer with');
-});
-
-test('without a chapter, the book opens at the next chapter, and at the next function once one is written', async () => {
-  const workspace = await inSession8();
-  const opened = async () => (await dsc(['book', '--terminal'], workspace)).stdout;
-  const [first, second] = await loadFunctions(8, 'python');
-  const unwritten = ({ id, chapter }: { id: string; chapter: string }) => ({
-    id,
-    hints: first!.hints,
-    outcome: {
-      kind: 'to-write' as const,
-      name: id,
-      property: '',
-      place: '',
-      chapter,
-      order: 0,
-      isBegun: false,
-    },
-  });
-  await keepResults(workspace, 8, [unwritten(first!)], true);
-  expect(await opened()).toMatch(/^[^\n]*The Raft Algorithm\n.*dsc book chapter-13 +Raft: Leader Election/s);
-  await keepResults(workspace, 8, [{ ...first!, outcome: PASSED }, unwritten(second!)], true);
-  const section = await dsc(['book', second!.chapter, '--terminal'], workspace);
-  expect((await opened()).slice(0, 500)).toBe(section.stdout.slice(0, 500));
-});
-
 test.each(['8', 'session-8'])('%s means a session to the book and the quiz, too', async (session) => {
   const folder = await temporaryFolder();
   const book = await dsc(['book', session, '--terminal'], folder);
@@ -99,13 +46,6 @@ test.each(['8', 'session-8'])('%s means a session to the book and the quiz, too'
 test("a session's quiz is that one's, even in another session", async () => {
   const { stdout } = await dsc(['quiz', 'session-3'], await inSession8());
   expect(stdout).toMatch(/^Quizzes in session 3:.*Answer with: dsc quiz chapter-4 /s);
-});
-
-test('without a session, dsc start means the current one', async () => {
-  const workspace = await inSession8();
-  onTestFinished(async () => void (await dsc(['stop'], workspace)));
-  const started = await dsc(['start', '--lang', 'ts', '--runtime', 'process', '--json'], workspace);
-  expect(json<StartOutput>(started).session).toBe(8);
 });
 
 test('too few answers, or an unknown chapter, are usage errors', async () => {
@@ -129,18 +69,6 @@ test('a chapter can be read in the terminal, in the requested language', async (
   const section = await dsc(['book', 'chapter-2#duplicates', '--terminal'], await temporaryFolder());
   expect(section.stdout).toMatch(/^Deduplication\n/);
   expect(section.stdout).not.toContain('Exactly once, and its limits');
-});
-
-test('the command after a failed check opens the page that the check names', async () => {
-  for (const session of await availableSessions()) {
-    for (const { chapter } of [
-      ...(await loadChecks(session)),
-      ...(await loadFunctions(session, 'typescript')),
-    ]) {
-      const { path, anchor } = await findPage(bookCommand(chapter).replace('dsc book ', ''));
-      expect(`${path}#${anchor}`).toBe(chapter);
-    }
-  }
 });
 
 test('with colors, code is highlighted', async () => {

@@ -4,86 +4,20 @@
  */
 import { once } from 'node:events';
 import { rm } from 'node:fs/promises';
-import { createServer, type IncomingMessage, request } from 'node:http';
+import { createServer } from 'node:http';
 import { join } from 'node:path';
-import open from 'open';
-import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { renderedBook } from '../../../src/book/mdbook/mdbook.ts';
-import { PlainBook } from '../../../src/book/server/plain-book.ts';
-import { serveBook } from '../../../src/book/server/serve.ts';
-import { findServer, recordServer } from '../../../src/book/server/served-book.ts';
-import { atUsualAddress } from '../../../src/book/server/usual-address.ts';
-import { run as runBook } from '../../../src/cli/commands/book.ts';
-import { runLoop } from '../../../src/cli/loop/loop.ts';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { listeningSockets } from '../../../src/machine/listening.ts';
-import { isLinux, isWindows } from '../../../src/machine/system.ts';
-import { Engine } from '../../../src/verify/engine.ts';
-import { writeTree } from '../../support/course-fixture.ts';
-import { courseIn } from '../../support/course-folder.ts';
-import { MadeUpCluster } from '../../support/made-up-cluster.ts';
-import { madeUpTerminal } from '../../support/made-up-terminal.ts';
-import { filesWith } from '../../support/secrets.ts';
+import { isLinux } from '../../../src/machine/system.ts';
+import { BUTTONS, type Headers, serve } from '../../support/small-book.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-vi.mock('open');
-vi.mock('../../../src/book/mdbook/mdbook.ts', () => ({ renderedBook: vi.fn() }));
-
 const PAGES = ['/', '/a.html', '/a.css', '/look/plain.html', '/missing.html'];
-const BUTTONS = ['/panel/act', '/panel/predict'];
 const PANEL = [...BUTTONS, '/panel/events', '/panel/runs/one', '/panel/panel.js', '/panel/panel.css'];
 const METHODS = ['GET', 'HEAD', 'POST', 'PUT', 'DELETE', 'OPTIONS'];
 
 const inOtherCase = (text: string) =>
   text.replace(/[a-z]/gi, (letter) => (letter < 'a' ? letter.toLowerCase() : letter.toUpperCase()));
-
-type Headers = Record<string, string>;
-
-beforeEach(() => {
-  for (const name of [
-    'DSC_BOOK_URL',
-    'DSC_BOOK_PORT',
-    'CODESPACE_NAME',
-    'CODESPACES',
-    'REMOTE_CONTAINERS',
-    'WSL_DISTRO_NAME',
-  ])
-    vi.stubEnv(name, undefined);
-  onTestFinished(() => void vi.unstubAllEnvs());
-});
-
-/** Serves a small book, with a panel. @param home where its address is kept */
-async function serve(home?: string) {
-  const folder = await temporaryFolder();
-  await writeTree(folder, {
-    'book/a.html': '<html><head></head></html>',
-    'book/a.css': '',
-    'private.html': '',
-    'private.ts': '',
-  });
-  const cluster = new MadeUpCluster();
-  const { url, close } = await atUsualAddress(home ?? folder, undefined, (port, secret) =>
-    serveBook(join(folder, 'book'), port, cluster, new PlainBook(), secret),
-  );
-  onTestFinished(close);
-  const { port, pathname: root } = new URL(url);
-  /** Sends what a button sends, to this exact path. */
-  const send = async (method: string, path: string, more: Headers = {}) => {
-    const headers = { 'content-type': 'application/json', ...more };
-    const outgoing = request({ host: '127.0.0.1', port, method, path, headers, agent: false });
-    outgoing.end(
-      method === 'POST' ? JSON.stringify({ do: 'kill', args: ['node2'], measure: true }) : undefined,
-    );
-    const [response]: IncomingMessage[] = await once(outgoing, 'response');
-    response!.destroy();
-    return { status: response!.statusCode, headers: response!.headers };
-  };
-  /** The statuses of these paths below the secret, each with its own method. */
-  const statuses = async (paths: string[], headers: Headers) => {
-    const sending = paths.map((path) => send(BUTTONS.includes(path) ? 'POST' : 'GET', root + path, headers));
-    return [...new Set((await Promise.all(sending)).map(({ status }) => status))];
-  };
-  return { url, port, root, secret: root.slice(1), cluster, send, statuses, close };
-}
 
 test.runIf(isLinux)('the book listens only on loopback', async () => {
   const { port } = await serve();
@@ -142,60 +76,6 @@ describe('other users', () => {
     const { statuses } = await serve();
     const paths = ['/..%2fprivate.html', '/..%2fprivate.ts', '/%2e%2e%2fprivate.html', '/..%5cprivate.html'];
     expect(await statuses(paths, {})).toEqual([404]);
-  });
-
-  describe.runIf(!isWindows)("it's only in private files, and not on the browser's command line", () => {
-    async function course(): Promise<string> {
-      const folder = await courseIn(await temporaryFolder(), '1');
-      const umask = process.umask(0);
-      onTestFinished(() => void process.umask(umask));
-      vi.mocked(open).mockClear();
-      return folder;
-    }
-
-    test('with dsc book, whether or not the book is already being served', async () => {
-      const cwd = await course();
-      const book = await temporaryFolder();
-      await writeTree(book, { 'index.html': '' });
-      vi.mocked(renderedBook).mockReturnValue(book);
-      const terminal = madeUpTerminal(cwd);
-      const serving = runBook({ open: true }, terminal.context);
-      onTestFinished(async () => {
-        terminal.interrupt();
-        await serving;
-      });
-      await expect.poll(() => findServer(cwd)).toBeDefined();
-      await runBook({ open: true }, madeUpTerminal(cwd).context);
-
-      const page = join(cwd, '.dsc', 'open.html');
-      expect(vi.mocked(open).mock.calls).toEqual([[page], [page]]);
-      const secret = new URL((await findServer(cwd))!.url).pathname.slice(1);
-      expect(await filesWith(secret, cwd)).toEqual({
-        '.dsc/book-address.json': '600',
-        '.dsc/book.json': '600',
-        '.dsc/open.html': '600',
-      });
-    });
-
-    test("with the loop's key for reading", async () => {
-      const cwd = await course();
-      const { url, secret } = await serve();
-      await recordServer(cwd, { url, pid: process.pid });
-      const engine = new Engine();
-      vi.spyOn(engine, 'verify').mockImplementation(async (_plan, { signal }) => {
-        if (!signal.aborted) await once(signal, 'abort');
-        throw signal.reason;
-      });
-      const terminal = madeUpTerminal(cwd);
-      const looping = runLoop({ check: [], watch: true, simulated: true }, terminal.context, engine);
-      await expect.poll(terminal.written).toContain(' read');
-      terminal.press('r');
-      await expect.poll(() => vi.mocked(open).mock.calls).toHaveLength(1);
-      terminal.interrupt();
-      await looping;
-      expect(open).toHaveBeenCalledWith(join(cwd, '.dsc', 'open.html'));
-      expect(await filesWith(secret, cwd)).toEqual({ '.dsc/book.json': '600', '.dsc/open.html': '600' });
-    });
   });
 
   test('deleting book-address.json gives a new secret, and the old one stops working', async () => {
