@@ -57,8 +57,7 @@ export function commandsOn(page: string): Command[] {
     );
     const line = page.slice(0, index).split('\n').length;
     const found = (text: string, below = 0) => ({
-      // After `npm link`, a bare `dsc` is as good as `npx dsc`.
-      text: section.includes('`npm link`') ? withNpx(text) : text,
+      text,
       line: line + below,
       isInline: Boolean(span),
       hasNote: NOTE.test(section),

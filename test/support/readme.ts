@@ -1,12 +1,20 @@
 import { readFile } from 'node:fs/promises';
 import { packagePath } from '../../src/machine/package-root.ts';
 
-/** What the README's section "Start" has in its blocks: the commands in order, and the output that it shows. */
-export async function readStart(): Promise<{ commands: string[]; output: string[] }> {
+/**
+ * What a learner pastes from the README, in its order, and the first output that it shows. The commands in "Test" are
+ * left out, because `.ci/run` runs those.
+ */
+export async function readReadme(): Promise<{ commands: string[]; output: string[] }> {
   const readme = await readFile(packagePath('README.md'), 'utf8');
-  const [section] = /^## Start$.*?^## /ms.exec(readme)!;
-  const blocks = [...section.matchAll(/^```(\w*)\n(.*?)\n```/gms)];
+  const forLearners = readme.replace(/<!-- test-command -->.*?<!-- end -->/s, '');
+  const blocks = [...forLearners.matchAll(/^```(\w*)\n(.*?)\n```/gms)];
   const linesIn = (wanted: string) =>
-    blocks.flatMap(([, info, text]) => (info === wanted ? text!.split('\n') : []));
-  return { commands: linesIn(''), output: linesIn('text') };
+    blocks.filter(([, info]) => info === wanted).map(([, , text]) => text!.split('\n'));
+  return { commands: linesIn('').flat(), output: linesIn('text')[0]! };
+}
+
+/** Without a terminal, `npx dsc` checks the code once, as `verify` does. A starter doesn't pass. */
+export function exitCodeOf(command: string): number {
+  return ['npx dsc', 'npx dsc verify'].includes(command) ? 1 : 0;
 }

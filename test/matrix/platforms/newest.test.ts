@@ -13,7 +13,7 @@ import type { VerifyResult } from '../../../src/verify/result.ts';
 import { checksPassed, checksPassedHere, VERIFY } from '../../support/checks-passed.ts';
 import { json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
 import { everySessionIsSimulated } from '../../support/every-session.ts';
-import { readStart } from '../../support/readme.ts';
+import { readReadme } from '../../support/readme.ts';
 
 const folder = await mkdtemp(join(tmpdir(), 'dsc-newest-'));
 const tools = join(folder, 'tools');
@@ -73,11 +73,15 @@ beforeAll(async () => {
 
 // Each test goes on where the previous one has ended.
 test("the README's commands work", async () => {
-  const [setup, ...others] = (await readStart()).commands;
+  const [setup, ...others] = (await readReadme()).commands;
   await succeed(setup!, clone);
-  await succeed('npm link', clone);
   const { stdout } = await succeed(others.join('\n'), clone);
   expect(stdout).toMatch(/is the leader in term.*0 passed.*node1 was killed/s);
+});
+
+test('after npm link, a bare dsc works', async () => {
+  await succeed('npm link', clone);
+  await succeed('dsc start');
   // From now on, only the course folder can provide the command.
   await rm(join(folder, 'bin', 'dsc'));
 });

@@ -30,3 +30,8 @@ test.each(['README.md', 'book/src/index.md', 'book/src/introduction.md'])(
     expect(`>=${version}`).toBe(JSON.parse(await read('package.json')).engines.node);
   },
 );
+
+test('"Start" in the README has at most 200 words', async () => {
+  const [section] = /(?<=^## Start\n).*?(?=^## )/ms.exec(await read('README.md'))!;
+  expect(section.match(/\S+/g)!.length).toBeLessThanOrEqual(200);
+});
