@@ -51,7 +51,7 @@ test('--runtime process is remembered, although an engine is running', async () 
   const engine = await MadeUpEngine.start();
   onTestFinished(async () => void (await dsc(['stop'], course)));
   const { stdout } = await dsc(['start'], course);
-  expect(stdout).toContain('--runtime docker changes that');
+  expect(stdout).toContain('local processes, as you chose. To use Docker, add --runtime docker.');
   expect(stdout, 'with --no-book').toContain('Read:  npx dsc book chapter-1');
   expect(engine.created).toEqual([]);
 });

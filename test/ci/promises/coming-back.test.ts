@@ -45,7 +45,7 @@ describe('on processes', () => {
     await rm(join(home, 'runtime.json'));
     await run('stop');
     await MadeUpEngine.start();
-    expect(await run('start')).toMatch(/runtime process.*your data is there.*with their earlier data/);
+    expect(await run('start')).toMatch(/local processes.*their data is there.*with their earlier data/);
     expect(await vnodes()).toBe('7,7,7');
     expect(await run('start --runtime docker')).toMatch(
       /with empty data.*their data: dsc start --runtime process/,

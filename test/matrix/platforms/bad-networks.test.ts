@@ -42,7 +42,7 @@ const start = (more = '', env = {}) => dsc(`start --yes --no-book ${more}`, env)
 async function expectNodes(runtime: 'docker' | 'process', more = '', env = {}): Promise<string> {
   const { exitCode, stdout, stderr } = await start(more, env);
   expect(exitCode, stderr).toBe(0);
-  expect(stdout, stderr).toContain(`runtime ${runtime}`);
+  expect(stdout, stderr).toContain(runtime === 'docker' ? 'in containers' : 'as local processes');
   expect(stderr).not.toContain('Dockerfile');
   return stderr;
 }

@@ -14,7 +14,7 @@ const dsc = (command: string) => rig.run(['dsc', ...command.split(' ')], { cwd: 
 
 test("on rootless Docker without cgroups, dsc kills and partitions nodes, and says why it can't pause them", async () => {
   const started = await rig.run(['dsc', 'start', '8', '--solution', '--yes']);
-  expect(started.stdout, started.stderr).toMatch(/runtime docker: .*\/run\/user\//);
+  expect(started.stdout, started.stderr).toMatch(/in containers \(.*\/run\/user\//);
   for (const command of ['chaos isolate leader', 'chaos heal', 'chaos kill-leader', 'chaos restart all'])
     expect(await dsc(command)).toMatchObject({ exitCode: 0 });
 

@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { usualEngineSockets } from '../../../../../src/machine/engine-sockets.ts';
+import { withRuntime } from '../../../../../src/stack/choose-runtime.ts';
 import { findEngine } from '../../../../../src/stack/docker/engine.ts';
 import { engineAddresses } from '../../../../../src/stack/docker/engine-address.ts';
 
@@ -155,6 +156,23 @@ describe('without an engine', () => {
     });
   });
 
+  test("a start gives a reason for processes only if there's a Docker that doesn't work", async () => {
+    const path = join(folder, 'docker.sock');
+    for (const name of ['DOCKER_HOST', 'DOCKER_CONTEXT']) vi.stubEnv(name, undefined);
+    vi.stubEnv('DOCKER_CONFIG', folder);
+    const chooseRuntime = () => {
+      vi.mocked(usualEngineSockets).mockReturnValueOnce([`unix://${path}`]);
+      const options = { requested: undefined, home: folder, builds: [], report() {} };
+      return withRuntime(options, async (choice) => choice);
+    };
+    expect(await chooseRuntime()).toMatchObject({
+      note: "Your nodes run as local processes, so you don't need Docker.",
+      warnings: [],
+    });
+    await deadSocket(path);
+    expect((await chooseRuntime()).note).toMatch(/local processes, because .*the engine isn't running/);
+  });
+
   test('a dead DOCKER_HOST is reported, and nothing else is tried', async () => {
     const none = await findEngine({ ...environment, DOCKER_HOST: `unix://${folder}/none.sock` });
     expect(none).toMatchObject({
@@ -182,6 +200,7 @@ describe('without an engine', () => {
     await writeContext('lab', 'unix:///lab.sock');
     expect(await findEngine({ ...environment, DOCKER_CONTEXT: 'lob' })).toEqual({
       found: false,
+      kind: 'unusable',
       why: 'DOCKER_CONTEXT names the Docker context "lob", which doesn\'t exist (available: default, lab)',
       fix: 'unset DOCKER_CONTEXT',
     });
