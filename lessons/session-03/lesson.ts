@@ -54,7 +54,7 @@ export const lesson: Lesson = {
     tryNow: [
       'Now run dsc status.',
       'Once your code works, write and read a key on another node.',
-      'A majority of its owners is enough.',
+      'By default, each key is stored on three nodes, and two of them are enough.',
     ],
   },
 };

@@ -39,7 +39,7 @@ test('every session either elects a leader, or says which node matters most', as
 test('in session 3, it kills one node after another', async () => {
   const { run, killLeader, dead } = await start(3);
   expect(await killLeader()).toMatch(
-    /^node1 was killed\. This session has no leader, .*first.* Now run .*dsc status.* restart node1$/,
+    /^node1 was killed\. This session has no leader, .*first.* Now run .*dsc status.* stored on three nodes.* restart node1$/,
   );
   expect(await killLeader()).toMatch(/^node2 was killed/);
   expect(await killLeader()).toMatch(/^node3 was killed/);
@@ -89,8 +89,8 @@ test('in session 7, it kills the server that numbers the messages of a room', as
   const { run, killLeader, dead } = await start(7, '--solution');
   // This leaves messages in a room whose sequencer is chat2.
   const predicted = await run('chaos kill-leader --predict --for 100ms --json');
-  expect(json<ChaosOutput>(predicted).did).toMatch(/^chat1 was killed\. .*no room/);
-  expect(await killLeader()).toMatch(/^chat2 was killed\. .*sequencer.*"dsc-attic"/);
+  expect(json<ChaosOutput>(predicted).did).toMatch(/^chat1 was killed\. .*no running server numbers/);
+  expect(await killLeader()).toMatch(/^chat2 was killed\. .*numbers the messages.*"dsc-attic"/);
   expect(await dead()).toEqual(['chat2']);
 });
 
