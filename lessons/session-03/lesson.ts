@@ -18,24 +18,9 @@ export const lesson: Lesson = {
     summary: 'Who decides if two sides can both write? A leader',
   },
   exercises: [
-    {
-      id: 'build-ring',
-      title: 'Who owns a key',
-      file: 'store/partitioned/ring',
-      symbol: 'buildRing',
-    },
-    {
-      id: 'merge',
-      title: 'Which of two writes wins',
-      file: 'store/partitioned/merge',
-      symbol: 'merge',
-    },
-    {
-      id: 'can-serve',
-      title: 'Refuse, or take the risk',
-      file: 'store/partitioned/coordinator',
-      symbol: 'canServe',
-    },
+    { id: 'build-ring', file: 'store/partitioned/ring', symbol: 'buildRing' },
+    { id: 'merge', file: 'store/partitioned/merge', symbol: 'merge' },
+    { id: 'can-serve', file: 'store/partitioned/coordinator', symbol: 'canServe' },
   ],
   survived: ['promised-is-on-disk', 'acknowledged-is-readable', 'bad-day'],
   useIt: {

@@ -20,24 +20,9 @@ export const lesson: Lesson = {
     summary: 'So far, clients ask. Now the server wants to speak first',
   },
   exercises: [
-    {
-      id: 'weak-reads',
-      title: 'What this node has, and what this client has seen',
-      file: 'store/replicated/reads',
-      symbol: 'session',
-    },
-    {
-      id: 'strong-read',
-      title: 'As if there were only one copy',
-      file: 'store/replicated/reads',
-      symbol: 'strong',
-    },
-    {
-      id: 'acknowledge',
-      title: 'How many nodes have to confirm?',
-      file: 'store/replicated/acknowledge',
-      symbol: 'isAcknowledged',
-    },
+    { id: 'weak-reads', file: 'store/replicated/reads', symbol: 'session' },
+    { id: 'strong-read', file: 'store/replicated/reads', symbol: 'strong' },
+    { id: 'acknowledge', file: 'store/replicated/acknowledge', symbol: 'isAcknowledged' },
   ],
   project: REPLICATED_STORE,
   survived: ['one-copy', 'session-follows-its-client', 'bad-day'],

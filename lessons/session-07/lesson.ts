@@ -19,14 +19,9 @@ export const lesson: Lesson = {
     summary: 'The number machine broke. Which server takes over?',
   },
   exercises: [
-    { id: 'sequence', title: 'A number for each message', file: 'chat/sequence', symbol: 'sequence' },
-    { id: 'catch-up', title: 'What did I miss?', file: 'chat/catch-up', symbol: 'catchUp' },
-    {
-      id: 'ordering-buffer',
-      title: 'In order, and each message once',
-      file: 'chat/ordering-buffer',
-      symbol: 'accept',
-    },
+    { id: 'sequence', file: 'chat/sequence', symbol: 'sequence' },
+    { id: 'catch-up', file: 'chat/catch-up', symbol: 'catchUp' },
+    { id: 'ordering-buffer', file: 'chat/ordering-buffer', symbol: 'accept' },
   ],
   project: CHAT,
   survived: ['server-dies', 'cut-apart', 'power-failure'],

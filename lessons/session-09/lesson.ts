@@ -19,24 +19,9 @@ export const lesson: Lesson = {
     summary: 'Clients still see ghosts: reads and retries',
   },
   exercises: [
-    {
-      id: 'append-entries',
-      title: 'Compare the logs, and accept new entries',
-      file: 'consensus/replication',
-      symbol: 'onAppendEntries',
-    },
-    {
-      id: 'advance-commit-index',
-      title: 'Count the copies, and commit',
-      file: 'consensus/commit',
-      symbol: 'advanceCommitIndex',
-    },
-    {
-      id: 'append-entries-response',
-      title: 'Learn what the follower has',
-      file: 'consensus/replication',
-      symbol: 'onAppendEntriesResponse',
-    },
+    { id: 'append-entries', file: 'consensus/replication', symbol: 'onAppendEntries' },
+    { id: 'advance-commit-index', file: 'consensus/commit', symbol: 'advanceCommitIndex' },
+    { id: 'append-entries-response', file: 'consensus/replication', symbol: 'onAppendEntriesResponse' },
   ],
   project: RAFT,
   survived: ['leader-dies', 'far-behind', 'power-failure'],

@@ -10,7 +10,8 @@ import { renderChecks } from '../../../../../src/cli/session/session-details.ts'
 import { type Started, welcome } from '../../../../../src/cli/session/welcome.ts';
 import { deriveTree } from '../../../../../src/course/derive/derive-tree.ts';
 import { loadTasks } from '../../../../../src/course/derive/tasks.ts';
-import { exerciseFile, LANGUAGES } from '../../../../../src/course/lessons/languages.ts';
+import { exerciseFile, LANGUAGES, type Language } from '../../../../../src/course/lessons/languages.ts';
+import type { Lesson } from '../../../../../src/course/lessons/lesson.ts';
 import { loadLessons } from '../../../../../src/course/lessons/sessions.ts';
 import { GUIDED } from '../../../../../src/course/workspace/track.ts';
 import { writeTree } from '../../../../../src/machine/files/files.ts';
@@ -85,28 +86,33 @@ test.each(LANGUAGES)("in %s, what dsc asks for leads through the book's tasks", 
   }
 });
 
-test.each(lessons)(
-  'session $number lists its exercises and functions in the order in which dsc asks',
-  async (lesson) => {
-    const cwd = await temporaryFolder();
-    const context = { paint: new Chalk({ level: 0 }), width: Infinity, cwd } as Context;
-    const started = {
-      lesson,
-      languages: ['typescript'],
-      before: ['typescript'],
-      track: GUIDED,
-      here: '.',
-      notes: [],
-    };
-    const opening = await welcome({ ...started, written: { ignored: [] } } as unknown as Started, context);
-    const titles = lesson.exercises.map(({ title }) => `    ${title}`);
-    expect(opening.filter((line) => titles.includes(line))).toEqual(titles);
+const PAGE = { paint: new Chalk({ level: 0 }), width: Infinity };
 
-    const names = (await loadTasks([lesson])).map(({ name }) => name);
-    const [, ...rows] = await renderChecks(lesson.number, context);
-    expect(rows.slice(0, names.length).map((row) => /\w+/.exec(row)![0])).toEqual(names);
-  },
-);
+/** The lines below "You write" at a session's start. */
+async function youWrite(lesson: Lesson, language: Language): Promise<string[]> {
+  const languages = [language];
+  const started = { lesson, languages, before: languages, track: GUIDED, here: '.', notes: [] };
+  const opening = await welcome({ ...started, written: { ignored: [] } } as unknown as Started, PAGE);
+  return opening.slice(opening.indexOf('You write') + 1, -1);
+}
+
+test.each(lessons)('session $number lists its functions in the order in which dsc asks', async (lesson) => {
+  const names = (await loadTasks([lesson])).map(({ name }) => name);
+  const belowFiles = (await youWrite(lesson, 'typescript')).filter((line) => line.startsWith('    '));
+  expect(belowFiles.join().match(/\w+/g)).toEqual(names);
+
+  const [, ...rows] = await renderChecks(lesson.number, { ...PAGE, cwd: await temporaryFolder() } as Context);
+  expect(rows.slice(0, names.length).map((row) => /\w+/.exec(row)![0])).toEqual(names);
+});
+
+test("a start names each function below its file, in the learner's language", async () => {
+  expect((await youWrite(lessons[3]!, 'python')).slice(0, 4)).toEqual([
+    '  python/store/replicated/write.py',
+    '    write, majority_index',
+    '  python/store/replicated/election.py',
+    '    observe_term',
+  ]);
+});
 
 test('a function that is left over from an earlier session comes first', async () => {
   const folder = await temporaryFolder();
