@@ -81,7 +81,7 @@ export function ClusterView({ live }: { live: LiveCluster }) {
           <li key={id}>⚡ {what}</li>
         ))}
       </ul>
-      <p class="ui-unwritten">{unwrittenWords(model.happenings, now)}</p>
+      <p class="ui-unwritten">{unwrittenWords(model, now)}</p>
       <BrokenRules violations={violations} />
       {lists.system}
       {view && model.viewAge && <p class="ui-faint">{model.viewAge}</p>}

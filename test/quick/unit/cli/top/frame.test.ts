@@ -344,12 +344,41 @@ test("a client's request from a trace doesn't look as if it had succeeded", () =
   expect(happeningWords(request)).toBe('client -> node2       PUT /x');
 });
 
+const NODE_STUB = [
+  'Error: not implemented: step-down',
+  '    at Election.observeTerm (file:///course/election.ts:65:40)',
+  '    at Election.onHeartbeat (file:///course/election.ts:80:10)',
+];
+
+const PYTHON_STUB = [
+  '  File "/course/election.py", line 80, in on_request_vote',
+  '    granted = should_grant_vote(request)',
+  '  File "/course/vote.py", line 42, in should_grant_vote',
+  '    raise NotImplementedError("not implemented: grant-vote")',
+  'NotImplementedError: not implemented: grant-vote',
+];
+
+/** A cluster whose nodes print their lines at each of these times, taking turns line by line. */
+function printing(outputs: Record<string, string[]>, times: number[]): WorkspaceModel {
+  const model = new WorkspaceModel();
+  const lines = Object.entries(outputs)
+    .flatMap(([node, texts]) => texts.map((text, index) => ({ node, text, index })))
+    .sort((one, other) => one.index - other.index);
+  for (const at of times) for (const { node, text } of lines) model.handle({ type: 'log', at, node, text });
+  return model;
+}
+
 test("code that isn't written is named only while the nodes keep printing its error", () => {
-  const error = (at: number) =>
-    ({ type: 'log', at, node: 'node1', text: 'Error: not implemented: vote' }) as const;
-  expect(unwrittenWords([error(0), error(2_000)], 3_000)).toMatch(/isn't finished yet: vote$/);
-  expect(unwrittenWords([error(0), error(2_000)], 60_000)).toBe('');
-  expect(unwrittenWords([error(0), error(1)], 3_000)).toBe('');
+  const outputs = { node1: NODE_STUB };
+  expect(unwrittenWords(printing(outputs, [0, 2_000]), 3_000)).toMatch(/isn't finished yet: observeTerm$/);
+  expect(unwrittenWords(printing(outputs, [0, 2_000]), 60_000)).toBe('');
+  expect(unwrittenWords(printing(outputs, [0, 1]), 3_000)).toBe('');
+});
+
+test("such code has the name that it has in each node's language, and never its exercise's id", () => {
+  const words = (outputs: Record<string, string[]>) => unwrittenWords(printing(outputs, [0, 2_000]), 3_000);
+  expect(words({ node1: NODE_STUB, node2: PYTHON_STUB })).toMatch(/yet: observeTerm, should_grant_vote$/);
+  expect(words({ node1: NODE_STUB.slice(0, 1) })).toBe("The nodes call code that isn't finished yet.");
 });
 
 const GAVE_UP = 'node1 -> node2  caller gave up  RequestVote term=7';
