@@ -5,7 +5,7 @@ import { FINALE } from '../../course/incidents/incidents.ts';
 import { incidentOf } from '../../course/workspace/track.ts';
 import { stepsOf } from '../../observe/model/replay.ts';
 import { causeOf } from '../../verify/outcome.ts';
-import { type CheckResult, firstToExplain, printsToShow, subjectOf } from '../../verify/result.ts';
+import { type CheckResult, firstToExplain, printsToShow, readingOf, subjectOf } from '../../verify/result.ts';
 import type { IncidentDocument } from '../on-call/documents.ts';
 import { isShortened } from '../on-call/played-lines.ts';
 import type { Activity } from './after-pass.ts';
@@ -156,7 +156,7 @@ function hintKeys(state: LoopState, { snapshot }: Judged, check: CheckResult): K
 
 /** Opens the book in the browser, and the second time, in the terminal. */
 function readKey(state: LoopState, check: CheckResult | undefined): Key {
-  const place = check?.chapter ?? state.view.activity?.place ?? state.target.lesson.chapters[0];
+  const place = (check && readingOf(check)) ?? state.view.activity?.place ?? state.target.lesson.chapters[0];
   if (state.view.hasOpenedBrowser) {
     return { name: 'r', does: 'read here', press: () => openPage(state, { name: 'read', place }) };
   }

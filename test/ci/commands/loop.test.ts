@@ -69,7 +69,7 @@ test('the keys show types, hints, our version, the book, and the checks, and eac
   expect((await readProgress(course)).sessions[1]!.hints).toEqual({ backoffMs: 2 });
 
   press('r');
-  await shows('exponential backoff');
+  await shows('What Is a Distributed System?');
 
   press('l');
   await shows(/lines 1 to 15 of.*says-it-is-there/s);

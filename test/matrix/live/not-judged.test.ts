@@ -81,7 +81,7 @@ test("a starter gets its first function to write, in the chapter's order, and no
   const { stdout, exitCode } = await dsc(['verify', '6'], course);
   expect(exitCode).toBe(ExitCode.checksFailed);
   expect(stdout).toMatch(
-    /To write +`onPing` .*\n +Where +\S+heartbeat\.ts:\d+\n +Read +dsc book chapter-8#write-on-ping/s,
+    /To write +`onPing` .*\n +Where +\S+heartbeat\.ts:\d+\n +First +Read this: dsc book chapter-8 /s,
   );
   expect(stdout).not.toMatch(/✖|failed|Expected/);
 });
