@@ -74,7 +74,7 @@ test('in "deploy it", Enter stops only the nodes that have its ports, and keeps 
   vi.mocked(checkDeployment).mockResolvedValue({ state: 'ports-in-use', folders: [inTheWay.course] });
   const { shows, enter } = await afterPass(mine.course);
   await shows('have the ports that Compose needs');
-  expect(await enter()).toContain('Stopped the nodes. They keep their data.');
+  expect(await enter()).toContain('Stopped the nodes. They keep their data, unless they ran our solution.');
   expect((await inTheWay.run('status')).exitCode).not.toBe(0);
   expect((await mine.run('status')).exitCode).toBe(0);
   expect(mine.withData()).toEqual(expect.arrayContaining(['broker', 'node2']));
