@@ -1,6 +1,7 @@
 /** A submission's grade, and the points that follow from it. */
 
 import * as v from 'valibot';
+import { LANGUAGES } from '../course/lessons/languages.ts';
 import { type Item, type Rubric, total } from './rubric.ts';
 import { type Credit, CreditSchema } from './sandboxes/protocol.ts';
 
@@ -20,6 +21,8 @@ export const GradeSchema = v.object({
   reasons: v.record(v.string(), v.string()),
   /** Sentences for both the instructor and the learner. */
   notes: v.array(v.string()),
+  /** The language in which feedback spells the functions' names. Their ids are TypeScript's. */
+  language: v.optional(v.picklist(LANGUAGES)),
 });
 
 export function withoutPoints(status: Exclude<Grade['status'], 'graded'>, ...notes: string[]): Grade {

@@ -3,6 +3,7 @@
 import { hash } from 'node:crypto';
 import { wrapAnsi } from 'fast-wrap-ansi';
 import { printable } from '../machine/printable.ts';
+import { formatName } from '../verify/functions/names.ts';
 import { escapeXml } from '../verify/report/reporters.ts';
 import { GRADES_FILE, type Grades, type Row } from './grades.ts';
 import { type Grade, itemsWith, outOf, pointsOf } from './points.ts';
@@ -47,17 +48,18 @@ function feedbackFile(row: Row): string {
 
 /** What the learner gets: the total, the points for each item, and why any were lost. */
 function feedbackOf(grade: Grade, rubric: Rubric): string {
+  const nameOf = ({ id }: Item) => formatName(id, grade.language);
   const list = rubric.map((item) => {
     const points = pointsFor(item, grade);
-    if (points === undefined) return `     -  ${item.id} (not judged, so it isn't in the total)`;
-    return `${`${points}/${item.points}`.padStart(6)}  ${item.id}`;
+    if (points === undefined) return `     -  ${nameOf(item)} (not judged, so it isn't in the total)`;
+    return `${`${points}/${item.points}`.padStart(6)}  ${nameOf(item)}`;
   });
   // One syntax error can be the reason for several items.
   const explained = rubric.filter(({ id }) => grade.outcomes[id] === 'failed' || grade.reasons[id]);
   const sections = [...Map.groupBy(explained, (item) => reasonFor(item, grade))].map(([reason, items]) => {
     const lost = total(itemsWith('failed', grade, items));
     const cost = lost === 0 ? '' : `: ${lost} ${lost === 1 ? 'point' : 'points'} lost`;
-    return `== ${items.map(({ id }) => id).join(', ')}${cost}\n${reason}`;
+    return `== ${items.map(nameOf).join(', ')}${cost}\n${reason}`;
   });
   const parts = [
     summaryOf(grade, rubric),
@@ -76,8 +78,10 @@ function summaryOf(grade: Grade, rubric: Rubric): string {
 }
 
 /** As in `dsc verify`, only the first stage that fails has a full explanation. */
-function reasonFor({ id, property }: Item, { reasons }: Grade): string {
-  return reasons[id] || wrapAnsi(`Your nodes haven't shown this yet: ${property}.`, WIDTH);
+function reasonFor({ id, property }: Item, { reasons, language }: Grade): string {
+  return (
+    reasons[id] || wrapAnsi(`Your nodes haven't shown this yet: ${formatName(property, language)}.`, WIDTH)
+  );
 }
 
 /** A grade's notes on one line, without control characters. */
@@ -154,7 +158,7 @@ function gradescope(grade: Grade, rubric: Rubric): object {
   }
   const judged = rubric.filter(({ id }) => grade.outcomes[id] !== 'not-judged');
   const tests = judged.map((item) => ({
-    name: `${item.id}: ${item.property}`,
+    name: formatName(`${item.id}: ${item.property}`, grade.language),
     score: pointsFor(item, grade),
     max_score: item.points,
     ...(grade.outcomes[item.id] === 'passed'

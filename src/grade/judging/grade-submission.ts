@@ -1,3 +1,4 @@
+import { formatName } from '../../verify/functions/names.ts';
 import type { Assignment } from '../assignment.ts';
 import { type Grade, itemsWith, outOf, pointsOf, withoutPoints } from '../points.ts';
 import type { Rubric } from '../rubric.ts';
@@ -23,21 +24,22 @@ export async function gradeSubmission({ copies, notes }: Submission, grader: Gra
   for (const copy of copies) graded.push({ copy, grade: await gradeCopy(copy, grader) });
   graded.sort((one, other) => rank(other.grade, rubric) - rank(one.grade, rubric));
   const { copy, grade } = graded[0]!;
+  const { language } = copy.program;
 
   // That's usually the wrong folder, so a person should look at it.
   if (!copy.isEdited && grade.status === 'graded') {
-    const passed = itemsWith('passed', grade, rubric).map(({ id }) => id);
+    const passed = itemsWith('passed', grade, rubric).map(({ id }) => formatName(id, language));
     const asItIs = `As it is, it passes ${passed.join(', ') || 'nothing'}.`;
     return withoutPoints('inconclusive', ...notes, ...copy.notes, ...copy.doubts, asItIs, WHAT_TO_HAND_IN);
   }
   if (copy.doubts.length > 0 && itemsWith('failed', grade, rubric).length > 0) {
     const rest = `The rest earns ${pointsOf(grade, rubric)} of ${outOf(grade, rubric)} points.`;
-    return { ...withoutPoints('inconclusive', ...copy.doubts, rest), reasons: grade.reasons };
+    return { ...withoutPoints('inconclusive', ...copy.doubts, rest), reasons: grade.reasons, language };
   }
   const all = [...grade.notes, ...notes, ...copy.notes];
   const others = copies.filter((each) => each !== copy);
   if (others.length > 0) all.push(`This is about ${placesOf([copy])}. dsc also graded ${placesOf(others)}.`);
-  return { ...grade, notes: all };
+  return { ...grade, notes: all, language };
 }
 
 /**

@@ -3,6 +3,7 @@
  * claims, which live nodes have to confirm.
  */
 import { canBeLive } from '../../verify/decide.ts';
+import { formatName } from '../../verify/functions/names.ts';
 import type { Assignment } from '../assignment.ts';
 import { type Grade, withoutPoints } from '../points.ts';
 import { WHOLE_SYSTEM } from '../rubric.ts';
@@ -41,7 +42,7 @@ export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Jud
   // If these were left out of the total, a submission could choose what it's graded on.
   const unjudged = idsWith('not-judged', claims);
   if (unjudged.length > 0) {
-    const note = `dsc can't judge ${truncatedList(unjudged)}, because a function was moved or can't be simulated.`;
+    const note = `dsc can't judge ${listNames(unjudged, program)}, because a function was moved or can't be simulated.`;
     return { ...withoutPoints('inconclusive', note), reasons: claims.reasons };
   }
   requireVerdicts(claims);
@@ -53,6 +54,11 @@ export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Jud
   }
   const grade: Grade = { status: 'graded', outcomes: claims.outcomes, reasons: claims.reasons, notes: [] };
   return idsWith('passed', grade).length === 0 ? grade : confirmLive(grade, program, assignment, judge);
+}
+
+/** Items of the rubric for a note, with the names that the program's functions have. */
+function listNames(ids: readonly string[], { language }: Program): string {
+  return truncatedList(ids.map((id) => formatName(id, language)));
 }
 
 function claimedFunctions(claims: Claims): string[] {
@@ -111,7 +117,7 @@ async function judgeFunctions(names: string[], program: Program, assignment: Ass
   );
   if (group.hasCrashed) {
     throw new GradeInconclusive(
-      `Our functions don't fit into its files, so dsc can't confirm ${truncatedList(coupled)}. Was a field or a helper renamed?`,
+      `Our functions don't fit into its files, so dsc can't confirm ${listNames(coupled, program)}. Was a field or a helper renamed?`,
     );
   }
   if (passesAll(group)) for (const name of coupled) reports.set(name, group);
@@ -147,7 +153,7 @@ async function confirmLive(
     const control = await judge.live({ ...alone, ours: [...(alone.ours ?? []), name] }, failed);
     if (!passesAll(control)) {
       throw new GradeInconclusive(
-        `Live nodes fail ${truncatedList(failed)}, even with our functions in the learner's files. Read the code around ${name}.`,
+        `Live nodes fail ${truncatedList(failed)}, even with our functions in the learner's files. Read the code around ${formatName(name, program.language)}.`,
       );
     }
     lost.set(name, report.feedback);
@@ -161,7 +167,7 @@ async function confirmLive(
   }
   const cost =
     lost.size > 0
-      ? `, which costs ${truncatedList([...lost.keys()])}`
+      ? `, which costs ${listNames([...lost.keys()], program)}`
       : ', but no single function is to blame';
   confirmed.notes.push(`Live nodes fail ${truncatedList(failed)}${cost}.`);
   return confirmed;

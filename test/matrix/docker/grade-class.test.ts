@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { formatName } from '../../../src/verify/functions/names.ts';
 import { writeClass } from '../../support/class.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import type { GradeOutput } from '../../support/outputs.ts';
@@ -56,6 +57,7 @@ test("a class gets points for its code, however it's packed", async () => {
   const code = await read('uploads/missing colon_111_assignsubmission_file/python/messaging/retry.py');
   const line = code.split('\n').findIndex((text) => text.trim() === 'try') + 1;
   const feedback = await read('grades/session-1/feedback/missing colon_111.txt');
-  expect(feedback).toContain(`== ${lostToColon.join(', ')}: ${first.of(...lostToColon)} points lost`);
+  const names = formatName(lostToColon.join(', '), 'python');
+  expect(feedback).toContain(`== ${names}: ${first.of(...lostToColon)} points lost`);
   expect(feedback).toContain(`retry.py:${line}:`);
 }, 3_000_000);

@@ -5,6 +5,7 @@ import * as fc from 'fast-check';
 import { JSDOM } from 'jsdom';
 import { expect, test } from 'vitest';
 import { tables } from '../../../../src/cli/grade/tables.ts';
+import { exerciseFile, type Language } from '../../../../src/course/lessons/languages.ts';
 import { loadLesson } from '../../../../src/course/lessons/sessions.ts';
 import { FROM_SCRATCH, GUIDED } from '../../../../src/course/workspace/track.ts';
 import { loadAssignment } from '../../../../src/grade/assignment.ts';
@@ -44,12 +45,13 @@ const STATES = [
 type State = (typeof STATES)[number] | 'lie' | 'cluster-lie' | 'hidden-cluster-lie';
 
 /** A program for `modelSandbox`: its files only say what their functions are like. */
-function programWith(states: readonly State[]): Program {
+function programWith(states: readonly State[], language: Language = 'typescript'): Program {
   const files = new Map<string, string>();
   for (const [index, { name, file }] of GUIDED_1.tasks.entries()) {
-    files.set(`${file}.ts`, `${files.get(`${file}.ts`) ?? ''}<${name} ${states[index]}>`);
+    const path = exerciseFile(file, language);
+    files.set(path, `${files.get(path) ?? ''}<${name} ${states[index]}>`);
   }
-  return toProgram('typescript', files);
+  return toProgram(language, files);
 }
 
 const modelSandbox: PhaseRunner = async ({ phase, files, ours = [], ids }) => {
@@ -295,6 +297,23 @@ test('reports escape what learners wrote, keep whole names, and leave points emp
     score: 0,
     output: expect.stringContaining('placeholder'),
   });
+});
+
+test("feedback has the functions' names in the learner's language, and the class's reports keep the ids", async () => {
+  const folder = await temporaryFolder();
+  const graded = await grade([programWith(['right', 'wrong-live', 'right'], 'python')]);
+  const row = { ...graded, name: 'ann', lmsId: '', fingerprint: '', place: '' };
+  const open = () => openGrades(folder, GUIDED_1, rubricOf(GUIDED_1));
+  await writeReports(folder, { ...(await open()), submissions: [row] }, () => {});
+
+  const read = (file: string) => readFile(join(folder, file), 'utf8');
+  const feedback = await read('feedback/ann.txt');
+  expect(feedback).toMatch(/costs\ssend_with_retry.*3\/3 {2}backoff_ms.*== send_with_retry/s);
+  expect(feedback + (await read('results.json'))).not.toMatch(/backoffMs|sendWithRetry/);
+  expect(await read('grades.csv')).toContain('"backoffMs","sendWithRetry"');
+  expect((await open()).submissions).toMatchObject([
+    { language: 'python', outcomes: { backoffMs: 'passed' } },
+  ]);
 });
 
 test('without an engine, dsc refuses, and its reports have no points', async () => {
