@@ -14,7 +14,7 @@ import { join } from 'node:path';
 import { execa, type Options } from 'execa';
 import { packagePath } from '../../src/machine/package-root.ts';
 import { until } from '../../src/machine/wait.ts';
-import { lookAlikes } from './images.ts';
+import { layerFolder, lookAlikes } from './images.ts';
 import { GATEWAY, INDEX_VARIABLES, Internet, PROXY_PORT, serveNames } from './internet.ts';
 import { downloadWheels, installEngine, TOOLS } from './tools.ts';
 
@@ -82,8 +82,8 @@ export class Rig {
     const tools = [
       'engine/usr/bin',
       'conda/bin',
-      'layer-golang/root/usr/local/go/bin',
-      'layer-node/root/usr/local/bin',
+      `${layerFolder('golang')}/root/usr/local/go/bin`,
+      `${layerFolder('node')}/root/usr/local/bin`,
     ];
     const PATH = [join(this.home, 'bin'), ...tools.map((path) => join(TOOLS_INSIDE, path)), SYSTEM_PATH].join(
       ':',
