@@ -19,7 +19,7 @@ import type { BaseLanguage } from './names.ts';
 import { cannotMakeImage, sharedLibraries } from './shared-libraries.ts';
 
 /** Change this whenever the recipe below changes, so that older images are no longer used. */
-const RECIPE = 'recipe 4';
+const RECIPE = 'recipe 5';
 
 /** Where the host's libraries go. LD_LIBRARY_PATH points there. */
 const LIBRARIES = 'usr/local/lib/host';
@@ -41,7 +41,8 @@ const UNLISTED_LIBRARIES = [
 
 const BASE_ENVIRONMENT = {
   PATH: '/usr/local/go/bin:/usr/local/bin:/usr/bin:/bin',
-  LD_LIBRARY_PATH: `/${LIBRARIES}`,
+  // The image for grading adds Node's libraries in /usr/lib, where Fedora's loader wouldn't look.
+  LD_LIBRARY_PATH: `/${LIBRARIES}:/usr/lib`,
 };
 
 interface HostImage {
