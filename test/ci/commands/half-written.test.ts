@@ -17,6 +17,11 @@ describe.for(['ts', 'py'] as const)('in %s', (lang) => {
     const name = pick('backoffMs', 'backoff_ms');
     const begun = begunBackoffIn(lang);
 
+    test('that prints above the stub gets the same input for any seed', async () => {
+      const { verify } = await begun(print('failures'), 'STUB');
+      expect((await verify('--seed', '77')).screen).toBe((await verify('--seed', '5')).screen);
+    });
+
     test('that has a wrong branch fails, although the other one still has the stub', async () => {
       const { verify } = await begun(
         pick('if (failures === 3) return -1;', 'if failures == 3: return -1'),

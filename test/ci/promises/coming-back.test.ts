@@ -6,7 +6,7 @@ import { cacheFolder } from '../../../src/machine/files/cache-folder.ts';
 import { PROJECT_LABEL } from '../../../src/stack/docker/names.ts';
 import { DISKS_LOCK } from '../../../src/stack/process/handover.ts';
 import { recordFile } from '../../../src/stack/stack-record.ts';
-import { dsc } from '../../support/dsc.ts';
+import { dsc, json } from '../../support/dsc.ts';
 import { MadeUpEngine } from '../../support/made-up-engine.ts';
 import { madeUpNodes } from '../../support/running-nodes.ts';
 import { courseWithProgram, verifyWith } from '../../support/small-program.ts';
@@ -83,13 +83,28 @@ describe('two machines that share a folder', () => {
 describe('in Docker', () => {
   const NODES = ['node1', 'node2', 'node3'];
 
-  test("after a build has failed, the next session's commands don't use this one's data", async () => {
-    const { run, engine, withData } = await madeUpNodes('3');
-    engine.buildError = "The command '/bin/sh -c false' returned a non-zero code: 1";
-    expect((await run('start 4 --runtime docker')).exitCode).not.toBe(0);
-    engine.buildError = undefined;
-    expect((await run('chaos restart all --wipe')).stderr).toContain("the nodes are another session's");
+  /** Runs `dsc start`, and says what the nodes have found. */
+  async function startIn({ run, status }: Awaited<ReturnType<typeof madeUpNodes>>, words = '') {
+    const { data } = json<{ data: string }>(await run(`start --json ${words}`.trim()));
+    return { data, ...(await status()).settings.node1 };
+  }
+
+  test('each session has its own data and settings, and our solution has neither', async () => {
+    const nodes = await madeUpNodes('3 --set MODE=ap');
+    const { run, engine, withData } = nodes;
+    expect(await startIn(nodes, '--solution --set VNODES=7')).toEqual({ data: 'empty', VNODES: '7' });
+    for (const [name, labels] of engine.volumes) if (name.endsWith('temporary')) labels.content = 'ours';
+    expect(await startIn(nodes, '--solution')).toEqual({ data: 'empty' });
+    expect((await run('start --solution --wipe')).exitCode).toBe(2);
+    expect(await startIn(nodes, '4')).toEqual({ data: 'empty' });
+    expect(await startIn(nodes, '--wipe')).toEqual({ data: 'empty' });
+    expect(await startIn(nodes, '1')).toEqual({ data: 'empty' });
+    await run('stop');
+    expect(engine.containers.size).toBe(0);
+    expect(await startIn(nodes, '3 --fresh')).toEqual({ data: 'earlier', MODE: 'ap' });
     expect(withData()).toEqual(NODES);
+    expect(await startIn(nodes, '--wipe')).toEqual({ data: 'empty' });
+    expect(withData()).toEqual([]);
   });
 
   test("a newer dsc's record is called that, and left alone", async () => {

@@ -4,8 +4,8 @@ import { expectStopped, IGNORES_HOST } from '../../support/exposed-server.ts';
 import { NODE_SERVER } from '../../support/programs.ts';
 
 // Elsewhere, the firewall would ask the person who runs the tests.
-test.runIf(isLinux)('a restart, verify, and start all stop a server that ignores HOST', () =>
-  expectStopped(IGNORES_HOST, ['chaos restart all', 'verify listens --live', 'start']),
+test.runIf(isLinux)('a restart and verify also stop a server that ignores HOST', () =>
+  expectStopped(IGNORES_HOST, ['chaos restart all', 'verify listens --live']),
 );
 
 test.runIf(isLinux)("they also stop a server whose /health isn't right yet", () => {

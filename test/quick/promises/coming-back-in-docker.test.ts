@@ -3,35 +3,20 @@ import { join } from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { PROJECT_LABEL } from '../../../src/stack/docker/names.ts';
 import { writeTree } from '../../support/course-fixture.ts';
-import { dsc, json } from '../../support/dsc.ts';
+import { dsc } from '../../support/dsc.ts';
 import { madeUpNodes } from '../../support/running-nodes.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 describe('in Docker', () => {
   const NODES = ['node1', 'node2', 'node3'];
 
-  /** Runs `dsc start`, and says what the nodes have found. */
-  async function startIn({ run, status }: Awaited<ReturnType<typeof madeUpNodes>>, words = '') {
-    const { data } = json<{ data: string }>(await run(`start --json ${words}`.trim()));
-    return { data, ...(await status()).settings.node1 };
-  }
-
-  test('each session has its own data and settings, and our solution has neither', async () => {
-    const nodes = await madeUpNodes('3 --set MODE=ap');
-    const { run, engine, withData } = nodes;
-    expect(await startIn(nodes, '--solution --set VNODES=7')).toEqual({ data: 'empty', VNODES: '7' });
-    for (const [name, labels] of engine.volumes) if (name.endsWith('temporary')) labels.content = 'ours';
-    expect(await startIn(nodes, '--solution')).toEqual({ data: 'empty' });
-    expect((await run('start --solution --wipe')).exitCode).toBe(2);
-    expect(await startIn(nodes, '4')).toEqual({ data: 'empty' });
-    expect(await startIn(nodes, '--wipe')).toEqual({ data: 'empty' });
-    expect(await startIn(nodes, '1')).toEqual({ data: 'empty' });
-    await run('stop');
-    expect(engine.containers.size).toBe(0);
-    expect(await startIn(nodes, '3 --fresh')).toEqual({ data: 'earlier', MODE: 'ap' });
+  test("after a build has failed, the next session's commands don't use this one's data", async () => {
+    const { run, engine, withData } = await madeUpNodes('3');
+    engine.buildError = "The command '/bin/sh -c false' returned a non-zero code: 1";
+    expect((await run('start 4 --runtime docker')).exitCode).not.toBe(0);
+    engine.buildError = undefined;
+    expect((await run('chaos restart all --wipe')).stderr).toContain("the nodes are another session's");
     expect(withData()).toEqual(NODES);
-    expect(await startIn(nodes, '--wipe')).toEqual({ data: 'empty' });
-    expect(withData()).toEqual([]);
   });
 
   test("Compose can't mistake a session's volumes for its own", async () => {
