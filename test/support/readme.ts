@@ -13,8 +13,3 @@ export async function readReadme(): Promise<{ commands: string[]; output: string
     blocks.filter(([, info]) => info === wanted).map(([, , text]) => text!.split('\n'));
   return { commands: linesIn('').flat(), output: linesIn('text')[0]! };
 }
-
-/** Without a terminal, `npx dsc` checks the code once, as `verify` does. A starter doesn't pass. */
-export function exitCodeOf(command: string): number {
-  return ['npx dsc', 'npx dsc verify'].includes(command) ? 1 : 0;
-}
