@@ -5,8 +5,8 @@ import { dsc, json } from './dsc.ts';
 import type { ListOutput, VerifyOutput } from './outputs.ts';
 import { temporaryFolder } from './temporary-folder.ts';
 
-const RETRY = 'typescript/messaging/retry.ts';
-const STUB = "throw new Error('not implemented: backoff');";
+export const RETRY = 'typescript/messaging/retry.ts';
+export const STUB = "throw new Error('not implemented: backoff');";
 
 export const verify = async (course: string, ...words: string[]) =>
   json<VerifyOutput>(await dsc(['verify', ...words, '--json'], course));

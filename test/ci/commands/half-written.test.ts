@@ -2,24 +2,40 @@
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
-import { begunBackoffIn, halfWrittenFunction } from '../../suites/half-written-function.ts';
 import { halfWrittenOnOtherTracks } from '../../suites/half-written-tracks.ts';
 import { replaceIn } from '../../support/checkout.ts';
 import { writeTree } from '../../support/course-fixture.ts';
 import { courseIn, courseOnCallIn } from '../../support/course-folder.ts';
-import { judge, placeOf, shownIn, verifyIn, write, writingIn } from '../../support/half-written.ts';
+import {
+  expectLoadFailure,
+  judge,
+  placeOf,
+  shownIn,
+  verifyIn,
+  write,
+  writingIn,
+} from '../../support/half-written.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 describe.for(['ts', 'py'] as const)('in %s', (lang) => {
-  const { language, print, pick } = writingIn(lang);
+  const { language, print, pick, addHelper } = writingIn(lang);
 
   describe('a function', () => {
     const name = pick('backoffMs', 'backoff_ms');
-    const begun = begunBackoffIn(lang);
+    async function begun(...lines: string[]) {
+      const folder = await courseIn(await temporaryFolder(), '1', '--lang', lang);
+      const file = join(folder, language, `messaging/retry.${lang}`);
+      await write(file, 'backoff', ...lines);
+      return { file, verify: (...more: string[]) => judge(folder, name, ...more) };
+    }
 
-    test('that prints above the stub gets the same input for any seed', async () => {
+    test('that prints above the stub is one to finish, with the same small input for any seed', async () => {
       const { verify } = await begun(print('failures'), 'STUB');
-      expect((await verify('--seed', '77')).screen).toBe((await verify('--seed', '5')).screen);
+      const { screen } = await verify('--seed', '5');
+      expect(screen).toMatch(
+        /^ To finish .* Delete that line .* Call backoff\w+\(0, timing\) .* Printed mine 0$/,
+      );
+      expect((await verify('--seed', '77')).screen).toBe(screen);
     });
 
     test('that has a wrong branch fails, although the other one still has the stub', async () => {
@@ -100,6 +116,18 @@ describe.for(['ts', 'py'] as const)('in %s', (lang) => {
       const { result, screen } = await judge(folder, name);
       expect([result.verdict, screen]).toEqual(['pass', expect.stringMatching(/Printed mine \d/)]);
     });
+
+    test('that crashes in a new file gets that line', async () => {
+      const { file, verify } = await begun(print('failures'), 'return find(failures)');
+      await addHelper(file, pick('./helpers.ts', 'messaging.helpers'));
+      expect((await verify()).screen).toMatch(/Look at \S+helpers\.\w+:2 .*mine 0/);
+    });
+
+    test("that imports its own file as a package doesn't load", async () => {
+      const { file, verify } = await begun('return find(failures)');
+      await addHelper(file, 'helpers');
+      expectLoadFailure(await verify());
+    });
   });
 
   describe('a crash that only a timer sees', () => {
@@ -133,9 +161,6 @@ describe.for(['ts', 'py'] as const)('in %s', (lang) => {
     });
   });
 });
-
-// test/quick/commands has the same in TypeScript.
-describe('in py', () => halfWrittenFunction('py'));
 
 // test/ci/virtual has the same in Python.
 describe('in ts', () => halfWrittenOnOtherTracks('ts'));

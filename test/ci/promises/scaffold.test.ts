@@ -160,3 +160,14 @@ test('once deleted, those files stay away: in another session, after an upgrade,
     expect(await assistantFilesIn(folder)).toEqual({});
   }
 });
+
+test.each([
+  ['on-call/session-1', { incident: 'session-1' }],
+  ['from-scratch', { fromScratch: true }],
+])('%s gets those files as the learner has left them in the course folder', async (path, track) => {
+  const { workspace, write } = await course();
+  await rm(join(workspace, 'AGENTS.md'));
+  await write('.vscode/settings.json', '{}');
+  const inner = await createWorkspace(join(workspace, path), ['typescript'], track);
+  expect(await assistantFilesIn(inner)).toEqual({ '.vscode/settings.json': '{}' });
+});
