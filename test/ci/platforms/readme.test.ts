@@ -13,6 +13,9 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 /** The one that comes with the oldest Node. */
 const NPM = '11.12.1';
 
+/** The test installs the packages twice, and builds dsc. */
+const WITHIN_MS = 900_000;
+
 const OFFER = 'npx dsc start session-3 --solution';
 
 /** A starter doesn't pass. Without a terminal, `npx dsc` checks it once. */
@@ -31,7 +34,9 @@ async function registryVariables(): Promise<Record<string, string | undefined>> 
   ]);
 }
 
-test('every block does what the README says, in its order, and the tests run even with ignore-scripts', async () => {
+test('every block does what the README says, in its order, and the tests run even with ignore-scripts', {
+  timeout: WITHIN_MS,
+}, async () => {
   const folder = await temporaryFolder();
   const [home, clone] = [join(folder, 'home'), join(folder, 'clone')];
   await mkdir(home);
