@@ -9,6 +9,9 @@ const MARK = '@dsc-stand-in';
 /** Added to the name of the learner's own file while a stand-in has its place. Nodes and tools all ignore such a file. */
 export const UNFINISHED = '.unfinished';
 
+/** What a learner can do about a file that has the mark, but not our functions. */
+export const WHOSE_CODE = `If you wrote its functions, delete the two lines at ${MARK}, which git can add in a merge. If you only edited ours, move the file away, and start the session again to get your own.`;
+
 /** @param session the one in which learners write this file */
 export function asStandIn(solution: string, session: number, language: Language): string {
   const comment = language === 'python' ? '#' : '//';

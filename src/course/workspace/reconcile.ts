@@ -2,6 +2,7 @@
 import { mergeIfSafe } from '../derive/edited-file.ts';
 import { isStandIn } from '../derive/stand-in.ts';
 import type { Language } from '../lessons/languages.ts';
+import { functionCode } from '../source/function-code.ts';
 import { hasSameCode } from '../source/statements.ts';
 import { wordsOf } from '../source/words.ts';
 
@@ -61,7 +62,8 @@ function reconcileProvided({ present, wanted, original, versions, language }: Te
  * Decides what becomes of a file in which the learner writes functions. Nothing that they wrote is ever lost, because
  * `writeFiles` backs up a file before it's `merged` or `replaced`.
  *
- * A stand-in is provided code for as long as it's wanted. In its own session, it's replaced, even if it was edited.
+ * A stand-in is provided code for as long as it's wanted. In its own session, it's replaced if it still has our
+ * functions. Otherwise it stays, because git can merge the mark into the learner's own file, and only they can tell.
  *
  * Any other file holds none of their work if it has the same code as the starter, or as what dsc wrote last
  * (`original`). It then becomes `wanted`, unless it already has that code. It might still have their comments, so it
@@ -76,7 +78,10 @@ function reconcileExercise({ functions, starter }: Role & { kind: 'exercise' }, 
   const { present, wanted, original, versions, language } = texts;
   const isSameCode = (one: string, other: string) =>
     language !== undefined && hasSameCode(one, other, language);
-  if (isStandIn(present)) return isStandIn(wanted) ? reconcileProvided(texts) : install('replaced', wanted);
+  if (isStandIn(present) && (isStandIn(wanted) || versions.includes(present)))
+    return reconcileProvided(texts);
+  if (isStandIn(present))
+    return hasOurFunctions(functions, texts) ? install('replaced', wanted) : { action: 'kept' };
   if (present === starter) return install('updated', wanted);
   const untouched = [starter, original].find((text) => text !== undefined && isSameCode(text, present));
   if (untouched === wanted) return { action: 'kept', base: wanted };
@@ -93,6 +98,14 @@ function reconcileExercise({ functions, starter }: Role & { kind: 'exercise' }, 
   if (current === original || isStandIn(current)) return kept;
   const withoutMerge = isSameCode(original, current) ? kept : install('replaced', wanted);
   return merged(original, present, current, language) ?? withoutMerge;
+}
+
+function hasOurFunctions(
+  functions: readonly string[],
+  { present, original, versions, language }: Texts,
+): boolean {
+  const code = functionCode(present, functions, language!);
+  return [original ?? '', ...versions].some((ours) => functionCode(ours, functions, language!) === code);
 }
 
 /** The outcome in which the file is exactly the course's text. */

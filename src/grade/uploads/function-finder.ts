@@ -1,4 +1,5 @@
 import type { Language } from '../../course/lessons/languages.ts';
+import { functionCode } from '../../course/source/function-code.ts';
 import { readOutline, scopesOf } from '../../course/source/outline.ts';
 
 /**
@@ -23,18 +24,28 @@ export class FunctionFinder {
    */
   defines(content: Buffer, name: string): boolean {
     if (!content.includes(name) || content.includes(0)) return false;
-    const names = this.#names.get(content) ?? this.#functionsIn(content.subarray(0, LIMITS.file));
+    const names = this.#names.get(content) ?? this.#functionsIn(this.#withinLimits(content));
     this.#names.set(content, names);
     return names.includes(name);
   }
 
-  #functionsIn(content: Buffer): string[] {
-    this.#parsedBytes += content.length;
+  /** See `functionCode`. @throws Error like `defines` */
+  codeOf(content: Buffer, names: readonly string[]): string {
+    return functionCode(this.#withinLimits(content), names, this.#language);
+  }
+
+  #withinLimits(content: Buffer): string {
+    const start = content.subarray(0, LIMITS.file);
+    this.#parsedBytes += start.length;
     if (this.#parsedBytes > LIMITS.upload)
       throw new Error(
         "It has too many other files that mention the exercises. Ask for only the code. If it's a whole class, name each learner's work.",
       );
-    const pieces = String(content).split('```');
+    return String(start);
+  }
+
+  #functionsIn(text: string): string[] {
+    const pieces = text.split('```');
     // A method might have been pasted without its class.
     const inClass = this.#language === 'typescript' ? pieces.map((code) => `class Pasted {${code}}`) : [];
     return [...pieces, ...inClass]

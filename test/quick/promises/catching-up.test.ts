@@ -1,4 +1,4 @@
-import { rename } from 'node:fs/promises';
+import { rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { ASIDE, ELECTION, learnerInSession, STARTER } from '../../support/catching-up.ts';
@@ -19,6 +19,17 @@ describe('unfinished work', () => {
     const finished = await learner.read(ELECTION);
     expect(await learner.start(9)).toMatchObject({ setAside: [], broughtBack: [COMMIT], backup: undefined });
     expect([await learner.read(ELECTION), await learner.read(COMMIT)]).toEqual([finished, nine]);
+  });
+
+  test('comes back again if an editor saves our code over it', async () => {
+    const learner = await learnerInSession(8);
+    const mine = await learner.begin(ELECTION);
+    await learner.start(9);
+    const inEditor = await learner.read(ELECTION);
+    await learner.start(8);
+    await writeFile(join(learner.folder, ELECTION), inEditor);
+    expect((await learner.start(8)).broughtBack).toEqual([ELECTION]);
+    expect(await learner.read(ELECTION)).toBe(mine);
   });
 
   test('goes to the backup with --fresh', async () => {

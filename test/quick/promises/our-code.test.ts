@@ -23,7 +23,7 @@ describe('our code', () => {
     await learner.start(8);
     await writeFile(join(learner.folder, ELECTION), standIn);
     const { exitCode, stderr } = await dsc(['verify', '--simulated'], learner.folder);
-    expect(stderr).toMatch(/election\.ts has our code.*start session-8/s);
+    expect(stderr).toMatch(/election\.ts is marked as our code.*start session-8/s);
     expect(exitCode).toBe(2);
   });
 });
