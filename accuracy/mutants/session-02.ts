@@ -83,6 +83,17 @@ export const typescript: Mutant[] = [
     ],
   },
   {
+    id: 'copy-without-sync',
+    mistake: 'waits for the disk only if the task is new',
+    file: BROKER,
+    replace: [
+      [
+        'await this.#tasks.sync();\n    return { task: entry.task, added: known === undefined };',
+        'if (known === undefined) await this.#tasks.sync();\n    return { task: entry.task, added: known === undefined };',
+      ],
+    ],
+  },
+  {
     id: 'adds-after-await',
     mistake: 'looks up the id, waits for the disk, and only then adds the task',
     file: BROKER,

@@ -140,7 +140,6 @@ export class SimulatedRuntime implements Runtime {
       disk.onSync.delete(node.name);
       const putBack = isBlocking ? disk.remember(dataOf(node.name)) : undefined;
       node.after(0, () => {
-        node.print('(dsc cut the power in the middle of a sync, and starts this node again)');
         node.end(null, 'SIGKILL');
         putBack?.();
         disk.crash(dataOf(node.name));

@@ -37,7 +37,7 @@ export async function gradeFromScratch(
   const reasons: Grade['reasons'] = {};
   for (const report of failing.filter(hasFailed)) {
     const { missingImport } = report;
-    if (missingImport && idsWith('passed', live).length === 0) return incomplete(missingImport);
+    if (missingImport && idsWith('passed', live).length === 0) return incomplete(missingImport, program);
     // The program runs, so that's probably a part that isn't written yet, such as a worker.
     if (missingImport) notes.push(`Some stages import what dsc didn't find (${missingImport}).`);
     reasons[idsWith('failed', report)[0]!] = report.feedback;

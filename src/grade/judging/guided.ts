@@ -38,7 +38,7 @@ export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Jud
       );
     }
   }
-  if (claims.missingImport) return incomplete(claims.missingImport);
+  if (claims.missingImport) return incomplete(claims.missingImport, program);
   // If these were left out of the total, a submission could choose what it's graded on.
   const unjudged = idsWith('not-judged', claims);
   if (unjudged.length > 0) {

@@ -1,5 +1,6 @@
 /** Runs the grading phases of one submission, and retries those that crash or are inconclusive. */
 
+import { posix } from 'node:path';
 import type { Grade } from '../points.ts';
 import { withoutPoints } from '../points.ts';
 import type { Credit, PhaseReport, PhaseRequest, Program } from '../sandboxes/protocol.ts';
@@ -103,9 +104,15 @@ export function requireVerdicts(report: Outcomes): void {
 }
 
 /** The grade of code that needs a file or a package that the grader doesn't have. @param error what its runtime said */
-export function incomplete(error: string): Grade {
-  return withoutPoints(
-    'inconclusive',
-    `It imports something that dsc didn't find, so a file or a package might be missing (${error}).`,
-  );
+export function incomplete(error: string, { files }: Program): Grade {
+  const words = error.split(/[^\w-]/);
+  const isMiscapitalized = (path: string) => {
+    const { name } = posix.parse(path);
+    return !words.includes(name) && words.some((word) => word.toLowerCase() === name.toLowerCase());
+  };
+  const similar = files.map(([path]) => path).find(isMiscapitalized);
+  const reason = similar
+    ? `It has ${similar}, but imports that with other capitals, which works only on Windows and a Mac`
+    : "It imports something that dsc didn't find, so a file or a package might be missing";
+  return withoutPoints('inconclusive', `${reason} (${error}).`);
 }

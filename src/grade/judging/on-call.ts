@@ -30,7 +30,7 @@ export async function gradeOnCall(program: Program, incidentId: string, judge: J
     fix,
     checks.map(({ id }) => id),
   );
-  if (report.missingImport) return incomplete(report.missingImport);
+  if (report.missingImport) return incomplete(report.missingImport, program);
   if (passesAll(report)) {
     // The other scenarios can depend on virtual time.
     const live = checks.filter((check) => (check.scenario ? check.id === OUR_SCENARIO : canBeLive(check)));

@@ -242,7 +242,15 @@ async function commonMistakeIn(
   const commonMistake = await findCommonMistake(
     culprit,
     versions,
-    { testCase, seen, expected, found, threw: place && found.thrown.threw, called: providedCrash?.called },
+    {
+      testCase,
+      seen,
+      expected,
+      found,
+      threw: place && found.thrown.threw,
+      called: providedCrash?.called,
+      types: found.context.types,
+    },
     resolves,
   );
   if (!commonMistake) return undefined;

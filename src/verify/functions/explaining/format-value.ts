@@ -139,11 +139,12 @@ export function formatBriefly(value: unknown, options: FormatOptions): string {
 
 /**
  * An error as it was thrown: `TypeError: x is not a function`, or with fields, `HttpError {status: 409}` in TypeScript
- * and `HttpError(status=409)` in Python.
+ * and `HttpError(status=409)` in Python. Node's own errors have fields, too, but their message says more.
  */
 export function formatError(threw: { error: string; message: string }, options: FormatOptions): string {
   const { error, message, details: _, ...fields } = threw as Record<string, unknown> & typeof threw;
-  if (Object.keys(fields).length === 0) return message ? `${error}: ${message}` : error;
+  const isNodes = message !== '' && /^ERR_|_ERR$/.test(String(fields.code));
+  if (isNodes || Object.keys(fields).length === 0) return message ? `${error}: ${message}` : error;
   const shown = message ? fields : { ...fields, message };
   if (options.language === 'typescript') return `${error} ${formatValue(shown, inFull(options))}`;
   const types: PythonTypes = { fields: { [error]: Object.keys(shown) }, classes: {}, collections: {} };

@@ -1,4 +1,4 @@
-import { mkdir, writeFile } from 'node:fs/promises';
+import { mkdir, symlink, writeFile } from 'node:fs/promises';
 import { constants } from 'node:os';
 import { join } from 'node:path';
 import { getSystemErrorName } from 'node:util';
@@ -68,4 +68,11 @@ test.runIf(!isWindows)('a used-up quota is explained, although Node has no name 
   expect(refusedByMachine('node1', ["OSError: [Errno 122] Disk quota exceeded: 'a'"])).toMatchObject(
     explained,
   );
+});
+
+test.skipIf(isWindows)('a link without a target is named, and no other reason is guessed', async () => {
+  const link = join(await temporaryFolder(), 'node_modules');
+  await symlink('gone', link);
+  const error = asUserError(await caught(mkdir(join(link, '@types', 'node'), { recursive: true })));
+  expect(error?.why).toBe(`${link} is a link to something that doesn't exist.`);
 });

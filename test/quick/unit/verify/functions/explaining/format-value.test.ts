@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { EPOCH } from '../../../../../../src/simulator/index.ts';
-import { formatValue } from '../../../../../../src/verify/functions/explaining/format-value.ts';
+import { formatError, formatValue } from '../../../../../../src/verify/functions/explaining/format-value.ts';
 import type { PythonTypes } from '../../../../../../src/verify/functions/test-case.ts';
 
 const [typescript, python] = [{ language: 'typescript' }, { language: 'python' }] as const;
@@ -79,4 +79,11 @@ test('a field is left out while it has its default value', () => {
   expect(formatValue(tasks, { ...typescript, defaults: { createdAt: 1 } })).toBe(
     '[{id: "a", ...}, {id: "a", createdAt: 2}]',
   );
+});
+
+test("Node's own errors keep their messages, and ours show the fields that are compared", () => {
+  const fromNode = { error: 'RangeError', message: 'It must be an integer.', code: 'ERR_OUT_OF_RANGE' };
+  expect(formatError(fromNode, typescript)).toBe('RangeError: It must be an integer.');
+  const ours = { error: 'HttpError', message: 'Too late.', code: 'lease_lost' };
+  expect(formatError(ours, typescript)).toBe('HttpError {code: "lease_lost"}');
 });
