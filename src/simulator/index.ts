@@ -66,7 +66,13 @@ export { buildProgram, type Program } from './node/program.ts';
 export { standStill } from './node/real-work.ts';
 export { currentPlaces, placesOfError } from './node/stack-traces.ts';
 export { PythonProcess } from './python/process.ts';
-export { type Caller, type PythonHost, type PythonProgram, SimulatorDidNotStart } from './python/program.ts';
+export {
+  type Caller,
+  type Leaving,
+  type PythonHost,
+  type PythonProgram,
+  SimulatorDidNotStart,
+} from './python/program.ts';
 export { startPython } from './python/start.ts';
 export type { MakeNode, Recording, StateChange } from './runtime.ts';
 export { EPOCH } from './world/clock.ts';
@@ -74,7 +80,6 @@ export { SimulatedProcess } from './world/process.ts';
 export { type CompiledProgram, PARAMETERS, type Surroundings } from './world/program-process.ts';
 export type { Scheduled } from './world/scheduler.ts';
 export {
-  type LeavingDetails,
   LeftSimulation,
   type Place,
   type Runaway,

@@ -6,8 +6,8 @@ import { packagePath } from '../../machine/package-root.ts';
 import { backgroundPython } from '../../machine/python.ts';
 import { EPOCH } from '../world/clock.ts';
 import { ENVIRONMENT, firstModules, PythonChild } from './interpreter.ts';
-import type { Caller, NodeStart, PythonFiles, PythonHost, PythonProgram } from './program.ts';
-import { SimulatorDidNotStart } from './program.ts';
+import type { Caller, Leaving, NodeStart, PythonFiles, PythonHost, PythonProgram } from './program.ts';
+import { leavingCaller, leavingNode, SimulatorDidNotStart } from './program.ts';
 
 /** How often to look for the pipe of a Python that's starting, ms. */
 const POLL_EVERY_MS = 20;
@@ -80,7 +80,7 @@ export class WindowsPython implements PythonHost {
 }
 
 /** Nobody knows whose fault a crash is, so it's never a failure. The last value keeps other jobs from trying again. */
-const CRASH = ['an operation that crashes or freezes Python', null, null, { hasBlocked: true }];
+const CRASH: Leaving = ['an operation that crashes or freezes Python', null, null, { hasBlocked: true }];
 
 let started = 0;
 
@@ -98,11 +98,11 @@ class TogetherProgram implements PythonProgram {
   }
 
   start(start: NodeStart): Caller {
-    return this.#start(start, [0, null, [['unsimulated', ...CRASH]]]);
+    return this.#start(start, leavingNode(CRASH));
   }
 
   startCaller(): Caller {
-    return this.#start({}, { outcomes: [], unsimulated: CRASH });
+    return this.#start({}, leavingCaller(CRASH));
   }
 
   inLane<T>(_lane: number, work: () => Promise<T>): Promise<T> {

@@ -13,8 +13,11 @@ import { askWhereStuck } from './stuck.ts';
 
 const SHARED_BYTES = 2 ** 30;
 
-/** How often to measure, and how often once half of that is used, ms. */
+/** How often to measure, and how often once half of that is used and it keeps growing, ms. */
 const EVERY_MS = { usually: 250, nearLimit: 25 };
+
+/** Less than this between two measurements is no growth. Where resident memory counts, idle nodes can use the half. */
+const GROWTH_BYTES = 2 ** 21;
 
 const LimitSchema = v.object({ bytes: v.optional(v.number()), isExceeded: v.boolean() });
 
@@ -47,13 +50,15 @@ export async function readExceededBytes(home: string, service: string): Promise<
 
 /** @param running the nodes that are running right now */
 export async function enforceMemoryLimits(home: string, running: () => ProcessRecord[]): Promise<never> {
-  for (;;) {
+  for (let before = 0; ;) {
     const nodes = running();
     const used = await memoryOf(nodes);
     const total = used.reduce((sum, bytes) => sum + bytes, 0);
     // A full or read-only disk must not stop the reaper.
     if (total > SHARED_BYTES) await Promise.allSettled(nodes.map((node, n) => enforce(home, node, used[n]!)));
-    await sleep(total > SHARED_BYTES / 2 ? EVERY_MS.nearLimit : EVERY_MS.usually);
+    const isNearLimit = total > SHARED_BYTES / 2 && total - before > GROWTH_BYTES;
+    before = total;
+    await sleep(isNearLimit ? EVERY_MS.nearLimit : EVERY_MS.usually);
   }
 }
 

@@ -12,6 +12,12 @@ const WORDS: Record<Runaway, { property: string; expected: string; seen: string;
     seen: 'is stuck in a loop',
     hint: 'What ends this loop? Nothing else in the node runs until it ends or awaits, so nothing else can change its condition. For work that repeats, use a timer.',
   },
+  computes: {
+    property: 'Your code never keeps its node busy for seconds',
+    expected: 'each call returns within a moment',
+    seen: 'computes for more than 5 s in a single call',
+    hint: 'Which number, range, or text gets so large here? Until this call returns, the node can do nothing else, not even respond.',
+  },
   blocks: {
     property: 'Your code never blocks its node',
     expected: 'it waits with await',

@@ -1,5 +1,5 @@
-import { type Caller, LeftSimulation, type PythonProgram, realTurn } from '../../simulator/index.ts';
-import { leftFrom, type Response } from '../functions/calling/python-library.ts';
+import { type Caller, type PythonProgram, realTurn } from '../../simulator/index.ts';
+import { leftFrom, pythonEnded, type Response } from '../functions/calling/python-library.ts';
 import type { RandomRuns, RuleViolation, RunLimits } from './random-runs.ts';
 
 /** Plays random runs of the learner's Python, one after another. python/simulation/random_runs/ does the work. */
@@ -21,7 +21,7 @@ export class PythonHost {
     const response = this.#caller.exchange([{ randomRun: run }]) as
       | Response<RuleViolation | null>
       | undefined;
-    if (!response) throw new LeftSimulation({ node: 'A node', what: 'an operation that ends Python' });
+    if (!response) throw pythonEnded();
     if (response.unsimulated) throw leftFrom(response.unsimulated);
     return response.outcomes[0] ?? undefined;
   }

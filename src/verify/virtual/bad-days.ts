@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { verdictOf } from '../outcome.ts';
 import type { Code } from '../pool/code.ts';
 import type { JobResult } from '../pool/jobs.ts';
@@ -57,7 +56,7 @@ export async function simulate(options: SimulateOptions): Promise<Simulation> {
   let result = await explain(firstSeed);
   onProgress(++runs);
   if (result.verdict === 'pass' && seeds > 1) {
-    const others = { first: firstSeed + 1, count: seeds - 1, atOnce: availableParallelism() };
+    const others = { first: firstSeed + 1, count: seeds - 1, atOnce: workers.count };
     const [broken] = (await unlessAborted(trySeeds(others, onlyVerdict), signal)).notPassed;
     // Runs are deterministic, so repeat that seed to get the full report.
     if (broken) result = await explain(broken.seed);

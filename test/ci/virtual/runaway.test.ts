@@ -80,6 +80,7 @@ test.each([
     'stuck',
   ],
   ['python', 'function', 'while True: __import__("time").sleep(0.1)  # here', 'stuck'],
+  ['python', 'handler', 'max(range(10**12))  # here', 'in a single call'],
   ['python', 'import', 'while True: print("waiting")  # here', 'stuck in a loop'],
   ['python', 'handler', 'while True: __import__("time").sleep(0.1)  # here', 'blocks'],
   ['python', 'import', '__import__("queue").Queue().get()  # here', 'blocks'],
