@@ -143,8 +143,8 @@ async function urlsOf({ runtime, project, home }: RegisteredStack): Promise<stri
 let hasCompose = false;
 
 async function whyUnavailable(): Promise<{ why: string; fix: string } | undefined> {
-  const { findEngine } = await import('../stack/docker/engine.ts');
-  const engine = await findEngine(process.env);
+  const { findEngineForNodes } = await import('../stack/docker/engine.ts');
+  const engine = await findEngineForNodes(process.env);
   if (!engine.found) return { why: engine.why, fix: engine.fix };
   const { execa } = await import('execa');
   const run = execa({ reject: false, timeout: TIMEOUT_MS });

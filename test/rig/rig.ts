@@ -100,6 +100,24 @@ export class Rig {
     });
   }
 
+  /** Whether another machine in this one's network gets a response from a container's address. It's a namespace, too. */
+  async neighborReaches(url: string): Promise<boolean> {
+    const inNeighbor = 'ip netns exec neighbor';
+    const script = `
+      ip netns add neighbor
+      ip link add to-neighbor type veth peer name to-learner netns neighbor
+      ip address add 192.0.2.1/24 dev to-neighbor
+      ip link set to-neighbor up
+      ${inNeighbor} ip address add 192.0.2.2/24 dev to-learner
+      ${inNeighbor} ip link set to-learner up
+      ${inNeighbor} ip route add default via 192.0.2.1`;
+    await this.#asRoot('sh', '-ec', script);
+    const ask = `fetch('${url}', { signal: AbortSignal.timeout(3_000) }).then(({ ok }) => console.log(ok), () => console.log(false))`;
+    const { stdout } = await this.#asRoot(...inNeighbor.split(' '), process.execPath, '-e', ask);
+    await this.#asRoot('sh', '-ec', 'ip link delete to-neighbor; ip netns delete neighbor');
+    return stdout === 'true';
+  }
+
   /** Stops the engine, and deletes all of the rig's files. */
   async stop(): Promise<void> {
     await this.#stopEngine();
@@ -251,7 +269,7 @@ export class Rig {
     await this.#asRoot('mount', '--bind', file, `/etc/${name}`);
   }
 
-  #asRoot(...words: string[]): Promise<unknown> {
+  #asRoot(...words: string[]): Promise<{ stdout: string }> {
     return execa('nsenter', [...this.#namespaces(), ...words]);
   }
 

@@ -1,10 +1,12 @@
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { posix } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Duplex } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import type { ContainerCreateOptions } from 'dockerode';
+import { extract } from 'tar-stream';
 import { onTestFinished, vi } from 'vitest';
 import { tarOf } from '../../src/stack/docker/image-files.ts';
 import { createControl } from '../../src/stack/proxy/control.ts';
@@ -40,6 +42,11 @@ export class MadeUpEngine {
   hasImage = (_name: string) => true;
   /** If it's set, every build fails with this message. */
   buildError: string | undefined;
+  /** The same, for writing into a container. */
+  unpackError: string | undefined;
+  /** What it says about itself. */
+  version: object = { Version: '28.5.2' };
+  info: object = {};
   /** Called with each line that an attached container reads, except the first. */
   onInput = (_line: string, container: Attached) => container.exit();
 
@@ -82,9 +89,9 @@ export class MadeUpEngine {
     const [, kind, name = '', action = ''] = pathname.split('/');
     switch (`${method} ${pathname}`) {
       case 'GET /version':
-        return [200, { Version: '28.5.2', Arch: process.arch }];
+        return [200, { ...this.version, Arch: process.arch }];
       case 'GET /info':
-        return [200, { NCPU: 1, MemTotal: 2 ** 32 }];
+        return [200, { ...this.info, NCPU: 1, MemTotal: 2 ** 32 }];
       case 'POST /build':
         this.builds.push(body);
         return [200, { error: this.buildError }];
@@ -126,6 +133,8 @@ export class MadeUpEngine {
       Object.assign(this.containers.get(name)!.definition.HostConfig!, JSON.parse(String(body)));
       return [200, {}];
     }
+    if (kind === 'containers' && action === 'archive' && method === 'PUT')
+      return this.#unpack(name, searchParams.get('path')!, body);
     if (kind === 'containers' && action === 'archive') return this.#archive(name, searchParams.get('path')!);
     if (kind === 'containers') return this.#onContainer(name, method === 'DELETE' ? 'remove' : action);
     if (kind === 'volumes' && method === 'DELETE') {
@@ -160,9 +169,20 @@ export class MadeUpEngine {
 
   async #archive(id: string, path: string): Promise<Reply> {
     const [volume] =
-      bindsOf(this.containers.get(id)!).find(([, target]) => path.startsWith(`${target}/`)) ?? [];
+      bindsOf(this.containers.get(id)!).find(([, target]) => `${path}/`.startsWith(`${target}/`)) ?? [];
     const text = volume && this.volumes.get(volume)?.content;
-    return [200, await buffer(tarOf(text ? [{ path: 'file', text }] : []))];
+    return [200, await buffer(tarOf(text ? [{ path: `${posix.basename(path)}/file`, text }] : []))];
+  }
+
+  async #unpack(id: string, path: string, archive: Buffer): Promise<Reply> {
+    if (this.unpackError) return [500, { message: this.unpackError }];
+    for await (const entry of extract().end(archive)) {
+      const folder = posix.dirname(posix.join(path, entry.header.name));
+      const [volume] = bindsOf(this.containers.get(id)!).find(([, target]) => target === folder) ?? [];
+      const content = String(await buffer(entry));
+      if (volume) this.volumes.get(volume)!.content = content;
+    }
+    return [200];
   }
 
   #attach(socket: Duplex, head: Buffer): void {

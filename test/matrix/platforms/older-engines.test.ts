@@ -15,3 +15,25 @@ test.each([
   expect(exitCode, stdout + stderr).toBe(0);
   expect(stdout).toMatch(/Tests +\d+ passed/);
 });
+
+test.each([
+  { kind: '20.10', usual: 'process', isReached: true },
+  { kind: 'containerd store', usual: 'docker', isReached: false },
+] as const)(
+  "Docker ($kind) is the default only if a neighbor can't reach a node",
+  async ({ kind, usual, isReached }) => {
+    const rig = await Rig.start(kind);
+    onTestFinished(() => rig.stop());
+    const start = async (...flags: string[]) => {
+      const words = ['dsc', 'start', '3', '--solution', '--dir=course', '--yes', '--no-book', '--json'];
+      return JSON.parse((await rig.run([...words, ...flags])).stdout);
+    };
+    const { project } = await start('--runtime=docker');
+    const format = '--format={{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}';
+    const { stdout: address } = await rig.run(['docker', 'inspect', format, `${project}-node1-1`]);
+    expect(address).toMatch(/^[\d.]+$/);
+    expect(await rig.neighborReaches(`http://${address}:8080/health`)).toBe(isReached);
+    expect((await start()).runtime).toBe(usual);
+    await rig.run(['dsc', 'stop', '--all']);
+  },
+);

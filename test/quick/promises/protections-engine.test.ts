@@ -1,4 +1,4 @@
-/** SECURITY.md, "What dsc protects": a Docker engine on another machine. */
+/** SECURITY.md, "What dsc protects": a Docker engine on another machine, or one that other machines can reach. */
 
 import { hash } from 'node:crypto';
 import dns from 'node:dns';
@@ -93,3 +93,27 @@ test('neither grading nor dsc doctor runs anything there', async () => {
   expect(stdout).toMatch(/Docker +not used without --runtime docker/);
   expect([...engine.builds, ...engine.created]).toEqual([]);
 });
+
+test.for([
+  ['an engine before version 28', { Version: '27.5.1' }, [], 'process'],
+  ['version 28', { Version: '28.0.0' }, [], 'docker'],
+  [
+    'an old Docker Desktop',
+    { Version: '27.5.1', Platform: { Name: 'Docker Desktop 4.38.0 (181591)' } },
+    [],
+    'docker',
+  ],
+  ['an old engine without root', { Version: '27.5.1' }, ['name=rootless'], 'docker'],
+  ['Podman', { Version: '4.3.1', Components: [{ Name: 'Podman Engine' }] }, [], 'docker'],
+] as const)(
+  'with %s, the local network never reaches nodes by default',
+  async ([, version, SecurityOptions, runtime]) => {
+    Object.assign(await MadeUpEngine.start(), { version, info: { SecurityOptions } });
+    const options = { home: await temporaryFolder(), builds: [], report() {} };
+    const choose = (requested?: 'docker') => withRuntime({ ...options, requested }, async (choice) => choice);
+    const { name, note } = await choose();
+    expect(name).toBe(runtime);
+    expect(note.includes('--runtime docker')).toBe(runtime === 'process');
+    expect((await choose('docker')).name).toBe('docker');
+  },
+);
