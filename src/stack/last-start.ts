@@ -12,7 +12,7 @@ export type LastStart = v.InferOutput<typeof LastStartSchema>;
 
 const SettingsSchema = v.record(v.string(), v.string());
 
-const LastStartSchema = v.object({
+export const LastStartSchema = v.object({
   runtime: RuntimeNameSchema,
   /** The `folderIdentity` of the home folder. Volumes don't follow a folder that's copied. */
   folder: v.string(),
@@ -20,8 +20,6 @@ const LastStartSchema = v.object({
   settings: SettingsSchema,
   /** For each service, the settings that a restart has changed since. */
   nodeSettings: v.record(v.string(), SettingsSchema),
-  /** Only for the disk `compose`: the session that it belongs to, or 0 for none. See `diskOf`. */
-  session: v.exactOptional(v.number()),
 });
 
 export function lastStartFile(home: string, disk: Disk): string {
@@ -41,9 +39,8 @@ export function readLastStart(home: string, disk: Disk): Promise<LastStart | und
 
 export async function writeLastStart(home: string, disk: Disk, start: LastStart): Promise<void> {
   const earlier = await readLastStart(home, disk).catch(rethrowIfBug);
-  const latest = { ...earlier, ...start };
-  if (isDeepStrictEqual(latest, earlier)) return;
+  if (isDeepStrictEqual(start, earlier)) return;
   const file = lastStartFile(home, disk);
   await mkdir(dirname(file), { recursive: true });
-  await atomicWrite(file, `${JSON.stringify(latest, null, 2)}\n`);
+  await atomicWrite(file, `${JSON.stringify(start, null, 2)}\n`);
 }

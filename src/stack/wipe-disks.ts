@@ -18,16 +18,20 @@ const STILL_IN_DOCKER =
   'The data in Docker is still there, because no engine is responding. Start Docker, and try again.';
 
 /**
- * Deletes one disk of a project.
+ * Deletes some disks of a project.
  * @returns a sentence if its data is out of reach
  */
-export function wipeDisk(home: string, project: string, disk: Disk): Promise<string | undefined> {
-  return wipe(home, [disk], (volume) => volume.project === project && volume.disk === disk);
+export function wipeDisks(
+  home: string,
+  project: string,
+  disks: readonly Disk[],
+): Promise<string | undefined> {
+  return wipe(home, disks, (volume) => volume.project === project && disks.includes(volume.disk));
 }
 
 /**
  * Deletes all disks of a course folder, and the volumes that Compose has made for it.
- * @returns like `wipeDisk`
+ * @returns like `wipeDisks`
  */
 export async function wipeFolder(home: string): Promise<string | undefined> {
   const names = await readdir(join(home, DISKS_FOLDER)).catch(ifMissing([]));
@@ -38,7 +42,7 @@ export async function wipeFolder(home: string): Promise<string | undefined> {
 
 /**
  * Does that for every course folder on this machine, and deletes the volumes of those that no longer exist.
- * @returns like `wipeDisk`
+ * @returns like `wipeDisks`
  */
 export async function wipeEverything(): Promise<string | undefined> {
   const folders = await knownFolders();

@@ -23,8 +23,7 @@ export const ALL_MINE = ['mine', 'mine', 'mine'];
 
 /** Unpacks a course folder, as if it had been made in that place, on this machine, and with ports that are free. */
 export async function oldCourse(runtime: 'process' | 'docker') {
-  const stored = await temporaryFolder();
-  await execa('tar', ['xzf', packagePath('test/fixtures/dsc-1.0.0/stored.tar.gz')], { cwd: stored });
+  const stored = await unpack('1.0.0');
   const course = join(stored, runtime);
   const home = join(course, '.dsc');
   const record = await readFile(recordFile(home), 'utf8');
@@ -38,6 +37,28 @@ export async function oldCourse(runtime: 'process' | 'docker') {
       .replace(/\b\d{5}\b/g, (number) => String(free[ports.indexOf(number)] ?? number));
   await writeFile(recordFile(home), inPlace(record));
 
+  return commandsIn(stored, course, inPlace);
+}
+
+/** The same, after dsc 1.2.0 has used its shared disk. See test/fixtures/dsc-1.2.0/record.sh. */
+export async function laterCourse(runtime: 'process' | 'docker') {
+  const stored = await unpack('1.2.0');
+  const course = join(stored, runtime);
+  const note = join(course, '.dsc/disks/compose.json');
+  const folder = folderIdentity(join(course, '.dsc'));
+  await writeFile(note, JSON.stringify({ ...JSON.parse(await readFile(note, 'utf8')), folder }));
+  return commandsIn(stored, course, (text) =>
+    text.replaceAll(/dsc-[\da-f]+-store/g, projectName(course, 'store')),
+  );
+}
+
+async function unpack(version: string): Promise<string> {
+  const stored = await temporaryFolder();
+  await execa('tar', ['xzf', packagePath(`test/fixtures/dsc-${version}/stored.tar.gz`)], { cwd: stored });
+  return stored;
+}
+
+function commandsIn(stored: string, course: string, inPlace: (text: string) => string) {
   const run = async (command: string) => {
     const ended = await dsc(command.split(' '), course);
     expect(ended.exitCode, `${command}: ${ended.stderr}`).toBe(0);
@@ -54,13 +75,13 @@ export async function oldCourse(runtime: 'process' | 'docker') {
 }
 
 /** With that version's containers and volumes in the engine. */
-export async function oldCourseInDocker() {
+export async function oldCourseInDocker(version: '1.0.0' | '1.2.0' = '1.0.0') {
   const engine = await MadeUpEngine.start();
-  const old = await oldCourse('docker');
+  const old = await (version === '1.0.0' ? oldCourse : laterCourse)('docker');
   for (const { Name, Labels } of await old.read('volumes.jsonl'))
-    engine.volumes.set(Name, { ...Labels, content: 'mine' });
+    engine.volumes.set(Name, { ...Labels, ...(!Name.endsWith('session-4') && { content: 'mine' }) });
   const docker = new Dockerode();
-  for (const definition of await old.read('containers.jsonl'))
+  for (const definition of version === '1.0.0' ? await old.read('containers.jsonl') : [])
     await (await docker.createContainer(definition)).start();
   /** What the nodes have on the volumes that they're running on. */
   const mounted = () =>

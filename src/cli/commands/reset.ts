@@ -5,7 +5,7 @@ import { exercisePaths, trackOf } from '../../course/workspace/track.ts';
 import { requireWorkspace, stateFolder } from '../../course/workspace/workspace.ts';
 import { withLock } from '../../machine/files/lock.ts';
 import { ExitCode, UserError } from '../../machine/user-error.ts';
-import { assignSharedDisk } from '../../stack/session-disk.ts';
+import { leaveSharedDisk } from '../../stack/shared-disk-nodes.ts';
 import type { Context } from '../context.ts';
 import { waiting } from '../output/notices.ts';
 import type { OptionsOf } from '../program/program.ts';
@@ -33,7 +33,7 @@ export async function run(options: OptionsOf<'reset'>, context: Context): Promis
     return ExitCode.ok;
   }
   const setAside = await chooseSetAside({ workspace, lesson, languages }, options, context);
-  await assignSharedDisk(stateFolder(workspace));
+  await leaveSharedDisk(stateFolder(workspace));
   const { editedProvidedFiles, reset } = await import('../../course/workspace/scaffold.ts');
   const written = await withLock(
     workspace,

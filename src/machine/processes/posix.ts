@@ -1,5 +1,6 @@
-import { execFile, execFileSync } from 'node:child_process';
+import { execFile, execFileSync, type SpawnOptions, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
+import { isAbsolute } from 'node:path';
 import { isLinux } from '../system.ts';
 import type { ProcessControl, ProcessIdentity, ProcessState } from './process-control.ts';
 
@@ -18,6 +19,19 @@ export const posix: ProcessControl = {
   },
   ending: (reported) => reported,
 };
+
+/** A command that becomes this one once it has read a line, with the same process id. Without a line, it exits. */
+export function heldBack(command: readonly string[], options: SpawnOptions): readonly string[] {
+  const program = command[0]!;
+  const isFound =
+    isAbsolute(program) || spawnSync('/bin/sh', ['-c', 'command -v "$0"', program], options).status === 0;
+  // `spawn` then reports that it's missing.
+  if (!isFound) return command;
+  // A shell drops a variable whose name it couldn't use, such as `server.port`.
+  const dropped = Object.entries(options.env ?? {}).filter(([name]) => !/^[a-z_]\w*$/i.test(name));
+  const restored = dropped.length > 0 ? ['env', ...dropped.map((pair) => pair.join('='))] : [];
+  return ['/bin/sh', '-c', 'read -r _ && exec "$@" </dev/null', 'sh', ...restored, ...command];
+}
 
 /** @param target a process's id, or for its whole group, the negative of that */
 function signal(target: number, name: NodeJS.Signals): void {

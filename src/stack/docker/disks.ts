@@ -3,6 +3,7 @@ import type { Service } from '../compose/model.ts';
 import type { Disk, DiskFile } from '../runtime.ts';
 import { filesIn } from './data.ts';
 import type { DockerEngine } from './engine.ts';
+import { unlessPresent } from './errors.ts';
 import { listVolumes } from './listing.ts';
 import { ROLE_LABEL } from './names.ts';
 
@@ -11,9 +12,24 @@ const DISK_SUFFIX = /-dsc-(scratch|temporary|session-\d+)$/;
 
 /** The same service, with this disk's volumes. */
 export function onDisk(service: Service, disk: Disk): Service {
-  if (disk === 'compose') return service;
-  const volumes = service.volumes.map(({ volume, target }) => ({ volume: `${volume}-dsc-${disk}`, target }));
+  const volumes = service.volumes.map(({ volume, target }) => ({
+    volume: volumeOnDisk(volume, disk),
+    target,
+  }));
   return { ...service, volumes };
+}
+
+export function volumeOnDisk(volume: string, disk: Disk): string {
+  return `${volume}-dsc-${disk}`;
+}
+
+/** Does nothing if it exists. */
+export function createVolume(
+  { docker }: DockerEngine,
+  Name: string,
+  Labels: Record<string, string>,
+): Promise<void> {
+  return unlessPresent(docker.getVolume(Name), docker.createVolume({ Name, Labels }));
 }
 
 export function diskOfVolume(name: string): Disk {

@@ -56,10 +56,6 @@ export function containerLabels(model: ComposeModel, service: Service, hash: str
   });
 }
 
-export function volumeLabels(project: string, volume: string): Record<string, string> {
-  return prefixed({ project, volume, version: COMPOSE_VERSION });
-}
-
 export const PROJECT_LABEL = 'com.docker.compose.project';
 export const SERVICE_LABEL = 'com.docker.compose.service';
 
