@@ -193,6 +193,15 @@ export const typescript: Mutant[] = [
     ],
   },
   {
+    id: 'strong-reads-too-early',
+    mistake: 'as a new leader, reads the value first, and returns it once it is ready',
+    file: READS,
+    replace: [
+      [READY, `    const held = this.#keyValues.get(key);\n${READY}`],
+      [`${CONFIRM}    return this.#keyValues.get(key);`, `${CONFIRM}    return held;`],
+    ],
+  },
+  {
     id: 'strong-does-not-look-first',
     mistake: 'as a new leader, responds before it knows what the previous one acknowledged',
     ignores: 'The leader must be ready, which means that it knows what earlier leaders promised.',

@@ -10,7 +10,7 @@ export const ONE_HOLDER: Invariant = {
 
 export const LEASES_GROW: Invariant = {
   property: "A lease's id is never used twice",
-  hint: "What happened between these two leases, and did the task's count of leases survive it?",
+  hint: "What happened between these two leases, and did the task's count of leases survive it? Do its changes reach the disk in order?",
 };
 
 export const COMPLETED_IS_FINAL: Invariant = {

@@ -20,6 +20,8 @@ class Clock:
         """In s since the simulation began."""
         self.epoch = 0.0
         """When the simulation began, in s since 1970."""
+        self.booted = 0.0
+        """The `now` at which the monotonic clock began. Any restart can be a power failure, so it starts over."""
         self.is_stopped = False
         """Whether reading it takes no time."""
 
@@ -37,14 +39,17 @@ class Clock:
             self.now += READING_S
         return self.now
 
+    def monotonic(self) -> float:
+        return self.read() - self.booted
+
     def install(self) -> None:
         """Replaces the system's clocks in `time` and `datetime`."""
         for name in ("monotonic", "perf_counter", "process_time", "thread_time"):
-            setattr(time, name, self.read)
-            setattr(time, f"{name}_ns", lambda: int(self.read() * 1e9))
+            setattr(time, name, self.monotonic)
+            setattr(time, f"{name}_ns", lambda: int(self.monotonic() * 1e9))
         time.time = lambda: self.epoch + self.read()
         time.time_ns = lambda: round(self.epoch * 1000) * 10**6 + int(self.read() * 1e9)
-        time.clock_gettime = lambda clock: time.time() if clock == time.CLOCK_REALTIME else self.read()
+        time.clock_gettime = lambda clock: time.time() if clock == time.CLOCK_REALTIME else self.monotonic()
         time.clock_gettime_ns = lambda clock: (
             time.time_ns() if clock == time.CLOCK_REALTIME else time.monotonic_ns()
         )

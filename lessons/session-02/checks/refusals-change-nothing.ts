@@ -14,6 +14,11 @@ const HINTS = [
   'Check everything first. Only then change the task, its lease, its timer, or its place in line.',
 ] as const;
 
+const NOT_RECOGNIZED = [
+  "This is the task's own payload. What does your broker compare it with, and is that still the same after a restart?",
+  "Compare the payloads themselves. Python's `hash` of a string is different in each process.",
+] as const;
+
 type Request = [path: string, body: unknown, status: number];
 
 export const check = stageCheck({
@@ -71,7 +76,8 @@ async function expectSame(context: CheckContext, queue: Queue, id: string): Prom
     const what = `POST ${path} with ${brief(body)}`;
     await queue.expectUnchanged(id, what, async () => {
       const response = await queue.broker.call('POST', path, body);
-      await withHints(NO_HINTS, () => context.expectStatus(response, status, what));
+      const hints = status === 200 && response.status === 409 ? NOT_RECOGNIZED : NO_HINTS;
+      await withHints(hints, () => context.expectStatus(response, status, what));
     });
   }
 }

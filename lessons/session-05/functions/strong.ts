@@ -70,9 +70,12 @@ const testCases = fc
     ];
     const reads = [1, secondAt].map((at): Read => ({ of: 'reads', name: 'strong', args: ['x'], at }));
     const ifAtAll = isElectedAgain ? 'twice' : 'throughout';
+    // A new leader applies what earlier ones acknowledged just before it's ready.
+    const isBehind = leads > 0 && isReady[0] && committed < entries.length;
+    const catchingUp = isBehind ? [{ ...commit(entries.length), at: 1 + readyMs / 2 }] : [];
     return {
       given: reading(entries, terms, leads === 0 ? [] : leadership),
-      calls: [commit(Math.min(committed, entries.length)), ...reads],
+      calls: [commit(Math.min(committed, entries.length)), reads[0]!, ...catchingUp, reads[1]!],
       reads,
       leads: leads === 0 ? 'never' : ifAtAll,
       confirmMs,
@@ -114,11 +117,13 @@ export const strong: FunctionDescription<StrongReads> = {
   },
   untold: ['append'],
   facts: () => ({}),
-  hintFor: (yours, ours, _testCase, { call }) => {
+  hintFor: (yours, ours, { reads }, { call }) => {
     if (!call) return undefined;
     const wrong = yours.of(call);
     const right = ours.of(call);
     if (wrong.threw && right.returned) return '#fails-needlessly';
+    const isStale = call === reads[0] && wrong.returned?.version < right.returned?.version;
+    if (isStale) return '#reads-too-early';
     if (!right.threw || !wrong.returned) return undefined;
     const wasReady = ours.callsOf('confirm').some(({ begun }) => begun === right.index + 1);
     return wasReady ? '#ignored-confirmation' : '#not-ready';

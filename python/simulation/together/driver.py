@@ -141,7 +141,7 @@ class SharedNode(Node):
         vars(builtins).update({CHECK: processes.check_alive, RUN: run_in_steps})
         vars(os)["chdir"] = self._change_folder
         sys.addaudithook(self._audit)
-        parts = self, self._clock, self._channel, self._guard, self._blocking, self._output
+        parts = self, self._clock, self._channel, self._guard, self._blocking, self._output, self._hashing
         processes.install(parts, [random._inst, self._entropy.source])
 
     def become(self, process: Process) -> None:

@@ -52,11 +52,16 @@ export function filesOf(
     if (closed.has(descriptor)) throw systemError('EBADF', name);
     if (name === 'close') closed.add(descriptor);
   };
+  let running = 0;
+  /** Node gives each operation a thread of its own, so one that begins later can end first. */
+  const quickMs = () => (process.isErratic ? QUICK_MS / running : QUICK_MS);
   const later = (name: string, run: Operation) => {
     return (...args: unknown[]) =>
       new Promise<unknown>((resolve, reject) => {
         begin(name, args);
-        process.after(waitsForDisk(name, args) ? disk.syncMs(process.name) : QUICK_MS, () => {
+        running++;
+        process.after(waitsForDisk(name, args) ? disk.syncMs(process.name) : quickMs(), () => {
+          running--;
           try {
             resolve(run(...args));
           } catch (error) {

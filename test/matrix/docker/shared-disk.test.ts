@@ -1,4 +1,5 @@
 /** The move off the disk that dsc 1.0 shared with Compose, on a real engine. */
+import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
@@ -11,6 +12,8 @@ test('the data arrives, stays writable, and survives docker compose down --volum
   onTestFinished(async () => void (await run('stop --wipe')));
   await run('start 3 --yes --runtime process');
   await run('stop');
+  // It names an image of the engine that made the fixture.
+  await rm(join(course, 'compose/02-store/.env'));
   const env = { ...TEST_ENVIRONMENT, COMPOSE_PROJECT_NAME: projectName(course, 'store') };
   const inFolder = execa({ cwd: join(course, 'compose/02-store'), env });
   const put = (key: string) => dsc(['call', 'node1', 'PUT', `/${key}`, 'value=mine'], course);
