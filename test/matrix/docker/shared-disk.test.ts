@@ -1,5 +1,5 @@
 /** The move off the disk that dsc 1.0 shared with Compose, on a real engine. */
-import { rm } from 'node:fs/promises';
+import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
@@ -13,7 +13,8 @@ test('the data arrives, stays writable, and survives docker compose down --volum
   await run('start 3 --yes --runtime process');
   await run('stop');
   // It names an image of the engine that made the fixture.
-  await rm(join(course, 'compose/02-store/.env'));
+  const variables = join(course, 'compose/02-store/.env');
+  await writeFile(variables, (await readFile(variables, 'utf8')).replace(/^NODE_IMAGE=.*$/m, ''));
   const env = { ...TEST_ENVIRONMENT, COMPOSE_PROJECT_NAME: projectName(course, 'store') };
   const inFolder = execa({ cwd: join(course, 'compose/02-store'), env });
   const put = (key: string) => dsc(['call', 'node1', 'PUT', `/${key}`, 'value=mine'], course);

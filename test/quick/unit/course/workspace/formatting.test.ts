@@ -32,6 +32,7 @@ test('after a formatter, messages name only the file with an edit', async () => 
   expect(await editedProvidedFiles(workspace, eight)).toEqual(['typescript/consensus/core.ts']);
   expect(describeChangedFiles(await scaffold(workspace, nine, ['typescript']), '.')).toEqual([
     expect.stringMatching(/^dsc replaced typescript\/consensus\/core\.ts\. /),
+    expect.stringContaining('wait in typescript/consensus/core.ts.session-8'),
     expect.stringMatching(/^dsc updated \d+ files in which only the formatting/),
     expect.stringContaining('backups'),
   ]);

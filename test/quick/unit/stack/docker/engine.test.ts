@@ -37,7 +37,7 @@ async function fakeEngine(
 ) {
   const server = createServer((request, response) => {
     const body = {
-      Version: '1.2.3+extra',
+      Version: '28.2.3+extra',
       Os,
       Arch: 'amd64',
       Components: components.map((Name) => ({ Name })),
@@ -77,7 +77,7 @@ describe('an engine', () => {
     const engine = await findEngine({ ...environment, DOCKER_HOST: `unix://${path}` });
     expect(engine).toMatchObject({
       found: true,
-      description: `Docker 1.2.3 at unix://${path}`,
+      description: `Docker 28.2.3 at unix://${path}`,
       host: '127.0.0.1',
       isLocal: true,
       architecture: 'amd64',
@@ -95,7 +95,7 @@ describe('an engine', () => {
   test('is found over TCP, and Podman is called Podman', async () => {
     const port = await fakeEngine({ port: 0, host: '127.0.0.1' }, ['Podman Engine']);
     const engine = await findEngine({ ...environment, DOCKER_HOST: `127.0.0.1:${port}` });
-    expect(engine).toMatchObject({ description: `Podman 1.2.3 at tcp://127.0.0.1:${port}`, isLocal: true });
+    expect(engine).toMatchObject({ description: `Podman 28.2.3 at tcp://127.0.0.1:${port}`, isLocal: true });
   });
 
   test('is found through DOCKER_CONTEXT before the current context of config.json', async () => {
