@@ -1,6 +1,6 @@
 """Gives each node its own `hash` for texts, as a real process has.
 
-All nodes are copies of one process, so Python's own hashes are the same in each. Sets and dictionaries keep using those.
+All nodes are copies of one process, so Python's own hashes are the same in each. Sets and dicts keep using those.
 """
 
 import builtins

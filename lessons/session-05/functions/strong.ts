@@ -82,6 +82,11 @@ const testCases = fc
     };
   });
 
+/** NaN if the read has returned no version. */
+function versionOf({ returned }: { returned?: unknown }): number {
+  return Number(Object(returned).version);
+}
+
 export const strong: FunctionDescription<StrongReads> = {
   id: 'strong',
   exercise: 'strong-read',
@@ -122,7 +127,7 @@ export const strong: FunctionDescription<StrongReads> = {
     const wrong = yours.of(call);
     const right = ours.of(call);
     if (wrong.threw && right.returned) return '#fails-needlessly';
-    const isStale = call === reads[0] && wrong.returned?.version < right.returned?.version;
+    const isStale = call === reads[0] && versionOf(wrong) < versionOf(right);
     if (isStale) return '#reads-too-early';
     if (!right.threw || !wrong.returned) return undefined;
     const wasReady = ours.callsOf('confirm').some(({ begun }) => begun === right.index + 1);
