@@ -10,6 +10,9 @@ import { EPOCH } from './world/clock.ts';
 import type { SimulatedProcess } from './world/process.ts';
 import type { World } from './world/world.ts';
 
+/** How many of a node's newest lines a check reads. As on live nodes, more would take seconds. */
+const MAX_PRINTED = 50_000;
+
 /** How long a process takes to start, ms. Instant starts would hide bugs. */
 const START_MS = [100, 400] as const;
 
@@ -226,7 +229,7 @@ export class SimulatedRuntime implements Runtime {
   }
 
   async printedSince(service: string, mark: number | string): Promise<string[]> {
-    return this.#outputOf(service).slice(Number(mark));
+    return this.#outputOf(service).slice(Number(mark)).slice(-MAX_PRINTED);
   }
 
   async readData(service: string): Promise<Map<string, Buffer>> {
