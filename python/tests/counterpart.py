@@ -100,7 +100,7 @@ class Host:
                 break
 
     def start(self, *args: str, env: dict[str, str] | None = None, seed: int = 1) -> Node:
-        order = {"main": "main", "args": args, "env": env or {}, "seed": seed, "epoch": EPOCH}
+        order = {"main": "main", "args": args, "env": env or {}, "seed": seed, "epoch": EPOCH, "booted": 0}
         return Node(self._start(order))
 
     def call(self, module: str, name: str, texts: dict[str, str] | None = None) -> Any:

@@ -168,6 +168,18 @@ class Chance(unittest.TestCase):
         self.assertEqual(outputs[0], outputs[1])
         self.assertNotEqual(outputs[0], outputs[2])
 
+    def test_changes_the_hash_of_a_text_but_not_a_set_from_before(self) -> None:
+        one = "import enum\nclass Role(enum.Enum): LEADER = 1\nROLES = {Role.LEADER}"
+        code = (
+            "from one import *; print(hash('a'), hash('a') == hash('a'), hash((1, 2)), Role.LEADER in ROLES)"
+        )
+        with contextlib.closing(Programs({"one": one})) as others:
+            nodes = [others.start(code, seed) for seed in (1, 2)]
+            self.assertEqual([node.run() for node in nodes], [[["exit", 0]]] * 2)
+        first, second = (node.output.split() for node in nodes)
+        self.assertNotEqual(first[0], second[0])
+        self.assertEqual([first[1:], second[1:]], [["True", str(hash((1, 2))), "True"]] * 2)
+
     def test_is_each_nodes_own_even_in_modules_loaded_in_advance(self) -> None:
         modules = {"one": "import random\nVALUE = random.random()", "two": "import os\nVALUE = os.urandom(8)"}
         with contextlib.closing(Programs(modules)) as others:
