@@ -105,5 +105,5 @@ async function installPrograms(drive: string): Promise<void> {
   await appendFile(join(drive, 'node_modules/koffi/index.cjs'), workaround);
   // Otherwise, dsc would refuse the stand-in.
   const script = join(drive, 'node_modules/dsc/dist/bundle/dsc.script.js');
-  await replaceIn(script, 'LEAST_MINOR=15', 'LEAST_MINOR=14');
+  await replaceIn(script, /LEAST_MINOR=\s*15/, 'LEAST_MINOR=14');
 }
