@@ -168,7 +168,7 @@ class Chance(unittest.TestCase):
         self.assertEqual(outputs[0], outputs[1])
         self.assertNotEqual(outputs[0], outputs[2])
 
-    def test_changes_the_hash_of_a_text_but_not_a_set_from_before(self) -> None:
+    def test_changes_the_hash_of_a_string_without_breaking_earlier_sets(self) -> None:
         one = "import enum\nclass Role(enum.Enum): LEADER = 1\nROLES = {Role.LEADER}"
         code = (
             "from one import *; print(hash('a'), hash('a') == hash('a'), hash((1, 2)), Role.LEADER in ROLES)"

@@ -1,4 +1,4 @@
-/** Who can start and stop a stack's nodes: whoever holds their lock, and on whose data. `Stack` has the timeline. */
+/** The lock on a stack's nodes, and whether they run for the learner or for the checks. `Stack` has the timeline. */
 import { type LockOptions, takeLock } from '../machine/files/lock.ts';
 import type { Environments } from './bare-stack.ts';
 import type { FaultInForce } from './faults/in-force.ts';
@@ -26,9 +26,9 @@ type Urls = Readonly<Record<string, string>>;
 /**
  * - `own`: the nodes run on the learner's disk, with their settings, at their addresses.
  * - `borrowed`: this command runs them on scratch disks, at other addresses, with the checks' settings.
- * - `lent`: they aren't back yet, from the checks of this command, of another, or of one that was killed.
+ * - `lent`: they haven't been given back yet. Another command has them or was killed, or this one is returning them.
  *
- * `ownUrls` has the addresses that they get back, for as long as they have others.
+ * While they're at other addresses, `ownUrls` has the ones that they get back.
  */
 export type Custody =
   | { kind: 'own' }

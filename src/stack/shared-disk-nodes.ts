@@ -1,4 +1,4 @@
-/** Gets nodes that an earlier dsc started off the shared disk, so that shared-disk.ts can move it. */
+/** An earlier dsc can leave nodes running on the shared disk. They have to stop before shared-disk.ts moves it. */
 import { PATIENTLY } from './custody.ts';
 import { removeRemains } from './remove-stacks.ts';
 import { moveSharedFolder, moveSharedVolumes } from './shared-disk.ts';
@@ -16,7 +16,7 @@ export async function leaveSharedDisk(home: string): Promise<void> {
 }
 
 /** If these nodes are on the shared disk, moves their data, and starts them again on the session's. */
-export async function takeOffSharedDisk(stack: Stack): Promise<void> {
+export async function restartOnOwnDisk(stack: Stack): Promise<void> {
   const { home, model } = stack;
   if (stack.isByHand || stack.ownDisk !== 'compose') return;
   using loan = await stack.lend({}, { ...PATIENTLY, notice: "dsc is moving your nodes' data." });

@@ -16,7 +16,7 @@ const SHARED_BYTES = 2 ** 30;
 /** How often to measure, and how often once half of that is used and it keeps growing, ms. */
 const EVERY_MS = { usually: 250, nearLimit: 25 };
 
-/** Less than this between two measurements is no growth. Where resident memory counts, idle nodes can use the half. */
+/** Anything less between two measurements isn't growth. On a Mac and on Windows, even idle nodes can use half the limit. */
 const GROWTH_BYTES = 2 ** 21;
 
 const LimitSchema = v.object({ bytes: v.optional(v.number()), isExceeded: v.boolean() });
@@ -50,7 +50,8 @@ export async function readExceededBytes(home: string, service: string): Promise<
 
 /** @param running the nodes that are running right now */
 export async function enforceMemoryLimits(home: string, running: () => ProcessRecord[]): Promise<never> {
-  for (let before = 0; ;) {
+  let before = 0;
+  for (;;) {
     const nodes = running();
     const used = await memoryOf(nodes);
     const total = used.reduce((sum, bytes) => sum + bytes, 0);

@@ -16,7 +16,7 @@ const WORDS: Record<Runaway, { property: string; expected: string; seen: string;
     property: 'Your code never keeps its node busy for seconds',
     expected: 'each call returns within a moment',
     seen: 'computes for more than 5 s in a single call',
-    hint: 'Which number, range, or text gets so large here? Until this call returns, the node can do nothing else, not even respond.',
+    hint: 'Which number, range, or text gets too large here? Until this call returns, the node can do nothing else, not even respond.',
   },
   blocks: {
     property: 'Your code never blocks its node',

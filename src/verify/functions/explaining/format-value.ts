@@ -143,8 +143,8 @@ export function formatBriefly(value: unknown, options: FormatOptions): string {
  */
 export function formatError(threw: { error: string; message: string }, options: FormatOptions): string {
   const { error, message, details: _, ...fields } = threw as Record<string, unknown> & typeof threw;
-  const isNodes = message !== '' && /^ERR_|_ERR$/.test(String(fields.code));
-  if (isNodes || Object.keys(fields).length === 0) return message ? `${error}: ${message}` : error;
+  const isFromNode = message !== '' && /^ERR_|_ERR$/.test(String(fields.code));
+  if (isFromNode || Object.keys(fields).length === 0) return message ? `${error}: ${message}` : error;
   const shown = message ? fields : { ...fields, message };
   if (options.language === 'typescript') return `${error} ${formatValue(shown, inFull(options))}`;
   const types: PythonTypes = { fields: { [error]: Object.keys(shown) }, classes: {}, collections: {} };
