@@ -131,8 +131,6 @@ describe('in Docker', () => {
     vi.stubEnv('DOCKER_HOST', `unix://${await temporaryFolder()}/no-engine.sock`);
     expect(await target.run('stop --wipe', 3)).toContain('The data in Docker is still there');
     expect(await target.run('start')).toMatch(/with empty data.*dsc start --runtime docker/);
-    // Running processes would keep registering themselves in the cache while it's being deleted.
-    await target.run('stop');
   });
 
   test('a wipe removes containers that were left behind while Docker was down', async () => {
