@@ -6,6 +6,7 @@ import { UserError } from '../user-error.ts';
 /** Access rights, from winnt.h. */
 export const Access = {
   terminate: 0x1,
+  setQuota: 0x100,
   suspendResume: 0x800,
   query: 0x400,
   queryLimited: 0x1000,
@@ -15,6 +16,9 @@ const THREAD_QUERY_LIMITED_INFORMATION = 0x800;
 const THREAD_SUSPEND_COUNT = 35;
 const TH32CS_SNAPPROCESS = 0x2;
 const WAIT_OBJECT_0 = 0;
+const JOB_EXTENDED_LIMITS = 9;
+const JOB_OBJECT_LIMIT_BREAKAWAY_OK = 0x800;
+const JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE = 0x2000;
 
 /** An open process. */
 export interface WindowsProcess {
@@ -29,6 +33,8 @@ export interface WindowsProcess {
   suspend(): void;
   resume(): void;
   terminate(exitCode: number): void;
+  /** Makes it and its later children end when this process does. @returns a function that undoes that */
+  tie(): () => void;
 }
 
 /**
@@ -72,10 +78,25 @@ export function withProcess<T>(
       suspend: () => call.NtSuspendProcess(handle),
       resume: () => call.NtResumeProcess(handle),
       terminate: (exitCode) => call.TerminateProcess(handle, exitCode),
+      tie() {
+        const job = call.CreateJobObjectW(null, null);
+        limitJob(job, JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE);
+        call.AssignProcessToJobObject(job, handle);
+        return () => {
+          limitJob(job, JOB_OBJECT_LIMIT_BREAKAWAY_OK);
+          call.CloseHandle(job);
+        };
+      },
     });
   } finally {
     call.CloseHandle(handle);
   }
+}
+
+function limitJob(job: unknown, flags: number): void {
+  // JOBOBJECT_EXTENDED_LIMIT_INFORMATION, from winnt.h. Its fifth word is LimitFlags.
+  const limits = new Uint32Array(36).with(4, flags);
+  api!.SetInformationJobObject(job, JOB_EXTENDED_LIMITS, limits, limits.byteLength);
 }
 
 /** All processes of this machine. A parent might have ended, and its pid might belong to another process by now. */
@@ -122,6 +143,9 @@ function load() {
     K32GetProcessMemoryInfo: kernel.func('int K32GetProcessMemoryInfo(void *, void *, uint32)'),
     WaitForSingleObject: kernel.func('uint32 WaitForSingleObject(void *, uint32)'),
     TerminateProcess: kernel.func('int TerminateProcess(void *, uint32)'),
+    CreateJobObjectW: kernel.func('void *CreateJobObjectW(void *, void *)'),
+    SetInformationJobObject: kernel.func('int SetInformationJobObject(void *, int, void *, uint32)'),
+    AssignProcessToJobObject: kernel.func('int AssignProcessToJobObject(void *, void *)'),
     NtSuspendProcess: native.func('int NtSuspendProcess(void *)'),
     NtResumeProcess: native.func('int NtResumeProcess(void *)'),
     NtGetNextThread: native.func(

@@ -60,6 +60,11 @@ export const windows: ProcessControl = {
   },
 };
 
+/** Makes a process end together with this one. @returns a function that undoes that */
+export function tie(pid: number): (() => void) | undefined {
+  return withProcess(pid, Access.setQuota | Access.terminate, (found) => found.tie());
+}
+
 /** A process and its descendants. The process itself might have ended. */
 function familyOf(leader: ProcessIdentity, all = listProcesses()): ProcessIdentity[] {
   const owner = windows.inspect(leader.pid);

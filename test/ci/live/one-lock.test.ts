@@ -45,12 +45,12 @@ test('a verify that refuses the Compose file leaves the nodes as they were, with
 
 test.each([
   ['never runs', '', ''],
-  ['runs once it was released', 'release(child);', 'with.dot'],
+  ['runs once it was released', 'release();', 'with.dot'],
 ])('if dsc is killed, a background program %s', async (_, step, printed) => {
   const code = `
-    import { release, startInBackground } from ${JSON.stringify(packagePath('src/machine/processes/processes.ts'))};
+    import { startInBackground } from ${JSON.stringify(packagePath('src/machine/processes/processes.ts'))};
     const command = [process.execPath, '-p', 'process.env["a.b"]'];
-    const child = startInBackground(command, 1, { env: { 'a.b': 'with.dot' } });
+    const { release } = startInBackground(command, 1, { env: { 'a.b': 'with.dot' } });
     ${step}
     process.kill(process.pid, 'SIGKILL');`;
   // This ends only once the child has closed its output, too.

@@ -1,8 +1,10 @@
 import { existsSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
+import { packagePath } from '../../../src/machine/package-root.ts';
 import type { VerifyResult } from '../../../src/verify/result.ts';
 import { firstToExplain } from '../../../src/verify/result.ts';
 import { replaceIn } from '../../support/checkout.ts';
@@ -21,6 +23,25 @@ beforeAll(async () => {
   wine = await installWine();
   return wine.remove;
 }, 600_000);
+
+test('on Windows, a background program outlives a killed dsc only once it was released', async () => {
+  await cp(packagePath('src/machine'), join(wine.drive, 'src/machine'), { recursive: true });
+  const start = `
+    import { startInBackground } from './src/machine/processes/processes.ts';
+    const command = [process.execPath, '-e', 'setInterval(() => {}, 1000)'];
+    const [kept, lost] = [1, 2].map(() => startInBackground(command, 2, { env: process.env }));
+    kept.release();
+    console.log(kept.child.pid, lost.child.pid);
+    process.kill(process.pid, 'SIGKILL');`;
+  await writeTree(wine.drive, { 'start.mjs': start });
+  const { stdout, stderr } = await wine.node(['start.mjs'], wine.drive);
+  const [kept, lost] = stdout.trim().split(' ');
+  expect(lost, stderr).toBeDefined();
+  const signal = async (pid: string | undefined, number: number) =>
+    (await wine.node(['-e', `process.kill(${pid}, ${number})`], wine.drive)).stderr;
+  await expect.poll(() => signal(lost, 0)).toContain('ESRCH');
+  expect(await signal(kept, 9)).toBe('');
+});
 
 describe('on Windows, a course in TypeScript', () => {
   let course: string;
