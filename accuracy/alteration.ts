@@ -36,6 +36,12 @@ export interface Variant extends Alteration {
   style: string;
 }
 
+/** An answer to an extension, as changes to ours. */
+export type Answer = (Mutant | Variant) & {
+  /** Set if it changes the session's plain solution instead. */
+  isOnSolution?: true;
+};
+
 /** An alteration, with the session and language of the solution that it changes. */
 export type Of<Kind extends Alteration> = Kind & { session: number; language: Language };
 
@@ -52,6 +58,11 @@ export function mutantsOf(session: number): Promise<Of<Mutant>[]> {
 /** A session's variants, with TypeScript first. There may be none. */
 export function variantsOf(session: number): Promise<Of<Variant>[]> {
   return alterationsOf<Variant>('variants', session);
+}
+
+/** The other answers to a session's extension, with TypeScript first. */
+export function answersOf(session: number): Promise<Of<Answer>[]> {
+  return alterationsOf<Answer>('extensions', session);
 }
 
 async function alterationsOf<Kind extends Alteration>(folder: string, session: number): Promise<Of<Kind>[]> {

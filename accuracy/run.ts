@@ -10,6 +10,7 @@ const TESTS: Readonly<Record<string, string>> = {
   mutants: 'wrong solutions are caught',
   variants: 'correct solutions in other styles pass',
   projects: 'finished projects pass, and their wrong patches are caught',
+  extensions: 'correct answers to the extensions pass, and wrong ones are caught',
   controls: 'whole systems that were written from the contract alone pass',
   etcd: 'a real etcd passes the checks of session 10',
   functions: 'correct functions pass with a thousand inputs',

@@ -1,6 +1,8 @@
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { solutionOf } from '../src/course/derive/derive-tree.ts';
+import { extendedSolution } from '../src/course/derive/extensions.ts';
 import { writeSolution } from '../src/course/derive/write-solution.ts';
 import type { Language } from '../src/course/lessons/languages.ts';
 import { loadLesson } from '../src/course/lessons/sessions.ts';
@@ -15,6 +17,8 @@ export interface Solution {
   session: number;
   /** The nodes' languages, in order. The last one applies to all remaining nodes. */
   languages: readonly Language[];
+  /** Whether it has our answer to the session's extension. */
+  isExtended?: boolean;
   /** Default: none. */
   alteration?: Of<Alteration> | undefined;
   /** The folder of another system to use instead of the solution. */
@@ -28,13 +32,13 @@ export interface Solution {
  * @throws Error if the alteration doesn't fit the solution
  */
 export async function withCode<T>(
-  { session, languages, alteration, code: given, project }: Solution,
+  { session, languages, isExtended, alteration, code: given, project }: Solution,
   work: (code: Code, home: string) => Promise<T>,
 ): Promise<T> {
   const home = await mkdtemp(join(tmpdir(), 'dsc-accuracy-'));
   try {
     const code = project ? await writeProject(project, home) : given;
-    if (!code) await writeSolution(home, session);
+    if (!code) await writeSolution(home, session, isExtended ? extendedSolution : solutionOf);
     for (const part of alteration ? byFile(alteration) : []) {
       const path = join(home, alteration!.language, part.file);
       await writeFile(path, alter(part, await readFile(path, 'utf8')));

@@ -23,6 +23,7 @@ export const lesson: Lesson = {
     { id: 'settle', file: 'workqueue/broker', symbol: 'complete' },
     { id: 'expire-leases', file: 'workqueue/broker', symbol: 'expireLeases' },
   ],
+  extension: { id: 'ordered-groups', title: 'ordered groups' },
   project: WORK_QUEUE,
   survived: ['promised-is-on-disk', 'worker-dies', 'silent-worker'],
   useIt: {

@@ -24,6 +24,7 @@ export const lesson: Lesson = {
     { id: 'strong-read', file: 'store/replicated/reads', symbol: 'strong' },
     { id: 'acknowledge', file: 'store/replicated/acknowledge', symbol: 'isAcknowledged' },
   ],
+  extension: { id: 'if-version', title: 'conditional writes' },
   project: REPLICATED_STORE,
   survived: ['one-copy', 'session-follows-its-client', 'bad-day'],
   useIt: {

@@ -23,6 +23,7 @@ export const lesson: Lesson = {
     { id: 'catch-up', file: 'chat/catch-up', symbol: 'catchUp' },
     { id: 'ordering-buffer', file: 'chat/ordering-buffer', symbol: 'accept' },
   ],
+  extension: { id: 'read-markers', title: 'read markers' },
   project: CHAT,
   survived: ['server-dies', 'cut-apart', 'power-failure'],
   useIt: {

@@ -24,6 +24,7 @@ export const lesson: Lesson = {
     { id: 'confirm-reads', file: 'consensus/reads', symbol: 'confirmReads' },
     { id: 'apply-once', file: 'consensus/state-machine', symbol: 'apply' },
   ],
+  extension: { id: 'pre-vote', title: 'Pre-Vote' },
   project: RAFT,
   survived: ['nothing-twice-over-leaders', 'one-copy', 'bad-day'],
   useIt: {

@@ -1,5 +1,6 @@
 /** Failures that haven't been fixed yet. Later runs reuse their seeds, so that a rare bug can't seem fixed by chance. */
 import * as v from 'valibot';
+import { isOfExtension } from '../course/derive/extensions.ts';
 import { formatLanguages } from '../course/lessons/languages.ts';
 import { stateFolder } from '../course/workspace/workspace.ts';
 import { atomicWrite } from '../machine/files/atomic-write.ts';
@@ -34,7 +35,9 @@ export async function updateFailures(
   const passed = results.filter(({ outcome }) => outcome.kind === 'passed').map(({ id }) => id);
   // The failure may have been in a phase that this run left out.
   const fixed = phases === 'live' ? [] : passed.filter((id) => !needLive.includes(id));
-  const isJudged = (id: string) => run.passed || fixed.includes(id) || failed.includes(id);
+  const isLeftOut = (id: string) => !run.extension && isOfExtension(id, target.lesson.extension);
+  const isJudged = (id: string) =>
+    (run.passed && !isLeftOut(id)) || fixed.includes(id) || failed.includes(id);
   const saved = (await readCache(fileOf(target), FileSchema)) ?? {};
   const older = saved[keyOf(target)]?.filter((open) => open.seed !== seed || !isJudged(open.id)) ?? [];
   saved[keyOf(target)] = [...failed.map((id) => ({ id, seed })), ...older];

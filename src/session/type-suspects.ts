@@ -42,8 +42,20 @@ interface Part extends Span {
 const NONE: Suspects = { roots: [], lines: [] };
 
 export async function suspectsFor(check: CheckResult, target: SessionTarget): Promise<Suspects> {
+  if (check.stage?.program === 'extension') return suspectChanges(target);
   if (target.track.hasExercises) return suspectFunctions(check, target);
   return programKind(target.workspace, target.lesson) === 'project' ? suspectFiles(check, target) : NONE;
+}
+
+/** All files that differ from our solution. */
+async function suspectChanges({ lesson, code }: SessionTarget): Promise<Suspects> {
+  const solution = await solutionOf('typescript', lesson.number);
+  const roots: string[] = [];
+  for (const file of writtenFiles(code.typescript, 'typescript')) {
+    const isOfSystem = file.startsWith(`${lesson.system}/`);
+    if (isOfSystem && (await readText(join(code.typescript, file))) !== solution.get(file)) roots.push(file);
+  }
+  return { roots, lines: roots.map((file) => ({ file, first: 1, last: Infinity })) };
 }
 
 /** The learner's files that this stage runs. If a node crashed in one of them, that one comes first. */

@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import type { SystemName } from '../course/lessons/lesson.ts';
+import { placeOfExtension } from '../course/derive/extensions.ts';
+import type { Lesson, SystemName } from '../course/lessons/lesson.ts';
 import { hasLessonModule, importLessonModule, lessonModulesIn } from '../course/lessons/lesson-modules.ts';
 import { loadLesson, sessionFolder } from '../course/lessons/sessions.ts';
 import type { ProgramKind } from '../course/workspace/programs.ts';
@@ -39,10 +40,27 @@ export async function loadStages(session: number, kind: ProgramKind = 'empty'): 
   const stages = all.map(async ({ check, section }, index) => {
     const note = notes[section];
     const place = { number: index + 1, of: all.length, program: kind };
-    const stage = { ...place, ...(await readSection(section)), ...(note && { note }) };
-    return { ...check, chapter: `promises/${section}`, stage };
+    const chapter = `promises/${section}`;
+    const stage = { ...place, ...(await readSection(chapter)), ...(note && { note }) };
+    return { ...check, chapter, stage };
   });
   return Promise.all(stages);
+}
+
+/** A stage in `extension/stages.ts`. Its place in that list gives it its id and its section of the chapter. */
+export type ExtensionStage = Omit<Check, 'id' | 'chapter'>;
+
+/** @param lesson has an extension */
+export async function loadExtensionStages(lesson: Lesson): Promise<Check[]> {
+  const folder = join(lessonsPath(), sessionFolder(lesson.number), 'extension');
+  const { stages } = await importFrom<{ stages: ExtensionStage[] }>(folder, 'stages');
+  const checks = stages.map(async (check, index): Promise<Check> => {
+    const id = `${lesson.extension!.id}-${index + 1}`;
+    const chapter = placeOfExtension(lesson, id);
+    const place = { number: index + 1, of: stages.length, program: 'extension' } as const;
+    return { ...check, id, chapter, stage: { ...place, ...(await readSection(chapter)) } };
+  });
+  return Promise.all(checks);
 }
 
 /** By system, and by section of the contract: a `Stage.note`, with TypeScript's names. */

@@ -11,7 +11,12 @@ import { shownPath } from '../output/shown-path.ts';
 import type { OptionsOf } from '../program/program.ts';
 import { nextStep } from '../session/course-entries.ts';
 import { type CourseReport, courseReport } from '../session/course-report.ts';
-import { progressText, renderProgressTable, renderProjects } from '../session/progress-text.ts';
+import {
+  progressText,
+  renderExtensions,
+  renderProgressTable,
+  renderProjects,
+} from '../session/progress-text.ts';
 
 /**
  * `dsc list`: the sessions, and what the learner has done in each; with a session, also its chapters and checks. In an
@@ -42,7 +47,7 @@ async function courseLines(report: CourseReport, context: Context): Promise<stri
   const { sessions } = report;
   return stacked(
     [...(await trackLines(report, context)), ...renderProgressTable(sessions, context)],
-    renderProjects(report.projects, context),
+    [...renderExtensions(sessions, context), ...renderProjects(report.projects, context)],
     [...passedLines(report, context), ...(await nextStep(sessions, context))],
   );
 }

@@ -6,6 +6,7 @@ import { incidentOf } from '../../course/workspace/track.ts';
 import { stepsOf } from '../../observe/model/replay.ts';
 import { causeOf } from '../../verify/outcome.ts';
 import { type CheckResult, firstToExplain, printsToShow, readingOf, subjectOf } from '../../verify/result.ts';
+import { hasOurVersion } from '../commands/hint.ts';
 import type { IncidentDocument } from '../on-call/documents.ts';
 import { isShortened } from '../on-call/played-lines.ts';
 import type { Activity } from './after-pass.ts';
@@ -26,7 +27,9 @@ export function keysOf(state: LoopState): Key[] {
   const { judged, page } = view;
   const check = judged && firstToExplain(judged.result.results);
   const keys = page ? [{ name: 'b', does: 'back', press: () => closePage(state) }] : activityKeys(state);
-  if (judged && check) keys.push(...hintKeys(state, judged, check));
+  if (check) keys.push(...hintKeys(state, check));
+  if (state.isExtending && !page && !view.activity)
+    keys.push({ name: '←', does: 'leave the task', press: () => switchExtension(state, false) });
   const task = check && judged.snapshot.plan.functions.find(({ id }) => id === subjectOf(check));
   if (task && !page)
     keys.push({ name: 't', does: 'types', press: () => openPage(state, { name: 'types', of: task }) });
@@ -112,9 +115,11 @@ function activityKeys(state: LoopState): Key[] {
       press: () => handOver(state, { name: 'activity', activity }),
     });
   }
+  if (activity?.extension === 'open')
+    keys.push({ name: 'Enter', does: 'begin', press: () => switchExtension(state, true) });
   if (activity?.skip) {
     const { skip, stepsBack } = activity;
-    const does = activity.deployment === 'done' ? 'next step' : 'skip';
+    const does = activity.deployment === 'done' || activity.extension === 'done' ? 'next step' : 'skip';
     const press = (): Effect[] => [
       { type: 'skip-activity', skip },
       leaveActivity(state, activity, Math.max(0, stepsBack - 1)),
@@ -128,8 +133,17 @@ function activityKeys(state: LoopState): Key[] {
   return keys;
 }
 
+function switchExtension(state: LoopState, isExtending: boolean): Effect[] {
+  state.isExtending = isExtending;
+  return requestRun(state, 'arrived');
+}
+
 /** Until the other step is loaded, this one stays on the screen, but Enter no longer takes it. */
-function leaveActivity({ view }: LoopState, { enter: _, ...left }: Activity, stepsBack: number): Effect {
+function leaveActivity(
+  { view }: LoopState,
+  { enter: _, extension: __, ...left }: Activity,
+  stepsBack: number,
+): Effect {
   view.activity = left;
   view.stepsBack = stepsBack;
   return { type: 'load-activity', stepsBack };
@@ -139,7 +153,7 @@ function leaveActivity({ view }: LoopState, { enter: _, ...left }: Activity, ste
  * `h` shows a nudge, then where to look, and then the steps. Our solution has its own key, so that no one sees it by
  * accident.
  */
-function hintKeys(state: LoopState, { snapshot }: Judged, check: CheckResult): Key[] {
+function hintKeys(state: LoopState, check: CheckResult): Key[] {
   const { kind } = causeOf(check.outcome);
   const content = state.view.page?.content;
   if (kind === 'not-started' || kind === 'inconclusive' || content?.name === 'solution') return [];
@@ -149,7 +163,7 @@ function hintKeys(state: LoopState, { snapshot }: Judged, check: CheckResult): K
   const { hint } = content;
   if (!hint || hint.next === 'where') return [{ name: 'h', does: 'where to look', press: takeHint }];
   const keys: Key[] = hint.next ? [{ name: 'h', does: 'the steps', press: takeHint }] : [];
-  if (snapshot.plan.functions.some((each) => each.id === id))
+  if (hasOurVersion(hint.check))
     keys.push({ name: 'v', does: 'our version', press: () => openPage(state, { name: 'solution', hint }) });
   return keys;
 }

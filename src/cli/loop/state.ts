@@ -22,6 +22,8 @@ export interface LoopState {
   /** Whether the terminal can show a menu. */
   readonly hasMenus: boolean;
   target: SessionTarget;
+  /** Whether the learner has begun the session's extension in this loop, so that runs are about that. */
+  isExtending: boolean;
   /** False while something else, such as a debugger, has the terminal. No run begins then. */
   hasTerminal: boolean;
   run: RunPhase;
@@ -185,6 +187,7 @@ export function initialState(
     options,
     hasMenus,
     target,
+    isExtending: false,
     hasTerminal: false,
     run: { phase: 'idle' },
     due: { occasion: 'arrived', news: undefined },

@@ -113,6 +113,7 @@ function onSessionRead(state: LoopState, target: SessionTarget): Effect[] {
     target.lesson.number === state.target.lesson.number && formatTrack(target) === formatTrack(state.target);
   if (isSame) return reloadActivity(state);
   state.target = target;
+  state.isExtending = false;
   state.view = emptyView();
   return requestRun(state, 'arrived');
 }

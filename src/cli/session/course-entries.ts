@@ -5,7 +5,7 @@ import {
   LANGUAGE_NAMES,
   LANGUAGES,
 } from '../../course/lessons/languages.ts';
-import type { Lesson, Project } from '../../course/lessons/lesson.ts';
+import type { Extension, Lesson, Project } from '../../course/lessons/lesson.ts';
 import { chapterNumbers, loadLessons } from '../../course/lessons/sessions.ts';
 import { type ProgramKind, programKind, programLanguage } from '../../course/workspace/programs.ts';
 import { type Progress, readProgress } from '../../course/workspace/progress.ts';
@@ -26,6 +26,8 @@ export interface CourseEntry {
   state: 'open' | 'started' | 'passed';
   /** Whether it's the session that was started last. */
   current: boolean;
+  /** Only in the guided course. */
+  extension?: Extension;
   /** Only from scratch: the kind of its program, or of the one that `dsc start` would begin. */
   program?: { kind: ProgramKind; isNew: boolean };
 }
@@ -45,6 +47,7 @@ export async function courseEntries(cwd: string): Promise<CourseEntry[]> {
     chapters: chapterNumbers(lesson),
     state: stateOf(lesson.number, progress),
     current: progress?.session === lesson.number,
+    ...(lesson.extension && trackOf(progress).hasExercises && { extension: lesson.extension }),
     ...programOf(lesson),
   }));
 }
@@ -105,6 +108,11 @@ export async function nextStep(
   if (!next) return courseFinished(context);
   const beginning = beginningOf(next);
   return [asTyped(`Next: dsc start session-${next.number}${beginning ? ` (${beginning})` : ''}`)];
+}
+
+/** After a guided system's last session, its extension. Otherwise, undefined. */
+export function offerExtension({ lesson, track }: SessionTarget): Extension | undefined {
+  return track.hasExercises ? lesson.extension : undefined;
 }
 
 /** After a guided system's last session, its project, and the command that begins it. Otherwise, undefined. */

@@ -5,7 +5,7 @@ import type { Score } from '../../course/lessons/quiz.ts';
 import type { SessionProgress } from '../../course/workspace/progress-log.ts';
 import { asTyped } from '../output/as-typed.ts';
 import { cut } from '../output/cut.ts';
-import { type Page, paragraph } from '../output/paragraph.ts';
+import { type Page, paragraph, unbroken } from '../output/paragraph.ts';
 import { row } from '../output/rows.ts';
 import { renderTable } from '../output/table.ts';
 import { type CourseEntry, projectCommand } from './course-entries.ts';
@@ -57,6 +57,14 @@ export function renderProgressTable(sessions: readonly SessionReport[], page: Pa
     columns = columns.filter((column) => column !== next);
   }
   return renderEntries(sessions, page);
+}
+
+/** One paragraph with the names for `dsc verify`. Empty unless the sessions are the guided ones. */
+export function renderExtensions(sessions: readonly SessionReport[], { paint, width }: Page): string[] {
+  const names = sessions.flatMap(({ extension, extendedAt, number }) =>
+    extension ? unbroken(`${extension.id} (${extendedAt ? paint.green('passed') : `after ${number}`})`) : [],
+  );
+  return names.length === 0 ? [] : [paragraph(`${paint.bold('Extend it')}  `, names.join(' · '), width)];
 }
 
 /** A heading, and for each project, how far it has come or how to begin it. A narrow terminal gets one paragraph. */

@@ -1,5 +1,6 @@
 import { chapterPages } from '../../book/pages/list-pages.ts';
 import { loadTasks } from '../../course/derive/tasks.ts';
+import type { Lesson } from '../../course/lessons/lesson.ts';
 import { loadLesson, parseSession } from '../../course/lessons/sessions.ts';
 import { programKind } from '../../course/workspace/programs.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
@@ -7,9 +8,10 @@ import { sessionLanguages } from '../../course/workspace/session-languages.ts';
 import { trackOf } from '../../course/workspace/track.ts';
 import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { ExitCode } from '../../machine/user-error.ts';
-import { readResults } from '../../session/saved-results.ts';
+import { type Results, readResults } from '../../session/saved-results.ts';
 import type { Stage } from '../../verify/check.ts';
 import { sameName } from '../../verify/functions/names.ts';
+import { loadExtensionStages } from '../../verify/load-checks.ts';
 import type { CheckStatus } from '../../verify/outcome.ts';
 import { allChecksOf, loadSuite } from '../../verify/suite.ts';
 import type { Context } from '../context.ts';
@@ -48,11 +50,43 @@ export async function showSession(
     ...(await chapterLines('book', entry.chapters, context)),
   );
   context.print('', ...(await renderChecks(lesson.number, context)));
+  if (entry.extension) context.print('', ...(await renderExtension(lesson, entry, context)));
   const next = entry.current
     ? await nextStep(entries, context)
     : [asTyped(`Next: dsc start session-${lesson.number}`)];
   context.print('', ...stacked(renderSessionProgress(entry, context), next));
   return ExitCode.ok;
+}
+
+/** An extension's stages, each with a mark for its last result, and the command that runs them. */
+async function renderExtension(
+  lesson: Lesson,
+  { extendedAt }: SessionReport,
+  context: Context,
+): Promise<string[]> {
+  const { paint, width } = context;
+  const { id, title } = lesson.extension!;
+  const verdicts = await verdictsIn(lesson.number, await findWorkspace(context.cwd));
+  const stages = await loadExtensionStages(lesson);
+  const isBegun = stages.some((stage) => verdicts[stage.id] === 'pass' || verdicts[stage.id] === 'fail');
+  const status = extendedAt ? 'passed' : `not ${isBegun ? 'passed yet' : 'begun'}`;
+  const rows = stages.map((stage) => {
+    const saved = verdicts[stage.id];
+    const mark = markOf(typeof saved === 'string' ? saved : 'not-judged', context);
+    return paragraph(`  ${mark} ${stage.id}  `, inline(stage.property, paint), width);
+  });
+  return [
+    `${paint.bold(`Extend it: ${title}`)} ${paint.dim(`(${status})`)}`,
+    ...rows,
+    asTyped(`  To try it: dsc verify ${id}`),
+  ];
+}
+
+async function verdictsIn(
+  session: number,
+  workspace: string | undefined,
+): Promise<Results['sessions'][string]> {
+  return (workspace && (await readResults(workspace))?.sessions[session]) || {};
 }
 
 /** A session's functions and checks, each with a mark for its last result. */
@@ -96,7 +130,7 @@ export interface ListedCheck extends Pick<Stage, 'fromSession'> {
 async function checksOf(session: number, cwd: string): Promise<ListedCheck[]> {
   const lesson = await loadLesson(session);
   const workspace = await findWorkspace(cwd);
-  const verdicts = (workspace && (await readResults(workspace))?.sessions[session]) || {};
+  const verdicts = await verdictsIn(session, workspace);
   const progress = workspace ? await readProgress(workspace) : undefined;
   const languages = workspace && progress ? await sessionLanguages(workspace, lesson, progress) : [];
   const suite = await loadSuite(

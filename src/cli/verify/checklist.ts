@@ -89,11 +89,12 @@ export class Checklist {
 
   #printHeading(runtime: string): void {
     const { paint, print } = this.#context;
-    const { target, seed } = this.#plan;
+    const { target, seed, extension } = this.#plan;
     const isFirstPhase = this.#ids === undefined;
     this.#spinner.stop();
     if (isFirstPhase) {
       print(paint.bold(`Session ${target.lesson.number}: ${target.lesson.title}`));
+      if (extension) print(paint.bold(`Extend it: ${extension.title}`));
       print(paint.dim(`${formatTrack(target)} · seed ${seed}`));
     }
     if (isFirstPhase || !this.#isBrief) print('');

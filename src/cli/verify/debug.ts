@@ -52,7 +52,7 @@ export async function debug(
   const plan = await planVerify(options, context.cwd);
   if (!plan.solution) await requireUsableCode(plan.target);
   const { lesson, code } = plan.target;
-  const typed = typedCommand(options, lesson.number);
+  const typed = typedCommand(options, plan);
   if (plan.functions.length === 0) throw notAFunction(plan, typed);
   const failedId = plan.failure?.id;
   const functions = plan.functions.toSorted((a, b) => Number(b.id === failedId) - Number(a.id === failedId));

@@ -10,9 +10,9 @@ import type { SummaryOptions } from './verdict-text.ts';
 /** What the learner typed, so that a report can suggest commands for the same code and nodes. */
 export type TypedCommand = Required<Pick<SummaryOptions, 'command' | 'again' | 'flags'>>;
 
-export function typedCommand(options: OptionsOf<'verify'>, session: number): TypedCommand {
+export function typedCommand(options: OptionsOf<'verify'>, { target, extension }: SessionPlan): TypedCommand {
   const { solution, lang, runtime, live, simulated } = options;
-  const typed = { session: String(session), solution, lang, runtime };
+  const typed = { session: extension?.id ?? String(target.lesson.number), solution, lang, runtime };
   return {
     command: commandLine('verify', typed),
     again: commandLine('verify', { ...typed, live, simulated }),

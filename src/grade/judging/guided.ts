@@ -2,6 +2,7 @@
  * Grades a guided session. The submission runs inside the simulator and could forge its results, so those are only
  * claims, which live nodes have to confirm.
  */
+import { loadLessons } from '../../course/lessons/sessions.ts';
 import { canBeLive } from '../../verify/decide.ts';
 import { formatName } from '../../verify/functions/names.ts';
 import type { Assignment } from '../assignment.ts';
@@ -29,6 +30,13 @@ export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Jud
   const claims = await findClaims(program, assignment, judge);
   if (asHandedIn && !passesAll(claims)) {
     const withTheirFiles = await findClaims(asHandedIn.program, assignment, judge);
+    if (passesAll(withTheirFiles) && (await canBeExtended(assignment))) {
+      const grade = await confirmClaims(withTheirFiles, asHandedIn.program, assignment, judge);
+      grade.notes.push(
+        `dsc graded it with its own ${truncatedList(asHandedIn.changed)}, as an extension can need.`,
+      );
+      return grade;
+    }
     if (idsWith('passed', withTheirFiles).some((id) => claims.outcomes[id] !== 'passed')) {
       const note = `It loses points only because dsc restored our version of ${truncatedList(asHandedIn.changed)}.`;
       return withoutPoints(
@@ -38,6 +46,20 @@ export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Jud
       );
     }
   }
+  return confirmClaims(claims, program, assignment, judge);
+}
+
+/** Whether the course asks learners to change this system's provided files. */
+async function canBeExtended({ lesson }: Assignment): Promise<boolean> {
+  return (await loadLessons()).some(({ system, extension }) => system === lesson.system && extension);
+}
+
+async function confirmClaims(
+  claims: Claims,
+  program: Program,
+  assignment: Assignment,
+  judge: Judge,
+): Promise<Grade> {
   if (claims.missingImport) return incomplete(claims.missingImport, program);
   // If these were left out of the total, a submission could choose what it's graded on.
   const unjudged = idsWith('not-judged', claims);

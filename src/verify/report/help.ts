@@ -14,7 +14,8 @@ export function helpWith(
   [language = 'typescript']: readonly Language[],
 ): readonly [nudge: string, where: string] {
   const [nudge, where, whereInProject = where] = failure?.hints ?? hints;
-  if (!stage) return [inLanguage(nudge, language), inLanguage(where, language)];
+  if (!stage || stage.program === 'extension')
+    return [inLanguage(nudge, language), inLanguage(where, language)];
   // A stage's nudge has only names from the contract, which are the same in every language.
   return [nudge, stage.program === 'project' ? inLanguage(whereInProject, language) : ''];
 }

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
-import { cp } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { build } from 'esbuild';
 import { execa } from 'execa';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { writeSolution } from '../../../src/course/derive/write-solution.ts';
@@ -25,16 +25,23 @@ beforeAll(async () => {
 }, 600_000);
 
 test('on Windows, a background program outlives a killed dsc only once it was released', async () => {
-  await cp(packagePath('src/machine'), join(wine.drive, 'src/machine'), { recursive: true });
-  const start = `
+  const contents = `
     import { startInBackground } from './src/machine/processes/processes.ts';
     const command = [process.execPath, '-e', 'setInterval(() => {}, 1000)'];
     const [kept, lost] = [1, 2].map(() => startInBackground(command, 2, { env: process.env }));
     kept.release();
     console.log(kept.child.pid, lost.child.pid);
     process.kill(process.pid, 'SIGKILL');`;
-  await writeTree(wine.drive, { 'start.mjs': start });
-  const { stdout, stderr } = await wine.node(['start.mjs'], wine.drive);
+  // It finds koffi, and the package's root, from inside the installed dsc.
+  const outfile = join(wine.drive, 'node_modules/dsc/src/machine/start.mjs');
+  await build({
+    stdin: { contents, resolveDir: packagePath() },
+    bundle: true,
+    platform: 'node',
+    format: 'esm',
+    outfile,
+  });
+  const { stdout, stderr } = await wine.node(['start.mjs'], dirname(outfile));
   const [kept, lost] = stdout.trim().split(' ');
   expect(lost, stderr).toBeDefined();
   const signal = async (pid: string | undefined, number: number) =>

@@ -40,7 +40,11 @@ async function makeCacheUnwritable(): Promise<void> {
 }
 
 test('the code that dsc runs is in your cache', async () => {
-  const { code: copied } = await new Copies().ofSolution(await loadLesson(1));
+  const { code: copied } = await new Copies().ofFiles(
+    await loadLesson(1),
+    'typescript',
+    new Map([['main.ts', '']]),
+  );
   const { code: solution } = await solutionTarget(home, '1');
   for (const folder of [copied.typescript, solution.typescript])
     expect(folder).toContain(join(home, '.cache', 'dsc', 'code'));
