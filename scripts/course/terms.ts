@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { sectionKind } from '../../src/book/pages/callouts.ts';
+import { opensOptionalSection } from '../../src/book/pages/callouts.ts';
 import { DEFINED_TERM } from '../../src/book/pages/common-markdown.ts';
 import { piecesOf } from '../../src/book/pages/page.ts';
 import type { Problem } from '../../src/course/lessons/problem.ts';
@@ -83,9 +83,9 @@ function paragraphsOf(markdown: string): Paragraph[] {
     isOpen = false;
     if (piece.kind !== 'text') continue;
     for (const [index, line] of piece.text.split('\n').entries()) {
-      const heading = /^#+ (.*)/.exec(line)?.[1];
-      if (heading !== undefined) isOptional = sectionKind(heading) === 'further';
-      const isText = heading === undefined && line.trim() !== '';
+      const isHeading = /^#+ /.test(line);
+      if (isHeading) isOptional = opensOptionalSection(line);
+      const isText = !isHeading && line.trim() !== '';
       const text = line.replace(/`[^`]*`/g, ' ').replace(/\]\([^)]*\)?/g, '](');
       if (isText && isOpen) paragraphs.at(-1)!.text += `\n${text}`;
       else if (isText) paragraphs.push({ line: piece.line + index, text, isOptional });

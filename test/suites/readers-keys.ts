@@ -13,6 +13,7 @@ export async function expectKeysStay(browser: Parameters<typeof openTab>[0]): Pr
     tab.evaluate(`document.querySelector('${selector}').${field}`);
   await tab.goTo(chapter);
 
+  await tab.click("//h3[@id='annotation']/following::summary");
   await tab.click('//textarea');
   await tab.press('w', 'y', 'ArrowLeft', 'h', 'ArrowRight', '?');
   expect(await read('textarea', 'value')).toBe('why?');
@@ -23,12 +24,14 @@ export async function expectKeysStay(browser: Parameters<typeof openTab>[0]): Pr
   await tab.press('Enter', 'ArrowDown');
   expect(await read('.quiz-score', 'textContent')).toMatch(/ of 1 right/);
 
-  await read('main > .table-wrapper', "firstElementChild.style.minWidth = '3000px'");
+  const table = '#at-work + details > .table-wrapper';
+  await tab.click("//h3[@id='at-work']/following::summary");
+  await read(table, "firstElementChild.style.minWidth = '3000px'");
   await read('main', "style.paddingBottom = '9px'");
-  await expect.poll(() => read('main > .table-wrapper', 'tabIndex')).toBe(0);
-  await read('main > .table-wrapper', 'focus()');
+  await expect.poll(() => read(table, 'tabIndex')).toBe(0);
+  await read(table, 'focus()');
   await tab.press('ArrowRight');
-  await expect.poll(() => read('main > .table-wrapper', 'scrollLeft')).toBeGreaterThan(0);
+  await expect.poll(() => read(table, 'scrollLeft')).toBeGreaterThan(0);
 
   await tab.goTo(chapter);
   expect([await read('textarea', 'value'), await read('form.quiz :checked', 'value')]).toEqual(['why?', 'b']);

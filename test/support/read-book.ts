@@ -39,3 +39,10 @@ export async function drawn(page: Page): Promise<void> {
     () => !document.querySelector('figure.diagram') || document.documentElement.dataset.diagrams === 'drawn',
   );
 }
+
+/** Opens all of a page's optional sections. */
+export function unfold(page: Page): Promise<void> {
+  return page.locator('.optional > details').evaluateAll((sections) => {
+    for (const section of sections) section.setAttribute('open', '');
+  });
+}

@@ -1,9 +1,15 @@
-/** The sections that are shown as callouts, by their headings. */
+/** The sections that are set apart from the text, by their headings. The optional ones start folded. */
 const SECTIONS = [
-  { heading: /^Predict first$/, kind: 'predict' },
-  { heading: /^Going further\b/, kind: 'further' },
-  { heading: /^Raft on one sheet$/, kind: 'sheet' },
+  { heading: /^Predict first$/, classes: 'callout predict' },
+  { heading: /^Raft on one sheet$/, classes: 'callout sheet' },
+  { heading: /^Going further\b/, classes: 'callout further optional' },
+  { heading: /^(If time allows|At home|Code annotation|At work)$/, classes: 'optional' },
 ] as const;
+
+const HEADING = /^#{1,6} (.*?)(?: \{ #\S+ \})?$/;
+
+/** Answers have a fold of their own, which serves all the sections of exercises above it. */
+const ANSWERS = '<details class="folded">';
 
 /** Titles for quotes that start with `[!NAME]`. */
 const QUOTES: Readonly<Record<string, string>> = {
@@ -19,29 +25,46 @@ const NAMED_QUOTE = new RegExp(`^> \\[!(${Object.keys(QUOTES).join('|')})\\]\\n(
 
 /**
  * Turns sections with certain headings, and quotes that start with a mark like `[!WARNING]`, into callouts. A
- * section ends at the next heading. Help for failed checks (`[!HELP]`) is folded, and so is the answer below
- * `---` in a `[!PREDICT]`.
+ * section ends at the next heading, or at the exercises' answers. Optional sections are folded below their headings.
+ * Help for failed checks (`[!HELP]`) is folded, too, and so is the answer below `---` in a `[!PREDICT]`.
  * @param texts a page's text, split at code and directives
  * @returns the same texts, with HTML around the callouts
  */
 export function markCallouts(texts: readonly string[]): string[] {
-  let open = false;
+  let closing: string[] = [];
   const marked = texts.map((text) =>
     text
       .split('\n')
       .flatMap((line) => {
-        const heading = /^#{1,6} (.*?)(?: \{ #\S+ \})?$/.exec(line)?.[1];
-        if (heading === undefined) return line;
-        const before = open ? ['</section>', ''] : [];
-        const kind = sectionKind(heading);
-        open = kind !== undefined;
-        return [...before, ...(kind ? [`<section class="callout ${kind}">`, ''] : []), line];
+        if (!HEADING.test(line) && line !== ANSWERS) return line;
+        const section = sectionAt(line);
+        const lines = [...closing, ...section.opening];
+        closing = section.closing;
+        return lines;
       })
       .join('\n')
       .replace(NAMED_QUOTE, (_, name: string, quoted: string) => quoteHtml(name, quoted)),
   );
-  if (open) marked.push(`${marked.pop()}\n\n</section>\n`);
+  if (closing.length > 0) marked.push([marked.pop(), '', ...closing].join('\n'));
   return marked;
+}
+
+/** The lines that open and close the section that begins with this line. */
+function sectionAt(line: string): { opening: string[]; closing: string[] } {
+  const classes = classesOf(line);
+  if (!classes) return { opening: [line], closing: [] };
+  const opening = [`<section class="${classes}">`, '', line];
+  const closing = ['</section>', ''];
+  if (!opensOptionalSection(line)) return { opening, closing };
+  return {
+    opening: [...opening, '', '<details>', '<summary>Read more</summary>', ''],
+    closing: ['</details>', ...closing],
+  };
+}
+
+function classesOf(line: string): string | undefined {
+  const title = HEADING.exec(line)?.[1] ?? '';
+  return SECTIONS.find(({ heading }) => heading.test(title))?.classes;
 }
 
 /** Turns quotes that start with `[!NAME]` into common Markdown, for the terminal. */
@@ -62,9 +85,9 @@ export function foldQuotes(text: string): string {
   });
 }
 
-/** The kind of callout that a section with this heading becomes; undefined for a normal section. */
-export function sectionKind(heading: string): (typeof SECTIONS)[number]['kind'] | undefined {
-  return SECTIONS.find((section) => section.heading.test(heading))?.kind;
+/** Whether this line is the heading of a section that readers can skip. */
+export function opensOptionalSection(line: string): boolean {
+  return classesOf(line)?.includes('optional') ?? false;
 }
 
 /** The text without its folded parts. */

@@ -3,7 +3,7 @@ import type { Activity } from '../../course/lessons/lesson.ts';
 import { isBackground, regionLines } from '../directives/code.ts';
 import { chaptersDuring } from '../directives/schedule.ts';
 import { parseArgument, shownText } from '../directives/transcript.ts';
-import { sectionKind, withoutFolded } from './callouts.ts';
+import { opensOptionalSection, withoutFolded } from './callouts.ts';
 import { fragmentLanguage, type Piece, piecesOf } from './page.ts';
 import type { Sources } from './sources.ts';
 
@@ -35,8 +35,8 @@ const SECTIONS: Readonly<Record<string, Activity>> = {
 };
 
 /**
- * Estimates how long a chapter takes, based on its page, in fractional minutes. Folded text and "Going
- * further" don't count. Of the exercises, only the core ones do, and each says how long it takes:
+ * Estimates how long a chapter takes, based on its page, in fractional minutes. Folded text and optional
+ * sections don't count. Of the exercises, only the core ones do, and each says how long it takes:
  * `(5 minutes)`.
  * @param markdown the page as its author wrote it
  */
@@ -65,7 +65,7 @@ export function measureMinutes(
       for (const line of withoutFolded(piece.text).split('\n')) {
         const [, marks, heading = ''] = /^(#+) (.*?)(?: \{.*\})?$/.exec(line) ?? [];
         if (marks === '##') activity = SECTIONS[heading];
-        if (marks) isOptional = sectionKind(heading) === 'further';
+        if (marks) isOptional = opensOptionalSection(line);
         if (!activity || isOptional) continue;
         minutes[activity] += activity === 'exercise' ? saidIn(line) : wordsIn(line) / A_MINUTE.words;
       }

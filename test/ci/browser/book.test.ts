@@ -327,6 +327,7 @@ describe('the quiz', () => {
 
   test("is on paper with its answers, and with the reader's notes", async () => {
     const { page } = await read(book, MESSAGES);
+    await page.locator('#annotation + details > summary').click();
     await page.getByLabel('Your annotation').first().fill('It waits.');
     await page.evaluate(() => window.dispatchEvent(new Event('beforeprint')));
     await page.emulateMedia({ media: 'print' });
@@ -353,6 +354,35 @@ test('what learners write is folded, except on paper and when a search finds som
   await page.emulateMedia({ media: 'screen' });
   await page.goto(`${BOOK_URL}/${MESSAGES}?highlight=backoffMs`);
   await page.locator(`${solution} mark`).first().waitFor({ state: 'visible' });
+});
+
+describe('an optional section', () => {
+  const text = (page: Page) => page.locator('#pre-vote + details > p').first();
+
+  test('starts folded, but is whole on paper', async () => {
+    const { page } = await read(book, ELECTION);
+    expect(await page.locator('.optional > h3:visible').count()).toBeGreaterThan(5);
+    expect(await page.locator('.optional > details > p:visible').count()).toBe(0);
+    await page.emulateMedia({ media: 'print' });
+    expect(await page.locator('.optional > details > p:not(:visible)').count()).toBe(0);
+  });
+
+  test('opens for a link from elsewhere, and for one in the page, even a second time', async () => {
+    const { page } = await read(book, `${ELECTION}#pre-vote`);
+    expect(await text(page).isVisible()).toBe(true);
+    await page.locator('#pre-vote + details > summary').click();
+    expect(await text(page).isVisible()).toBe(false);
+    await page.locator('#pre-vote > a').click();
+    expect(await text(page).isVisible()).toBe(true);
+    await page.goto(`${BOOK_URL}/${ELECTION}#at-work`);
+    await page.locator('#at-work + details table').waitFor();
+  });
+
+  test('opens for a search result', async () => {
+    const { page } = await read(book, `${MESSAGES}?search=pre-vote`);
+    await page.locator('#mdbook-searchresults a[href$="#pre-vote"]').click();
+    await page.locator('#pre-vote + details[open] mark').first().waitFor();
+  });
 });
 
 test.each([

@@ -3,6 +3,7 @@ import type { BrowserContextOptions } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seriousViolations } from '../../support/accessibility.ts';
 import { CHAT, figure, OLD_LEADER, openCluster, press, seconds } from '../../support/cluster-page.ts';
+import { unfold } from '../../support/read-book.ts';
 import { type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 
 let book: RenderedBook;
@@ -133,6 +134,7 @@ test('no cluster is wider than a phone', async () => {
   let clusters = 0;
   for (const path of book.pages) {
     await page.goto(`file://${join(book.folder, path)}`);
+    await unfold(page);
     for (const each of await page.locator('figure.cluster').all()) {
       await each.scrollIntoViewIfNeeded();
       await each.locator('.cluster-live:not([inert])').waitFor();

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { contrastViolations, seriousViolations } from '../../support/accessibility.ts';
-import { drawn, PHONE, read, WIDE } from '../../support/read-book.ts';
+import { drawn, PHONE, read, unfold, WIDE } from '../../support/read-book.ts';
 import { BOOK_URL, type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 
 /** These are tested on a wide screen with only two pages, which have a bit of everything. */
@@ -122,6 +122,7 @@ test.for([
     const { page, complaints } = await read(book, book.pages[0]!, { theme, viewport });
     for (const path of book.pages) {
       await page.goto(`${BOOK_URL}/${path}`);
+      await unfold(page);
       await drawn(page);
       await expectGoodDiagramsAndLayout(page, path);
       expect({ path, complaints }).toEqual({ path, complaints: [] });

@@ -62,7 +62,7 @@ test.for([
   { what: 'the lost reply', path: 'fundamentals/02-message-passing.html', part: 'canvas' },
   { what: 'the ring', path: 'data-store/04-data-partitioning.html', part: '.cluster-nodes svg' },
   { what: 'the responses', path: 'data-store/07-consistency.html', part: '.cluster-calls' },
-  { what: 'what people see', path: 'real-time/09-pub-sub.html', part: '.cluster-people' },
+  { what: 'what people see', path: 'real-time/09-pub-sub.html#preview', part: '.cluster-people' },
   { what: 'the logs', path: 'consensus/14-log-replication.html', part: '.cluster-scene' },
 ])('one screen shows Run together with $what', async ({ path, part }) => {
   const page = await read(path, LAPTOP);

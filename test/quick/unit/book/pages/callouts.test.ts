@@ -15,6 +15,20 @@ test('a callout at the end of a page is closed', () => {
   );
 });
 
+test.each(['Going further: Paxos { #paxos }', 'If time allows', 'At home', 'At work { #at-work }'])(
+  'the section "%s" is folded below its heading',
+  (title) => {
+    const [text] = markCallouts([`### ${title}\nText.\n## Next`]);
+    expect(text).toContain(`### ${title}\n\n<details>\n`);
+    expect(text).toContain('Text.\n</details>\n</section>\n\n## Next');
+  },
+);
+
+test("the exercises' answers aren't folded into the last of their sections", () => {
+  const [text] = markCallouts(['### At home\n1. Why?\n\n<details class="folded">']);
+  expect(text).toContain('</section>\n\n<details class="folded">');
+});
+
 test('a warning becomes a callout of its own, and other quotes stay', () => {
   const [text] = markCallouts(['> [!WARNING]\n> All of *them*.\n> Really.\n\n> A rule.']);
   expect(text).toContain('<p class="callout-title">Warning</p>\n\nAll of *them*.\nReally.\n\n</aside>');
