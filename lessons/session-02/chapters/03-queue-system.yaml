@@ -1,5 +1,5 @@
 page: fundamentals/03-queue-system.md
-minutes: { review: 5, concept: 22, diagram: 1, demo: 1, exercise: 34, run: 11, quiz: 4, summary: 3 }
+minutes: { review: 5, concept: 21, diagram: 1, exercise: 34, run: 8, quiz: 4, summary: 3 }
 
 objectives:
   decouple: explain how a producer and its workers can work together without ever meeting

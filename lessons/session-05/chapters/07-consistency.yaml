@@ -1,5 +1,5 @@
 page: data-store/07-consistency.md
-minutes: { review: 5, concept: 20, diagram: 1, demo: 4, exercise: 32, run: 7, quiz: 4, summary: 4 }
+minutes: { review: 5, concept: 20, diagram: 1, demo: 4, exercise: 32, run: 6, quiz: 4, summary: 4 }
 
 objectives:
   stale: explain where a stale read comes from, and when it's a bug

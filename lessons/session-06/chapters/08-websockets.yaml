@@ -1,5 +1,5 @@
 page: real-time/08-websockets.md
-minutes: { review: 5, concept: 19, diagram: 1, demo: 4, exercise: 7, run: 2, quiz: 4, summary: 1 }
+minutes: { review: 5, concept: 17, diagram: 1, demo: 4, exercise: 7, run: 2, quiz: 4, summary: 1 }
 
 objectives:
   upgrade: explain how a WebSocket begins, and how it differs from asking again and again

@@ -1,5 +1,5 @@
 page: real-time/09-pub-sub.md
-minutes: { concept: 13, diagram: 1, demo: 4, exercise: 17, run: 6, quiz: 4, summary: 2 }
+minutes: { concept: 11, diagram: 1, demo: 4, exercise: 17, run: 6, quiz: 4, summary: 1 }
 
 objectives:
   topics: explain publish and subscribe, and how it differs from a queue

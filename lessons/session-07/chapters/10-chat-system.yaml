@@ -1,5 +1,5 @@
 page: real-time/10-chat-system.md
-minutes: { review: 5, concept: 21, diagram: 1, demo: 7, exercise: 35, run: 6, quiz: 4, summary: 4 }
+minutes: { review: 5, concept: 18, diagram: 1, demo: 3, exercise: 35, run: 6, quiz: 4, summary: 3 }
 
 objectives:
   order: explain why timestamps and connections don't give you a common order, and how a sequencer does

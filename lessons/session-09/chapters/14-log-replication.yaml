@@ -1,5 +1,5 @@
 page: consensus/14-log-replication.md
-minutes: { review: 5, concept: 33, diagram: 1, demo: 8, exercise: 25, run: 7, quiz: 4, summary: 2 }
+minutes: { review: 5, concept: 30, diagram: 1, demo: 2, exercise: 25, run: 6, quiz: 4, summary: 2 }
 
 objectives:
   matching: explain what index and term together identify, and why a single question is enough to compare two whole logs

@@ -1,5 +1,5 @@
 page: consensus/15-consensus-system.md
-minutes: { review: 5, concept: 24, diagram: 1, demo: 2, exercise: 34, run: 7, quiz: 4, summary: 5 }
+minutes: { review: 5, concept: 19, diagram: 1, demo: 2, exercise: 34, run: 6, quiz: 4, summary: 4 }
 
 objectives:
   apply: explain what a replicated state machine is, and what its apply is allowed to depend on

@@ -28,7 +28,7 @@ export const check: Check = {
     'Follow the faults in the timeline. After one of them, did a node forget something, or act on old news?',
     "Which node sent the wrong response? Was there anything that it hadn't heard about yet, and how could it have found out?",
   ],
-  chapter: 'consensus/15-consensus-system.md#as-if-there-were-one',
+  chapter: 'consensus/15-consensus-system.md#checking-linearizability',
   world: 'rough',
   deepSeeds: 24,
   worthKeeping: 'It finds bugs that no other check looks for.',

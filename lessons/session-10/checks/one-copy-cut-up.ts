@@ -24,7 +24,7 @@ export const check: Check = {
     'Draw each operation as a bar from its request to its response. Can you choose a moment in every bar so that the responses fit?',
     "Which node sent the response that doesn't fit, and what couldn't it know? The narrower checks before this one name the usual bugs.",
   ],
-  chapter: 'consensus/15-consensus-system.md#as-if-there-were-one',
+  chapter: 'consensus/15-consensus-system.md#checking-linearizability',
   services: NODES,
   ...withElections,
   worthKeeping:
