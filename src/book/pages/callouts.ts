@@ -3,10 +3,11 @@ const SECTIONS = [
   { heading: /^Predict first$/, classes: 'callout predict' },
   { heading: /^Raft on one sheet$/, classes: 'callout sheet' },
   { heading: /^Going further\b/, classes: 'callout further optional' },
+  { heading: /^Extend it: /, classes: 'optional' },
   { heading: /^(If time allows|At home|Code annotation|At work)$/, classes: 'optional' },
 ] as const;
 
-const HEADING = /^#{1,6} (.*?)(?: \{ #\S+ \})?$/;
+const HEADING = /^#{1,3} (.*?)(?: \{ #\S+ \})?$/;
 
 /** Answers have a fold of their own, which serves all the sections of exercises above it. */
 const ANSWERS = '<details class="folded">';
@@ -25,7 +26,7 @@ const NAMED_QUOTE = new RegExp(`^> \\[!(${Object.keys(QUOTES).join('|')})\\]\\n(
 
 /**
  * Turns sections with certain headings, and quotes that start with a mark like `[!WARNING]`, into callouts. A
- * section ends at the next heading, or at the exercises' answers. Optional sections are folded below their headings.
+ * section ends at the next heading above `####`, or at the exercises' answers. Optional ones are folded below their headings.
  * Help for failed checks (`[!HELP]`) is folded, too, and so is the answer below `---` in a `[!PREDICT]`.
  * @param texts a page's text, split at code and directives
  * @returns the same texts, with HTML around the callouts

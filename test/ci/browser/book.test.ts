@@ -380,7 +380,7 @@ describe('an optional section', () => {
 
   test('opens for a search result', async () => {
     const { page } = await read(book, `${MESSAGES}?search=pre-vote`);
-    await page.locator('#mdbook-searchresults a[href$="#pre-vote"]').click();
+    await page.locator('#mdbook-searchresults a[href*="13-raft"][href$="#pre-vote"]').click();
     await page.locator('#pre-vote + details[open] mark').first().waitFor();
   });
 });

@@ -24,6 +24,11 @@ test.each(['Going further: Paxos { #paxos }', 'If time allows', 'At home', 'At w
   },
 );
 
+test("an extension's stages are folded with it", () => {
+  const [text] = markCallouts(['### Extend it: groups\nText.\n#### 1. First\nMore.\n## Next']);
+  expect(text).toContain('Text.\n#### 1. First\nMore.\n</details>');
+});
+
 test("the exercises' answers aren't folded into the last of their sections", () => {
   const [text] = markCallouts(['### At home\n1. Why?\n\n<details class="folded">']);
   expect(text).toContain('</section>\n\n<details class="folded">');
