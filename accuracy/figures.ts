@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { availableSessions } from '../src/course/lessons/sessions.ts';
 import { packagePath } from '../src/machine/package-root.ts';
-import { mutantsOf, nameOf, variantsOf } from './alteration.ts';
+import { answersOf, mutantsOf, nameOf, variantsOf } from './alteration.ts';
 import { CONTROLS } from './controls/index.ts';
 import { finishedProjects } from './finished-projects.ts';
 import { type Fates, readCatches, readFates, readProjectCatches } from './results.ts';
@@ -22,6 +22,7 @@ export async function withCurrentFigures(): Promise<string> {
     await listedRow(),
     await generatedRow(),
     await projectsRow(),
+    await extensionsRow(),
     ...(await correctRows()),
   ];
   const table = rows.map((cells) => `| ${cells.join(' | ')} |\n`).join('');
@@ -73,6 +74,17 @@ async function projectsRow(): Promise<string[]> {
     format(wrong.length),
     `[${format(caught.length)} are caught](results/projects.json)`,
     '`npm run accuracy -- projects`',
+  ];
+}
+
+async function extensionsRow(): Promise<string[]> {
+  const answers = (await Promise.all((await availableSessions()).map(answersOf))).flat();
+  const wrong = answers.filter((answer) => 'mistake' in answer).length;
+  return [
+    '[other answers to the extensions](extensions)',
+    format(answers.length),
+    `${wrong} must fail, and ${answers.length - wrong} must pass`,
+    '`npm run accuracy -- extensions`',
   ];
 }
 

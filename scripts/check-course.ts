@@ -5,6 +5,7 @@
  */
 
 import { readCatches } from '../accuracy/results.ts';
+import { extendedSolution } from '../src/course/derive/extensions.ts';
 import { loadTasks } from '../src/course/derive/tasks.ts';
 import { describeProblem, type Problem } from '../src/course/lessons/problem.ts';
 import { availableSessions, loadLessons } from '../src/course/lessons/sessions.ts';
@@ -23,7 +24,7 @@ import { deriveStarters } from './course/starters.ts';
 import { checkTasks } from './course/tasks.ts';
 import { checkTerms } from './course/terms.ts';
 import { checkTwins } from './course/twins.ts';
-import { checkTypes, hasMypy } from './course/types.ts';
+import { checkTypes, hasMypy, inAnswer } from './course/types.ts';
 
 const sessions = await availableSessions();
 const problems: Problem[] = [];
@@ -56,7 +57,12 @@ report(await checkQuotes());
 report(await checkMinutes());
 report(await checkTerms());
 report(await checkTwins());
-report(await checkTypes(starters.filter(({ language }) => mypy || language === 'typescript')));
+const typed = starters.filter(({ language }) => mypy || language === 'typescript');
+report(await checkTypes(typed));
+const answers = typed
+  .filter(({ lesson }) => lesson.extension)
+  .map(async (each) => ({ ...each, files: await extendedSolution(each.language, each.lesson.number) }));
+report(await checkTypes(await Promise.all(answers), inAnswer));
 
 const lines = new Set(problems.map(describeProblem));
 for (const line of lines) console.error(line);

@@ -25,7 +25,7 @@ export async function hasMypy(): Promise<boolean> {
 }
 
 /** Type-checks starters in a temporary folder: those in TypeScript as a learner's editor does, those in Python strictly. */
-export async function checkTypes(starters: readonly Starter[]): Promise<Problem[]> {
+export async function checkTypes(starters: readonly Starter[], locate = inSolution): Promise<Problem[]> {
   const root = await mkdtemp(join(tmpdir(), 'dsc-starters-'));
   const folderOf = ({ language, lesson }: Starter) => join(root, language, sessionFolder(lesson.number));
   try {
@@ -43,12 +43,12 @@ export async function checkTypes(starters: readonly Starter[]): Promise<Problem[
         join(root, 'cache'),
       ];
       const errors = await typeErrors('mypy', [...options, '.'], folderOf(starter));
-      problems.push(...errors.map((error) => inSolution(error, starter)));
+      problems.push(...errors.map((error) => locate(error, starter)));
     }
     for (const error of await typescript) {
       const starter = starters.find((each) => join(root, error.path).startsWith(`${folderOf(each)}/`))!;
       const path = join(root, error.path).slice(folderOf(starter).length + 1);
-      problems.push(inSolution({ ...error, path }, starter));
+      problems.push(locate({ ...error, path }, starter));
     }
     return problems;
   } finally {
@@ -71,6 +71,13 @@ async function typeErrors(command: string, args: readonly string[], cwd: string)
     line: Number(line ?? other),
     message: message!,
   }));
+}
+
+/** Reports an error in a solution with our answer to its extension. */
+export function inAnswer({ path, line, message }: CodeError, { lesson, language, files }: Starter): Problem {
+  const file = `lessons/${sessionFolder(lesson.number)}/extension/${language}.patch`;
+  const text = files.get(path)?.split('\n')[line - 1]?.trim() ?? '';
+  return problemAt(file, text, `with this patch, ${path} doesn't type-check: ${message.trim()}`);
 }
 
 /** Reports an error in a starter at the line of the solution that it comes from. */
