@@ -29,6 +29,21 @@ export const typescript: Answer[] = [
     replace: [KEEP, [WRITE, `${LOGGED} if (${DIFFERS}) ${REFUSE}\n${WITHOUT_CONDITION}`]],
   },
   {
+    id: 'refusal-names-an-uncommitted-version',
+    mistake: 'makes sure that it still leads, but not that the version is committed',
+    file: PROTOCOL,
+    replace: [KEEP, [WRITE, `${LOGGED} if (${DIFFERS} && (await leadership.confirm())) ${REFUSE}\n${WRITE}`]],
+  },
+  {
+    id: 'ack-one-at-a-deposed-leader',
+    mistake: 'accepts a write without a majority, so that two can win',
+    file: PROTOCOL,
+    replace: [
+      KEEP,
+      ["    const needed = ack === 'one' &&", `${LOGGED} const needed = ${DIFFERS} && ack === 'one' &&`],
+    ],
+  },
+  {
     id: 'also-refuses-early',
     mistake: "refuses a version that's newer than what it has applied",
     file: PROTOCOL,

@@ -54,6 +54,13 @@ export const typescript: Answer[] = [
     elsewhere: { [API]: [['inRoom(marker.roomId)', 'inRoom(marker.roomId, true)']] },
   },
   {
+    id: 'reads-after-the-wait',
+    mistake: 'shows a marker that arrived while it waited for the disk',
+    file: MARKERS,
+    replace: [['return copy;', 'return arguments[1] ? copy : new Map(this.#rooms.get(roomId));']],
+    elsewhere: { [API]: [['inRoom(marker.roomId)', 'inRoom(marker.roomId, true)']] },
+  },
+  {
     id: 'pulls',
     style: 'asks the other servers for their markers, as often as it sends heartbeats',
     file: API,

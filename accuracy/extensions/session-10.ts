@@ -68,6 +68,12 @@ export const typescript: Answer[] = [
     replace: [[IS_STALE, 'sent.term !== node.currentTerm']],
   },
   {
+    id: 'counts-a-yes-from-an-earlier-term',
+    mistake: "doesn't check which term a yes is for",
+    file: PRE_VOTE,
+    replace: [[IS_STALE, 'node.leader !== null']],
+  },
+  {
     id: 'clears-its-field-in-guided-functions',
     style: 'also changes the functions of session 8',
     file: 'consensus/election.ts',

@@ -56,9 +56,11 @@ export async function loadExtensionStages(lesson: Lesson): Promise<Check[]> {
   const { stages } = await importFrom<{ stages: ExtensionStage[] }>(folder, 'stages');
   const checks = stages.map(async (check, index): Promise<Check> => {
     const id = `${lesson.extension!.id}-${index + 1}`;
-    const chapter = placeOfExtension(lesson, id);
+    const section = placeOfExtension(lesson, id);
+    // A learner who begins needs the whole task.
+    const chapter = index === 0 ? placeOfExtension(lesson) : section;
     const place = { number: index + 1, of: stages.length, program: 'extension' } as const;
-    return { ...check, id, chapter, stage: { ...place, ...(await readSection(chapter)) } };
+    return { ...check, id, chapter, stage: { ...place, ...(await readSection(section)) } };
   });
   return Promise.all(checks);
 }

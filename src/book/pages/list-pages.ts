@@ -1,9 +1,11 @@
 import { readFile } from 'node:fs/promises';
+import { placeOfExtension } from '../../course/derive/extensions.ts';
 import { chapterNumber, parseChapterNumber } from '../../course/lessons/chapter.ts';
 import {
   availableSessions,
   chapterNumbers,
   loadLesson,
+  loadLessons,
   sessionNumber,
 } from '../../course/lessons/sessions.ts';
 import { packagePath } from '../../machine/package-root.ts';
@@ -36,13 +38,14 @@ export async function chapterPages(numbers: readonly number[]): Promise<(PageEnt
 
 /**
  * @param text as a reader types it: `chapter-3`, `ch03`, `glossary`, `03-queue-system`, or its path, optionally with a
- * `#heading`. A session, such as `3` or `session-3`, stands for its first chapter.
+ * `#heading`. A session, such as `3` or `session-3`, stands for its first chapter, and an extension's id for its task.
  * @returns the page, and the heading's anchor
  * @throws UserError `no-such-page`
  */
 export async function findPage(text: string): Promise<PageEntry & { anchor: string | undefined }> {
   const pages = await listPages();
-  const [name = '', anchor] = text.split('#');
+  const extended = (await loadLessons()).find(({ extension }) => extension?.id === text);
+  const [name = '', anchor] = (extended ? placeOfExtension(extended) : text).split('#');
   const wanted = name.toLowerCase().replace(/\.(md|html)$/, '');
   const number = parseChapterNumber(wanted) ?? (await firstChapterOfSession(wanted));
   const found = pages.find((page) =>

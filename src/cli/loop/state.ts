@@ -1,6 +1,7 @@
 /** The state, events, and effects of the loop (dsc's watch mode). `step.ts` has the transitions. */
 
 import type { Named } from '../../course/derive/our-versions.ts';
+import type { Extension } from '../../course/lessons/lesson.ts';
 import type { RunningCode } from '../../observe/model/events.ts';
 import type { IncidentHints } from '../../on-call/incident-hints.ts';
 import type { SessionPlan } from '../../session/plan.ts';
@@ -24,6 +25,8 @@ export interface LoopState {
   target: SessionTarget;
   /** Whether the learner has begun the session's extension in this loop, so that runs are about that. */
   isExtending: boolean;
+  /** The extension that the latest plan was about, for whichever reason. */
+  extension?: Extension | undefined;
   /** False while something else, such as a debugger, has the terminal. No run begins then. */
   hasTerminal: boolean;
   run: RunPhase;

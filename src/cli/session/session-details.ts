@@ -50,7 +50,12 @@ export async function showSession(
     ...(await chapterLines('book', entry.chapters, context)),
   );
   context.print('', ...(await renderChecks(lesson.number, context)));
-  if (entry.extension) context.print('', ...(await renderExtension(lesson, entry, context)));
+  if (entry.extension)
+    context.print(
+      '',
+      ...(await renderExtension(lesson, context)),
+      asTyped(`  To try it: dsc verify ${entry.extension.id}`),
+    );
   const next = entry.current
     ? await nextStep(entries, context)
     : [asTyped(`Next: dsc start session-${lesson.number}`)];
@@ -58,15 +63,13 @@ export async function showSession(
   return ExitCode.ok;
 }
 
-/** An extension's stages, each with a mark for its last result, and the command that runs them. */
-async function renderExtension(
-  lesson: Lesson,
-  { extendedAt }: SessionReport,
-  context: Context,
-): Promise<string[]> {
+/** An extension's stages, each with a mark for its last result. */
+export async function renderExtension(lesson: Lesson, context: Context): Promise<string[]> {
   const { paint, width } = context;
-  const { id, title } = lesson.extension!;
-  const verdicts = await verdictsIn(lesson.number, await findWorkspace(context.cwd));
+  const { title } = lesson.extension!;
+  const workspace = await findWorkspace(context.cwd);
+  const verdicts = await verdictsIn(lesson.number, workspace);
+  const extendedAt = workspace && (await readProgress(workspace)).sessions[lesson.number]?.extendedAt;
   const stages = await loadExtensionStages(lesson);
   const isBegun = stages.some((stage) => verdicts[stage.id] === 'pass' || verdicts[stage.id] === 'fail');
   const status = extendedAt ? 'passed' : `not ${isBegun ? 'passed yet' : 'begun'}`;
@@ -75,11 +78,7 @@ async function renderExtension(
     const mark = markOf(typeof saved === 'string' ? saved : 'not-judged', context);
     return paragraph(`  ${mark} ${stage.id}  `, inline(stage.property, paint), width);
   });
-  return [
-    `${paint.bold(`Extend it: ${title}`)} ${paint.dim(`(${status})`)}`,
-    ...rows,
-    asTyped(`  To try it: dsc verify ${id}`),
-  ];
+  return [`${paint.bold(`Extend it: ${title}`)} ${paint.dim(`(${status})`)}`, ...rows];
 }
 
 async function verdictsIn(

@@ -21,14 +21,18 @@ export async function requireSignatures(
       called.add(nameIn(value.split('#').at(-1)!, language));
     return value;
   });
-  for (const [file, ourText] of await solutionOf(language, lesson.number)) {
+  const candidates = [...(await solutionOf(language, lesson.number))].flatMap(([file, ourText]) => {
     const theirText = texts[language].get(file) ?? ourText;
-    if (theirText === ourText) continue;
+    if (theirText === ourText) return [];
     const theirs = functionsIn(theirText, language);
-    for (const [key, { calledAs, parameters, signature }] of functionsIn(ourText, language)) {
-      if (called.has(calledAs) && !fits(theirs.get(key)?.parameters ?? parameters, parameters))
-        throw new NotCallable(`the signature ${signature} has changed`);
-    }
+    const ours = [...functionsIn(ourText, language)].filter(([, { calledAs }]) => called.has(calledAs));
+    return ours.map(([key, our]) => ({ ...our, theirs: theirs.get(key)?.parameters ?? our.parameters }));
+  });
+  for (const namesakes of Map.groupBy(candidates, ({ calledAs }) => calledAs).values()) {
+    // Two classes can have a method of this name, as the broker and the queue do.
+    const ofCreated = namesakes.filter(({ owner }) => called.has(owner));
+    for (const { theirs, parameters, signature } of ofCreated.length > 0 ? ofCreated : namesakes)
+      if (!fits(theirs, parameters)) throw new NotCallable(`the signature ${signature} has changed`);
   }
 }
 
@@ -39,7 +43,7 @@ function functionsIn(text: string, language: Language) {
       .filter(({ kind }) => kind === 'function')
       .map((each) => {
         const calledAs = owner && CONSTRUCTORS.includes(each.name) ? owner.name : each.name;
-        return [`${owner?.name}.${each.name}`, { ...each, calledAs }] as const;
+        return [`${owner?.name}.${each.name}`, { ...each, calledAs, owner: owner?.name ?? '' }] as const;
       }),
   );
   return new Map(entries);
