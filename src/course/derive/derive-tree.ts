@@ -37,8 +37,7 @@ const derived = new Map<string, Promise<Tree>>();
 export async function deriveTree(language: Language, view: View, source = packagePath()): Promise<Tree> {
   if (source !== packagePath()) return deriveFrom(source, language, view);
   const key = `${language} ${view.session} ${view.kind}`;
-  if (!derived.has(key)) derived.set(key, deriveFrom(source, language, view));
-  return derived.get(key)!;
+  return derived.getOrInsertComputed(key, () => deriveFrom(source, language, view));
 }
 
 /** Our solution for a session, as from `deriveTree`. */
@@ -168,8 +167,7 @@ export async function deriveRegions(language: Language): Promise<Map<string, Cod
  */
 export function solutionFiles(language: Language, source = packagePath()): Promise<Tree> {
   if (source !== packagePath()) return readSolutions(language, source);
-  if (!solutions.has(language)) solutions.set(language, readSolutions(language, source));
-  return solutions.get(language)!;
+  return solutions.getOrInsertComputed(language, () => readSolutions(language, source));
 }
 
 async function readSolutions(language: Language, source: string): Promise<Tree> {

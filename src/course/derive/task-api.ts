@@ -47,8 +47,7 @@ export async function apiOf(
   const ownMembers: string[] = ours.text.match(/(?<=\b(this|self)\.)#?\w+/g) ?? [];
   const visibleByFile = new Map<string, InFile[]>();
   const namedIn = (text: string, from: string) => {
-    const visible = visibleByFile.get(from) ?? visibleIn(from, starter, language);
-    visibleByFile.set(from, visible);
+    const visible = visibleByFile.getOrInsertComputed(from, () => visibleIn(from, starter, language));
     return wordsOf(text.replace(/(?<!\.)\.#?\w+/g, ''), language).flatMap(
       (word) => visible.find((each) => each.name === word) ?? [],
     );

@@ -24,8 +24,9 @@ export class FunctionFinder {
    */
   defines(content: Buffer, name: string): boolean {
     if (!content.includes(name) || content.includes(0)) return false;
-    const names = this.#names.get(content) ?? this.#functionsIn(this.#withinLimits(content));
-    this.#names.set(content, names);
+    const names = this.#names.getOrInsertComputed(content, () =>
+      this.#functionsIn(this.#withinLimits(content)),
+    );
     return names.includes(name);
   }
 

@@ -98,8 +98,7 @@ export class OwnWork {
   }
 
   #parse(text: string): Statement[] {
-    if (!this.#parsed.has(text)) this.#parsed.set(text, readStatements(text, this.#language));
-    return this.#parsed.get(text)!;
+    return this.#parsed.getOrInsertComputed(text, () => readStatements(text, this.#language));
   }
 }
 

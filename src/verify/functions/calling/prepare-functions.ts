@@ -19,9 +19,7 @@ interface Reference {
  * @returns `own` is undefined if no node runs TypeScript
  */
 export async function prepareFunctions({ lesson, languages, code, texts }: Setup): Promise<FunctionPrograms> {
-  const building = references.get(lesson.number) ?? buildReference(lesson.number);
-  references.set(lesson.number, building);
-  const { program, modules } = await building;
+  const { program, modules } = await references.getOrInsertComputed(lesson.number, buildReference);
   if (!languages.includes('typescript')) return { own: undefined, reference: program };
   const present = modules.filter((name) => texts.typescript.has(`${name}.ts`));
   const own = await buildLibrary(code.typescript, present, texts.typescript);
