@@ -35,13 +35,12 @@ export async function measureImpact(): Promise<string[]> {
     const found = searches.filter(({ showsImpact }) => showsImpact).map(({ ms }) => ms);
     const notFound = searches.filter(({ showsImpact }) => !showsImpact).map(({ ms }) => ms);
     return [
-      ['all checks of a correct solution, in virtual time', seconds(phaseMs)],
       ...summary('searches that found a broken cluster', found, phaseMs),
       ...summary('searches that gave up', notFound, phaseMs),
     ];
   });
   return [
-    'This is the full search for a cluster that a bug breaks, as in `dsc simulate`. The one after a verdict has a smaller budget. The median search should take no longer than the checks in the first row.',
+    'This is the full search for a cluster that a bug breaks, as in `dsc simulate`. The one after a verdict has a smaller budget. The limit for the median search is the time that all checks of a correct solution took in virtual time, in one run that was started like a search.',
     'Both languages have the same bugs, evenly spaced among the listed mutants. The search begins with runs that those break, so other bugs can take longer.',
     ...tables,
   ];
