@@ -92,9 +92,15 @@ interface Threw
   code?: ErrorCode;
 }
 
-/** How a call ended. Wrong code can break these types. If a rule throws because of that, dsc compares the raw results. */
+/**
+ * How a call ended, with the fields of all kinds, so that a rule can read the one that it expects. Wrong code can break
+ * these types. If a rule throws because of that, dsc compares the raw results.
+ */
 export interface Ended<Returned = unknown, Arguments = unknown[]>
-  extends Omit<UntypedCase.Ended, 'returned' | 'threw' | 'args'> {
+  extends Pick<UntypedCase.Ended, 'kind'>,
+    Pick<UntypedCase.Thrown, 'errorClasses'> {
+  /** Ms since the test case began. Absent if it's still `running`. */
+  at?: number;
   returned?: Returned;
   threw?: Threw;
   args: Arguments;

@@ -14,9 +14,10 @@ const INPUTS = 300;
 const LEAST = 0.06;
 
 /** Describes the outcome of a call in a few words: an error's code, true or false, or nothing. */
-function kindOf({ returned, threw, at }: Ended): string {
-  if (at === undefined) return 'never ends';
-  if (threw) return `throws ${threw.error} ${threw.code ?? ''}`;
+function kindOf(call: Ended): string {
+  if (call.kind === 'running') return 'never ends';
+  if (call.kind === 'threw') return `throws ${call.threw.error} ${call.threw.code ?? ''}`;
+  const { returned } = call;
   if (returned === null || returned === undefined) return 'nothing';
   if (typeof returned !== 'object') return typeof returned === 'boolean' ? String(returned) : typeof returned;
   const { voteGranted, success, added, held, result } = returned;

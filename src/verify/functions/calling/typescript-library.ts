@@ -9,7 +9,14 @@ import {
 } from '../../../simulator/index.ts';
 import { seededRandom } from '../../../stack/proxy/random.ts';
 import type { Hang } from '../../pool/jobs.ts';
-import { type CallResults, type Library, NotCallable, type TestCase } from '../test-case.ts';
+import {
+  type CallResults,
+  type Ended,
+  type Library,
+  NotCallable,
+  spinOf,
+  type TestCase,
+} from '../test-case.ts';
 import type { Load } from './inputs.ts';
 import { FOREVER_MS, TestCaseRun } from './test-case-run.ts';
 
@@ -51,7 +58,8 @@ export class TypeScriptLibrary implements Library {
     const before = await this.#performAll(testCases.slice(0, hangs));
     if (before.some(hasLoop)) return before;
     const { place, callsBegun, printed } = this.#hanging.get(firstNumber + hangs)!;
-    return [...before, { calls: [{ endless: place ?? true, args: [] }], fakes: [], callsBegun, printed }];
+    const calls: Ended[] = [{ kind: 'running', args: [] }];
+    return [...before, { calls, fakes: [], endless: place ?? true, callsBegun, printed }];
   }
 
   reset(): void {
@@ -71,7 +79,7 @@ export class TypeScriptLibrary implements Library {
 }
 
 function hasLoop({ calls }: CallResults): boolean {
-  return calls.some(({ spins }) => spins);
+  return calls.some(spinOf);
 }
 
 /** A simulated process that has loaded the functions, with its own virtual clock and scheduler. */
@@ -123,10 +131,9 @@ class LibraryProcess {
     const isOverLimit = error instanceof LeftSimulation && error.by.isLoop;
     if (!isOverLimit || !this.#latest || this.#latest.eventsInLatestCall < ENDLESS_EVENTS) throw error;
     const results = this.#latest.finish();
-    const call = results.calls.find(({ spins }) => spins);
-    if (!call?.spins) throw error;
-    call.endless = call.spins;
-    return results;
+    const endless = results.calls.map(spinOf).find(Boolean);
+    if (!endless) throw error;
+    return { ...results, endless };
   }
 
   async #performOne(testCase: TestCase, onCall: () => void): Promise<CallResults> {

@@ -3,7 +3,7 @@ import type { Language } from '../../../course/lessons/languages.ts';
 import type { UncheckedJson } from '../../../machine/json.ts';
 import type { FunctionDescription } from '../function-check.ts';
 import { sameName } from '../names.ts';
-import type { CallResults, TestCase } from '../test-case.ts';
+import { type CallResults, ifReturned, type TestCase } from '../test-case.ts';
 
 /** These fields hold a client's JSON, or in the case of `seen`, a map. Another shape there is just a wrong value. */
 const OPEN_FIELDS = new Set(['payload', 'reply', 'result', 'seen', 'value']);
@@ -41,8 +41,8 @@ export function findWrongShape({
   language,
 }: Compared): WrongType | undefined {
   for (const [about, { name, returnsTuple }] of testCase.calls.entries()) {
-    const ours = expected.calls[about]!.returned;
-    const theirs = seen.calls[about]!.returned;
+    const ours = ifReturned(expected.calls[about])?.returned;
+    const theirs = ifReturned(seen.calls[about])?.returned;
     if (!returnsTuple || !sameName(name, check.id) || ours == null || theirs == null) continue;
     if (Array.isArray(theirs) !== (language === 'python'))
       return { kind: 'type', about, path: [], ours, theirs };
@@ -63,8 +63,8 @@ export function findWrongType({
 }: Compared): WrongType | undefined {
   if (check.hasOpenResultType) return undefined;
   for (const [about, { name, returnsTuple }] of testCase.calls.entries()) {
-    const { returned: ours, container: ourContainer } = expected.calls[about]!;
-    const { returned: theirs, container } = seen.calls[about]!;
+    const { returned: ours, container: ourContainer } = ifReturned(expected.calls[about]) ?? {};
+    const { returned: theirs, container } = ifReturned(seen.calls[about]) ?? {};
     if (!sameName(name, check.id) || ours == null) continue;
     if (container && container !== ourContainer) return { kind: 'type', about, path: [], ours, theirs };
     const isTuple = returnsTuple && language === 'python' && Array.isArray(theirs);

@@ -5,7 +5,14 @@ import type { Prints } from '../../result.ts';
 import { findFailingInput, ignoreIfNotCallable, type Judging } from '../comparing/search.ts';
 import { type Comparison, isUnfinished, type Symptom } from '../comparing/symptom.ts';
 import type { FunctionDescription } from '../function-check.ts';
-import type { CallEvent, CallResults, Library, TestCase, Thrown } from '../test-case.ts';
+import {
+  type CallEvent,
+  type CallResults,
+  ifThrew,
+  type Library,
+  type TestCase,
+  type Thrown,
+} from '../test-case.ts';
 import { accountOf, thrownAtRow } from './account.ts';
 import type { CallContext } from './call-text.ts';
 import { describeSymptom, type Finding } from './describe-symptom.ts';
@@ -20,8 +27,8 @@ export interface Counterexample extends Omit<Finding, 'rows'> {
   context: CallContext;
   /** The line that crashed or never ended, if that's what's wrong. */
   place?: Place | undefined;
-  /** How the failing call ended, or the crash that was caught. */
-  thrown: Thrown;
+  /** What the failing call threw, or the crash that was caught. */
+  thrown: Thrown | undefined;
   /** The exercise's id, if it isn't written yet. */
   unwritten?: string;
   /** What the code printed until it went wrong. */
@@ -55,8 +62,8 @@ export async function findCounterexample(
   const { rows = [], ...finding } = describeSymptom(symptom, context);
   const { facts, story } = accountOf(finding, context);
   const about = Number(finding.about);
-  const thrown = (symptom.kind === 'caught-crash' ? seen.caught : seen.calls[about]) ?? {};
-  const { place, thrownAt } = placesOf(symptom, thrown, comparison.expected.calls[about]);
+  const thrown = symptom.kind === 'caught-crash' ? seen.caught : ifThrew(seen.calls[about]);
+  const { place, thrownAt } = placesOf(symptom, thrown, ifThrew(comparison.expected.calls[about]));
   if (thrownAt) rows.push(thrownAtRow(thrownAt, context));
   return {
     ...finding,
@@ -102,8 +109,9 @@ async function watch(
 /** Copies the stack frames and the timers. The rest won't do, because a watched record looks different when it's printed. */
 function addWatchedDetails(seen: CallResults, watched: CallResults): void {
   for (const [index, ended] of seen.calls.entries()) {
-    const again = watched.calls[index];
-    if (again?.frames?.length && again.threw?.error === ended.threw?.error) ended.frames = again.frames;
+    const again = ifThrew(watched.calls[index]);
+    if (ended.kind !== 'threw' || !again?.frames?.length) continue;
+    if (again.threw.error === ended.threw.error) ended.frames = again.frames;
   }
   if (seen.events) seen.events = withTimers(seen.events, watched.events ?? []);
 }
@@ -146,15 +154,16 @@ function contextOf(
 }
 
 /**
- * @param ours how the same call ended in our solution
+ * @param ours what the same call threw in our solution
  * @returns the line to blame, or else the line that threw an error where our solution throws none
  */
 function placesOf(
   symptom: Symptom,
-  { crashed, frames = [] }: Thrown,
+  thrown: Thrown | undefined,
   ours: Thrown | undefined,
 ): { place?: Place | undefined; thrownAt?: Place | undefined } {
   if (symptom.kind === 'leftover' || symptom.kind === 'endless') return { place: symptom.place };
-  if (crashed) return { place: frames[0] };
-  return ours?.threw ? {} : { thrownAt: frames[0] };
+  const innermost = thrown?.frames?.[0];
+  if (thrown?.crashed) return { place: innermost };
+  return ours ? {} : { thrownAt: innermost };
 }

@@ -1,6 +1,7 @@
 /** Words for a result of the wrong type. */
 import type { Mismatch } from '../../outcome.ts';
 import type { WrongType } from '../comparing/wrong-type.ts';
+import { ifReturned } from '../test-case.ts';
 import type { CallContext } from './call-text.ts';
 import { collectionIn, type FormatOptions, formatField, formatType, formatValue } from './format-value.ts';
 
@@ -17,7 +18,7 @@ export function describeWrongType({ about, path, ours, theirs }: WrongType, cont
   const options = { ...context, holder };
   const isTuple = isWhole && returnsTuple && language === 'python';
   const ourType = isTuple ? `a tuple (${Object.keys(ours).join(', ')})` : formatType(ours, options);
-  const { container } = seen.calls[about]!;
+  const container = ifReturned(seen.calls[about])?.container;
   return {
     expected: `${lead} ${ourType}`,
     seen: `${lead} ${container ? CONTAINERS[container] : formatTheirs(theirs, options)}`,

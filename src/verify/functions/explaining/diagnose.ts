@@ -247,7 +247,7 @@ async function commonMistakeIn(
       seen,
       expected,
       found,
-      threw: place && found.thrown.threw,
+      threw: place && found.thrown?.threw,
       called: providedCrash?.called,
       types: found.context.types,
     },
@@ -274,7 +274,7 @@ async function tryAgain(
   context: DiagnosisContext,
 ): Promise<'pass' | Counterexample | undefined> {
   // Each try of an endless loop would take seconds, and the failure already has its line.
-  if (outcome.calls.some(({ endless }) => endless)) return undefined;
+  if (outcome.endless) return undefined;
   return judgeChanged(changed, { ...check, testCases: fc.constant(testCase) }, 1, context);
 }
 

@@ -7,7 +7,7 @@ import { ignoreIfNotCallable, type Judging } from '../comparing/search.ts';
 import { isStubError } from '../comparing/symptom.ts';
 import type { FunctionDescription } from '../function-check.ts';
 import { sameName } from '../names.ts';
-import type { CallResults, Thrown } from '../test-case.ts';
+import { type CallResults, errorsIn, type Thrown } from '../test-case.ts';
 import { formatCall } from './call-text.ts';
 import { type Counterexample, findCounterexample } from './counterexample.ts';
 
@@ -60,6 +60,6 @@ export function stubsOf({ unwritten, outcome, about, context }: Counterexample):
   return { unwritten: [unwritten], stubFrames, stubCall };
 }
 
-function stubErrors({ calls, caught }: CallResults): Thrown[] {
-  return [...calls, caught ?? {}].filter(isStubError);
+function stubErrors(seen: CallResults): Thrown[] {
+  return errorsIn(seen).filter(isStubError);
 }

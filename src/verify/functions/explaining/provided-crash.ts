@@ -8,7 +8,7 @@ import { isObject } from '../../../systems/bodies.ts';
 import type { Fact } from '../../outcome.ts';
 import { findDifference } from '../comparing/difference.ts';
 import { formatName } from '../names.ts';
-import { type Frame, type Library, plain } from '../test-case.ts';
+import { type Frame, ifThrew, type Library, plain } from '../test-case.ts';
 import { thrownAtRow } from './account.ts';
 import { parameterName } from './call-text.ts';
 import type { Counterexample } from './counterexample.ts';
@@ -43,7 +43,7 @@ export async function findProvidedCrash(
   versions: TwoVersions,
   libraryWith: LibraryWith,
 ): Promise<ProvidedCrash | undefined> {
-  const { crashed, frames = [] } = found.thrown;
+  const { crashed, frames = [] } = found.thrown ?? {};
   const names = frames.map((frame) => functionAt(frame, versions)?.id);
   const inOther = names.slice(0, Math.max(0, names.indexOf(culprit.id))).findLastIndex(Boolean);
   const own = frames.findIndex((frame, index) => index > inOther && !isProvided(frame, versions));
@@ -100,7 +100,7 @@ async function argumentsInTypeScript(
   try {
     library = await libraryWith(new Map([[file, source.slice(0, start) + body + source.slice(end)]]));
     const [outcome] = await library.perform([testCase]);
-    return outcome?.calls[Number(about)]?.threw?.passed;
+    return ifThrew(outcome?.calls[Number(about)])?.threw.passed;
   } catch (error) {
     return rethrowIfBug(error);
   } finally {

@@ -8,6 +8,7 @@ import {
   CATCH_UP_MS,
   type CallEvent,
   type FakeCall,
+  ifReturned,
   isSpecial,
   plain,
   type TimerCall,
@@ -53,8 +54,9 @@ export function formatLine({ event, tookMs }: Line, context: StoryContext): Word
 
 /** Says how a call ended: `returns 3`. */
 function formatEnd(index: number, context: StoryContext): string {
-  const { returned, threw } = context.seen.calls[index]!;
-  if (threw) return `${throwVerb(context)}s ${formatError(threw, context)}`;
+  const call = context.seen.calls[index]!;
+  if (call.kind === 'threw') return `${throwVerb(context)}s ${formatError(call.threw, context)}`;
+  const returned = ifReturned(call)?.returned;
   if (returned === undefined && context.language === 'typescript') return 'returns nothing';
   const options = { ...context, holder: context.testCase.calls[index]!.name };
   if (index !== context.about) return `returns ${formatOutput(returned, options)}`;

@@ -4,7 +4,7 @@
  */
 import type { StoryEvent } from '../../outcome.ts';
 import type { Violation } from '../function-check.ts';
-import { type CallEvent, ownCalls, SET_BACK_AT_MS, type TestCase } from '../test-case.ts';
+import { type CallEvent, ifReturned, ownCalls, SET_BACK_AT_MS, spinOf, type TestCase } from '../test-case.ts';
 import { type ArgumentRow, type CallContext, holdsData, lastCallOf } from './call-text.ts';
 import { answersIn, answerTo, formatLine, type Line, type StoryContext } from './story-lines.ts';
 
@@ -74,7 +74,7 @@ export function storyOf(
 }
 
 function mostEventsAmong(lines: readonly Line[], { seen }: CallContext): number {
-  if (seen.calls.some(({ spins }) => spins)) return MAX_IN_A_LOOP;
+  if (seen.calls.some(spinOf)) return MAX_IN_A_LOOP;
   return lines.length > MAX_EVENTS ? MAX_IN_AN_EXCERPT : MAX_EVENTS;
 }
 
@@ -89,10 +89,10 @@ function eventsToTell({ shownBy, about }: Focus, { check, testCase, seen }: Call
   };
   const beganAt: number[] = [];
   const isEndWorthTelling = (index: number, at: number) => {
-    const { returned, threw } = seen.calls[index]!;
-    if (index === about || threw) return true;
+    const ended = seen.calls[index]!;
+    if (index === about || ended.kind === 'threw') return true;
     if (testCase.calls[index]!.description) return false;
-    return returned != null || at - beganAt[index]! >= 1;
+    return ifReturned(ended)?.returned != null || at - beganAt[index]! >= 1;
   };
   let isInUntoldCall = false;
   return (seen.events ?? []).filter(([kind, what, at]) => {

@@ -32,7 +32,7 @@ function callOf(made: Special, at = 0): FakeCall {
 }
 
 function context(testCase: TestCase, seen: Partial<CallResults>): CallContext {
-  const calls = testCase.calls.map(() => ({ args: [], at: 0, returned: 1 }));
+  const calls = testCase.calls.map(() => ({ kind: 'returned' as const, args: [], at: 0, returned: 1 }));
   return {
     check: { id: 'sendIt' },
     language: 'python',
