@@ -14,7 +14,11 @@
   show(root.dataset.language);
   showTarget();
 
-  window.addEventListener('hashchange', showTarget);
+  // A link within the page, such as "Python Version" in the contents, is the reader's choice, too.
+  window.addEventListener('hashchange', () => {
+    showTarget();
+    if (target()?.closest('.language-pane')) remember();
+  });
   // Follows a choice that was made in another window.
   window.addEventListener('storage', ({ key, newValue }) => {
     if (key === KEY && newValue) show(newValue);
@@ -83,6 +87,12 @@
     const { language = '' } = tab.dataset;
     show(language);
     window.scrollBy(0, tab.getBoundingClientRect().top - before);
+    remember();
+  }
+
+  /** Keeps the language that's shown for the whole book. */
+  function remember() {
+    const { language = '' } = root.dataset;
     // After a reload, a language in the page's address would undo this choice.
     const address = new URL(location.href);
     address.searchParams.delete('lang');

@@ -5,7 +5,7 @@ import { basename, dirname, join } from 'node:path';
 import { incidentIds } from '../course/incidents/incidents.ts';
 import { readProgress } from '../course/workspace/progress.ts';
 import type { SessionProgress } from '../course/workspace/progress-log.ts';
-import { findWorkspace, ON_CALL_FOLDER } from '../course/workspace/workspace.ts';
+import { DEFAULT_FOLDER, findWorkspace, isWorkspace, ON_CALL_FOLDER } from '../course/workspace/workspace.ts';
 import { rethrowIfBug } from '../machine/bugs.ts';
 import { readProgressWithRuns } from '../session/saved-results.ts';
 
@@ -17,11 +17,18 @@ export interface IncidentProgress extends SessionProgress {
   session: number;
 }
 
-/** Where the incidents' folders are, or would be: in the course folder, or if there's none, in the current one. */
+/**
+ * Where the incidents' folders are, or would be: in the course folder, or if there's none, in the current one. If the
+ * course folder was made after the first of them, they stay beside it.
+ */
 export async function onCallFolder(cwd: string): Promise<string> {
   const workspace = await findWorkspace(cwd);
   if (!workspace) return basename(cwd) === ON_CALL_FOLDER ? cwd : join(cwd, ON_CALL_FOLDER);
-  return (await readProgress(workspace)).incident ? dirname(workspace) : join(workspace, ON_CALL_FOLDER);
+  if ((await readProgress(workspace)).incident) return dirname(workspace);
+  const inside = join(workspace, ON_CALL_FOLDER);
+  if (existsSync(inside) || basename(workspace) !== DEFAULT_FOLDER) return inside;
+  const beside = join(dirname(workspace), ON_CALL_FOLDER);
+  return (await incidentIds()).some((id) => isWorkspace(join(beside, id))) ? beside : inside;
 }
 
 /** The incidents that the learner has started, in the order of the course. Leaves out those that can't be read. */

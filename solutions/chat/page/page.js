@@ -50,6 +50,8 @@ enter.addEventListener('submit', (event) => {
   showOutbox([]);
   byId('room').hidden = false;
   document.title = `${roomId} · Chat`;
+  // After a reload, the form is filled in from the address.
+  history.replaceState(null, '', `?${new URLSearchParams({ userId, roomId, server })}`);
   join({ server, userId, roomId });
   for (const { content, clientMessageId } of waiting) {
     // The first server might have sent it after all. With the same id, it won't become two messages.

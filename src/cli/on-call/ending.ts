@@ -3,6 +3,7 @@ import { loadIncident } from '../../course/incidents/incidents.ts';
 import type { SystemName } from '../../course/lessons/lesson.ts';
 import { loadLessons } from '../../course/lessons/sessions.ts';
 import { readProgress } from '../../course/workspace/progress.ts';
+import { findWorkspace } from '../../course/workspace/workspace.ts';
 import { onCallFolder, solvedIncidents } from '../../on-call/incident-progress.ts';
 import { type Page, paragraph } from '../output/paragraph.ts';
 import { stacked } from '../output/rows.ts';
@@ -17,7 +18,8 @@ const BUILT: Readonly<Record<SystemName, string>> = {
 
 /** Lists the systems whose sessions the learner has all passed, and the incidents that they've solved. */
 export async function endingLines(cwd: string, { paint, width }: Page): Promise<string[]> {
-  const { sessions } = await readProgress(dirname(await onCallFolder(cwd)));
+  const parent = dirname(await onCallFolder(cwd));
+  const { sessions } = await readProgress((await findWorkspace(parent)) ?? parent);
   const bySystem = [...Map.groupBy(await loadLessons(), ({ system }) => system)];
   const built = bySystem.filter(([, lessons]) => lessons.every(({ number }) => sessions[number]?.passedAt));
   const solved = await Promise.all((await solvedIncidents(cwd)).map(loadIncident));

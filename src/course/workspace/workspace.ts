@@ -69,7 +69,7 @@ export async function findIncident(from: string): Promise<string | undefined> {
 }
 
 /** A folder that has lost its `dsc.json` can still be a workspace, and its nodes might be running. */
-function isWorkspace(directory: string): boolean {
+export function isWorkspace(directory: string): boolean {
   const has = (name: string) => existsSync(join(directory, name));
   return has(MANIFEST_FILE) || has(LOG_FILE) || (has('.dsc') && has('compose'));
 }

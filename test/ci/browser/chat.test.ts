@@ -308,3 +308,10 @@ describe("the chat's page", () => {
     noComplaints();
   });
 });
+
+test('the name and the room are still there after a reload', async () => {
+  const page = await enter('chat2', 'ann & co', 'kitchen');
+  await page.reload();
+  expect(await page.getByLabel('Your name').inputValue()).toBe('ann & co');
+  expect(await page.getByLabel('Room').inputValue()).toBe('kitchen');
+});
