@@ -10,6 +10,9 @@ import { type Action, CLIENT, type Participants } from './step.ts';
 /** Like a browser with a cookie, the client sends this header back. */
 const SESSION_TOKEN = 'x-session-token';
 
+/** How long the client waits for a response, ms. That's longer than any node waits for another. */
+export const CALL_WITHIN_MS = 12_000;
+
 /** What a cluster has to offer. Its nodes and its people have the same kinds of faults. */
 export interface Driver extends Participants {
   /** In ms. */
@@ -21,14 +24,18 @@ export interface Driver extends Participants {
   restart(names: readonly string[], wipe: boolean): Promise<unknown>;
   fireElectionTimer(node: string): void;
   intercept(interceptor: Interceptor): unknown;
-  /** @returns undefined if no response arrives */
+  /**
+   * @param isReplyLost whether the client won't get the response, so that a figure can show its loss
+   * @returns undefined if no response arrives
+   */
   send(
     node: string,
     request: Request,
+    isReplyLost: boolean,
   ): Promise<{ status: number; headers: Record<string, unknown>; body: unknown } | undefined>;
   say(person: string, text: string): void;
-  /** Absent in a figure, whose run isn't judged. @returns undefined if their program isn't running */
-  screenOf?(person: string): Promise<Screen | undefined>;
+  /** @returns undefined if their program isn't running */
+  screenOf(person: string): Promise<Screen | undefined>;
 }
 
 export class Runner {
@@ -89,7 +96,7 @@ export class Runner {
     const now = this.#driver.now();
     const people: ChatUser[] = [];
     for (const name of this.#driver.people) {
-      const screen = await this.#driver.screenOf?.(name);
+      const screen = await this.#driver.screenOf(name);
       people.push({
         name,
         said: this.#said.filter(({ person }) => person === name).map(({ text }) => text),
@@ -136,7 +143,7 @@ export class Runner {
     const pathToLose = this.#repliesToLose.get(node);
     const isLost = pathToLose !== undefined && path.startsWith(pathToLose);
     if (isLost) this.#repliesToLose.delete(node);
-    const response = await this.#driver.send(node, { ...request, headers });
+    const response = await this.#driver.send(node, { ...request, headers }, isLost);
     if (!response || isLost) return call;
     call.response = { status: response.status, body: response.body, at: this.#driver.now() };
     const token = Number(response.headers[SESSION_TOKEN]);

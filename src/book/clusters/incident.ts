@@ -11,8 +11,8 @@ import { type FigureSetup, setupOf } from '../../web/player/figure-setup.ts';
 import type { Directive } from '../directives/directive.ts';
 import { bundle, programForPages, systemScript } from './page-scripts.ts';
 
-/** As in a scenario, node1 leads at first. By then, all nodes have started. */
-const FIRST_ELECTION = '450 timeout node1';
+/** By then, all nodes have started, virtual ms. */
+const STARTED_MS = 450;
 
 /** When the reader takes over, virtual ms. */
 const BEGIN_MS = 1000;
@@ -49,16 +49,20 @@ async function setupWith(
   const calls = Object.entries(examples).filter(([, step]) => step.split(' ')[0] === 'call');
   // The reader chooses the node, and no call waits for its response.
   const requests = calls.map(([label, step]) => [label, step.replace(/ &$/, '').split(' ').slice(2)]);
+  const people = peopleOf(lesson, nodes);
+  // As in a scenario, node1 leads at first, and people join only once the servers can take them.
+  const election = lesson.withoutLeader ? [] : ['timeout node1'];
+  const joins = Object.keys(people).map((name) => `restart ${name}`);
   const script = {
     session: lesson.number,
     nodes,
-    people: peopleOf(lesson, nodes),
+    people,
     seed: 1,
     settings,
     begin: BEGIN_MS,
     autoplay: false,
     buttons: [],
-    actions: lesson.withoutLeader ? [] : [parseAction(FIRST_ELECTION)],
+    actions: [...election, ...joins].map((step) => parseAction(`${STARTED_MS} ${step}`)),
     requests: Object.fromEntries(requests),
     question: `It counts once ${goal}. Press Run to let time pass.`,
   };

@@ -1,3 +1,4 @@
+import type { ClientHistory } from '../../course/incidents/incident.ts';
 import type { Command } from '../../simulator/browser/cluster.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
@@ -49,6 +50,11 @@ export class ClusterRun {
 
   get model(): ClusterModel {
     return this.#pass.model;
+  }
+
+  /** What the clients had seen at the last poll. */
+  get seen(): ClientHistory {
+    return this.#pass.seen;
   }
 
   /** Virtual ms since the beginning. */

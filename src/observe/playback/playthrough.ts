@@ -1,3 +1,4 @@
+import type { ClientHistory } from '../../course/incidents/incident.ts';
 import { type Command, PageCluster } from '../../simulator/browser/cluster.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
@@ -24,6 +25,8 @@ const REACTION_MS = 4;
 /** One pass through a run, from its beginning. With the same plan and the same actions, it's always the same. */
 export class Playthrough {
   readonly model: ClusterModel;
+  /** What the clients had seen at the last poll. */
+  seen: ClientHistory = { calls: [], people: [] };
   /** How many of the actions have happened. */
   done = 0;
   /** Until when messages that aren't routine are on their way, as far as is known, virtual ms. */
@@ -82,6 +85,7 @@ export class Playthrough {
   /** Asks the nodes what they know, which takes a moment, but no virtual time. */
   async poll(): Promise<void> {
     for (const event of await this.#observer.poll(this.model.nodes)) this.model.handle(event);
+    this.seen = await this.#cluster.seen();
     // A reply that has got lost is no longer a fault.
     await this.#takeFaults();
     if (!this.#safety) return;

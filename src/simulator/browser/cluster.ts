@@ -1,7 +1,9 @@
+import type { ClientHistory } from '../../course/incidents/incident.ts';
 import { parseBody } from '../../machine/parse-body.ts';
 import { Queue } from '../../machine/queue.ts';
+import type { Screen } from '../../scenario/chat-screen.ts';
 import type { Request } from '../../scenario/request-items.ts';
-import { type Driver, Runner } from '../../scenario/runner.ts';
+import { CALL_WITHIN_MS, type Driver, interceptorFor, Runner } from '../../scenario/runner.ts';
 import { type Action, badStep, CLIENT, parseStep } from '../../scenario/step.ts';
 import { definitionOf } from '../../stack/faults/fault.ts';
 import { Faults, type LinkFaults } from '../../stack/faults/faults.ts';
@@ -37,9 +39,6 @@ export interface Command {
 
 /** How long a message takes from one node to another, ms. */
 const TRAVEL_MS = [15, 30] as const;
-
-/** How long the reader's client waits for a response, ms. */
-const TIMEOUT_MS = 5_000;
 
 /** A cluster that runs in a page, one event at a time. Between two calls, nothing happens. */
 export class PageCluster {
@@ -132,6 +131,11 @@ export class PageCluster {
     return [...(await this.#faults.ledger()), ...lostReplies(armed)];
   }
 
+  /** What the reader's client and the people have seen so far. */
+  seen(): Promise<ClientHistory> {
+    return this.#runner.seen();
+  }
+
   /** See `Host.turn`. */
   turn(until: number): Promise<boolean> {
     return this.#host.turn(until);
@@ -177,8 +181,13 @@ export class PageCluster {
       },
       fireElectionTimer: (node) => this.#runtime.fireElectionTimer(node),
       intercept: (interceptor) => this.#runtime.network!.faults.setInterceptor(interceptor),
-      send: (node, request) => this.#call(node, request),
+      send: (node, request, isReplyLost) => {
+        const loss = interceptorFor({ kind: 'lose-reply', from: node, to: CLIENT, path: '/' });
+        if (isReplyLost) this.#driver.intercept(loss);
+        return this.#call(node, request);
+      },
       say: (person, text) => this.#nodes.get(person)?.postMessage(text),
+      screenOf: (person) => this.ask(person, '/screen') as Promise<Screen | undefined>,
     };
   }
 
@@ -229,7 +238,7 @@ export class PageCluster {
 
   #call(node: string, { body = '', ...head }: Request): ReturnType<Driver['send']> {
     const link = this.#placement.links.find(({ from, to }) => from === CLIENT && to === node)!;
-    const options = { ...head, port: link.listenPort, timeout: TIMEOUT_MS };
+    const options = { ...head, port: link.listenPort, timeout: CALL_WITHIN_MS };
     const request = new ClientRequest(this.#world.network, this.#host, options);
     return new Promise((resolve) => {
       request.on('error', () => resolve(undefined));

@@ -2,13 +2,10 @@
 
 import type { Person } from '../../scenario/chat-person.ts';
 import type { Request } from '../../scenario/request-items.ts';
-import type { Driver } from '../../scenario/runner.ts';
+import { CALL_WITHIN_MS, type Driver } from '../../scenario/runner.ts';
 import { definitionOf, type Fault } from '../../stack/faults/fault.ts';
 import type { DirectedRule, Interceptor } from '../../stack/proxy/protocol.ts';
 import type { CheckContext, ProxyView } from '../check.ts';
-
-/** How long the client waits for a response, ms. That's longer than any node waits for another. */
-const CALL_WITHIN_MS = 12_000;
 
 /** A node's response to `GET /health`, or why there's none. */
 export interface Health {

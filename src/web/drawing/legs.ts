@@ -80,7 +80,7 @@ function legAt(message: MessageEvent, now: number): Leg | undefined {
   if (respondedAt !== null) {
     const end = returnedAt ?? dueAt ?? respondedAt;
     if (now >= end || outcome === 'abandoned') return undefined;
-    const progress = (now - respondedAt) / (end - respondedAt);
+    const progress = progressAt(now, respondedAt, end);
     return { seq, kind: 'response', from: to, to: from, text: summary?.response ?? '', progress };
   }
   const text = summary?.request ?? '';
@@ -90,7 +90,12 @@ function legAt(message: MessageEvent, now: number): Leg | undefined {
     return lost && { seq, from, to, text, ...lost };
   }
   if (dueAt === undefined || now >= dueAt) return undefined;
-  return { seq, kind: 'request', from, to, text, progress: (now - sentAt) / (dueAt - sentAt) };
+  return { seq, kind: 'request', from, to, text, progress: progressAt(now, sentAt, dueAt) };
+}
+
+/** A node's clock can be a little ahead of the picture's, and a message can take no time at all. */
+function progressAt(now: number, start: number, end: number): number {
+  return now <= start ? 0 : (now - start) / (end - start);
 }
 
 function lostLeg(start: number, now: number): Pick<Leg, 'kind' | 'progress'> | undefined {

@@ -70,14 +70,19 @@ export function ClusterFigure(props: Props) {
       after: lastMessage(run.model),
     });
   const isLinked = () => location.hash.startsWith(`#${figure.id}&`);
+  /** Someone else's link doesn't replace the reader's own steps until they take one. */
+  const stepsBy = useRef<'link' | 'reader'>(isLinked() ? 'link' : 'reader');
   useLayoutEffect(() => {
-    // Looking at someone's link doesn't replace the reader's own steps.
-    if (offersStart.current && !isLinked()) incident?.saveSteps(figure.id, fragment());
+    if (offersStart.current && stepsBy.current === 'reader') incident?.saveSteps(figure.id, fragment());
   }, [polls]);
   /** A link to an earlier moment mustn't come back with a reload. */
   const dropLink = () => isLinked() && history.replaceState(null, '', `#${figure.id}`);
   const change = async (place: Place, task: () => Promise<void>) => {
-    const why = await player.change(() => task().then(() => void dropLink()));
+    const why = await player.change(async () => {
+      await task();
+      stepsBy.current = 'reader';
+      dropLink();
+    });
     refuse(place, why);
     return why === '';
   };
@@ -97,6 +102,7 @@ export function ClusterFigure(props: Props) {
     dropLink();
     setRefusal(undefined);
     await player.startOver();
+    captionOf(figure)?.removeAttribute('open');
     if (setup.autoplay) player.play();
   };
   const makeLink = async () => {
@@ -157,8 +163,8 @@ export function ClusterFigure(props: Props) {
   );
   // If the run goes on by itself, the first thing to do is to break it. Otherwise, it's to watch it.
   const [above, ...below] = setup.autoplay ? [acts, controls, diagram] : [controls, diagram, acts];
-  // That the nodes have started isn't news.
-  const news = model.marks.findLast(({ at }) => at > EPOCH)?.text;
+  // That the nodes have started isn't news, nor is whatever else happened before the reader came.
+  const news = model.marks.findLast(({ at }) => at > EPOCH + run.earliest)?.text;
   return (
     // mdBook uses single keys to turn pages and to search.
     <div
@@ -185,7 +191,7 @@ export function ClusterFigure(props: Props) {
         {/* On a phone, these are right below the drawing. */}
         <div class="cluster-results">
           {client && <ClientBox setup={setup} run={run} act={actAt('scene')} />}
-          {incident?.verdict.draw(scenario, redraw)}
+          {incident?.verdict.draw(scenario, incident.impactIn(run), redraw)}
         </div>
         {nodes}
       </div>
@@ -236,13 +242,17 @@ function expectFaultToHeal({ faults, nodes }: ClusterModel): void {
  */
 function useCaption(figure: HTMLElement, isOver: boolean, isUntrue: boolean): void {
   useLayoutEffect(() => {
-    if (isOver || isUntrue) figure.querySelector('figcaption details')?.toggleAttribute('open', isOver);
+    if (isOver || isUntrue) captionOf(figure)?.toggleAttribute('open', isOver);
   }, [isOver, isUntrue]);
+}
+
+function captionOf(figure: HTMLElement): Element | null {
+  return figure.querySelector('figcaption details');
 }
 
 /** On a laptop, the caption opens below the screen. */
 function showCaption(figure: HTMLElement): void {
-  const caption = figure.querySelector('figcaption details');
+  const caption = captionOf(figure);
   caption?.querySelector('summary')?.focus({ preventScroll: true });
   caption?.scrollIntoView({ block: 'nearest' });
 }

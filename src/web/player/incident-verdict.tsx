@@ -7,7 +7,8 @@ import type { Judgment } from '../../observe/playback/incident-judge.ts';
 
 type Judge = (scenario: string, signal: AbortSignal) => Promise<Judgment>;
 
-const NOT_YET = 'Not reproduced yet.';
+/** How far the judge has come with a scenario. */
+type State = { kind: 'playing' } | { kind: 'refused'; why: string } | Pick<Judgment, 'kind' | 'impact'>;
 
 /** The terminal's verdict on the reader's latest scenario. */
 export class IncidentVerdict {
@@ -15,8 +16,7 @@ export class IncidentVerdict {
   readonly #judge: Judge;
   readonly #judgments = new Queue();
   #scenario = '';
-  /** Undefined while the scenario is being played. */
-  #words: string | undefined = NOT_YET;
+  #state: State = { kind: 'harmless', impact: undefined };
   readonly #latest = new LatestRead();
 
   constructor(id: string, judge: Judge) {
@@ -24,29 +24,45 @@ export class IncidentVerdict {
     this.#judge = judge;
   }
 
-  /** @param redraw called once a new scenario has been judged */
-  draw(scenario: string, redraw: () => void): VNode {
+  /**
+   * @param inPicture the impact that the picture's own run shows, if any
+   * @param redraw called once a new scenario has been judged
+   */
+  draw(scenario: string, inPicture: string | undefined, redraw: () => void): VNode {
     if (scenario !== this.#scenario) void this.#update(scenario).then(redraw);
     return (
-      <p class="cluster-verdict" role="status" aria-busy={!this.#words}>
-        {this.#words ?? 'Playing your steps with six seeds ...'}
+      <p class="cluster-verdict" role="status" aria-busy={this.#state.kind === 'playing'}>
+        {verdictWords(this.#state, inPicture, this.#id)}
       </p>
     );
   }
 
   async #update(scenario: string): Promise<void> {
     this.#scenario = scenario;
-    this.#words = undefined;
+    this.#state = { kind: 'playing' };
     const signal = this.#latest.begin();
     const judging = this.#judgments.run(() => this.#judge(scenario, signal));
-    const words = await judging.then((judgment) => verdictWords(judgment, this.#id), inOneLine);
-    if (!signal.aborted) this.#words = words;
+    const state = await judging.catch((error): State => ({ kind: 'refused', why: inOneLine(error) }));
+    if (!signal.aborted) this.#state = state;
   }
 }
 
-function verdictWords({ kind, impact }: Judgment, id: string): string {
-  if (kind === 'harmless') return NOT_YET;
-  if (kind === 'unfair')
-    return `Even with correct code, ${impact}. ${PROVES_NOTHING} Go back in time to try again.`;
-  return `✔ Reproduced: ${impact}. Correct code survives the same steps. To find the cause and fix it, run npx dsc oncall ${id}, and paste your scenario into its scenario.txt.`;
+/** The picture's timeouts are random, too, so its run can end differently from all six of the judge's. */
+function verdictWords(state: State, inPicture: string | undefined, id: string): string {
+  switch (state.kind) {
+    case 'playing':
+      return 'Playing your steps with six seeds ...';
+    case 'refused':
+      return state.why;
+    case 'harmless':
+      return inPicture
+        ? `Not reproduced yet. In the picture, ${inPicture}, but your steps don't lead to that with the terminal's seeds.`
+        : 'Not reproduced yet.';
+    case 'unfair':
+      return `Even with correct code, ${state.impact}. ${PROVES_NOTHING} Go back in time to try again.`;
+    case 'reproduced': {
+      const seen = inPicture ?? `${state.impact}, although the picture doesn't show that right now`;
+      return `✔ Reproduced: ${seen}. Correct code survives the same steps. To find the cause and fix it, run npx dsc oncall ${id}, and paste your scenario into its scenario.txt.`;
+    }
+  }
 }

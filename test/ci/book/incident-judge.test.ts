@@ -4,13 +4,14 @@ import { evaluate, simulatorForPages } from '../../../src/book/clusters/page-scr
 import type { Use } from '../../../src/book/directives/directive.ts';
 import { incidentIds, loadIncident } from '../../../src/course/incidents/incidents.ts';
 import type { ClusterRun } from '../../../src/observe/playback/cluster-run.ts';
-import type { Judgment } from '../../../src/observe/playback/incident-judge.ts';
 import { planFor } from '../../../src/on-call/incident-checks.ts';
 import { describeReproduction, reproducerOf } from '../../../src/on-call/verify-incident.ts';
 import { parseDuration } from '../../../src/stack/faults/duration.ts';
 import { seededRandom } from '../../../src/stack/proxy/random.ts';
 import { Engine } from '../../../src/verify/engine.ts';
+import type { PlayedStep } from '../../../src/verify/scenario/scenario-plan.ts';
 import type { FigureSetup } from '../../../src/web/player/figure-setup.ts';
+import type { PageIncident } from '../../../src/web/player/page-incident.ts';
 import { scenarioOf } from '../../../src/web/player/reader-scenario.ts';
 import type { WithSimulator } from '../../support/page-cluster.ts';
 import { repeats } from '../../support/repeats.ts';
@@ -24,11 +25,15 @@ afterAll(() => engine.close());
 const simulator = evaluate<WithSimulator['simulator']>(await simulatorForPages());
 
 type Program = WithSimulator['program'] & {
-  incident: { judge(scenario: string, signal: AbortSignal): Promise<Judgment> };
+  incident: PageIncident;
 };
 
+const pages = new Map<string, ReturnType<typeof buildPage>>();
+
 /** What the On Call page has for an incident. */
-async function pageOf(id: string) {
+const pageOf = (id: string) => pages.getOrInsertComputed(id, buildPage);
+
+async function buildPage(id: string) {
   const html = await directive.html({ argument: id } as Use);
   const setup: FigureSetup = JSON.parse(/<script.*?>(.*)<\/script>/.exec(html)![1]!);
   const [[, script] = ['', '']] = await incidentScripts([id]);
@@ -37,6 +42,7 @@ async function pageOf(id: string) {
   return {
     setup,
     incident,
+    page: program.incident,
     async begin() {
       const run = new simulator.ClusterRun(program, setup.plan, setup.actions);
       await run.goTo(setup.begin);
@@ -101,6 +107,47 @@ test.for(await incidentIds())('whatever a reader does in %s, the terminal agrees
     await judge(scenarioOf(setup, run));
   }
 });
+
+/** The status of each response that the picture's client got, and the messages on each person's screen. */
+function seenInPicture({ model: { messages, view } }: ClusterRun) {
+  const calls = messages.filter(({ from }) => from === 'client');
+  const people = (view?.kind === 'chat' && view.details?.people) || [];
+  return {
+    calls: calls.map(({ outcome, status }) => (outcome === 'responded' ? String(status) : 'no')),
+    screens: people.map(({ messages }) => messages.map(({ content }) => `"${content}"`)),
+  };
+}
+
+function seenByJudge(played: PlayedStep[]) {
+  const calls = played.filter(({ text }) => text.startsWith('call'));
+  const screens = Object.values(played.at(-1)!.screens);
+  return {
+    calls: calls.map(({ result }) => result!.split(' ')[0]),
+    screens: screens.map((screen) => screen.match(/".*?"/g) ?? []),
+  };
+}
+
+test.for(await incidentIds())(
+  "in %s, each client sees the same in the picture as in the verdict's run",
+  async (id) => {
+    const { setup, incident, page, begin } = await pageOf(id);
+    const [node] = setup.plan.about.services;
+    const requests = Object.values(setup.requests).slice(0, 1);
+    const lostCall = requests.flatMap((words) => [
+      `lose-reply ${node} client`,
+      `call ${node} ${words.join(' ')}`,
+    ]);
+    const run = await begin();
+    // Left to themselves, the two runs can elect different nodes.
+    await page.take(incident.scenario.join('\n').replace('wait for leader', 'timeout node2\n$&'), run);
+    for (let waits = 0; waits < 20 && !page.impactIn(run); waits++) await page.take('wait 250ms', run);
+    const inPicture = page.impactIn(run);
+    await page.take([...lostCall, 'wait 4s'].join('\n'), run);
+    const { kind, impact, played } = await page.judge(scenarioOf(setup, run), signal);
+    expect({ kind, impact }).toEqual({ kind: 'reproduced', impact: inPicture });
+    expect(seenInPicture(run)).toEqual(seenByJudge(played));
+  },
+);
 
 test.for([
   [

@@ -160,6 +160,8 @@ describe('a cluster in a page', () => {
     await press(page, 'Run');
     await ending.waitFor();
     expect(await figure(page).locator('.cluster-time li').allTextContents()).toEqual(['2.00 s: kill node1']);
+    await press(page, 'Start over');
+    await ending.waitFor({ state: 'hidden' });
     await page.context().close();
   });
 
@@ -359,6 +361,33 @@ describe('an incident in a page', () => {
     await page.reload();
     await own.scrollIntoViewIfNeeded();
     expect(await steps()).toEqual(['']);
+  });
+
+  test("starting over in someone else's link keeps the reader's own steps", async () => {
+    const { page, own, type, steps } = await openIncident('session-4');
+    const startOver = () => own.getByRole('button', { name: 'Start over' }).click();
+    await type('kill node3');
+    await own.getByRole('button', { name: 'Copy link' }).click();
+    await own.getByRole('button', { name: 'Copied' }).waitFor();
+    const link = page.url();
+    await type('pause node2');
+    await expect.poll(steps).toEqual(['kill node3', 'pause node2']);
+    await page.goto('about:blank');
+    await page.goto(link);
+    expect(await steps()).toEqual(['kill node3']);
+    await startOver();
+    await expect.poll(steps).toEqual(['']);
+    await page.reload();
+    await own.scrollIntoViewIfNeeded();
+    expect(await steps()).toEqual(['kill node3', 'pause node2']);
+  });
+
+  test('its picture shows what its verdict says', async () => {
+    const { own, type } = await openIncident('session-7');
+    await type('cut chat2 chat1\nsay alice sell\nwait 1s\nrestart chat2\nheal\nwait 4s');
+    await own.getByText('the room shows "sell" more often').waitFor();
+    const screen = own.locator('.cluster-people').getByLabel('Messages at alice').locator('b');
+    await expect.poll(() => screen.allTextContents()).toEqual(['sell', 'sell']);
   });
 
   test.for(repeats(INCIDENTS))('%s can be reproduced', async (id) => {

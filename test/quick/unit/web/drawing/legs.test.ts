@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { MessageEvent } from '../../../../../src/systems/events.ts';
-import { slowLegsAt } from '../../../../../src/web/drawing/legs.ts';
+import { legsAt, slowLegsAt } from '../../../../../src/web/drawing/legs.ts';
 import { legSvg, NODE_RADIUS } from '../../../../../src/web/drawing/ring.ts';
 
 /** A message that was sent at 0 and took 1 ms there, 1 ms on the node, and 1 ms back. */
@@ -85,4 +85,8 @@ test.each<[string, Partial<MessageEvent>]>([
 ])('a message that %s is drawn, but not for long after its end', (_, fate) => {
   expect(slowLegsAt([{ ...message, ...fate }], 1_000)).toHaveLength(1);
   expect(slowLegsAt([{ ...message, ...fate }], 1_300)).toEqual([]);
+});
+
+test('a response that takes no time has a place, even just before it leaves', () => {
+  expect(legsAt([{ ...message, returnedAt: 2 }], 1.999)).toMatchObject([{ progress: 0 }]);
 });
