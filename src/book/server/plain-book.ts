@@ -57,14 +57,19 @@ export class PlainBook {
     return template.replace(/\{\{(\w+)\}\}/g, (_, name: string) => parts[name] ?? '');
   }
 
-  /** Serves the scripts and styles that the pages load. */
-  readonly file = (request: IncomingMessage, response: ServerResponse): void => {
+  /** Serves the scripts and styles that the pages load. @param notFound called for any other request */
+  file(request: IncomingMessage, response: ServerResponse, notFound: () => void): void {
     const [, folder, file] = /^\/(look|assets)(\/[\w.-]+)$/.exec(request.url ?? '') ?? [];
-    // The pages poll for mdBook's table of contents, so a missing one isn't an error.
-    if (!file) return void response.writeHead(request.url === '/toc.html' ? 204 : 404).end();
-    request.url = file;
-    this.#folders[folder as 'look' | 'assets'](request, response);
-  };
+    if (file) {
+      request.url = file;
+      this.#folders[folder as 'look' | 'assets'](request, response, notFound);
+    } else if (request.url === '/toc.html') {
+      // The pages poll for mdBook's table of contents, so a missing one isn't an error.
+      response.writeHead(204).end();
+    } else {
+      notFound();
+    }
+  }
 
   /** The page with its directives filled in, as mdBook would get it. */
   async #markdown(path: string): Promise<string> {

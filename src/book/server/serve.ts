@@ -9,7 +9,7 @@ import type { PanelBackend } from '../../web/panel/backend.ts';
 import { forwardedUrl } from './forwarding.ts';
 import type { PlainBook } from './plain-book.ts';
 import { PanelRoutes } from './routes.ts';
-import { isSecret, newSecret, PROOF_PATH, proof } from './secret.ts';
+import { isSecret, newSecret, PROOF_PATH, pathToRoot, proof } from './secret.ts';
 
 /** Hosts that name this machine. Unless it's forwarded here, any other host is another site's (DNS rebinding). */
 const LOOPBACK = /^(localhost|127\.0\.0\.1|\[::1\])(:\d+)?$/;
@@ -21,6 +21,15 @@ If you've forwarded its port, set DSC_BOOK_URL to this address, without the path
 const NO_SECRET = `This isn't the book's full address, or the address has changed.
 To open the book, run this in your course folder: npx dsc book
 `;
+
+const PAGE_HEADERS = { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' };
+
+/** mdBook makes it from `book/src/404.md`. */
+const NOT_FOUND_PAGE = '/404.html';
+
+/** Stands in for that page until mdBook has built it. */
+const PLAIN_NOT_FOUND = `<!doctype html><html lang="en"><base href="/"><title>Page not found</title>
+<p>The book has no page at this address. <a href="./">Go to its first page.</a></p></html>`;
 
 export interface BookServer {
   /** With the secret, and without a trailing slash. */
@@ -44,8 +53,9 @@ export async function serveBook(
   plain?: PlainBook,
   secret = newSecret(),
 ): Promise<BookServer> {
-  const files = sirv(folder, { dev: true, ...(plain && { onNoMatch: plain.file }) });
+  const files = sirv(folder, { dev: true, extensions: [] });
   const routes = cluster && new PanelRoutes(cluster);
+  const pageAt = async (path: string) => (await readPage(folder, path)) ?? (await plain?.page(path));
   const respond = async (request: IncomingMessage, response: ServerResponse) => {
     const say = (status: number, text: string) =>
       void response.writeHead(status, { 'content-type': 'text/plain' }).end(text);
@@ -60,13 +70,22 @@ export async function serveBook(
     if (url.pathname === PROOF_PATH) return say(200, proof(secret, url.searchParams.get('challenge') ?? ''));
     if (!isSecret(url.pathname.split('/')[1] ?? '', secret)) return say(403, NO_SECRET);
     const pathname = url.pathname.slice(`/${secret}`.length);
-    if (pathname === '') return void response.writeHead(302, { location: `/${secret}/${url.search}` }).end();
+    const redirect = (path: string) =>
+      void response.writeHead(302, { location: `/${secret}${path}${url.search}` }).end();
+    if (pathname === '') return redirect('/');
     request.url = pathname + url.search;
     if (routes && (await routes.handle(request, response, pathname))) return;
-    const page = (await readPage(folder, pathname)) ?? (await plain?.page(pathname));
-    if (page === undefined) return files(request, response);
-    response.writeHead(200, { 'content-type': 'text/html; charset=utf-8', 'cache-control': 'no-store' });
-    response.end(routes ? await routes.addPanel(page, pathname) : page);
+    const usual = usualPath(pathname);
+    const page = usual === NOT_FOUND_PAGE ? undefined : await pageAt(usual);
+    if (page === undefined) {
+      const notFound = async () =>
+        void response.writeHead(404, PAGE_HEADERS).end(await notFoundPage(folder, pathname));
+      if (usual === NOT_FOUND_PAGE) return notFound();
+      return files(request, response, plain ? () => plain.file(request, response, notFound) : notFound);
+    }
+    // From any other address, a page's relative links would lead nowhere.
+    if (usual !== pathname) return redirect(usual);
+    response.writeHead(200, PAGE_HEADERS).end(routes ? await routes.addPanel(page, pathname) : page);
   };
   const server = createServer((request, response) => {
     // If the book is being built again, a file can disappear before it's opened.
@@ -93,12 +112,23 @@ export function bookUrl(port: number, secret: string): string {
   return `http://127.0.0.1:${port}/${secret}`;
 }
 
+/** The path of the page that a reader might mean: `/a//b/`, `/a/b.md`, and `/a/b.html/` all give `/a/b.html`. */
+function usualPath(pathname: string): string {
+  const path = pathname.split('/').filter(Boolean).join('/');
+  return path === '' ? '/' : `/${path.replace(/\.(html?|md)$/, '')}.html`;
+}
+
+/** The page that leads back into the book from this address. */
+async function notFoundPage(folder: string, pathname: string): Promise<string> {
+  const page = (await readPage(folder, NOT_FOUND_PAGE)) ?? PLAIN_NOT_FOUND;
+  return page.replace(/(?<=<base\shref=")[^"]*/, `./${pathToRoot(pathname)}`);
+}
+
 /** Undefined if there's no such page. `normalize` keeps `..` from leaving the folder. */
 async function readPage(folder: string, pathname: string): Promise<string | undefined> {
-  const path = pathname.endsWith('/') ? `${pathname}index.html` : pathname;
-  if (!path.endsWith('.html')) return undefined;
+  const path = pathname === '/' ? '/index.html' : pathname;
   try {
-    return await readFile(join(folder, normalize(decodeURIComponent(path))), 'utf8');
+    return await readFile(join(folder, normalize(decodeURI(path))), 'utf8');
   } catch {
     // A request can name anything, even what isn't a valid path.
     return undefined;

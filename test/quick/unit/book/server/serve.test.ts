@@ -43,6 +43,11 @@ test('the book is served on loopback, without files outside its folder', async (
   expect(await get('')).toBe(302);
 });
 
+test("an address that's nearly a page's leads to the usual one, from which its relative links work", async () => {
+  const { get } = await served();
+  for (const path of ['/a', '/a.md', '/a.html/', '//a.html']) expect(await get(path), path).toBe(302);
+});
+
 test('it can be opened as localhost, through any port', async () => {
   const { get } = await served();
   expect(await get('/a.html', 'localhost:1')).toBe(200);
