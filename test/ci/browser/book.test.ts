@@ -3,7 +3,7 @@ import { join, posix } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { expectKeysStay } from '../../suites/readers-keys.ts';
-import { drawn, PHONE, read } from '../../support/read-book.ts';
+import { drawn, PHONE, read, unfold } from '../../support/read-book.ts';
 import { BOOK_URL, type RenderedBook, renderBook } from '../../support/rendered-book.ts';
 
 const ELECTION = 'consensus/13-raft-leader-election.html';
@@ -204,17 +204,22 @@ test('the arrow keys reach every theme', async () => {
 
 test('on a phone, a section in the contents is uncovered, and a table that scrolls says so', async () => {
   const { page } = await read(book, 'real-time/09-pub-sub.html', { viewport: PHONE });
+  await page
+    .locator('.table-wrapper table')
+    .first()
+    .evaluate((table) => table.setAttribute('width', '900'));
+  await page.locator('#at-work + details > summary').click();
   await page.locator('#mdbook-sidebar-toggle').click();
   await page.locator('#mdbook-sidebar a[href="#quiz"]').click();
   expect(await page.locator('html').getAttribute('class')).not.toContain('sidebar-visible');
-  const cues = await page
-    .locator('.table-wrapper')
-    .evaluateAll((all) =>
-      all
-        .filter((box) => box.scrollWidth > box.clientWidth)
-        .map((box) => getComputedStyle(box, '::before').content),
-    );
-  expect(new Set(cues)).toEqual(new Set(['"Scroll for more →"']));
+  const cue = (property: 'content' | 'display') =>
+    page
+      .locator('.table-wrapper')
+      .first()
+      .evaluate((box, property) => getComputedStyle(box, '::before')[property], property);
+  await expect.poll(() => cue('content')).toBe('"Scroll for more →"');
+  await page.emulateMedia({ media: 'print' });
+  expect(await cue('display')).toBe('none');
 });
 
 test('on a phone, the menu stays at the top after a jump up the page', async () => {
@@ -232,18 +237,20 @@ test('on a phone, the menu stays at the top after a jump up the page', async () 
   expect((await page.locator('#mdbook-menu-bar').boundingBox())?.y).toBe(0);
 });
 
-test.each(['data-store/06-replication.html', 'consensus/12-raft-algorithm.html'])(
-  'on a phone, the wide tables in %s show their last column',
-  async (path) => {
-    const { page } = await read(book, path, { viewport: PHONE });
-    await page.evaluate(() => document.fonts.ready);
-    const hidden = await page
-      .locator('.table-wrapper:has(th:nth-child(4)):not(figure *)')
-      .evaluateAll((tables) => tables.map((table) => table.scrollWidth - table.clientWidth));
-    expect(Math.max(...hidden)).toBe(0);
-    await page.context().close();
-  },
-);
+test.each([
+  ['data-store/06-replication.html', 360],
+  ['consensus/12-raft-algorithm.html', 360],
+  ['consensus/14-log-replication.html', 390],
+])('on a phone, the wide tables in %s show their last column at %d px', async (path, width) => {
+  const { page } = await read(book, path, { viewport: { width, height: 740 } });
+  await unfold(page);
+  await page.evaluate(() => document.fonts.ready);
+  const hidden = await page
+    .locator('.table-wrapper:has(th:nth-child(3)):not(figure *)')
+    .evaluateAll((tables) => tables.map((table) => table.scrollWidth - table.clientWidth));
+  expect(Math.max(...hidden)).toBe(0);
+  await page.context().close();
+});
 
 describe('the tabs', () => {
   const shown = (page: Page) =>
@@ -284,6 +291,14 @@ describe('the tabs', () => {
     const { page } = await read(book, MESSAGES + address);
     await page.locator('[role=tab]', { hasText: 'Python' }).first().click();
     await page.reload();
+    expect(await shown(page)).toEqual(['python']);
+  });
+
+  test('keep a choice from the table of contents in the next chapter', async () => {
+    const { page } = await read(book, MESSAGES);
+    await page.locator('#mdbook-sidebar a[href="#python-version"]').dispatchEvent('click');
+    await expect.poll(() => shown(page)).toEqual(['python']);
+    await page.goto(`${BOOK_URL}/${QUEUE}`);
     expect(await shown(page)).toEqual(['python']);
   });
 
