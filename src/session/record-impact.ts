@@ -1,6 +1,7 @@
 import { courseLanguages } from '../course/lessons/languages.ts';
 import type { RecordedEvent } from '../observe/model/events.ts';
 import { noteJudgedCode, versionsOf } from '../observe/recording/judged-code.ts';
+import { announceRun } from '../observe/recording/pending-run.ts';
 import { newestOfSession } from '../observe/recording/runs.ts';
 import type { Code } from '../verify/pool/code.ts';
 import type { VerifyResult } from '../verify/result.ts';
@@ -24,6 +25,7 @@ export async function recordImpact(
   verdict?: VerifyResult,
 ): Promise<RecordedImpact | NoImpact> {
   const { workspace, lesson } = target;
+  await using _announcement = await announceRun(workspace, lesson.number, 'search');
   const versions = await versionsOf(target);
   const recorded: RecordedEvent[] = verdict ? await newestOfSession(workspace, lesson.number) : [];
   const impact = await findImpact({ ...target, ...options, languages: courseLanguages(target.languages) });

@@ -15,7 +15,9 @@ export function changeWords(change: unknown): string {
   const { op, key, value, expected = null, deleted } = Object(change) as Record<string, unknown>;
   if (op === 'delete' || deleted) return words`${key} deleted`;
   const condition = op === 'cas' ? ` if ${expected === null ? 'missing' : valueText(expected)}` : '';
-  return words`${key}${op === 'append' ? '+=' : '='}${valueText(value)}${condition}`;
+  // Without quotes, `a=b=c` could be either of two entries.
+  const name = /[=+]/.test(String(key)) ? JSON.stringify(key) : key;
+  return words`${name}${op === 'append' ? '+=' : '='}${valueText(value)}${condition}`;
 }
 
 /**

@@ -83,10 +83,13 @@ export function panelOverTime(runtime: RuntimeName): void {
     expect(await header(page)).not.toMatch(/dsc verify|passed|stopped/);
     expect(await pause.getAttribute('aria-pressed')).toBe('false');
 
+    // The box shows a refusal only until the nodes change, as new ones still can.
+    const refusal = page.waitForResponse('**/panel/predict');
     await page.getByRole('button', { name: 'Predict it here' }).click();
-    expect(await page.locator('.predict').getByRole('alert').textContent()).toBe(
-      'This prediction needs the nodes of session 8. To start them: npx dsc start session-8',
-    );
+    expect(await (await refusal).json()).toEqual({
+      error: 'This prediction needs the nodes of session 8.',
+      fix: 'To start them: dsc start session-8',
+    });
   });
 
   test(`on ${runtime}, a button of the panel does one thing, or says why it can't for as long as that's so`, async () => {
@@ -133,9 +136,10 @@ export function panelOverTime(runtime: RuntimeName): void {
     await expect.poll(verdicts).toHaveLength(2);
 
     await appendFile(file, 'const = ;\n');
+    const measured = page.waitForResponse((response) => response.request().postDataJSON()?.measure === true);
     await predict();
-    const alert = await box.getByRole('alert').textContent();
+    const { fix } = await (await measured).json();
     const [{ name } = { name: 'a node' }] = await dead();
-    expect(alert).toContain(`Once your code loads: npx dsc chaos restart ${name}`);
+    expect(fix).toContain(`Once your code loads: dsc chaos restart ${name}`);
   });
 }

@@ -26,6 +26,8 @@ export interface RunState {
 
 /** A course folder's cluster, and the last run of its checks. Figures have no checks, so pages don't load this. */
 export class WorkspaceModel extends ClusterModel {
+  /** Whether dsc is looking for a cluster that a wrong function breaks. */
+  isSearching = false;
   #run: RunState | undefined;
 
   /** The last run of `dsc verify`, unless it's about another session or other code. */
@@ -45,6 +47,7 @@ export class WorkspaceModel extends ClusterModel {
   }
 
   #takeRun({ at, run: id, event }: RunEvent): void {
+    if (event.type === 'search') this.isSearching = event.isRunning;
     if (event.type === 'pending' || event.type === 'started') {
       const isNew = this.#run?.verdict !== 'running';
       const named = event.type === 'started' ? event.checks : [];

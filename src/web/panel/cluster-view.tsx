@@ -28,6 +28,8 @@ const CALM_FRAME_MS = 1_000;
 const LISTS_MS = 400;
 /** The size of the nodes' drawing before it's scaled, px. It leaves room for the table on a laptop's screen. */
 const RING = { width: 424, height: 228 };
+/** In that height, four circles keep apart. Each further one needs this much more, px. */
+const HEIGHT_PER_NODE = 36;
 /** How far the drawings lag behind the present, ms, because newer events might not have arrived yet. */
 const BEHIND_MS = 500;
 const DIAGRAM = {
@@ -48,7 +50,8 @@ export function ClusterView({ live }: { live: LiveCluster }) {
   // Each drawing stands still while its time does.
   const ring = useMemo(() => {
     const legs = calm.matches ? [] : slowLegsAt(model.messages, drawnAt);
-    return model.nodes.length > 0 ? ringSvg(model, { now: drawnAt, legs, violations, ...RING }) : '';
+    const height = RING.height + HEIGHT_PER_NODE * Math.max(0, model.nodes.length - 4);
+    return model.nodes.length > 0 ? ringSvg(model, { now: drawnAt, legs, violations, ...RING, height }) : '';
   }, [drawnAt]);
   const diagramAt = pausedAt ?? drawnAt;
   const diagram = useMemo(() => <MessageDiagram model={model} now={diagramAt} {...DIAGRAM} />, [diagramAt]);
@@ -62,7 +65,7 @@ export function ClusterView({ live }: { live: LiveCluster }) {
   );
   const isPaused = pausedAt !== undefined;
   const isVerifying = run?.verdict === 'running' || pending.has('verify');
-  const problem = failure && <Problem message={failure.error.message} code={failure.error.code} />;
+  const problem = failure && <Problem message={failure.error.message} code={failure.error.details.code} />;
   const isOfNode = model.nodes.some(({ name }) => name === failure?.args.join());
   const inForce = model.faults.filter((fault) => !showsInState(fault));
   return (

@@ -16,11 +16,11 @@ const CONNECTION = {
   refused: new Refused(MOVED),
 };
 
-/** An action that the server has refused. */
-interface Failure extends PanelAction {
+/** Something that the server has refused. */
+export interface Failure {
   error: Refused;
-  /** See `situationOf`. */
-  situation: string;
+  /** Whether all that it can be about is still as it was. */
+  isCurrent(): boolean;
 }
 
 /** What the panel knows about the learner's cluster, and what it can do to it. Each connection starts from nothing. */
@@ -30,13 +30,20 @@ export class LiveCluster {
   /** What's wrong with the connection. While anything is, the model is out of date. */
   outage: Refused | undefined;
   /** The reader's last action, if it has failed, and nothing has changed since. */
-  failure: Failure | undefined;
+  failure: (Failure & PanelAction) | undefined;
   /** The actions that the server hasn't responded to yet, in words: `kill node1`. */
   readonly pending = new Set<string>();
   /** Changes with the connection and the cluster. Whatever a component remembers is about one of those. */
   key = 0;
+  /** Changes only with the cluster, so it outlasts a moment in which the page was hidden. */
+  clusterKey = 0;
   /** How late the last events arrived, ms. */
   lagMs = 0;
+  /** The last cluster that any connection has reported, as JSON. */
+  #cluster: string | undefined;
+  /** How many components need the connection. */
+  #users = 0;
+  #disconnect: (() => void) | undefined;
   /** Only the response to the reader's last action is shown, and only while its cluster is. */
   readonly #response = new LatestRead();
   /** The kind of fault that the reader has just asked for. The server's response announces it. */
@@ -53,8 +60,24 @@ export class LiveCluster {
     return Date.now() - this.#skewMs;
   }
 
-  /** Keeps the model up to date. @returns a function that disconnects */
+  /** Keeps the model up to date. All callers share one connection. @returns a function that lets go of it */
   connect(): () => void {
+    this.#users += 1;
+    if (this.#users === 1) this.#disconnect = this.#watch();
+    return () => {
+      this.#users -= 1;
+      if (this.#users === 0) this.#disconnect?.();
+    };
+  }
+
+  /** Ties an error to the present situation. */
+  failureOf(error: Refused): Failure {
+    const situation = () => JSON.stringify([this.key, situationOf(this.model, error)]);
+    const then = situation();
+    return { error, isCurrent: () => situation() === then };
+  }
+
+  #watch(): () => void {
     return watch(
       (batch) => this.#handle(batch),
       (state) => {
@@ -80,7 +103,7 @@ export class LiveCluster {
     if (outdated.aborted) return;
     if (response instanceof Refused) {
       this.#expectNoResponse();
-      this.failure = { ...action, error: response, situation: situationOf(this.model) };
+      this.failure = { ...action, ...this.failureOf(response) };
     } else if (response) {
       this.announcer.say(response, 'action');
     }
@@ -100,14 +123,27 @@ export class LiveCluster {
     this.announcer.clear();
   }
 
+  #takeCluster(cluster: string): void {
+    if (cluster !== JSON.stringify(this.model.cluster)) this.#changeKey();
+    if (cluster !== (this.#cluster ?? cluster)) this.clusterKey += 1;
+    this.#cluster = cluster;
+  }
+
   #newModel(): WorkspaceModel {
     return new WorkspaceModel((text, at, subject) => {
       if (this.#healing.delete(subject)) return;
-      const isAsked = this.model.faults.some(({ id, kind }) => id === subject && kind === this.#asked);
-      if (isAsked) this.#asked = undefined;
+      if (this.#isAsked(subject)) this.#asked = undefined;
       // When a page opens, earlier events aren't news anymore.
       else if (at >= this.#newsSince) this.announcer.say(text, subject);
     });
+  }
+
+  /** Whether news about this fault or node would only repeat the response to the reader's action. */
+  #isAsked(subject: string | undefined): boolean {
+    const { faults, nodes } = this.model;
+    if (this.#asked === 'pause')
+      return nodes.some(({ name, status }) => name === subject && status === 'paused');
+    return faults.some(({ id, kind }) => id === subject && kind === this.#asked);
   }
 
   #handle({ events, dropped, sentAt }: Batch): void {
@@ -118,30 +154,31 @@ export class LiveCluster {
     const { model } = this;
     model.leftOut += dropped;
     for (const event of events) {
-      if (event.type === 'cluster' && JSON.stringify(event.cluster) !== JSON.stringify(model.cluster))
-        this.#changeKey();
+      if (event.type === 'cluster') this.#takeCluster(JSON.stringify(event.cluster));
       const { run } = model;
       model.handle(event);
       // Its verdict might be the latest news.
       if (run && !model.run && event.type === 'verify') this.announcer.clear();
     }
-    if (this.failure?.situation !== situationOf(model)) this.failure = undefined;
+    if (!this.failure?.isCurrent()) this.failure = undefined;
     this.lagMs = this.now - sentAt;
   }
 }
 
-function asRefusal(error: Error): Refused {
+export function asRefusal(error: Error): Refused {
   return error instanceof Refused ? error : new Refused(error.message);
 }
 
-/** All that a refusal can be about, as a text to compare. What the checks do to the nodes doesn't count. */
-function situationOf({ code, nodes, faults, marks, run }: WorkspaceModel): string {
+/** All that a refusal can be about, as JSON to compare. What checks or a prediction do to the nodes doesn't count. */
+function situationOf({ code, nodes, faults, marks, run }: WorkspaceModel, { details }: Refused): unknown {
   if (code.kind === 'checks') return code.kind;
-  return JSON.stringify([
+  const lastNote = marks.findLast(({ kind }) => kind === 'note')?.at;
+  if (details.isBusy) return lastNote;
+  return [
     nodes.map(({ responds }) => responds),
     // A node that fails to restart is still dead, but no longer killed.
     faults.flatMap(({ id, kind }) => (kind === 'kill' ? [] : id)),
-    marks.findLast(({ kind }) => kind === 'note')?.at,
+    lastNote,
     run?.verdict === 'running',
-  ]);
+  ];
 }

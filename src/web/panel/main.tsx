@@ -14,6 +14,7 @@ if (run !== null) {
   void showReplayPage(root, run, query.get('check'));
 } else if (menu) {
   const inMenu = menu.insertBefore(newRoot('ui-root'), menu.firstChild);
-  render(<Panel live={new LiveCluster()} menu={inMenu} />, root);
-  enablePredictions();
+  const live = new LiveCluster();
+  render(<Panel live={live} menu={inMenu} />, root);
+  enablePredictions(live);
 }

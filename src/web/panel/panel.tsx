@@ -1,17 +1,15 @@
 import { createPortal } from 'preact';
-import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { withNpx } from '../../observe/model/with-npx.ts';
 import { Button } from '../widgets/button.tsx';
-import { useChanges } from '../widgets/hooks.ts';
 import { Problem } from '../widgets/problem.tsx';
 import { ClusterView } from './cluster-view.tsx';
 import { LastVerdict } from './last-verdict.tsx';
 import type { LiveCluster } from './live-cluster.ts';
 import { makeRoom, opensByItself, remember, wide } from './panel-layout.ts';
+import { useConnection } from './use-connection.ts';
 
 const TITLE = 'Your nodes, live';
-/** How often the panel is redrawn, ms. That's smooth enough, and leaves CPU time for the cluster. */
-const FRAME_MS = 200;
 
 /** The panel next to the text, and the button in the book's `menu` that opens and closes it. */
 export function Panel({ live, menu }: { live: LiveCluster; menu: HTMLElement }) {
@@ -83,7 +81,7 @@ export function Panel({ live, menu }: { live: LiveCluster; menu: HTMLElement }) 
           </Button>
         </div>
         <p class="ui-about">{summaryOf(live)}</p>
-        <LastVerdict run={run} code={code} />
+        <LastVerdict run={run} code={code} isSearching={model.isSearching} />
         <p class="ui-news" role="status" ref={announcer.region} />
       </header>
       <Problem message={outage?.message} />
@@ -92,28 +90,15 @@ export function Panel({ live, menu }: { live: LiveCluster; menu: HTMLElement }) 
   );
 }
 
-/** Connects and redraws only while the panel can be seen, so that it doesn't slow down the cluster for nothing. */
-function useConnection(live: LiveCluster, isWanted: boolean): void {
-  const [, redraw] = useChanges();
-  useEffect(() => document.addEventListener('visibilitychange', () => redraw()), [redraw]);
-  const isVisible = isWanted && !document.hidden;
-  useLayoutEffect(() => {
-    if (!isVisible) return;
-    const disconnect = live.connect();
-    const frames = setInterval(redraw, FRAME_MS);
-    return () => {
-      clearInterval(frames);
-      disconnect();
-    };
-  }, [live, isVisible, redraw]);
-}
-
-function summaryOf({ model: { cluster, nodes, stopped }, outage, lagMs }: LiveCluster): string {
+function summaryOf({ model: { cluster, nodes, stopped }, outage, lagMs, pending }: LiveCluster): string {
   if (outage) return "This page can't see your nodes right now.";
   if (cluster === undefined) return 'Looking for your nodes ...';
   if (cluster === null) return withNpx(stopped ?? 'No nodes are running. In a terminal: dsc start');
+  // The button for `verify` says so itself.
+  const awaited = [...pending].filter((words) => words !== 'verify');
   const running = nodes.filter(({ status }) => status === 'running').length;
   const counted = nodes.length > 0 ? `${running} of ${nodes.length} nodes running · ` : '';
   const behind = lagMs > 1_000 ? ` · ${(lagMs / 1_000).toFixed(1)} s behind` : '';
-  return `Session ${cluster.session} · ${counted}${cluster.runtime}${behind}`;
+  const state = awaited.length > 0 ? `${awaited.at(-1)} ...` : cluster.runtime + behind;
+  return `Session ${cluster.session} · ${counted}${state}`;
 }

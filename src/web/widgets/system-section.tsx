@@ -72,9 +72,13 @@ function RowPair({ row, columns, label, log }: RowProps) {
   return (
     <tbody>
       <tr>
-        <th scope="row">{name}</th>
+        <th scope="row">
+          <CellText text={name} />
+        </th>
         {cells.map((cell) => (
-          <td>{cell}</td>
+          <td>
+            <CellText text={cell} />
+          </td>
         ))}
       </tr>
       <tr hidden={items.length === 0 && !log}>
@@ -82,7 +86,7 @@ function RowPair({ row, columns, label, log }: RowProps) {
           <Html html={logHtml(log)} />
           <ul class="ui-items" aria-label={label || undefined}>
             {items.map(({ text, mark, title }) => (
-              <li key={title ?? text} class={mark} title={title}>
+              <li key={title ?? text} class={mark} title={title ?? String(text)}>
                 {mark ? `${SIGNS[mark]} ${text}` : text}
               </li>
             ))}
@@ -90,5 +94,13 @@ function RowPair({ row, columns, label, log }: RowProps) {
         </td>
       </tr>
     </tbody>
+  );
+}
+
+function CellText({ text }: { text: string | undefined }) {
+  return (
+    <span class="ui-cell" title={text}>
+      {text}
+    </span>
   );
 }

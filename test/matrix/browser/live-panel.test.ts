@@ -320,7 +320,7 @@ test('a prediction in the text is made and measured on the cluster beside it', a
   const page = await read({}, CHAPTER);
   const box = page.locator('aside.callout.predict');
   await box.getByRole('button', { name: 'Predict it here' }).click();
-  await box.getByText('Still in force: node3 killed.').waitFor();
+  await box.getByText('Still in force: node4 killed; node1 isolated.').waitFor();
   const question = box.getByRole('group', { name: 'Who leads then?' });
   await question.getByLabel('node1').check();
   await picture(page, 'prediction');

@@ -5,6 +5,8 @@ import { changeWords } from '../../../../src/systems/key-value.ts';
 test.each([
   [{ value: 'one' }, 'a=one'],
   [{ value: 1 }, 'a=1'],
+  [{ value: 'b=c' }, 'a=b=c'],
+  [{ key: 'a=b', value: 'c' }, '"a=b"=c'],
   [{ value: '1' }, 'a="1"'],
   [{ value: null, deleted: true }, 'a deleted'],
   [{ op: 'cas', value: 2, expected: 1 }, 'a=2 if 1'],
