@@ -63,7 +63,9 @@ test('dsc start serves the book until dsc stop, even right after a fresh clone',
     const [run, check] = ['run', 'check'].map((name) => address.searchParams.get(name));
     const recorded = JSON.parse(await text(`${root}/panel/runs/${run}?check=${check}`));
     expect(recorded.check.outcome.timeline.rows.length).toBeGreaterThan(2);
-    expect(json<ReplayOutput>(await dsc(['replay', '--json'], workspace)).check).toEqual(recorded.check);
+    const replay = json<ReplayOutput>(await dsc(['replay', '--json'], workspace));
+    // In the browser, paths begin in the course folder.
+    expect(recorded.check).toEqual(JSON.parse(JSON.stringify(replay.check).replaceAll(`${workspace}/`, '')));
   } finally {
     expect((await dsc(['stop'], workspace)).exitCode).toBe(0);
   }
