@@ -136,10 +136,9 @@ export function panelOverTime(runtime: RuntimeName): void {
     await expect.poll(verdicts).toHaveLength(2);
 
     await appendFile(file, 'const = ;\n');
-    const measured = page.waitForResponse((response) => response.request().postDataJSON()?.measure === true);
     await predict();
-    const { fix } = await (await measured).json();
+    const alert = await box.getByRole('alert').textContent();
     const [{ name } = { name: 'a node' }] = await dead();
-    expect(fix).toContain(`Once your code loads: dsc chaos restart ${name}`);
+    expect(alert).toContain(`Once your code loads: npx dsc chaos restart ${name}`);
   });
 }

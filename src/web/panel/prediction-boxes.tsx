@@ -88,7 +88,13 @@ function PredictionForm({ live, action }: Props) {
     setFailure(undefined);
     const response = await predict({ ...action, measure: wanted === 'answers' }).catch(asRefusal);
     setAwaited(undefined);
-    if (response instanceof Refused) return setFailure(live.failureOf(response));
+    if (response instanceof Refused) {
+      // A measurement changes the nodes itself, so its failure stays until the reader tries again.
+      const isOfMeasurement = wanted === 'answers' && !response.details.isBusy;
+      return setFailure(
+        isOfMeasurement ? { error: response, isCurrent: () => true } : live.failureOf(response),
+      );
+    }
     if (shown.answers) setChoices({});
     setScore(scoreOf(response, choices));
     show(response);

@@ -9,6 +9,7 @@ import { blameOf, isFailure } from '../../../src/verify/outcome.ts';
 import { Thread } from '../../../src/verify/pool/thread.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { loadSuite } from '../../../src/verify/suite.ts';
+import { repeats } from '../../support/repeats.ts';
 import { writtenSolution } from '../../support/virtual-time.ts';
 
 const engine = new Engine(new Workers(1));
@@ -82,9 +83,11 @@ test.each([
   ['python', 'function', 'while True: __import__("time").sleep(0.1)  # here', 'stuck'],
   ['python', 'handler', 'max(range(10**12))  # here', 'in a single call'],
   ['python', 'import', 'while True: print("waiting")  # here', 'stuck in a loop'],
-  ['python', 'handler', 'while True: __import__("time").sleep(0.1)  # here', 'blocks'],
-  ['python', 'import', '__import__("queue").Queue().get()  # here', 'blocks'],
-  ['python', 'handler', '__import__("queue").SimpleQueue().get()  # here', 'blocks'],
+  ...repeats([
+    ['python', 'handler', 'while True: __import__("time").sleep(0.1)  # here', 'blocks'],
+    ['python', 'import', '__import__("queue").Queue().get()  # here', 'blocks'],
+    ['python', 'handler', '__import__("queue").SimpleQueue().get()  # here', 'blocks'],
+  ] as const),
   [
     'python',
     'handler',

@@ -5,9 +5,10 @@ import { readResults } from '../../../src/session/saved-results.ts';
 import { replaceIn } from '../../support/checkout.ts';
 import { dsc } from '../../support/dsc.ts';
 import { EXTENSIONS, readyToExtend } from '../../support/extensions.ts';
+import { repeats } from '../../support/repeats.ts';
 import { verify } from '../../support/verify-command.ts';
 
-test.for(EXTENSIONS)(
+test.for(repeats(EXTENSIONS))(
   'without its feature, $id is not begun, and nothing is blamed',
   async ({ session, id }) => {
     const { course } = await readyToExtend(session);
