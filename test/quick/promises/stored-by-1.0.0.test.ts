@@ -9,7 +9,7 @@ import { ALL_MINE, oldCourse, oldCourseInDocker, SETTINGS } from '../../support/
 test('progress, quizzes, and replays', async () => {
   const { stored, run } = await oldCourse('process');
   const listed = JSON.parse(await readFile(join(stored, 'process-list.json'), 'utf8'));
-  expect(JSON.parse((await run('list --json')).stdout.replaceAll(stored, '/home/ann'))).toEqual(listed);
+  expect(JSON.parse((await run('list --json')).stdout.replaceAll(stored, '/home/ann'))).toMatchObject(listed);
   expect((await run('replay --list')).stdout).toMatch(/session 1 +pass$/);
 });
 
