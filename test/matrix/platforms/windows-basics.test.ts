@@ -27,7 +27,7 @@ beforeAll(async () => {
 test('on Windows, a background program outlives a killed dsc only once it was released', async () => {
   const contents = `
     import { startInBackground } from './src/machine/processes/processes.ts';
-    const command = [process.execPath, '-e', 'setInterval(() => {}, 1000)'];
+    const command = ['C:/python/python.exe', '-c', 'import time; time.sleep(600)'];
     const [kept, lost] = [1, 2].map(() => startInBackground(command, 2, { env: process.env }));
     kept.release();
     console.log(kept.child.pid, lost.child.pid);
