@@ -26,8 +26,8 @@ async function wordsIn(language: 'typescript' | 'python'): Promise<Set<string>> 
 }
 const [inTypeScript, inPython] = await Promise.all([wordsIn('typescript'), wordsIn('python')]);
 
-/** Names that a page spells like this on purpose: the Raft paper's, one that's said to be TypeScript's, and those in commands. */
-const MEANT = /nextIndex, matchIndex|In TypeScript, `?findIndex|dsc (verify|simulate) \w+/g;
+/** Names that a page spells like this on purpose: the Raft paper's, a JSON field, TypeScript's own, and those in commands. */
+const MEANT = /nextIndex, matchIndex|"upTo"|In TypeScript, `?findIndex|dsc (verify|simulate) \w+/g;
 
 /** TypeScript's syntax, and the names that only its solutions have. */
 function leaksIn(text: string): string[] {

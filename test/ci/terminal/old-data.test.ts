@@ -50,7 +50,8 @@ test("a bug's damage outlives its fix, and the loop names the command that delet
   expect(await shown('Press Enter')).toMatch(/"index": \d\b/);
   expect(await logs()).not.toContain('"old"');
   type('\r');
-  expect(await shown('Enter predict')).not.toContain('Enter first');
+  // The step before stays on the screen until this one is loaded, and it may have seen the nodes during their wipe.
+  expect((await shown('Enter predict')).split('[break it]').at(-1)).not.toContain('Enter first');
   type('\r');
   await shown('Who leads after');
   type('\x03');
