@@ -23,9 +23,9 @@ export interface LoopState {
   /** Whether the terminal can show a menu. */
   readonly hasMenus: boolean;
   target: SessionTarget;
-  /** Whether the learner has begun the session's extension in this loop, so that runs are about that. */
+  /** Whether the learner has begun the session's extension in this loop, so that each run checks it. */
   isExtending: boolean;
-  /** The extension that the latest plan was about, for whichever reason. */
+  /** The extension in the latest plan, whether Enter began it or the command line named it. */
   extension?: Extension | undefined;
   /** False while something else, such as a debugger, has the terminal. No run begins then. */
   hasTerminal: boolean;

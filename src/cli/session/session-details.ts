@@ -72,7 +72,8 @@ export async function renderExtension(lesson: Lesson, context: Context): Promise
   const extendedAt = workspace && (await readProgress(workspace)).sessions[lesson.number]?.extendedAt;
   const stages = await loadExtensionStages(lesson);
   const isBegun = stages.some((stage) => verdicts[stage.id] === 'pass' || verdicts[stage.id] === 'fail');
-  const status = extendedAt ? 'passed' : `not ${isBegun ? 'passed yet' : 'begun'}`;
+  const untilPassed = isBegun ? 'not passed yet' : 'not begun';
+  const status = extendedAt ? 'passed' : untilPassed;
   const rows = stages.map((stage) => {
     const saved = verdicts[stage.id];
     const mark = markOf(typeof saved === 'string' ? saved : 'not-judged', context);

@@ -33,7 +33,7 @@ export async function gradeGuided(copy: Copy, assignment: Assignment, judge: Jud
     if (passesAll(withTheirFiles) && (await canBeExtended(assignment))) {
       const grade = await confirmClaims(withTheirFiles, asHandedIn.program, assignment, judge);
       grade.notes.push(
-        `dsc graded it with its own ${truncatedList(asHandedIn.changed)}, as an extension can need.`,
+        `dsc graded it with its own ${truncatedList(asHandedIn.changed)}, because an extension can change provided files.`,
       );
       return grade;
     }
