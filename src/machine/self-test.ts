@@ -3,7 +3,7 @@
  * unexpected error, a failure here is reported instead of a bug in dsc, because a damaged file can cause any error at all.
  */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { BUNDLE_FOLDER } from './bundle/programs.ts';
@@ -66,10 +66,9 @@ function firstProblem(tries: (() => unknown)[]): UserError | undefined {
 }
 
 function tryWriting(folder: string): void {
-  let probe: string | undefined;
   try {
-    probe = mkdtempSync(join(folder, '.dsc-probe-'));
-    writeFileSync(join(probe, 'file'), Buffer.alloc(PROBE_BYTES));
+    using probe = mkdtempDisposableSync(join(folder, '.dsc-probe-'));
+    writeFileSync(join(probe.path, 'file'), Buffer.alloc(PROBE_BYTES));
   } catch (error) {
     // The message is about the folder, not about the probe.
     const cause = Object.assign(error as Error, { syscall: 'write', path: folder });
@@ -78,8 +77,6 @@ function tryWriting(folder: string): void {
       asUserError(cause) ??
       new UserError(`dsc couldn't write ${folder}.`, { code: 'self-test', why: cause.message, fix })
     );
-  } finally {
-    if (probe) rmSync(probe, { recursive: true, force: true });
   }
 }
 

@@ -141,7 +141,9 @@ export async function keepRun(
   cluster: readonly RecordedEvent[],
   result: VerifyResult,
 ): Promise<string> {
-  const { id, file } = await create(workspace);
+  const created = await create(workspace);
+  await using file = created.file;
+  const { id } = created;
   const at = Date.now();
   const { session, runtime, seed, results } = result;
   const judged = results.filter(({ outcome }) => outcome.kind !== 'not-judged');
@@ -158,11 +160,7 @@ export async function keepRun(
   ];
   const runEvents = verify.map((event) => ({ type: 'verify', at, run: id, event }));
   const lines = [...cluster, ...runEvents].map((event) => `${withChecksum(event)}\n`);
-  try {
-    await file.appendFile(lines.join(''));
-  } finally {
-    await file.close();
-  }
+  await file.appendFile(lines.join(''));
   return id;
 }
 

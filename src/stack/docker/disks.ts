@@ -55,12 +55,9 @@ export async function* readVolumes(
     Labels: { ...labels, [ROLE_LABEL]: 'reader' },
     HostConfig: { NetworkMode: 'none', Binds: volumes.map(({ Name }) => `${Name}:/${Name}:ro`) },
   });
-  try {
-    for (const { Name, Labels } of volumes) {
-      const service = Labels['dsc.service']!;
-      for await (const [path, content] of filesIn(container, `/${Name}`)) yield { service, path, content };
-    }
-  } finally {
-    await container.remove();
+  await using _container = { [Symbol.asyncDispose]: () => container.remove() };
+  for (const { Name, Labels } of volumes) {
+    const service = Labels['dsc.service']!;
+    for await (const [path, content] of filesIn(container, `/${Name}`)) yield { service, path, content };
   }
 }

@@ -53,10 +53,10 @@ async function pullImage(
   report(`pulling ${image}`);
   const login = await findLogin(image, process.env, signal);
   const stalled = new AbortController();
-  const stallTimer = setTimeout(() => stalled.abort(), STALLED_AFTER_MS);
+  using stallTimer = setTimeout(() => stalled.abort(), STALLED_AFTER_MS);
   const progress = new PullProgress();
   const showProgress = () => report(`pulling ${image}${progress.describe()}`);
-  const reportTimer = setInterval(showProgress, REPORT_EVERY_MS);
+  using _reportTimer = setInterval(showProgress, REPORT_EVERY_MS);
   try {
     const response = await engine.docker.createImage({
       // Without a tag, the engine would pull every version.
@@ -76,9 +76,6 @@ async function pullImage(
     }
     if (!(error instanceof OperationFailed) && statusOf(error) === undefined) throw error;
     throw new PullFailed(image, explain(messageOf(error as Error), image, login));
-  } finally {
-    clearTimeout(stallTimer);
-    clearInterval(reportTimer);
   }
 }
 
