@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Browser, CDPSession, Page } from 'playwright-core';
+import { buildMissingBook } from '../src/book/mdbook/mdbook.ts';
 import { findServer } from '../src/book/server/served-book.ts';
 import { writeSolution } from '../src/course/derive/write-solution.ts';
 import { codeVariable, portVariable } from '../src/course/workspace/compose-folder.ts';
@@ -41,6 +42,8 @@ const SEED = 42;
 
 /** @returns the lines of the report */
 export async function measureLive(): Promise<string[]> {
+  // Otherwise, `dsc book` would build it during the measurements.
+  await buildMissingBook(new AbortController().signal, console.error);
   const folder = await realpath(await mkdtemp(join(tmpdir(), 'dsc-bench-live-')));
   const workspace = await createWorkspace(join(folder, 'course'), ['typescript']);
   const stack = await fiveNodes(workspace);
@@ -59,7 +62,11 @@ export async function measureLive(): Promise<string[]> {
       await compare(stack, workspace, browser, address, 0),
       await compare(stack, workspace, browser, address, EVERY_MS),
     ];
-    return figures([...pressed, ...atWork, ...(await underChaos(stack, browser, address))]);
+    return [
+      "The browser and the book's server share the cores with the nodes. Under full load, every core is busy, so their CPU time is missing from the writes.",
+      '',
+      ...figures([...pressed, ...atWork, ...(await underChaos(stack, browser, address))]),
+    ];
   } finally {
     await browser?.close();
     book?.kill('SIGINT');
