@@ -1,9 +1,7 @@
-import type { ClientHistory } from '../../course/incidents/incident.ts';
 import type { Command } from '../../simulator/browser/cluster.ts';
-import type { CompiledProgram } from '../../simulator/world/program-process.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { RunPlan } from './observer.ts';
-import { type Action, Playthrough } from './playthrough.ts';
+import { type Action, type PageProgram, Playthrough } from './playthrough.ts';
 
 /** What lets time stop earlier. */
 interface Until {
@@ -32,7 +30,7 @@ export class ClusterRun {
 
   /** @param onNews called with important news, but not while a moment is being reached again */
   constructor(
-    program: CompiledProgram,
+    program: PageProgram,
     plan: RunPlan,
     actions: readonly Action[],
     onNews: (text: string) => void = () => {},
@@ -52,9 +50,9 @@ export class ClusterRun {
     return this.#pass.model;
   }
 
-  /** What the clients had seen at the last poll. */
-  get seen(): ClientHistory {
-    return this.#pass.seen;
+  /** In an incident, the first impact that a client has seen up to now. */
+  get impact(): string | undefined {
+    return this.#pass.impact;
   }
 
   /** Virtual ms since the beginning. */
@@ -99,6 +97,11 @@ export class ClusterRun {
   /** Asks the nodes what they know. */
   poll(): Promise<void> {
     return this.#pass.poll();
+  }
+
+  /** See `Playthrough.responds`. */
+  responds(node: string): Promise<boolean> {
+    return this.#pass.responds(node);
   }
 
   /** Forgets what the reader has done. @param moment virtual ms */

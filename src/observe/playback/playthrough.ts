@@ -1,4 +1,5 @@
-import type { ClientHistory } from '../../course/incidents/incident.ts';
+import type { ImpactDetector } from '../../course/incidents/incident.ts';
+import { LOOK_EVERY_MS } from '../../scenario/scenario.ts';
 import { type Command, PageCluster } from '../../simulator/browser/cluster.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
 import type { CompiledProgram } from '../../simulator/world/program-process.ts';
@@ -16,6 +17,9 @@ export interface Action extends Command {
   at: number;
 }
 
+/** The nodes' program. An incident's also knows the harm to look for. */
+export type PageProgram = CompiledProgram & { incident?: { impact: ImpactDetector } };
+
 /** How long it takes to see that a message gets lost, ms. */
 const LOSS_MS = 60;
 
@@ -25,8 +29,8 @@ const REACTION_MS = 4;
 /** One pass through a run, from its beginning. With the same plan and the same actions, it's always the same. */
 export class Playthrough {
   readonly model: ClusterModel;
-  /** What the clients had seen at the last poll. */
-  seen: ClientHistory = { calls: [], people: [] };
+  /** In an incident, the first impact that a client has seen. */
+  impact: string | undefined;
   /** How many of the actions have happened. */
   done = 0;
   /** Until when messages that aren't routine are on their way, as far as is known, virtual ms. */
@@ -38,19 +42,29 @@ export class Playthrough {
   readonly #services: readonly string[];
   /** Absent if the system has no leaders. */
   readonly #safety: SafetyRecord | undefined;
+  readonly #findImpact: ImpactDetector | undefined;
+  /** When to look for the impact next, virtual ms. A chat's screen can show it for only a moment. */
+  #lookAt: number;
 
   /** @param emit called with important news */
   static async begin(
     plan: RunPlan,
-    program: CompiledProgram,
+    program: PageProgram,
     emit?: (text: string) => void,
   ): Promise<Playthrough> {
     const cluster = new PageCluster(plan, program);
     await cluster.start();
-    return new Playthrough(plan, cluster, emit);
+    return new Playthrough(plan, program, cluster, emit);
   }
 
-  private constructor(plan: RunPlan, cluster: PageCluster, emit?: (text: string) => void) {
+  private constructor(
+    plan: RunPlan,
+    { incident }: PageProgram,
+    cluster: PageCluster,
+    emit?: (text: string) => void,
+  ) {
+    this.#findImpact = incident?.impact;
+    this.#lookAt = incident ? (plan.earliest ?? 0) : Number.POSITIVE_INFINITY;
     this.#cluster = cluster;
     this.#services = plan.about.services;
     this.#observer = new PageObserver(plan, cluster);
@@ -71,6 +85,11 @@ export class Playthrough {
     this.#cluster.check(command);
   }
 
+  /** Whether a node responds right now. After a start, that takes a moment. */
+  async responds(node: string): Promise<boolean> {
+    return (await this.#cluster.ask(node, '/health')) !== undefined;
+  }
+
   /**
    * Lets time pass.
    * @param to virtual ms
@@ -85,7 +104,7 @@ export class Playthrough {
   /** Asks the nodes what they know, which takes a moment, but no virtual time. */
   async poll(): Promise<void> {
     for (const event of await this.#observer.poll(this.model.nodes)) this.model.handle(event);
-    this.seen = await this.#cluster.seen();
+    await this.#lookForImpact();
     // A reply that has got lost is no longer a fault.
     await this.#takeFaults();
     if (!this.#safety) return;
@@ -98,7 +117,7 @@ export class Playthrough {
     for (;;) {
       const action = actions[this.done];
       const isDue = action !== undefined && action.at <= to;
-      const until = isDue ? action.at : to;
+      const until = Math.min(isDue ? action.at : to, this.#lookAt);
       if (await this.#cluster.turn(until)) {
         // A reader can jump over the moment at which a rule is broken, so the nodes are asked on the way.
         if (this.#takeNews() && this.#safety) await this.poll();
@@ -106,10 +125,19 @@ export class Playthrough {
         continue;
       }
       this.#cluster.passTo(until);
+      if (until === this.#lookAt) {
+        this.#lookAt += LOOK_EVERY_MS;
+        await this.#lookForImpact();
+        continue;
+      }
       if (!isDue) return;
       this.done += 1;
       await this.#do(action);
     }
+  }
+
+  async #lookForImpact(): Promise<void> {
+    this.impact ??= this.#findImpact?.(await this.#cluster.seen());
   }
 
   async #do(action: Action): Promise<void> {

@@ -191,7 +191,7 @@ export function ClusterFigure(props: Props) {
         {/* On a phone, these are right below the drawing. */}
         <div class="cluster-results">
           {client && <ClientBox setup={setup} run={run} act={actAt('scene')} />}
-          {incident?.verdict.draw(scenario, incident.impactIn(run), redraw)}
+          {incident?.verdict.draw(scenario, run, redraw)}
         </div>
         {nodes}
       </div>

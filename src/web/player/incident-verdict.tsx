@@ -3,20 +3,26 @@ import { PROVES_NOTHING } from '../../course/incidents/texts.ts';
 import { LatestRead } from '../../machine/latest-read.ts';
 import { Queue } from '../../machine/queue.ts';
 import { inOneLine } from '../../machine/user-error.ts';
+import type { ClusterModel } from '../../observe/model/cluster-model.ts';
+import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import type { Judgment } from '../../observe/playback/incident-judge.ts';
+import { CLIENT } from '../../scenario/step.ts';
 
 type Judge = (scenario: string, signal: AbortSignal) => Promise<Judgment>;
 
 /** How far the judge has come with a scenario. */
 type State = { kind: 'playing' } | { kind: 'refused'; why: string } | Pick<Judgment, 'kind' | 'impact'>;
 
-/** The terminal's verdict on the reader's latest scenario. */
+/**
+ * The verdict on the run in the picture. Once a client there has seen the impact, the terminal's judge finds out
+ * whether the same steps work with its seeds, and whether correct code survives them.
+ */
 export class IncidentVerdict {
   readonly #id: string;
   readonly #judge: Judge;
   readonly #judgments = new Queue();
-  #scenario = '';
-  #state: State = { kind: 'harmless', impact: undefined };
+  #scenario: string | undefined;
+  #state: State = { kind: 'playing' };
   readonly #latest = new LatestRead();
 
   constructor(id: string, judge: Judge) {
@@ -25,14 +31,15 @@ export class IncidentVerdict {
   }
 
   /**
-   * @param inPicture the impact that the picture's own run shows, if any
+   * @param scenario what the reader has done in the run
    * @param redraw called once a new scenario has been judged
    */
-  draw(scenario: string, inPicture: string | undefined, redraw: () => void): VNode {
-    if (scenario !== this.#scenario) void this.#update(scenario).then(redraw);
+  draw(scenario: string, { impact, model }: ClusterRun, redraw: () => void): VNode {
+    if (impact && scenario !== this.#scenario) void this.#update(scenario).then(redraw);
+    const isBusy = impact !== undefined && this.#state.kind === 'playing';
     return (
-      <p class="cluster-verdict" role="status" aria-busy={this.#state.kind === 'playing'}>
-        {verdictWords(this.#state, inPicture, this.#id)}
+      <p class="cluster-verdict" role="status" aria-busy={isBusy}>
+        {impact ? verdictWords(this.#state, impact, this.#id) : notYetWords(model)}
       </p>
     );
   }
@@ -47,22 +54,24 @@ export class IncidentVerdict {
   }
 }
 
-/** The picture's timeouts are random, too, so its run can end differently from all six of the judge's. */
-function verdictWords(state: State, inPicture: string | undefined, id: string): string {
+function notYetWords({ messages, view }: ClusterModel): string {
+  const people = (view?.kind === 'chat' && view.details?.people) || [];
+  const hasOpenCall = messages.some(({ from, outcome }) => from === CLIENT && outcome === 'waiting');
+  const hasUnsent = people.some(({ unsent }) => unsent.length > 0);
+  return `Not reproduced yet.${hasOpenCall || hasUnsent ? ' A client is still waiting for a response.' : ''}`;
+}
+
+function verdictWords(state: State, impact: string, id: string): string {
   switch (state.kind) {
     case 'playing':
-      return 'Playing your steps with six seeds ...';
+      return `In this run, ${impact}. Trying the same steps on correct code ...`;
     case 'refused':
       return state.why;
     case 'harmless':
-      return inPicture
-        ? `Not reproduced yet. In the picture, ${inPicture}, but your steps don't lead to that with the terminal's seeds.`
-        : 'Not reproduced yet.';
+      return `In this run, ${impact}. But that took luck: with the terminal's six seeds, the same steps do no harm. Go back in time to try again.`;
     case 'unfair':
       return `Even with correct code, ${state.impact}. ${PROVES_NOTHING} Go back in time to try again.`;
-    case 'reproduced': {
-      const seen = inPicture ?? `${state.impact}, although the picture doesn't show that right now`;
-      return `✔ Reproduced: ${seen}. Correct code survives the same steps. To find the cause and fix it, run npx dsc oncall ${id}, and paste your scenario into its scenario.txt.`;
-    }
+    case 'reproduced':
+      return `✔ Reproduced: ${impact}. Correct code survives the same steps. To find the cause and fix it, run npx dsc oncall ${id}, and paste your scenario into its scenario.txt.`;
   }
 }

@@ -22,7 +22,7 @@ export function pageIncident(id: string, trial: Trial) {
     savedSteps,
     saveSteps,
     judge,
-    impactIn: (run: ClusterRun) => trial.impact(run.seen),
+    impact: trial.impact,
     take: (steps: string, run: ClusterRun) => takeSteps(trial.target, steps, run),
   };
 }

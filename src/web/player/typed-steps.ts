@@ -10,7 +10,7 @@ import {
   WAIT_WITHIN_MS,
   withNames,
 } from '../../scenario/scenario.ts';
-import { badStep, CLIENT, type Wait } from '../../scenario/step.ts';
+import { badStep, CLIENT, parseStep, type Step, type Wait } from '../../scenario/step.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
 import { latestLeader } from '../../systems/probe.ts';
 import { parseAction } from './action-words.ts';
@@ -24,13 +24,21 @@ export async function takeSteps(target: ScenarioTarget, source: string, run: Clu
       await wait(step, run);
       continue;
     }
-    await run.act(parseAction(withNames(line, (role) => nodeWith(role, run.model))));
+    const text = withNames(line, (role) => nodeWith(role, run.model));
+    await run.act(parseAction(text));
+    for (const node of nodesStartedBy(parseStep(text, target), target))
+      await runUntil(() => run.responds(node), run);
     const sentAt = EPOCH + run.now;
     const hasEnded = () =>
       run.model.messages.some((it) => it.from === CLIENT && it.sentAt >= sentAt && it.outcome !== 'waiting');
     if (step.kind === 'call' && !isInBackground) await runUntil(hasEnded, run);
     if (at === undefined) await run.goTo(run.now + SETTLE_MS);
   }
+}
+
+function nodesStartedBy(step: Step, { nodes }: ScenarioTarget): readonly string[] {
+  if (step.kind === 'restart') return nodes.filter((node) => step.names.includes(node));
+  return step.kind === 'power-cut' ? nodes : [];
 }
 
 function nodeWith(role: string, { nodes }: ClusterModel): string {
@@ -65,7 +73,7 @@ function hasSettledLeader({ nodes, faults }: ClusterModel): boolean {
   return reached.length > nodes.length / 2 && reached.every(({ term }) => term === leader.term);
 }
 
-async function runUntil(isDone: () => boolean, run: ClusterRun): Promise<void> {
+async function runUntil(isDone: () => boolean | Promise<boolean>, run: ClusterRun): Promise<void> {
   const deadline = run.now + WAIT_WITHIN_MS;
-  while (!isDone() && run.now < deadline) await run.goTo(run.now + LOOK_EVERY_MS);
+  while (!(await isDone()) && run.now < deadline) await run.goTo(run.now + LOOK_EVERY_MS);
 }

@@ -140,8 +140,8 @@ test.for(await incidentIds())(
     const run = await begin();
     // Left to themselves, the two runs can elect different nodes.
     await page.take(incident.scenario.join('\n').replace('wait for leader', 'timeout node2\n$&'), run);
-    for (let waits = 0; waits < 20 && !page.impactIn(run); waits++) await page.take('wait 250ms', run);
-    const inPicture = page.impactIn(run);
+    for (let waits = 0; waits < 20 && !run.impact; waits++) await page.take('wait 250ms', run);
+    const inPicture = run.impact;
     await page.take([...lostCall, 'wait 4s'].join('\n'), run);
     const { kind, impact, played } = await page.judge(scenarioOf(setup, run), signal);
     expect({ kind, impact }).toEqual({ kind: 'reproduced', impact: inPicture });
@@ -182,6 +182,26 @@ test("a reader can't go back before the first leader, and their last call counts
   expect(run.model.nodes[0]).toMatchObject({ role: 'leader', term: 1 });
   expect(scenarioOf(setup, run)).toBe('0 kill node3\n300 call node1 GET /order');
   expect((await judge(scenarioOf(setup, run))).words).not.toContain('No client has looked');
+});
+
+test.for(['restart all', 'power-cut'])(
+  'the step after "%s" finds the nodes running, as in the terminal',
+  async (step) => {
+    const { setup, page, begin } = await pageOf('session-3');
+    const run = await begin();
+    await page.take(`${step}\ncall node1 GET /ann`, run);
+    const { played } = await page.judge(scenarioOf(setup, run), signal);
+    expect([seenInPicture(run).calls, seenByJudge(played).calls]).toEqual([['404'], ['404']]);
+  },
+);
+
+test('an impact that has passed still counts, even if the reader jumps over it', async () => {
+  const { incident, page, begin } = await pageOf('session-6');
+  const run = await begin();
+  await page.take([...incident.scenario.slice(0, -1), 'wait 20s'].join('\n'), run);
+  expect(run.impact).toContain('alice has been gone for over 5 s');
+  await run.goTo(run.earliest + 4_000);
+  expect(run.impact).toBeUndefined();
 });
 
 test('minutes of thinking between the steps still make a scenario that reproduces', async () => {

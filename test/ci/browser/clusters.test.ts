@@ -391,7 +391,19 @@ describe('an incident in a page', () => {
   });
 
   test.for(repeats(INCIDENTS))('%s can be reproduced', async (id) => {
-    expect(await verdictAfter(id, (await loadIncident(id)).scenario)).toContain('✔ Reproduced');
+    const { scenario } = await loadIncident(id);
+    expect(await verdictAfter(id, [...scenario, 'wait 3s'])).toContain('✔ Reproduced');
+  });
+
+  test('its verdict is about the run in its picture, as far as that has come', async () => {
+    const { own, type } = await openIncident('session-7');
+    const verdict = () => own.locator('.cluster-verdict').textContent();
+    await type((await loadIncident('session-7')).scenario.join('\n'));
+    await expect.poll(verdict).toBe('Not reproduced yet. A client is still waiting for a response.');
+    await type('wait 3s');
+    await expect.poll(verdict).toContain('✔ Reproduced: the room shows "sell" more often');
+    await own.getByRole('button', { name: 'Start over' }).click();
+    await expect.poll(verdict).toBe('Not reproduced yet.');
   });
 
   test('on a phone, its controls, its drawing, the responses, and the verdict are on one screen', async () => {

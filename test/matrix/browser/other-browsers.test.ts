@@ -36,7 +36,7 @@ test.for(BROWSERS)(
     await tab.goTo(address);
     await expect.poll(verdict).toBe('Not reproduced yet.');
     const { scenario } = await loadIncident('session-7');
-    await tab.evaluate(`${part('textarea')}.value = ${JSON.stringify(scenario.join('\n'))}`);
+    await tab.evaluate(`${part('textarea')}.value = ${JSON.stringify([...scenario, 'wait 3s'].join('\n'))}`);
     await tab.click("//figure[@id='cluster-session-7']//button[.='Do it']");
     await expect.poll(verdict).toContain('✔ Reproduced');
     await tab.goTo(site.url);
