@@ -278,6 +278,14 @@ test.each([
   );
 });
 
+test('a wrong result is reported, even if a later input has ended Python', async () => {
+  const text = '    ceiling: float';
+  const twoBugs = '    while failures == 3: pass\n    return 0';
+  const alteration = change('messaging/retry.py', [text, `${twoBugs}\n${text}`]);
+  const { failure } = await screenOf(1, 'python', 'backoff_ms', alteration);
+  expect(failure.seen).toBe('always returns 0');
+});
+
 test('JSON in a string is called a string, and has no escapes', async () => {
   const alteration = change('chat/heartbeat.py', ['send({"type": "pong"})', `send('{"type":"pong"}')`]);
   const { failure, lines } = await screenOf(6, 'python', 'on_ping', alteration);
