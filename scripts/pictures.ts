@@ -60,10 +60,6 @@ async function timelines(book: string): Promise<void> {
     const back = page.getByRole('button', { name: 'Back' });
     for (let steps = 0; steps < 3; steps++) await back.click();
     await page.waitForTimeout(1_500);
-    // The temporary folder stands for the reader's home.
-    await page.getByText(home).evaluate((place, folder) => {
-      place.textContent = place.textContent.replace(folder, '~');
-    }, home);
     await page.screenshot({ path: join(IN_BOOK, `timeline-${name}.png`) });
   }
 }
