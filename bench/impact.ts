@@ -40,7 +40,7 @@ export async function measureImpact(): Promise<string[]> {
     ];
   });
   return [
-    'This is the full search for a cluster that a bug breaks, as in `dsc simulate`. The one after a verdict has a smaller budget. The limit for the median search is the time that all checks of a correct solution took in virtual time, in one run that was started like a search.',
+    'This is the full search for a cluster that a bug breaks, as in `dsc simulate`. It ends when its budget of simulated work is used up, which takes longer in Python (see `simulation`). The one after a verdict has a smaller budget. The limit for the median search is the time that all checks of a correct solution took in virtual time, in one run that was started like a search.',
     'Both languages have the same bugs, evenly spaced among the listed mutants. The search begins with runs that those break, so other bugs can take longer.',
     ...tables,
   ];
