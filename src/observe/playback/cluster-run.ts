@@ -1,3 +1,4 @@
+import type { ClientHistory } from '../../course/incidents/incident.ts';
 import type { Command } from '../../simulator/browser/cluster.ts';
 import type { ClusterModel } from '../model/cluster-model.ts';
 import type { RunPlan } from './observer.ts';
@@ -48,6 +49,11 @@ export class ClusterRun {
 
   get model(): ClusterModel {
     return this.#pass.model;
+  }
+
+  /** What the clients had seen at the last poll. */
+  get seen(): ClientHistory {
+    return this.#pass.seen;
   }
 
   /** In an incident, the first impact that a client has seen up to now. */

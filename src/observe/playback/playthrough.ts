@@ -1,4 +1,4 @@
-import type { ImpactDetector } from '../../course/incidents/incident.ts';
+import type { ClientHistory, ImpactDetector } from '../../course/incidents/incident.ts';
 import { LOOK_EVERY_MS } from '../../scenario/scenario.ts';
 import { type Command, PageCluster } from '../../simulator/browser/cluster.ts';
 import { EPOCH } from '../../simulator/world/clock.ts';
@@ -29,6 +29,8 @@ const REACTION_MS = 4;
 /** One pass through a run, from its beginning. With the same plan and the same actions, it's always the same. */
 export class Playthrough {
   readonly model: ClusterModel;
+  /** What the clients had seen at the last look. */
+  seen: ClientHistory = { calls: [], people: [] };
   /** In an incident, the first impact that a client has seen. */
   impact: string | undefined;
   /** How many of the actions have happened. */
@@ -137,7 +139,8 @@ export class Playthrough {
   }
 
   async #lookForImpact(): Promise<void> {
-    this.impact ??= this.#findImpact?.(await this.#cluster.seen());
+    this.seen = await this.#cluster.seen();
+    this.impact ??= this.#findImpact?.(this.seen);
   }
 
   async #do(action: Action): Promise<void> {

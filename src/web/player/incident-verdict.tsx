@@ -3,7 +3,6 @@ import { PROVES_NOTHING } from '../../course/incidents/texts.ts';
 import { LatestRead } from '../../machine/latest-read.ts';
 import { Queue } from '../../machine/queue.ts';
 import { inOneLine } from '../../machine/user-error.ts';
-import type { ClusterModel } from '../../observe/model/cluster-model.ts';
 import type { ClusterRun } from '../../observe/playback/cluster-run.ts';
 import type { Judgment } from '../../observe/playback/incident-judge.ts';
 import { CLIENT } from '../../scenario/step.ts';
@@ -34,12 +33,13 @@ export class IncidentVerdict {
    * @param scenario what the reader has done in the run
    * @param redraw called once a new scenario has been judged
    */
-  draw(scenario: string, { impact, model }: ClusterRun, redraw: () => void): VNode {
+  draw(scenario: string, run: ClusterRun, redraw: () => void): VNode {
+    const { impact } = run;
     if (impact && scenario !== this.#scenario) void this.#update(scenario).then(redraw);
     const isBusy = impact !== undefined && this.#state.kind === 'playing';
     return (
       <p class="cluster-verdict" role="status" aria-busy={isBusy}>
-        {impact ? verdictWords(this.#state, impact, this.#id) : notYetWords(model)}
+        {impact ? verdictWords(this.#state, impact, this.#id) : notYetWords(run)}
       </p>
     );
   }
@@ -54,10 +54,9 @@ export class IncidentVerdict {
   }
 }
 
-function notYetWords({ messages, view }: ClusterModel): string {
-  const people = (view?.kind === 'chat' && view.details?.people) || [];
-  const hasOpenCall = messages.some(({ from, outcome }) => from === CLIENT && outcome === 'waiting');
-  const hasUnsent = people.some(({ unsent }) => unsent.length > 0);
+function notYetWords({ model, seen }: ClusterRun): string {
+  const hasOpenCall = model.messages.some(({ from, outcome }) => from === CLIENT && outcome === 'waiting');
+  const hasUnsent = seen.people.some(({ unsent }) => unsent.length > 0);
   return `Not reproduced yet.${hasOpenCall || hasUnsent ? ' A client is still waiting for a response.' : ''}`;
 }
 
