@@ -69,9 +69,11 @@ export function walkthrough(session: Session, lang: 'ts' | 'py', runtime: Runtim
     });
 
     test('the started nodes are running and respond', async () => {
-      const { nodes } = json<StatusOutput>(await spawnDsc(['status', '--json'], workspace));
+      const status = async () => json<StatusOutput>(await spawnDsc(['status', '--json'], workspace)).nodes;
+      const nodes = await status();
       expect(nodes.map((node) => node.state.status)).toEqual(nodes.map(() => 'running'));
-      expect(nodes.every((node) => node.health!.status === 'ok')).toBe(true);
+      // On a busy machine, a node can take longer to respond than `dsc status` waits.
+      await expect.poll(status).toMatchObject(nodes.map(() => ({ health: { status: 'ok' } })));
     });
 
     test('the unchanged starter does not pass, and dsc names the function to write and its place', async () => {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { expect, onTestFinished, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
+import { until } from '../../../src/machine/wait.ts';
 import { dsc, json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
 import type { StatusOutput } from '../../support/outputs.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -15,11 +16,12 @@ test("verify leaves running nodes running, another session's nodes untouched, an
     await dsc(['start', session, '--runtime', 'process', '--yes', '--dir', workspace], '/tmp');
   }
   onTestFinished(async () => void (await dsc(['stop'], workspace)));
-  const uptimes = async (): Promise<number[]> => {
+  const uptimesNow = async () => {
     const { nodes } = json<StatusOutput>(await dsc(['status', '--json'], workspace));
     expect(nodes.map((node) => node.state.status)).toEqual(['running', 'running', 'running']);
-    return nodes.map((node) => node.health!.uptimeMs as number);
+    return nodes.every(({ health }) => health) && nodes.map(({ health }) => health!.uptimeMs as number);
   };
+  const uptimes = () => until(uptimesNow, { what: 'every node to respond', withinMs: 60_000 });
 
   const before = await uptimes();
   const other = await dsc(['verify', '2', 'accepts-a-task', '--live', '--runtime', 'process'], workspace);

@@ -62,7 +62,8 @@ test.each([
 });
 
 test('JSON still has exactly what the node said', async () => {
-  expect(json<StatusOutput>(await dsc(['status', '--json'], workspace)).nodes[0]!.health!.role).toBe(ATTACK);
+  const status = async () => json<StatusOutput>(await dsc(['status', '--json'], workspace));
+  await expect.poll(async () => (await status()).nodes[0]!.health?.role).toBe(ATTACK);
 });
 
 test("dsc top shows them as text, too, and doesn't let them move the cursor", async () => {
