@@ -17,7 +17,7 @@ export interface Action extends Command {
   at: number;
 }
 
-/** The nodes' program. An incident's also knows the harm to look for. */
+/** The nodes' program. For an incident, it also says which impact to look for. */
 export type PageProgram = CompiledProgram & { incident?: { impact: ImpactDetector } };
 
 /** How long it takes to see that a message gets lost, ms. */
@@ -29,7 +29,7 @@ const REACTION_MS = 4;
 /** One pass through a run, from its beginning. With the same plan and the same actions, it's always the same. */
 export class Playthrough {
   readonly model: ClusterModel;
-  /** What the clients had seen at the last look. */
+  /** What the clients had seen at the last poll, or the last look for the impact. */
   seen: ClientHistory = { calls: [], people: [] };
   /** In an incident, the first impact that a client has seen. */
   impact: string | undefined;
