@@ -63,7 +63,7 @@ export async function measureLive(): Promise<string[]> {
       await compare(stack, workspace, browser, address, EVERY_MS),
     ];
     return [
-      "The browser and the book's server share the cores with the nodes. Under full load, every core is busy, so their CPU time is missing from the writes.",
+      "The browser and the book's server share the cores with the nodes. Under full load, every core is busy, so they take CPU time away from the nodes.",
       '',
       ...figures([...pressed, ...atWork, ...(await underChaos(stack, browser, address))]),
     ];
