@@ -2,8 +2,10 @@
 import { execFileSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
+import { orUndefined } from '../or-undefined.ts';
 import { isLinux } from '../system.ts';
 import { until } from '../wait.ts';
+import { identify } from './processes.ts';
 
 /** Only root can, and only Linux lists a user's processes reliably. */
 export const canSwitchUser = isLinux && process.getuid!() === 0;
@@ -53,14 +55,8 @@ export async function endProcessesOf(id: number): Promise<void> {
 }
 
 function processesOf(id: number): number[] {
-  const isAlive = (pid: number) => {
-    try {
-      const status = readFileSync(`/proc/${pid}/status`, 'utf8');
-      return status.includes(`\nUid:\t${id}\t`) && !/\nState:\tZ.*\nThreads:\t1\n/s.test(status);
-    } catch {
-      // It has ended.
-      return false;
-    }
-  };
-  return readdirSync('/proc').map(Number).filter(Number.isInteger).filter(isAlive);
+  const hasUser = (pid: number) =>
+    orUndefined(() => readFileSync(`/proc/${pid}/status`, 'utf8'))?.includes(`\nUid:\t${id}\t`);
+  const pids = readdirSync('/proc').map(Number).filter(Number.isInteger);
+  return pids.filter((pid) => hasUser(pid) && identify(pid));
 }

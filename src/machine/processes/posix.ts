@@ -43,7 +43,8 @@ function signal(target: number, name: NodeJS.Signals): void {
   }
 }
 
-function exists(pid: number): boolean {
+/** Whether any process has this id, even a zombie. */
+export function exists(pid: number): boolean {
   try {
     return process.kill(pid, 0);
   } catch (error) {

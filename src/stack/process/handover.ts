@@ -15,7 +15,7 @@ import { filesIn } from './disks.ts';
 /** If a machine was switched off, its lock goes quiet after a minute, so commands wait longer than that. */
 export const DISKS_LOCK = {
   name: '.disks.lock',
-  notice: "Another machine's nodes are still using the data in this folder.",
+  notice: 'Other nodes are still using the data in this folder.',
   waitMs: 75_000,
   optional: true,
 } satisfies LockOptions;
