@@ -44,6 +44,10 @@ export class MadeUpEngine {
   buildError: string | undefined;
   /** The same, for writing into a container. */
   unpackError: string | undefined;
+  /** Whether a build reports one step, and then nothing more. */
+  buildsHang = false;
+  /** The `Connection` header of each build's request. */
+  readonly buildConnections: (string | undefined)[] = [];
   /** What it says about itself. */
   version: object = { Version: '28.5.2' };
   info: object = {};
@@ -58,7 +62,8 @@ export class MadeUpEngine {
     const engine = new MadeUpEngine();
     const server = createServer(async (request, response) => {
       const [status, body] = await engine.#respond(request, await buffer(request));
-      if (Buffer.isBuffer(body))
+      if (engine.buildsHang && request.url.startsWith('/build')) response.write('{"stream":"Step 1"}\n');
+      else if (Buffer.isBuffer(body))
         response.writeHead(status, { 'content-type': 'application/x-tar' }).end(body);
       else response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body));
     });
@@ -94,6 +99,7 @@ export class MadeUpEngine {
         return [200, { ...this.info, NCPU: 1, MemTotal: 2 ** 32 }];
       case 'POST /build':
         this.builds.push(body);
+        this.buildConnections.push(headers.connection);
         return [200, { error: this.buildError }];
       case 'POST /images/create': {
         const login = JSON.parse(

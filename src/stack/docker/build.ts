@@ -10,7 +10,7 @@ import { type FailedStep, findFailedStep } from './failed-step.ts';
 import { type ImageFile, tarOf } from './image-files.ts';
 import { hasImage } from './listing.ts';
 import { withLocalAliases } from './local-aliases.ts';
-import { type EngineMessage, OperationFailed, readMessages } from './messages.ts';
+import { type EngineMessage, followOperation, OperationFailed } from './messages.ts';
 import { requireImage } from './pull.ts';
 import { removeImages } from './remove.ts';
 
@@ -62,7 +62,7 @@ function shorten(instruction: string): string {
 
 /**
  * Pulls the images that a Dockerfile needs, and builds it: with BuildKit, as `docker build` does, or with Podman's builder.
- * @throws BuildFailed; PullFailed; the signal's reason
+ * @throws BuildFailed; PullFailed; DockerProblem `docker-stalled`; the signal's reason
  */
 export async function buildImage(
   engine: DockerEngine,
@@ -88,7 +88,6 @@ async function requestBuild(engine: DockerEngine, files: ImageFile[], options: B
     ...(target && { target }),
     ...network,
     ...(engine.product === 'Docker' && { version: BUILDKIT }),
-    ...(signal && { abortSignal: signal }),
     buildargs: { ...network.buildargs, ...buildargs },
     t: tags,
     forcerm: true,
@@ -98,9 +97,11 @@ async function requestBuild(engine: DockerEngine, files: ImageFile[], options: B
     { path: 'Dockerfile', text: dockerfile },
   ];
   const messages: EngineMessage[] = [];
+  const start = (abortSignal: AbortSignal) =>
+    engine.docker.buildImage(tarOf(context), { ...request, abortSignal });
   try {
-    const response = await engine.docker.buildImage(tarOf(context), request);
-    for await (const message of readMessages(response)) messages.push(message);
+    for await (const message of followOperation(`the image for ${what}`, start, signal))
+      messages.push(message);
   } catch (error) {
     await removeUnfinished(engine, messages).catch(rethrowIfBug);
     signal?.throwIfAborted();

@@ -14,7 +14,7 @@ import type { Report } from '../runtime.ts';
 import type { DockerEngine } from './engine.ts';
 import { filesBelow, type ImageFile, tarOf } from './image-files.ts';
 import { hasImage } from './listing.ts';
-import { OperationFailed, readMessages } from './messages.ts';
+import { followOperation, OperationFailed } from './messages.ts';
 import type { BaseLanguage } from './names.ts';
 import { cannotMakeImage, sharedLibraries } from './shared-libraries.ts';
 
@@ -69,14 +69,13 @@ export async function ensureHostImage(
   if (await hasImage(engine, name)) return name;
   report(`making a base image from this machine's ${language} (only once)`);
   const variables = Object.entries(environment).map((pair) => `ENV ${pair.join('=')}`);
-  const response = await engine.docker.importImage(tarOf(await files()), {
-    // The tag is part of `repo`, because Podman ignores a separate one.
-    repo: name,
-    changes: [...variables, `LABEL dsc.base=${language}`],
-    ...(signal && { abortSignal: signal }),
-  });
+  const archive = tarOf(await files());
+  const changes = [...variables, `LABEL dsc.base=${language}`];
+  // The tag is part of `repo`, because Podman ignores a separate one.
+  const start = (abortSignal: AbortSignal) =>
+    engine.docker.importImage(archive, { repo: name, changes, abortSignal });
   try {
-    for await (const _progress of readMessages(response)) signal?.throwIfAborted();
+    await Array.fromAsync(followOperation('the base image', start, signal));
   } catch (error) {
     throw error instanceof OperationFailed ? cannotMakeImage(error.message) : error;
   }
