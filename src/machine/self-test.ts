@@ -6,6 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempDisposableSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { THREAD_LIMITS } from './address-space.ts';
 import { BUNDLE_FOLDER } from './bundle/programs.ts';
 import { cacheFolder } from './files/cache-folder.ts';
 import { matchesInventory } from './files/inventory.ts';
@@ -22,7 +23,8 @@ const PROBE_BYTES = 1024 * 1024;
 
 const THREADS_AND_FILES = `
   for (let count = 0; count < 100; count++) fs.openSync(process.execPath);
-  for (let count = 0; count < 2; count++) new worker_threads.Worker('', { eval: true });`;
+  for (let count = 0; count < 2; count++)
+    new worker_threads.Worker('', { eval: true, resourceLimits: ${JSON.stringify(THREAD_LIMITS)} });`;
 
 const LOOPBACK = `
   const server = net.createServer().listen(0, '127.0.0.1', () =>

@@ -2,6 +2,7 @@
 import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
+import { THREAD_LIMITS } from '../address-space.ts';
 
 const POLL_EVERY_MS = 50;
 const SAMPLES = 4;
@@ -16,7 +17,9 @@ const STACK = `((limit) => {
 
 if (isMainThread) {
   const options = { workerData: { stuckFile: process.env.DSC_STUCK_FILE }, env: {}, execArgv: [] };
-  new Worker(new URL(import.meta.url), options).on('error', () => {}).unref();
+  new Worker(new URL(import.meta.url), { ...options, resourceLimits: THREAD_LIMITS })
+    .on('error', () => {})
+    .unref();
 } else if (workerData?.stuckFile) {
   void serve(workerData.stuckFile);
 }

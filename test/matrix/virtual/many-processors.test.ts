@@ -6,12 +6,8 @@ import { orUndefined } from '../../../src/machine/or-undefined.ts';
 import { courseIn } from '../../support/course-folder.ts';
 import { spawnDsc } from '../../support/dsc.ts';
 import { write } from '../../support/half-written.ts';
+import { withProcessors } from '../../support/other-machines.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
-
-function withProcessors(count: number) {
-  const code = `import os from 'node:os'; os.availableParallelism = () => ${count}; process.getBuiltinModule('module').syncBuiltinESMExports();`;
-  return { NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent(code)}` };
-}
 
 function descendantsOf(pid: number | string): string[] {
   const lists = globSync(`/proc/${pid}/task/*/children`).map((file) =>
