@@ -1,5 +1,8 @@
+import { execa } from 'execa';
 import { expect, test } from 'vitest';
+import { packagePath } from '../../../src/machine/package-root.ts';
 import { KEYS } from '../../support/made-up-terminal.ts';
+import { BEHIND_DEAD_PROXY } from '../../support/other-machines.ts';
 import { startCommand } from '../../support/running-command.ts';
 import { sharedNodes } from '../../support/running-nodes.ts';
 
@@ -36,6 +39,12 @@ test("a program's input is all sent before the command ends, and --json prints e
     { userId: 'program', sequenceNumber: 1, content: 'one' },
     { userId: 'program', sequenceNumber: 2, content: 'two' },
   ]);
+});
+
+test("the chat is reached directly, whatever Node's proxy is", async () => {
+  const words = [packagePath('bin/dsc.js'), 'chat', '--user=ann', '--room=office'];
+  const options = { cwd: course, env: BEHIND_DEAD_PROXY, input: 'hi\n', timeout: 60_000 };
+  expect((await execa(process.execPath, words, options)).stdout).toContain('ann: hi');
 });
 
 test('in a terminal, there is a prompt, and Ctrl-C leaves the room', async () => {
