@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { loadLesson } from '../../../src/course/lessons/sessions.ts';
 import { scaffold } from '../../../src/course/workspace/scaffold.ts';
+import { writeTree } from '../../support/course-fixture.ts';
 import { dsc } from '../../support/dsc.ts';
 import { saveAs } from '../../support/encodings.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
@@ -34,6 +35,26 @@ test('so is a line that Windows PowerShell has appended', async () => {
   await appendFile(file, '// three\r\n', 'utf16le');
   expect((await dsc(['verify'], course)).stderr).toContain('notes.ts:3: This text is in UTF-16.');
 });
+
+test.for(['messaging', 'shared'])(
+  'the package.json that npm init writes in %s is refused with its cause',
+  async (folder) => {
+    const course = await firstSession();
+    const manifest = '{\n  "name": "mine",\n  "type": "commonjs"\n}\n';
+    // A folder without any of our files can be whatever it likes.
+    await writeTree(course, {
+      [`typescript/${folder}/package.json`]: manifest,
+      'typescript/a/package.json': manifest,
+    });
+    for (const command of ['verify', 'start']) {
+      const { exitCode, stderr } = await dsc([command], course);
+      expect([exitCode, stderr]).toEqual([
+        2,
+        expect.stringContaining(`typescript/${folder}/package.json keeps`),
+      ]);
+    }
+  },
+);
 
 test.for(['start', 'verify', 'simulate'])(
   '%s refuses more languages than there are nodes',
