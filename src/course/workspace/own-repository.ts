@@ -32,9 +32,8 @@ export async function protectFromGitClean(workspace: string): Promise<string | u
   if (around === undefined || around === folder || !isDisposable(folder, around)) return undefined;
   if (git(folder, 'init') === undefined) return undefined;
   git(workspace, ...OWN_SETTINGS, 'add', '--', ...(await courseEntries(workspace)));
-  const committed = git(workspace, ...OWN_SETTINGS, 'commit', '--message=Start the course');
-  const what = committed === undefined ? 'a git repository' : 'a git repository with one commit';
-  return `${basename(folder)} is now ${what}, so git clean in the repository around it can't delete your work.`;
+  git(workspace, ...OWN_SETTINGS, 'commit', '--message=Start the course');
+  return `${basename(folder)} is now a git repository of its own.`;
 }
 
 /** The files and folders that dsc has put at the top of a workspace. Whatever else is there might be private. */

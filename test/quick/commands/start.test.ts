@@ -6,6 +6,7 @@ import { answerWith, atKeyboard } from '../../support/at-keyboard.ts';
 import { readTree, writeTree } from '../../support/course-fixture.ts';
 import { courseWithData } from '../../support/course-with-data.ts';
 import { dsc } from '../../support/dsc.ts';
+import { MadeUpEngine } from '../../support/made-up-engine.ts';
 import { emptyFolder, MINE, RING, start } from '../../support/start-command.ts';
 
 test("start keeps the nodes' data, and moves the learner's code only with --fresh", async () => {
@@ -19,6 +20,15 @@ test("start keeps the nodes' data, and moves the learner's code only with --fres
   expect(stdout).toContain('Your earlier files are in');
   expect(await readFile(join(course, RING), 'utf8')).toContain('not implemented');
   expect(Object.values(await readTree(join(course, 'backups')))).toContain(MINE);
+});
+
+test('with --solution, start asks for no code, and fits on a small screen', async () => {
+  await MadeUpEngine.start();
+  const cwd = await emptyFolder();
+  const { stdout } = await dsc(['start', '10', '--solution', '--dir', 'course'], cwd);
+  expect(stdout).not.toMatch(/You write|Edit:/);
+  expect(stdout).toMatch(/Next: +cd course\n +npx dsc chaos kill-leader$/);
+  expect(stdout.split('\n').length).toBeLessThan(18);
 });
 
 describe('before there is a course folder', () => {

@@ -96,14 +96,24 @@ async function youWrite(lesson: Lesson, language: Language): Promise<string[]> {
   return opening.slice(opening.indexOf('You write') + 1, -1);
 }
 
-test.each(lessons)('session $number lists its functions in the order in which dsc asks', async (lesson) => {
-  const names = (await loadTasks([lesson])).map(({ name }) => name);
-  const belowFiles = (await youWrite(lesson, 'typescript')).filter((line) => line.startsWith('    '));
-  expect(belowFiles.join().match(/\w+/g)).toEqual(names);
+test.each(lessons)(
+  'session $number lists each file once, and its functions in the order in which dsc asks',
+  async (lesson) => {
+    const tasks = await loadTasks([lesson]);
+    const names = tasks.map(({ name }) => name);
+    const files = [...new Set(tasks.map(({ file }) => file))];
+    const namesIn = (wanted) => tasks.filter(({ file }) => file === wanted).map(({ name }) => name);
+    expect(await youWrite(lesson, 'typescript')).toEqual(
+      files.flatMap((file) => [expect.stringContaining(file), `    ${namesIn(file).join(', ')}`]),
+    );
 
-  const [, ...rows] = await renderChecks(lesson.number, { ...PAGE, cwd: await temporaryFolder() } as Context);
-  expect(rows.slice(0, names.length).map((row) => /\w+/.exec(row)![0])).toEqual(names);
-});
+    const [, ...rows] = await renderChecks(lesson.number, {
+      ...PAGE,
+      cwd: await temporaryFolder(),
+    } as Context);
+    expect(rows.slice(0, names.length).map((row) => /\w+/.exec(row)![0])).toEqual(names);
+  },
+);
 
 test("a start names each function below its file, in the learner's language", async () => {
   expect((await youWrite(lessons[3]!, 'python')).slice(0, 4)).toEqual([

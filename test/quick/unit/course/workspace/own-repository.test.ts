@@ -60,7 +60,7 @@ test("dsc start says what it did, and commits only its own files, once, whatever
     dsc(['start', session, '--empty', '--dir=mine'], clone, {
       GIT_CONFIG_GLOBAL: join(clone, 'gitconfig'),
     });
-  expect((await start('1')).stdout).toContain('mine is now a git repository with one commit');
+  expect((await start('1')).stdout).toContain('mine is now a git repository of its own');
   expect((await start('2')).stdout).not.toContain('git repository');
   const course = join(clone, 'mine');
   expect(await git(course, 'log', '--format=%s')).toBe('Start the course');
