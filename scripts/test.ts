@@ -1,24 +1,46 @@
 /**
  * Runs tests, and ends with the slowest files and a line `N passed, N failed`.
  *   npm test -- [start of a path...]
- * The default is test/quick. If this machine lacks what a file needs, the file is left out, with a note.
+ *   npm test -- --left-out             only the tests that the last run didn't run
+ * The default is test/quick. If this machine lacks what a test needs, it's left out, with a note.
  * With DSC_REQUIRE_ALL=1, that's a failure, and so is a skipped test.
  */
-import { globSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { posix, sep } from 'node:path';
 import { parseArgs } from 'node:util';
-import { startVitest, type TestModule } from 'vitest/node';
+import { startVitest, type TestCase, type TestModule, type TestUserConfig } from 'vitest/node';
+import { atomicWrite } from '../src/machine/files/atomic-write.ts';
+import { packagePath } from '../src/machine/package-root.ts';
 import { ExitCode } from '../src/machine/user-error.ts';
-import { impossibleHere } from './testing/needs.ts';
+import { listWords } from '../src/systems/display.ts';
+import { impossibleHere, missingTags } from './testing/needs.ts';
 import { msOf, ProgressReporter, timeAndName } from './testing/progress-reporter.ts';
 
 const SLOWEST_FILES = 10;
 const LINES_OF_AN_ERROR = 30;
 
-const { positionals } = parseArgs({ allowPositionals: true });
-const wanted = [...new Set((positionals.length > 0 ? positionals : ['test/quick']).flatMap(filesAt))];
+/** For each file of the last run, the full names of the tests that didn't run. */
+const LEFT_OUT_FILE = packagePath('dist', 'left-out.json');
+
+const { values: args, positionals } = parseArgs({
+  options: { 'left-out': { type: 'boolean' } },
+  allowPositionals: true,
+});
+const only: Record<string, string[]> | undefined = args['left-out']
+  ? JSON.parse(readFileSync(LEFT_OUT_FILE, 'utf8'))
+  : undefined;
+const starts = positionals.length > 0 ? positionals : ['test/quick'];
+const wanted = only ? Object.keys(only) : [...new Set(starts.flatMap(filesAt))];
 const leftOut = await impossibleHere(wanted);
-const { files, unhandled } = await runVitest(wanted.filter((file) => !leftOut.has(file)));
+const isQuick = wanted.some((file) => file.startsWith('test/quick/'));
+const missing = isQuick ? await missingTags() : new Map<string, string>();
+const { files, unhandled } = await runVitest(
+  wanted.filter((file) => !leftOut.has(file)),
+  {
+    ...(missing.size > 0 && { tagsFilter: [...missing.keys()].map((tag) => `!${tag}`) }),
+    ...(only && { testNamePattern: `^(${Object.values(only).flat().map(RegExp.escape).join('|')})$` }),
+  },
+);
 
 const slowest = files.toSorted((a, b) => msOf(b) - msOf(a)).slice(0, SLOWEST_FILES);
 if (files.length > 1) console.log(['Slowest files:', ...slowest.map(timeAndName), ''].join('\n'));
@@ -27,17 +49,38 @@ const failures = [
   ...unhandled.map((error) => `outside of any test\n${describe(error)}`),
 ];
 for (const failure of failures) console.log(`FAILED ${failure}`);
-for (const [file, missing] of leftOut) console.log(`NOT RUN ${file} needs ${missing}`);
+for (const [file, needed] of leftOut) console.log(`NOT RUN ${file} needs ${needed}`);
 
-const count = (state: 'passed' | 'skipped' | 'pending') =>
-  files.flatMap((file) => [...file.children.allTests(state)]).length;
-const skipped = count('skipped') + count('pending') + leftOut.size;
+const passed = testsThatAre('passed').length;
+const notRun = [...testsThatAre('skipped'), ...testsThatAre('pending')];
+await rememberLeftOut(notRun);
+const skipped = notRun.length + leftOut.size;
 const isStrict = Boolean(process.env.DSC_REQUIRE_ALL);
 // Vitest can also fail without a test to blame, such as if the bundle can't be built.
 const failed = Math.max(failures.length, process.exitCode ? 1 : 0) + (isStrict ? skipped : 0);
-const note = skipped === 0 ? '' : isStrict ? ` (${skipped} of them by not running)` : `, ${skipped} skipped`;
-console.log(`${count('passed')} passed, ${failed} failed${note}`);
-process.exitCode = failed > 0 || count('passed') === 0 ? 1 : 0;
+const note = isStrict ? ` (${skipped} of them by not running)` : `, ${skipped} left out`;
+console.log(`${passed} passed, ${failed} failed${skipped > 0 ? note : ''}${whatToInstall(notRun)}`);
+process.exitCode = failed > 0 || passed === 0 ? 1 : 0;
+
+function testsThatAre(state: 'passed' | 'skipped' | 'pending'): TestCase[] {
+  const tests = files.flatMap((file) => [...file.children.allTests(state)]);
+  return tests.filter(({ module, fullName }) => !only || only[module.relativeModuleId]?.includes(fullName));
+}
+
+async function rememberLeftOut(tests: readonly TestCase[]): Promise<void> {
+  const byFile = Map.groupBy(tests, ({ module }) => module.relativeModuleId);
+  const names = [...byFile].map(([file, inFile]) => [file, inFile.map(({ fullName }) => fullName)]);
+  await atomicWrite(LEFT_OUT_FILE, JSON.stringify(Object.fromEntries(names)));
+}
+
+/** A sentence for the last line, or nothing. Tests can also be left out because they're about another system. */
+function whatToInstall(tests: readonly TestCase[]): string {
+  const needy = tests.filter(({ tags }) => tags.some((tag) => missing.has(tag)));
+  const needed = [...missing].filter(([tag]) => needy.some(({ tags }) => tags.includes(tag)));
+  if (needy.length === 0) return '';
+  const which = needy.length === tests.length ? 'those' : `${needy.length} of those`;
+  return `. For ${which}, install ${listWords(needed.map(([, what]) => what))}.`;
+}
 
 /** @returns the test files whose paths start like this, with forward slashes. If there are none, this process exits. */
 function filesAt(start: string): string[] {
@@ -49,10 +92,13 @@ function filesAt(start: string): string[] {
   process.exit(ExitCode.usage);
 }
 
-async function runVitest(paths: string[]): Promise<{ files: TestModule[]; unhandled: unknown[] }> {
+async function runVitest(
+  paths: string[],
+  filters: TestUserConfig,
+): Promise<{ files: TestModule[]; unhandled: unknown[] }> {
   // Without paths, Vitest would run all tests.
   if (paths.length === 0) return { files: [], unhandled: [] };
-  const vitest = await startVitest(paths, { watch: false, reporters: [new ProgressReporter()] });
+  const vitest = await startVitest(paths, { ...filters, watch: false, reporters: [new ProgressReporter()] });
   return { files: vitest.state.getTestModules(), unhandled: vitest.state.getUnhandledErrors() };
 }
 

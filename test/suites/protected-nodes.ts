@@ -68,8 +68,8 @@ async function upgrade(node: string, more: Record<string, string>): Promise<numb
   return response!.statusCode;
 }
 
-/** Tests a session's nodes in both languages. */
-export function protectedNodes(session: number): void {
+/** Tests a session's first two nodes. */
+export function protectedNodes(session: number, lang = 'ts,py'): void {
   const VALUE = '31337';
   let course: string;
   let started: Run;
@@ -78,7 +78,7 @@ export function protectedNodes(session: number): void {
 
   beforeAll(async () => {
     course = createTemporaryFolder('test');
-    const words = `start ${session} --solution --lang ts,py --runtime process --yes`.split(' ');
+    const words = `start ${session} --solution --lang ${lang} --runtime process --yes`.split(' ');
     const umask = process.umask(0);
     started = await spawnDsc(words, course, { NODE_DEBUG: 'dsc*', CLOCK_SKEW_MS: VALUE }).finally(() =>
       process.umask(umask),

@@ -201,7 +201,7 @@ test.for([
     'import os, time, importlib\nbegan = time.time()\nwhile True:\n  open("new.py", "w").close()\n  if os.stat("new.py").st_mtime > began: break\nimportlib.invalidate_caches(); import new',
     'replaced the module new',
   ],
-])("pip can't %s", async ([, code, refusal]) => {
+])("pip can't %s", { tags: 'python' }, async ([, code, refusal]) => {
   const cwd = await temporaryFolder();
   const guard = readFileSync(packagePath('python/grading/guarded_pip.py'), 'utf8');
   await writeTree(cwd, { 'pip.py': code!, 'guarded_pip.py': guard });

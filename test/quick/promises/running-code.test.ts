@@ -135,7 +135,7 @@ describe('what runs outside of a container', () => {
       expect(await commandsWith({ 'package.json': JSON.stringify({ dependencies: { a } }) })).toEqual([]);
   });
 
-  test("pip doesn't run if no listed package is missing", async () => {
+  test("pip doesn't run if no listed package is missing", { tags: 'python' }, async () => {
     const workspace = await temporaryFolder();
     const target = sessionTarget(workspace, await loadLesson(1), ['python']);
     await writeTree(target.code.python, { 'requirements.txt': '# Nothing yet.\n', 'setup.py': '' });

@@ -15,9 +15,9 @@ import { findPython } from '../../../../../src/machine/python.ts';
 import { findCulprit } from '../../../../../src/verify/functions/explaining/culprit.ts';
 import { TwoVersions } from '../../../../../src/verify/functions/explaining/two-versions.ts';
 import { loadFunctions } from '../../../../../src/verify/functions/load-functions.ts';
+import { needs } from '../../../../support/needs.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 
-const { path: python } = await findPython();
 const sessions = await availableSessions();
 
 function swapped(...versions: Parameters<typeof withOurVersions>): Sources {
@@ -78,7 +78,7 @@ const OURS = new Map([
   ['b.py', 'class B:\n    def f(self):\n        return "ours"\n'],
 ]);
 
-test.for([
+for (const [path, theirs] of [
   ['a.ts', 'function f() { return 1 }\nexport { f }'],
   ['a.ts', '#!/usr/bin/env node\nexport const e = 1, f = () => 1'],
   ['a.ts', 'const sep = 1\nexport function f(): 1\nexport function f() { return 1 }'],
@@ -86,20 +86,26 @@ test.for([
   ['a.py', '"""Mine."""\nfrom __future__ import annotations\ndef f(): return 1\ndef f(): return 2'],
   ['a.py', '\ufeffdef e():\n  import os\n@(lambda _: lambda: 1)\ndef f():\n  pass'],
   ['b.py', 'def f(): pass\nclass B:\r\n\tdef f(self):\r\n\t\treturn 1\r\nclass C:\n def f(self): pass'],
-] as const)('after a swap in %s, a call of %j runs our version', async ([path, theirs]) => {
+] as const) {
   const language = path.endsWith('.py') ? 'python' : 'typescript';
-  const file = path.slice(0, 1);
-  const folder = await temporaryFolder();
-  await writeTree(folder, swapped(new Map([[path, theirs]]), OURS, [{ id: 'f', file }], language));
-  const commands = {
-    'a.ts': [process.execPath, '-e', "import('./a.ts').then(({ f }) => console.log(f()))"],
-    'b.ts': [process.execPath, '-e', "import('./b.ts').then(({ B }) => console.log(new B().f()))"],
-    'a.py': [python, '-c', 'import a; print(a.f())'],
-    'b.py': [python, '-c', 'import b; print(b.B().f())'],
-  } as const;
-  const [program, ...words] = commands[path];
-  expect((await execa(program, words, { cwd: folder })).stdout).toBe('ours');
-});
+  test(
+    `after a swap in ${path}, a call of ${JSON.stringify(theirs)} runs our version`,
+    needs(language),
+    async () => {
+      const file = path.slice(0, 1);
+      const folder = await temporaryFolder();
+      await writeTree(folder, swapped(new Map([[path, theirs]]), OURS, [{ id: 'f', file }], language));
+      const commands = {
+        'a.ts': ['-e', "import('./a.ts').then(({ f }) => console.log(f()))"],
+        'b.ts': ['-e', "import('./b.ts').then(({ B }) => console.log(new B().f()))"],
+        'a.py': ['-c', 'import a; print(a.f())'],
+        'b.py': ['-c', 'import b; print(b.B().f())'],
+      } as const;
+      const program = language === 'python' ? (await findPython()).path : process.execPath;
+      expect((await execa(program, commands[path], { cwd: folder })).stdout).toBe('ours');
+    },
+  );
+}
 
 test.each([
   [

@@ -82,7 +82,9 @@ test.each(Object.entries(WRONG))('the rule %s breaks at the last step of its tra
   expect(traces.map(judge)).toMatchObject(traces.map(({ length }) => ({ rule, step: length - 1 })));
 });
 
-test('Python has the same rules, and reaches the same verdicts in the same words', async () => {
+test('Python has the same rules, and reaches the same verdicts in the same words', {
+  tags: 'python',
+}, async () => {
   const traces = [...Object.values(CORRECT), ...Object.values(WRONG).flat()];
   const { stdout } = await execa(await pythonEnvironment(() => {}), ['-B', '-m', 'tests.judge_traces'], {
     cwd: packagePath('python'),

@@ -4,7 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { inspectPs, memoryInPs } from '../../../../../src/machine/processes/posix.ts';
 import { isWindows } from '../../../../../src/machine/system.ts';
 
-test.runIf(!isWindows)('ps tells whether a process is running, paused, or gone', async () => {
+test.runIf(!isWindows)('ps tells whether a process is running, paused, or gone', { tags: 'ps' }, async () => {
   const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)']);
   onTestFinished(() => void child.kill('SIGKILL'));
   const inspect = () => inspectPs(child.pid!);
@@ -22,7 +22,7 @@ test.runIf(!isWindows)('ps tells whether a process is running, paused, or gone',
   expect(inspect()).toBeUndefined();
 });
 
-test.runIf(!isWindows)('ps tells how many bytes each process uses', async () => {
+test.runIf(!isWindows)('ps tells how many bytes each process uses', { tags: 'ps' }, async () => {
   const gone = spawn(process.execPath, ['-e', '']);
   await once(gone, 'exit');
   const [none, own] = await memoryInPs([gone.pid!, process.pid].map((pid) => ({ pid, startedAt: '' })));

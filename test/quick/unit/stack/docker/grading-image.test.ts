@@ -9,6 +9,7 @@ import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 // This machine plays Node's image. matrix/platforms/grading-images.test.ts builds the real thing.
 test.runIf(isLinux)(
   "Node takes every library that it needs to Python's image, but not its loader",
+  { tags: 'ldd' },
   async () => {
     const bases = { NODE_IMAGE: 'node-image', PYTHON_IMAGE: 'python-image' };
     const dockerfile = gradingDockerfile(bases, { compilers: [], additions: '' });

@@ -10,6 +10,7 @@ import { loadChecks } from '../../../../../src/verify/load-checks.ts';
 import { readLaunch } from '../../../../../src/verify/pool/launch.ts';
 import { Workers } from '../../../../../src/verify/pool/workers.ts';
 import { writeTree } from '../../../../support/course-fixture.ts';
+import { needs } from '../../../../support/needs.ts';
 import { temporaryFolder } from '../../../../support/temporary-folder.ts';
 import { writtenSolution } from '../../../../support/virtual-time.ts';
 
@@ -100,16 +101,17 @@ test("guided code, and a program without program.json, have their language's com
   expect(await readCommands(join(folder, 'store'))).toMatchObject({ start: ['./server'] });
 });
 
-test.each<[Language, string, string]>([
+for (const [language, program, ending] of [
   ['typescript', 'node', 'ts'],
   ['python', 'python3', 'py'],
-])('%s is simulated from the file that program.json names', async (language, program, ending) => {
-  const source = await starting({ start: [program, `mine.${ending}`] }, undefined, language);
-  const file = (name: string) => join(source.code[language], `${name}.${ending}`);
-  await rename(file('main'), file('mine'));
-  await writeFile(file('main'), 'this is no program');
-  expect((await simulate(source)).verdict).toBe('pass');
-});
+] as const)
+  test(`${language} is simulated from the file that program.json names`, needs(language), async () => {
+    const source = await starting({ start: [program, `mine.${ending}`] }, undefined, language);
+    const file = (name: string) => join(source.code[language], `${name}.${ending}`);
+    await rename(file('main'), file('mine'));
+    await writeFile(file('main'), 'this is no program');
+    expect((await simulate(source)).verdict).toBe('pass');
+  });
 
 test.each([
   ['python', '"python3", "server.py"', 'main.ts'],
