@@ -28,6 +28,16 @@ def used_mb() -> float:
     return most / MB if sys.platform == "darwin" else most / 1024
 
 
+def reserved_on_mac() -> int:
+    """The size of this process's address space, in bytes. It's hundreds of GB from the start."""
+    # struct proc_taskinfo, from proc_info.h. Word 0 is pti_virtual_size, and 4 is PROC_PIDTASKINFO.
+    info = (ctypes.c_uint64 * 12)()
+    system = ctypes.CDLL(None)
+    # `os.getpid` is simulated.
+    system.proc_pidinfo(system.getpid(), 4, ctypes.c_uint64(0), info, ctypes.sizeof(info))
+    return int(info[0])
+
+
 def find_leak(is_learners: Callable[[str], bool]) -> tuple[str, int] | None:
     """Call this repeatedly. Returns the learner's line that has kept `LEAK_MB` since the first call, if one has."""
     if not tracemalloc.is_tracing():
