@@ -1,9 +1,10 @@
-/** The README's commands in a clone of the last commit, on the oldest Node with its own npm, and with an empty home folder. */
-import { appendFile, mkdir } from 'node:fs/promises';
-import { delimiter, join } from 'node:path';
+/** The README's commands in a clone of the last commit, on a bare machine with the oldest Node and its own npm. */
+import { appendFile, stat } from 'node:fs/promises';
+import { join } from 'node:path';
 import { execa } from 'execa';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
+import { startBareMachine } from '../../rig/bare-machine.ts';
 import { json, TEST_ENVIRONMENT } from '../../support/dsc.ts';
 import { installNode, installNpm, OLDEST_NODE } from '../../support/other-node.ts';
 import type { StatusOutput } from '../../support/outputs.ts';
@@ -13,7 +14,7 @@ import { temporaryFolder } from '../../support/temporary-folder.ts';
 /** The one that comes with the oldest Node. */
 const NPM = '11.12.1';
 
-/** The test installs the packages twice, and builds dsc. */
+/** The test installs the packages, and builds dsc twice. */
 const WITHIN_MS = 900_000;
 
 const OFFER = 'npx dsc start session-3 --solution';
@@ -21,46 +22,52 @@ const OFFER = 'npx dsc start session-3 --solution';
 /** A starter doesn't pass. Without a terminal, `npx dsc` checks it once. */
 const FAILING = ['npx dsc', 'npx dsc verify'];
 
-/** Of this machine's settings, the clone gets only what it takes to reach the registries. */
-const NPM_SETTINGS = ['registry', 'cafile', 'proxy', 'https-proxy', 'noproxy'];
-const VARIABLES = /^(\w+_proxy|NODE_EXTRA_CA_CERTS|SSL_CERT_\w+|PIP_CERT|PIP_INDEX_URL)$/i;
-
-async function registryVariables(): Promise<Record<string, string | undefined>> {
-  const settings = JSON.parse((await execa`npm config list --json`).stdout);
-  const names = NPM_SETTINGS.filter((name) => settings[name]);
-  return Object.fromEntries([
-    ...names.map((name) => [`npm_config_${name}`, String(settings[name])]),
-    ...Object.entries(process.env).filter(([name]) => VARIABLES.test(name)),
-  ]);
-}
+/** Nothing listens at this proxy's port. */
+const OFFLINE = { npm_config_proxy: 'http://127.0.0.1:1', npm_config_https_proxy: 'http://127.0.0.1:1' };
 
 test('every block does what the README says, in its order, and the tests run even with ignore-scripts', {
   timeout: WITHIN_MS,
 }, async () => {
-  const folder = await temporaryFolder();
-  const [home, clone] = [join(folder, 'home'), join(folder, 'clone')];
-  await mkdir(home);
+  const clone = await temporaryFolder();
   await execa`git clone --quiet ${packagePath()} ${clone}`;
-  const env = {
-    ...TEST_ENVIRONMENT,
-    ...(await registryVariables()),
-    HOME: home,
-    PATH: [await installNode(OLDEST_NODE), await installNpm(NPM), '/usr/bin', '/bin'].join(delimiter),
-    DOCKER_HOST: `unix://${folder}/missing.sock`,
+  using machine = await startBareMachine([await installNode(OLDEST_NODE), await installNpm(NPM)]);
+  const attempt = (command: string, variables = {}) =>
+    execa(...machine.enter(command, { ...TEST_ENVIRONMENT, ...variables }), {
+      cwd: clone,
+      stdin: 'ignore',
+      reject: false,
+    });
+  const run = async (command: string, variables = {}) => {
+    const result = await attempt(command, variables);
+    expect(result.exitCode, `${command}\n${result.stderr}`).toBe(0);
+    return result;
   };
-  const run = execa({ cwd: clone, env, extendEnv: false, shell: true, stdin: 'ignore' });
+  const responding = async () =>
+    json<StatusOutput>(await run('npx dsc status --json')).nodes.filter(({ health }) => health);
   expect((await run('node --version; npm --version')).stdout).toBe(`v${OLDEST_NODE}\n${NPM}`);
 
-  const { commands, output } = await readReadme();
+  const { commands, testCommands, output } = await readReadme();
   const [setup, ...others] = commands;
-  onTestFinished(async () => void (await run('npx dsc stop')));
-  await run(setup!);
-  const { nodes } = json<StatusOutput>(await run('npx dsc status --json'));
-  expect(nodes.filter(({ health }) => health)).toHaveLength(3);
+  const { stdout: welcome } = await run(setup!);
+  expect(welcome).toMatch(/\n\nSession 1: .*\nNext: +npx dsc$/s);
+  expect(welcome).not.toContain('git clean');
+  expect(await responding()).toHaveLength(3);
+
+  // Windows can't delete a package that running nodes have loaded, and without a network, none would come back.
+  const installedAt = async () => (await stat(join(clone, 'node_modules/koffi/package.json'))).ctimeMs;
+  const before = await installedAt();
+  await run(setup!, OFFLINE);
+  await run('npm config set ignore-scripts=true');
+  const tested = await run(`${testCommands.join('\n')} -- test/quick/unit/scripts/prepare`, OFFLINE);
+  expect(tested.stdout).toMatch(/ passed, 0 failed$/);
+  await run('npm config delete ignore-scripts');
+  expect(await installedAt()).toBe(before);
+  expect((await run('git status --porcelain')).stdout).toBe('');
+  expect(await responding()).toHaveLength(3);
 
   const printed: string[] = [];
   for (const command of others) {
-    const { exitCode, stdout, stderr } = await run({ reject: false })(command);
+    const { exitCode, stdout, stderr } = await attempt(command);
     expect(exitCode, `${command}\n${stderr}`).toBe(FAILING.includes(command) ? 1 : 0);
     printed.push(stdout);
   }
@@ -78,10 +85,6 @@ test('every block does what the README says, in its order, and the tests run eve
   await appendFile(join(clone, 'dsc-course/typescript/store/partitioned/ring.ts'), '// mine\n');
   expect(json(await run('npx dsc start --yes --json'))).toMatchObject({ session: 3 });
   for (const command of ['npx dsc verify', 'npx dsc chaos kill-leader'])
-    expect((await run({ reject: false })(command)).stdout).not.toContain(OFFER);
+    expect((await attempt(command)).stdout).not.toContain(OFFER);
   await run('npx dsc stop');
-
-  await run('npm config set ignore-scripts=true');
-  await run('npm ci');
-  expect((await run('npm test -- test/quick/unit/scripts/prepare')).stdout).toMatch(/ passed, 0 failed$/);
 });

@@ -19,7 +19,7 @@ test("the README's setup is one npm script, so that it works in every shell", as
   const [, script = ''] =
     /<!-- start-command -->\n```\nnpm run (\w+)\n```/.exec(await read('README.md')) ?? [];
   expect(JSON.parse(await read('package.json')).scripts[script]).toMatch(
-    / && npm ci && npm run build && npx dsc start /,
+    /^npm run install-packages && npm run build && npx dsc start /,
   );
 });
 
