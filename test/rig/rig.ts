@@ -16,10 +16,10 @@ import { packagePath } from '../../src/machine/package-root.ts';
 import { until } from '../../src/machine/wait.ts';
 import { layerFolder, lookAlikes } from './images.ts';
 import { GATEWAY, INDEX_VARIABLES, Internet, PROXY_PORT, serveNames } from './internet.ts';
-import { downloadWheels, installEngine, TOOLS } from './tools.ts';
+import { downloadWheels, installEngine, installEngine29, MOBY, TOOLS } from './tools.ts';
 
-/** The current engine (with either image store, or rootless), or the engine that Debian 12 has. */
-export type EngineKind = 'containerd store' | 'classic store' | 'rootless' | '20.10';
+/** Debian's current engine (with either image store, or rootless), the engine that Debian 12 has, or Engine 29. */
+export type EngineKind = 'containerd store' | 'classic store' | 'rootless' | '20.10' | '29';
 
 const LEARNER = 4242;
 
@@ -61,6 +61,7 @@ export class Rig {
       lookAlikes(INDEX_VARIABLES),
       downloadWheels(),
       installEngine(),
+      kind === '29' && installEngine29(),
     ]);
     const rig = new Rig(await mkdtemp(join(tmpdir(), 'dsc-rig-')), new Internet(blobs, wheels));
     try {
@@ -207,7 +208,9 @@ export class Rig {
     const log = join(this.#folder, 'engine.log');
     const command = kind === 'rootless' ? await this.#rootlessEngine() : await this.#rootEngine(kind);
     const current = `${TOOLS_INSIDE}/engine/usr`;
-    const PATH = kind === '20.10' ? SYSTEM_PATH : `${current}/sbin:${current}/bin:${SYSTEM_PATH}`;
+    const folders = kind === '20.10' ? [] : [`${current}/sbin`, `${current}/bin`];
+    if (kind === '29') folders.unshift(`${TOOLS_INSIDE}/engine-${MOBY.engine}`);
+    const PATH = [...folders, SYSTEM_PATH].join(':');
     const engine = execa('nsenter', [...this.#namespaces(), ...command], {
       env: { PATH, SSL_CERT_FILE: join(this.#folder, 'cert.pem') },
       extendEnv: false,
@@ -235,7 +238,7 @@ export class Rig {
     await writeFile(
       settings,
       JSON.stringify({
-        features: { 'containerd-snapshotter': kind === 'containerd store' },
+        features: { 'containerd-snapshotter': kind === 'containerd store' || kind === '29' },
         'data-root': join(this.#folder, 'data'),
         group: String(LEARNER),
         bip: `${GATEWAY}/24`,

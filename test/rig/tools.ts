@@ -13,6 +13,9 @@ import { FRAMEWORKS } from '../support/frameworks.ts';
 /** The suite of Debian that has a current engine. Its programs also run on Debian 12, except for runc. */
 const SUITE = 'forky';
 
+/** A release of Docker's source code. Its `releases/versions.yaml` says which engine it is. */
+export const MOBY = { module: 'github.com/moby/moby/v2', tag: 'v2.0.0-beta.24', engine: '29.8' };
+
 /** The version of Python that the official image has. */
 export const PYTHON = '3.15';
 
@@ -65,6 +68,16 @@ export function installEngine(): Promise<string> {
     await unpackPackages(folder, SUITE, ['docker.io', 'docker-cli', 'docker-buildx', 'containerd']);
     // This is a link to a file of another package. The machine's own is used instead.
     await rm(join(folder, 'usr/bin/docker-init'), { force: true });
+  });
+}
+
+/** Debian has only Engine 28, so this compiles 29 from its makers' Go module. The first time, that takes minutes. */
+export function installEngine29(): Promise<string> {
+  const programs = ['dockerd', 'docker-proxy'].map((name) => `${MOBY.module}/cmd/${name}@${MOBY.tag}`);
+  const version = `-ldflags=-X ${MOBY.module}/dockerversion.Version=${MOBY.engine}`;
+  return installOnce(`engine-${MOBY.engine}`, async (folder) => {
+    const env = { CGO_ENABLED: '0', GOBIN: folder };
+    await execa({ env })`go install -tags=exclude_graphdriver_btrfs ${version} ${programs}`;
   });
 }
 

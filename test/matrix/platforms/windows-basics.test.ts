@@ -24,14 +24,8 @@ beforeAll(async () => {
   return wine.remove;
 }, 600_000);
 
-test('on Windows, a background program outlives a killed dsc only once it was released', async () => {
-  const contents = `
-    import { startInBackground } from './src/machine/processes/processes.ts';
-    const command = ['C:/python/python.exe', '-c', 'import time; time.sleep(600)'];
-    const [kept, lost] = [1, 2].map(() => startInBackground(command, 2, { env: process.env }));
-    kept.release();
-    console.log(kept.child.pid, lost.child.pid);
-    process.kill(process.pid, 'SIGKILL');`;
+/** @param contents a module that imports dsc's sources */
+async function runOnWindows(contents: string) {
   // It finds koffi, and the package's root, from inside the installed dsc.
   const outfile = join(wine.drive, 'node_modules/dsc/src/machine/start.mjs');
   await build({
@@ -41,13 +35,44 @@ test('on Windows, a background program outlives a killed dsc only once it was re
     format: 'esm',
     outfile,
   });
-  const { stdout, stderr } = await wine.node(['start.mjs'], dirname(outfile));
+  return wine.node(['start.mjs'], dirname(outfile));
+}
+
+test('on Windows, a background program outlives a killed dsc only once it was released', async () => {
+  const contents = `
+    import { startInBackground } from './src/machine/processes/processes.ts';
+    const command = ['C:/python/python.exe', '-c', 'import time; time.sleep(600)'];
+    const [kept, lost] = [1, 2].map(() => startInBackground(command, 2, { env: process.env }));
+    kept.release();
+    console.log(kept.child.pid, lost.child.pid);
+    process.kill(process.pid, 'SIGKILL');`;
+  const { stdout, stderr } = await runOnWindows(contents);
   const [kept, lost] = stdout.trim().split(' ');
   expect(lost, stderr).toBeDefined();
   const signal = async (pid: string | undefined, number: number) =>
     (await wine.node(['-e', `process.kill(${pid}, ${number})`], wine.drive)).stderr;
   await expect.poll(() => signal(lost, 0)).toContain('ESRCH');
   expect(await signal(kept, 9)).toBe('');
+});
+
+test("on Windows, the loop's watcher reports a save, but not what programs write", async () => {
+  const contents = `
+    import { mkdirSync, writeFileSync } from 'node:fs';
+    import { join, relative, resolve } from 'node:path';
+    import { watchFolders } from './src/cli/loop/watch-folders.ts';
+    const folder = resolve('watched');
+    const names = ['__pycache__/retry.pyc', '.mypy_cache/a.json', 'target/out.rs', 'messaging/retry.py'];
+    const writeAll = (text) => names.forEach((name) => writeFileSync(join(folder, name), text));
+    for (const name of names) mkdirSync(join(folder, name, '..'), { recursive: true });
+    writeAll('before');
+    const changed = (files) => {
+      console.log(JSON.stringify(files.map((file) => relative(folder, file))));
+      void watching.close();
+    };
+    const watching = await watchFolders([folder], { changed, polls: console.error });
+    writeAll('afterward');`;
+  const { stdout, stderr } = await runOnWindows(contents);
+  expect(stdout.trim(), stderr).toBe(JSON.stringify(['messaging\\retry.py']));
 });
 
 describe('on Windows, a course in TypeScript', () => {
