@@ -2,7 +2,7 @@
  * Shows that every incident is what it claims to be, in both languages.
  *   npm run accuracy -- incidents [session-4 finale ...] [--lang py] [--every n]
  * Our fix has to pass the whole session, too. The wrong fixes and the copied timeline are tried in TypeScript.
- * `--every 3` takes a third of the wrong fixes (shard.ts says which).
+ * `--every 3` takes a third of the incidents (shard.ts says which).
  */
 
 import assert from 'node:assert/strict';
@@ -44,7 +44,7 @@ const { values, positionals } = parseArgs({
   options: { lang: { type: 'string', default: 'ts,py' }, every: { type: 'string', default: '1' } },
   allowPositionals: true,
 });
-const ids = positionals.length > 0 ? positionals : await incidentIds();
+const ids = shareOf(positionals.length > 0 ? positionals : await incidentIds(), Number(values.every));
 const all = parseLanguages(values.lang).flatMap((language) => ids.map((id) => ({ id, language })));
 const { signal } = new AbortController();
 const engine = new Engine();
@@ -165,7 +165,7 @@ async function checkFixes(incident: LoadedIncident, language: Language, folder: 
   assert.equal(refusing?.outcome.kind, 'broken', 'refusing all requests is a fix');
   const wrongFixes = Object.entries(WRONG_FIXES[incident.id] ?? {});
   assert(wrongFixes.length >= 3, 'it needs three wrong fixes');
-  for (const [does, edits] of language === 'typescript' ? shareOf(wrongFixes, Number(values.every)) : []) {
+  for (const [does, edits] of language === 'typescript' ? wrongFixes : []) {
     const failure = await failureOf(
       await deploymentWith([...incident.changes, edits], incident, language),
       false,

@@ -1,6 +1,6 @@
 /**
  * Attacks our own solutions with load, silence, size, and odd input, in virtual time.
- *   npm run accuracy -- stress [--only words] [--lang ts|py|ts,py|py,ts] [--seed n]
+ *   npm run accuracy -- stress [--only words] [--lang ts|py|ts,py|py,ts] [--seed n] [--every n]
  * It judges by counts and states, never by the wall clock. If every system holds, it exits with 0.
  */
 import { once } from 'node:events';
@@ -10,7 +10,7 @@ import type { FromWorker } from '../src/verify/pool/jobs.ts';
 import { prepare } from '../src/verify/pool/prepare.ts';
 import { Thread } from '../src/verify/pool/thread.ts';
 import { outcomeWords } from '../src/verify/report/wording.ts';
-import { shard } from './shard.ts';
+import { shard, shareOf } from './shard.ts';
 import { withCode } from './solution.ts';
 import { ATTACKS } from './stress/all.ts';
 import { type Attack, titleOf } from './stress/attack.ts';
@@ -19,12 +19,14 @@ const { values: args } = parseArgs({
   options: {
     only: { type: 'string', default: '' },
     lang: { type: 'string' },
+    every: { type: 'string', default: '1' },
     seed: { type: 'string', default: String(shard()) },
   },
 });
-const runs = ATTACKS.filter((attack) => titleOf(attack).includes(args.only)).flatMap((attack) =>
+const all = ATTACKS.filter((attack) => titleOf(attack).includes(args.only)).flatMap((attack) =>
   (args.lang ? [args.lang] : (attack.patterns ?? ['ts', 'py'])).map((pattern) => ({ attack, pattern })),
 );
+const runs = shareOf(all, Number(args.every));
 const worker = new Thread(new URL('./stress/worker.ts', import.meta.url));
 
 let survived = 0;

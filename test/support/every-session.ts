@@ -3,14 +3,18 @@ import { loadLessons } from '../../src/course/lessons/sessions.ts';
 import type { VerifyResult } from '../../src/verify/result.ts';
 import { json, type Run } from './dsc.ts';
 
-const SESSIONS = (await loadLessons()).map(({ number }) => number);
+export const SESSIONS = (await loadLessons()).map(({ number }) => number);
 
 /**
  * Tests that our solution of each session passes every function and check in virtual time.
  * @param runDsc runs dsc with these arguments, on the platform that the test is about
  */
-export function everySessionIsSimulated(lang: 'ts' | 'py', runDsc: (words: string[]) => Promise<Run>): void {
-  test.for(SESSIONS)(
+export function everySessionIsSimulated(
+  lang: 'ts' | 'py',
+  runDsc: (words: string[]) => Promise<Run>,
+  sessions = SESSIONS,
+): void {
+  test.for(sessions)(
     'session %d passes in virtual time, and leaves nothing to live nodes',
     async (session) => {
       const options = ['--solution', '--lang', lang, '--simulated', '--seed', '1', '--json'];

@@ -84,7 +84,7 @@ function buttonsOf({ plan, people, requests }: FigureSetup): string[] {
   ];
 }
 
-test.for(await incidentIds())('whatever a reader does in %s, the terminal agrees', async (id) => {
+test.for(repeats(await incidentIds(), 4))('whatever a reader does in %s, the terminal agrees', async (id) => {
   const { setup, incident, begin, judge } = await pageOf(id);
   expect((await judge(incident.scenario.join('\n'))).kind).toBe('reproduced');
   for (const seed of SEEDS) {
@@ -127,7 +127,7 @@ function seenByJudge(played: PlayedStep[]) {
   };
 }
 
-test.for(await incidentIds())(
+test.for(repeats(await incidentIds(), 4))(
   "in %s, each client sees the same in the picture as in the verdict's run",
   async (id) => {
     const { setup, incident, page, begin } = await pageOf(id);

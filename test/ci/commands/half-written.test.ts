@@ -15,9 +15,10 @@ import {
   write,
   writingIn,
 } from '../../support/half-written.ts';
+import { repeats } from '../../support/repeats.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
-describe.for(['ts', 'py'] as const)('in %s', (lang) => {
+describe.for(repeats(['ts', 'py'] as const))('in %s', (lang) => {
   const { language, print, pick, addHelper } = writingIn(lang);
 
   describe('a function', () => {
@@ -162,8 +163,8 @@ describe.for(['ts', 'py'] as const)('in %s', (lang) => {
   });
 });
 
-// test/ci/virtual has the same in Python.
-describe('in ts', () => halfWrittenOnOtherTracks('ts'));
+// In this order, each commit has both languages.
+describe.for(repeats(['py', 'ts'] as const))('in %s', (lang) => halfWrittenOnOtherTracks(lang));
 
 test("a project doesn't pass while a method that's begun still reaches its stub", async () => {
   const course = await courseIn(await temporaryFolder(), '6', '--from-scratch');

@@ -1,12 +1,13 @@
 import { cp, readFile, rm, stat, utimes } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { findPaths } from '../../../scripts/bundle/sources.ts';
 import { removeFolder } from '../../../src/machine/files/files.ts';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { copyCheckout, replaceIn } from '../../support/checkout.ts';
 import { dscIn, spawnDsc } from '../../support/dsc.ts';
+import { repeats } from '../../support/repeats.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 let clone: string;
@@ -16,19 +17,20 @@ beforeAll(async () => {
   return () => removeFolder(clone);
 });
 
-// The mark shows whether the bundle runs.
-beforeEach(async () => {
+/** The mark shows whether the bundle runs. */
+async function buildWithMark(): Promise<void> {
   await execa({ cwd: clone })`${process.execPath} scripts/build.ts`;
   await replaceIn(
     join(clone, 'dist/bundle/dsc.script.js'),
     /"Timeouts, retries, and idempotency"/g,
     '"Bundled course"',
   );
-});
+}
 
 const list = async () => (await dscIn(clone, ['list'], clone)).stdout;
 
 test('after an edit, a clone runs its sources, and leaves the bundle alone', async () => {
+  await buildWithMark();
   expect(await list()).toContain('Bundled course');
   const bundle = join(clone, 'dist/bundle/dsc.script.js');
   const built = await stat(bundle);
@@ -42,18 +44,22 @@ test('after an edit, a clone runs its sources, and leaves the bundle alone', asy
 });
 
 test('a new session counts as an edit', async () => {
+  await buildWithMark();
   const added = join(clone, 'lessons/session-11');
   onTestFinished(() => rm(added, { recursive: true }));
   await cp(join(clone, 'lessons/session-01'), added, { recursive: true });
   expect((await list()).match(/Timeouts, retries, and idempotency/g)).toHaveLength(2);
 });
 
-test.for([
-  'solutions/messaging/retry.ts',
-  'python/solutions/messaging/retry.py',
-  'lessons/session-01/exercises.md',
-  'lessons/session-01/chapters/01-what-is-ds.yaml',
-])('an edit of %s counts, because the bundle has parts of it for the book', async (path) => {
+test.for(
+  repeats([
+    'solutions/messaging/retry.ts',
+    'python/solutions/messaging/retry.py',
+    'lessons/session-01/exercises.md',
+    'lessons/session-01/chapters/01-what-is-ds.yaml',
+  ]),
+)('an edit of %s counts, because the bundle has parts of it for the book', async (path) => {
+  await buildWithMark();
   onTestFinished(await replaceIn(join(clone, path), /$/, '\n'));
   expect(await list()).toContain('Timeouts, retries, and idempotency');
 });

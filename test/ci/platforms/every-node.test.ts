@@ -4,8 +4,9 @@ import { execa } from 'execa';
 import { describe, expect, test } from 'vitest';
 import { packagePath } from '../../../src/machine/package-root.ts';
 import { TEST_ENVIRONMENT } from '../../support/dsc.ts';
-import { everySessionIsSimulated } from '../../support/every-session.ts';
+import { everySessionIsSimulated, SESSIONS } from '../../support/every-session.ts';
 import { installNode, OLDEST_NODE } from '../../support/other-node.ts';
+import { repeats } from '../../support/repeats.ts';
 
 describe.for([OLDEST_NODE, 'latest'])('on Node %s', (version) => {
   async function node(words: string[]) {
@@ -14,7 +15,7 @@ describe.for([OLDEST_NODE, 'latest'])('on Node %s', (version) => {
     return execa(join(folder, 'node'), words, { cwd: packagePath(), env, reject: false, stdin: 'ignore' });
   }
 
-  everySessionIsSimulated('ts', (words) => node(['bin/dsc.js', ...words]));
+  everySessionIsSimulated('ts', (words) => node(['bin/dsc.js', ...words]), repeats(SESSIONS, 5));
 
   test("the simulator's own tests pass", async () => {
     const { exitCode, stdout } = await node(['scripts/test.ts', 'test/quick/unit/simulator/node/']);

@@ -22,16 +22,19 @@ import {
 import { readTree, SOURCE, writeTree } from '../../support/course-fixture.ts';
 import { dsc } from '../../support/dsc.ts';
 import { commit, git, solve } from '../../support/learner.ts';
+import { repeats } from '../../support/repeats.ts';
 import { edit } from '../../support/submissions.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 describe('unfinished work', () => {
-  test.each<[number, number, Language]>([
-    [4, 5, 'python'],
-    [6, 7, 'typescript'],
-    [8, 10, 'python'],
-    [9, 10, 'typescript'],
-  ])('from session %d makes way for session %d, and comes back (%s)', async (earlier, later, language) => {
+  test.each<[number, number, Language]>(
+    repeats([
+      [4, 5, 'python'],
+      [6, 7, 'typescript'],
+      [8, 10, 'python'],
+      [9, 10, 'typescript'],
+    ]),
+  )('from session %d makes way for session %d, and comes back (%s)', async (earlier, later, language) => {
     const learner = await learnerInSession(earlier, [language]);
     const [path = ''] = exercisePaths(await loadLesson(earlier), [language]);
     const mine = await learner.begin(path);

@@ -9,6 +9,7 @@ import { withCode } from '../../../accuracy/solution.ts';
 import { LANGUAGES } from '../../../src/course/lessons/languages.ts';
 import { prepare } from '../../../src/verify/pool/prepare.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
+import { repeats } from '../../support/repeats.ts';
 import { simulatedSolution } from '../../support/virtual-time.ts';
 
 const AIMED = [
@@ -37,17 +38,22 @@ const SEEDS = [1, 2].map((n) => (shard() % 100_000) + n);
 const workers = new Workers(1);
 afterAll(() => workers.close());
 
-test.each([
-  [1, 'echo-comes-back'],
-  [2, 'accepts-a-task'],
-  [3, 'written-anywhere'],
-  [4, 'bad-input'],
-  [5, 'levels-agree'],
-  [6, 'any-name'],
-  [7, 'two-servers-one-room'],
-  [9, 'command-is-an-entry'],
-  [10, 'bad-input'],
-])('session %i: a Content-Length that counts characters fails %s', async (session, id) => {
+test.each(
+  repeats(
+    [
+      [1, 'echo-comes-back'],
+      [2, 'accepts-a-task'],
+      [3, 'written-anywhere'],
+      [4, 'bad-input'],
+      [5, 'levels-agree'],
+      [6, 'any-name'],
+      [7, 'two-servers-one-room'],
+      [9, 'command-is-an-entry'],
+      [10, 'bad-input'],
+    ],
+    3,
+  ),
+)('session %i: a Content-Length that counts characters fails %s', async (session, id) => {
   const by = (source: string) => source.replace('Buffer.byteLength(text)', 'text.length');
   workers.setUp(await simulatedSolution(session, { change: { file: 'shared/http-server.ts', by } }));
   expect((await workers.judge({ id, seed: 1 })).outcome.kind).toBe('broken');
@@ -66,7 +72,7 @@ test.each([
   expect(outcome).toMatchObject({ seen: expect.stringMatching(seen) });
 });
 
-for (const language of LANGUAGES) {
+for (const language of repeats(LANGUAGES)) {
   test.each(AIMED)(`session %i in ${language}: %s fails %s on any seed`, async (session, mutant, id) => {
     const alteration = (await mutantsOf(session)).find(
       (each) => each.id === mutant && each.language === language,

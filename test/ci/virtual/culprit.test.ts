@@ -10,6 +10,7 @@ import { loadFunctions } from '../../../src/verify/functions/load-functions.ts';
 import { Workers } from '../../../src/verify/pool/workers.ts';
 import { dsc } from '../../support/dsc.ts';
 import { BROKEN, outcomeAs } from '../../support/outcomes.ts';
+import { repeats } from '../../support/repeats.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
@@ -66,7 +67,7 @@ const KEEPS_LEASE: Record<Language, Edit[]> = {
   ],
 };
 
-test.each(['typescript', 'python'] as const)(
+test.each(repeats(['typescript', 'python'] as const))(
   'in %s, a method is blamed for what it does to another',
   async (language) => {
     const failure = await failureOf(2, 'fail', language, KEEPS_LEASE[language]);
@@ -77,10 +78,12 @@ test.each(['typescript', 'python'] as const)(
   },
 );
 
-test.each([
-  ['typescript', [MERGE, /(function merge.*\n)/, '$1  a.missing.field;\n']],
-  ['python', [MERGE, /(def merge[\s\S]*?"""[\s\S]*?"""\n)/, '$1    return max(a, b)\n']],
-] as [Language, Edit][])(
+test.each(
+  repeats([
+    ['typescript', [MERGE, /(function merge.*\n)/, '$1  a.missing.field;\n']],
+    ['python', [MERGE, /(def merge[\s\S]*?"""[\s\S]*?"""\n)/, '$1    return max(a, b)\n']],
+  ] as [Language, Edit][]),
+)(
   'in %s, a function in another file is blamed, and keeps the hint for its error',
   async (language, change) => {
     const failure = await failureOf(3, 'write', language, [change]);

@@ -7,6 +7,7 @@ import { solutionOf } from '../../../src/course/derive/derive-tree.ts';
 import type { Language } from '../../../src/course/lessons/languages.ts';
 import { evidenceOf, outcomeWords } from '../../../src/verify/report/wording.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
+import { repeats } from '../../support/repeats.ts';
 
 afterAll(endSimulations);
 
@@ -41,17 +42,20 @@ const sample = await Promise.all(
   }),
 );
 
-test.each(sample)('the failure of $id in session $session can be read on one screen', async (mutant) => {
-  const only = catches.get(nameOf(mutant))!.function!;
-  const { failure, lines } = await screenOf(mutant.session, mutant.language, only, mutant);
-  const text = lines.join('\n');
-  // The prompt needs a line, too.
-  expect(lines.length, text).toBeLessThan(SCREEN.height);
-  expect(`${failure.expected}, ${failure.seen}`.length, text).toBeLessThanOrEqual(2 * SCREEN.width);
-  expect(text, 'a position in a list').not.toMatch(/[a-z]\.\d/i);
-  expect(text, 'a reading of the clock').not.toMatch(/\b176\d{10}/);
-  expect(text, 'an internal name').not.toMatch(/\b(\w{4,}): \1\b|_[a-z]_[a-z]_|\$|\[object/);
-});
+test.each(repeats(sample, 3))(
+  'the failure of $id in session $session can be read on one screen',
+  async (mutant) => {
+    const only = catches.get(nameOf(mutant))!.function!;
+    const { failure, lines } = await screenOf(mutant.session, mutant.language, only, mutant);
+    const text = lines.join('\n');
+    // The prompt needs a line, too.
+    expect(lines.length, text).toBeLessThan(SCREEN.height);
+    expect(`${failure.expected}, ${failure.seen}`.length, text).toBeLessThanOrEqual(2 * SCREEN.width);
+    expect(text, 'a position in a list').not.toMatch(/[a-z]\.\d/i);
+    expect(text, 'a reading of the clock').not.toMatch(/\b176\d{10}/);
+    expect(text, 'an internal name').not.toMatch(/\b(\w{4,}): \1\b|_[a-z]_[a-z]_|\$|\[object/);
+  },
+);
 
 test.each([
   [
@@ -135,53 +139,58 @@ test.each([
   },
 );
 
-test.each([
-  [
-    1,
-    'typescript',
-    'sendWithRetry',
-    'messaging/retry.ts',
-    'sleep(pause)',
-    'sleep(0.5)',
-    'sleep(0.5), which sets a timer for 1 ms',
-  ],
-  [
-    1,
-    'typescript',
-    'sendWithRetry',
-    'messaging/retry.ts',
-    'sleep(pause)',
-    'new Promise((r) => setTimeout(r, 2))',
-    'setTimeout(..., 2)',
-  ],
-  [
-    1,
-    'python',
-    'send_with_retry',
-    'messaging/retry.py',
-    'sleep(pause / 1000)',
-    'sleep(2)',
-    'sleep(2), which sets a timer for 2000 ms',
-  ],
-  [
-    5,
-    'typescript',
-    'session',
-    'store/replicated/reads.ts',
-    'sessionWaitMs)',
-    'sessionWaitMs / 1000)',
-    'reaches(1, 0.3)',
-  ],
-  [
-    5,
-    'python',
-    'session',
-    'store/replicated/reads.py',
-    'session_wait_ms)',
-    'session_wait_ms / 1000)',
-    'reaches(1, 0.3)',
-  ],
-] as const)(
+test.each(
+  repeats(
+    [
+      [
+        1,
+        'typescript',
+        'sendWithRetry',
+        'messaging/retry.ts',
+        'sleep(pause)',
+        'sleep(0.5)',
+        'sleep(0.5), which sets a timer for 1 ms',
+      ],
+      [
+        1,
+        'typescript',
+        'sendWithRetry',
+        'messaging/retry.ts',
+        'sleep(pause)',
+        'new Promise((r) => setTimeout(r, 2))',
+        'setTimeout(..., 2)',
+      ],
+      [
+        1,
+        'python',
+        'send_with_retry',
+        'messaging/retry.py',
+        'sleep(pause / 1000)',
+        'sleep(2)',
+        'sleep(2), which sets a timer for 2000 ms',
+      ],
+      [
+        5,
+        'typescript',
+        'session',
+        'store/replicated/reads.ts',
+        'sessionWaitMs)',
+        'sessionWaitMs / 1000)',
+        'reaches(1, 0.3)',
+      ],
+      [
+        5,
+        'python',
+        'session',
+        'store/replicated/reads.py',
+        'session_wait_ms)',
+        'session_wait_ms / 1000)',
+        'reaches(1, 0.3)',
+      ],
+    ] as const,
+    2,
+  ),
+)(
   'in session %i in %s, the story of %s shows its waits',
   async (session, language, only, file, text, by, wait) => {
     const { failure } = await screenOf(session, language, only, change(file, [text, by]));
@@ -266,10 +275,12 @@ test.each([
   },
 );
 
-test.each([
-  ['typescript', 'sendWithRetry', 'retry.ts', 'const deadline', 'for (;;) await sleep(1);'],
-  ['python', 'send_with_retry', 'retry.py', 'attempts = 1', 'while True: await asyncio.sleep(0.002)'],
-] as const)('in %s, a loop that lets time pass is endless, too', async (language, only, file, text, loop) => {
+test.each(
+  repeats([
+    ['typescript', 'sendWithRetry', 'retry.ts', 'const deadline', 'for (;;) await sleep(1);'],
+    ['python', 'send_with_retry', 'retry.py', 'attempts = 1', 'while True: await asyncio.sleep(0.002)'],
+  ] as const),
+)('in %s, a loop that lets time pass is endless, too', async (language, only, file, text, loop) => {
   const alteration = change(`messaging/${file}`, [text, `${loop}\n    ${text}`]);
   const { failure } = await screenOf(1, language, only, alteration);
   expect(failure.title).toMatch(/^No result from \w+\(message, attempt, timing, \d+\)$/);
@@ -346,22 +357,24 @@ test('Python is shown a tuple where it has to return one', async () => {
   );
 });
 
-test.for([
-  [
-    'typescript',
-    'chat/publish.ts',
-    'for (const member of members) {',
-    "while (busy()) console.log('mine');",
-    'function busy() { let n = 0; for (let i = 0; i < 1e6; i++) n += i; return n; }\n',
-  ],
-  [
-    'python',
-    'chat/publish.py',
-    'for member in members:',
-    'while busy(): print("mine")',
-    'def busy():\n    return sum(i for i in range(10_000))\n',
-  ],
-] as const)(
+test.for(
+  repeats([
+    [
+      'typescript',
+      'chat/publish.ts',
+      'for (const member of members) {',
+      "while (busy()) console.log('mine');",
+      'function busy() { let n = 0; for (let i = 0; i < 1e6; i++) n += i; return n; }\n',
+    ],
+    [
+      'python',
+      'chat/publish.py',
+      'for member in members:',
+      'while busy(): print("mine")',
+      'def busy():\n    return sum(i for i in range(10_000))\n',
+    ],
+  ] as const),
+)(
   "in %s, an endless loop has its own line rather than a helper's, and its prints",
   async ([language, file, loop, endless, helper]) => {
     const head = language === 'python' ? 'def publish(' : 'export function publish(';

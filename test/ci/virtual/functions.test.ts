@@ -12,6 +12,7 @@ import { Workers } from '../../../src/verify/pool/workers.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import type { VerifyOutput } from '../../support/outputs.ts';
+import { repeats } from '../../support/repeats.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { judgeFunctions, writtenSolution } from '../../support/virtual-time.ts';
 
@@ -91,10 +92,12 @@ test("a failure that isn't counted gets the hint about counting, and no date", a
   expect(JSON.stringify(failure.account)).not.toContain('createdAt');
 });
 
-test.each([
-  ['an early input', replace('messaging/inbox.ts', 'this.#replies.delete(message.id);', '')],
-  ['only the last input', replace('messaging/inbox.ts', '= 10_000', '= 9_000')],
-])('a mistake that shows in %s is the same when two workers share the inputs', async (_, change) => {
+test.each(
+  repeats([
+    ['an early input', replace('messaging/inbox.ts', 'this.#replies.delete(message.id);', '')],
+    ['only the last input', replace('messaging/inbox.ts', '= 10_000', '= 9_000')],
+  ]),
+)('a mistake that shows in %s is the same when two workers share the inputs', async (_, change) => {
   const code = await writtenSolution(1, { languages: ['typescript'], change });
   const functions = await loadFunctions(1, 'typescript');
   const judgeReceive = async (order: typeof functions) => {
@@ -112,26 +115,30 @@ test.each([
   expect(await judgeReceive([receive!])).toEqual(whole);
 });
 
-test.each([
-  ['typescript', replace('messaging/inbox.ts', 'const known =', 'for (;;);\n    const known =')],
-  ['python', replace('messaging/inbox.py', 'known =', 'while True: pass\n        known =')],
-] as const)('a function in %s that never ends is found, with its line', async (language, change) => {
+test.each(
+  repeats([
+    ['typescript', replace('messaging/inbox.ts', 'const known =', 'for (;;);\n    const known =')],
+    ['python', replace('messaging/inbox.py', 'known =', 'while True: pass\n        known =')],
+  ] as const),
+)('a function in %s that never ends is found, with its line', async (language, change) => {
   const { results } = await judge(language, change, 'receive');
   expect(outcomeAs('wrong-function', results[0]).seen).toMatch(
     /^is stuck in a loop \(messaging\/inbox\.(ts|py):\d+\)$/,
   );
 });
 
-test.each([
-  [
-    'typescript',
-    replace('chat/ordering-buffer.ts', 'const due:', 'while (this.#held.size === 2);\n const due:'),
-  ],
-  [
-    'python',
-    replace('chat/ordering_buffer.py', 'due: list', 'while len(self._held) == 2: pass\n        due: list'),
-  ],
-] as const)('an endless loop in %s is shown with its call, and those before it', async (language, change) => {
+test.each(
+  repeats([
+    [
+      'typescript',
+      replace('chat/ordering-buffer.ts', 'const due:', 'while (this.#held.size === 2);\n const due:'),
+    ],
+    [
+      'python',
+      replace('chat/ordering_buffer.py', 'due: list', 'while len(self._held) == 2: pass\n        due: list'),
+    ],
+  ] as const),
+)('an endless loop in %s is shown with its call, and those before it', async (language, change) => {
   const { title, account } = await failureOf(7, 'accept', change, language);
   expect(title).toBe('Stuck after calling accept(message)');
   const fact = (wanted: string) => account.facts.find(({ label }) => label === wanted)?.text;
@@ -147,10 +154,12 @@ test.each([
   expect(before).not.toContain(numbersIn(fact('message'))[0]);
 });
 
-test.each([
-  ['typescript', 'messaging/inbox.ts', 'this.#replies', 'const seen = new Map();'],
-  ['python', 'messaging/inbox.py', 'self._replies', 'seen = {}'],
-] as const)(
+test.each(
+  repeats([
+    ['typescript', 'messaging/inbox.ts', 'this.#replies', 'const seen = new Map();'],
+    ['python', 'messaging/inbox.py', 'self._replies', 'seen = {}'],
+  ] as const),
+)(
   "state at the top of a file in %s isn't shown with an input that passes",
   async (language, file, field, line) => {
     const by = (source: string) =>
@@ -174,19 +183,21 @@ test("if Node can't parse a function's file, the verdict names the line", async 
 const inPython = (...body: string[]) =>
   replace('messaging/retry.py', 'attempts = 1', ['while True:', ...body].join('\n        '));
 
-test.each([
-  ['python', 'catches every error', inPython('try: await asyncio.sleep(0.05)', 'except: pass')],
-  ['python', 'blocks', inPython('time.sleep(0.05)')],
-  [
-    'typescript',
-    'yields',
-    replace(
-      'messaging/retry.ts',
-      'const deadline',
-      'for (;;) await new Promise(setImmediate); const deadline',
-    ),
-  ],
-] as const)("an endless loop in %s that %s doesn't keep dsc from going on", async (language, _, change) => {
+test.each(
+  repeats([
+    ['python', 'catches every error', inPython('try: await asyncio.sleep(0.05)', 'except: pass')],
+    ['python', 'blocks', inPython('time.sleep(0.05)')],
+    [
+      'typescript',
+      'yields',
+      replace(
+        'messaging/retry.ts',
+        'const deadline',
+        'for (;;) await new Promise(setImmediate); const deadline',
+      ),
+    ],
+  ] as const),
+)("an endless loop in %s that %s doesn't keep dsc from going on", async (language, _, change) => {
   const [backoff, retry] = await loadFunctions(1, language);
   const code = await writtenSolution(1, { languages: [language], change });
   const { results } = await judgeFunctions(code, [backoff!, retry!, backoff!], workers);

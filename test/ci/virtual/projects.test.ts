@@ -14,10 +14,11 @@ import { testFinishedProjects } from '../../suites/finished-projects.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import type { VerifyOutput } from '../../support/outputs.ts';
 import { PROJECT_SESSIONS, projectFolder } from '../../support/projects.ts';
+import { repeats } from '../../support/repeats.ts';
 
 const FIRST_SESSIONS = PROJECT_SESSIONS.filter(({ session, project }) => session === project.sessions[0]);
 
-test.each(FIRST_SESSIONS)(
+test.each(repeats(FIRST_SESSIONS, 3))(
   "session $session's skeleton in $language starts, and stops at a method to write",
   async ({ session, language }) => {
     const { course } = await projectFolder(session, language);
@@ -31,10 +32,12 @@ test.each(FIRST_SESSIONS)(
   },
 );
 
-test.each([
-  ['typescript', 'store/replicated/protocol.ts', '// Not written yet'],
-  ['python', 'store/replicated/protocol.py', 'pass  # Not written yet'],
-] as const)(
+test.each(
+  repeats([
+    ['typescript', 'store/replicated/protocol.ts', '// Not written yet'],
+    ['python', 'store/replicated/protocol.py', 'pass  # Not written yet'],
+  ] as const),
+)(
   'an empty method in %s is the next thing to write, until its placeholder is deleted',
   async (language, file, placeholder) => {
     const { course, program } = await projectFolder(4, language);
@@ -63,7 +66,7 @@ test.each(FIRST_SESSIONS)(
 );
 
 // scripts/check-pyright.ts does this for Python.
-test.each(FIRST_SESSIONS.filter(({ language }) => language === 'typescript'))(
+test.each(repeats(FIRST_SESSIONS.filter(({ language }) => language === 'typescript')))(
   "session $session's project has no type errors, before and after it's written",
   async ({ session, language, project }) => {
     const { course, program } = await projectFolder(session, language);

@@ -54,47 +54,50 @@ async function verifyWith(
   return { failures: result.results.filter(({ outcome }) => isFailure(outcome)), place: `${path}:${line}` };
 }
 
-test.each([
-  [
-    'typescript',
-    'function',
-    'const all = [];\nwhile (failures >= 0) all.push({ index: all.length }); // here',
-    'stuck',
-  ],
-  ['typescript', 'handler', "while (message) console.log('waiting'); // here", 'stuck in a loop'],
-  [
-    'typescript',
-    'import',
-    'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60_000); // here',
-    'blocks',
-  ],
-  [
-    'typescript',
-    'import',
-    'const all = [];\nsetInterval(() => all.push(new Array(1e5).fill(1)), 1); // here',
-    'memory',
-  ],
-  [
-    'python',
-    'function',
-    'kept = []\nwhile failures >= 0: kept.append({"index": len(kept)})  # here',
-    'stuck',
-  ],
-  ['python', 'function', 'while True: __import__("time").sleep(0.1)  # here', 'stuck'],
-  ['python', 'handler', 'max(range(10**12))  # here', 'in a single call'],
-  ['python', 'import', 'while True: print("waiting")  # here', 'stuck in a loop'],
-  ...repeats([
-    ['python', 'handler', 'while True: __import__("time").sleep(0.1)  # here', 'blocks'],
-    ['python', 'import', '__import__("queue").Queue().get()  # here', 'blocks'],
-    ['python', 'handler', '__import__("queue").SimpleQueue().get()  # here', 'blocks'],
-  ] as const),
-  [
-    'python',
-    'handler',
-    'async def hoard(kept):\n    while not await __import__("asyncio").sleep(0.00001): kept.append([0] * 20_000)  # here\nawait hoard([])',
-    'memory',
-  ],
-] as const)('%s, %s: %j is the only failure, with its line', async (language, where, code, words) => {
+test.each(
+  repeats(
+    [
+      [
+        'typescript',
+        'function',
+        'const all = [];\nwhile (failures >= 0) all.push({ index: all.length }); // here',
+        'stuck',
+      ],
+      ['typescript', 'handler', "while (message) console.log('waiting'); // here", 'stuck in a loop'],
+      [
+        'typescript',
+        'import',
+        'Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 60_000); // here',
+        'blocks',
+      ],
+      [
+        'typescript',
+        'import',
+        'const all = [];\nsetInterval(() => all.push(new Array(1e5).fill(1)), 1); // here',
+        'memory',
+      ],
+      [
+        'python',
+        'function',
+        'kept = []\nwhile failures >= 0: kept.append({"index": len(kept)})  # here',
+        'stuck',
+      ],
+      ['python', 'function', 'while True: __import__("time").sleep(0.1)  # here', 'stuck'],
+      ['python', 'handler', 'max(range(10**12))  # here', 'in a single call'],
+      ['python', 'import', 'while True: print("waiting")  # here', 'stuck in a loop'],
+      ['python', 'handler', 'while True: __import__("time").sleep(0.1)  # here', 'blocks'],
+      ['python', 'import', '__import__("queue").Queue().get()  # here', 'blocks'],
+      ['python', 'handler', '__import__("queue").SimpleQueue().get()  # here', 'blocks'],
+      [
+        'python',
+        'handler',
+        'async def hoard(kept):\n    while not await __import__("asyncio").sleep(0.00001): kept.append([0] * 20_000)  # here\nawait hoard([])',
+        'memory',
+      ],
+    ] as const,
+    5,
+  ),
+)('%s, %s: %j is the only failure, with its line', async (language, where, code, words) => {
   const { failures, place } = await verifyWith(language, where, code);
   expect(failures).toMatchObject([{ outcome: { seen: expect.stringContaining(words) } }]);
   expect(blameOf(failures[0]!.outcome)?.place).toBe(place);
@@ -113,10 +116,12 @@ test('a grade has the points of the functions that follow it', async () => {
   expect(failures.map(({ id }) => id)).toEqual(['backoff_ms', 'send_with_retry']);
 });
 
-test.each([
-  ['typescript', 'for (let n = 0; n < 100; n++) globalThis.last = new Array(2e6).fill(n);'],
-  ['python', '__import__("time").sleep(4)'],
-] as const)('%s that only takes a while to load passes: %s', async (language, code) => {
+test.each(
+  repeats([
+    ['typescript', 'for (let n = 0; n < 100; n++) globalThis.last = new Array(2e6).fill(n);'],
+    ['python', '__import__("time").sleep(4)'],
+  ] as const),
+)('%s that only takes a while to load passes: %s', async (language, code) => {
   const { checks } = await loadSuite(GUIDED, 1, language);
   const how = { functions: [], checks: checks.slice(0, 1), phases: 'virtual' } as const;
   expect((await verifyWith(language, 'import', code, how)).failures).toEqual([]);

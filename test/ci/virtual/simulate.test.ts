@@ -9,6 +9,7 @@ import { simulate } from '../../../src/verify/virtual/bad-days.ts';
 import { dsc, json } from '../../support/dsc.ts';
 import { outcomeAs } from '../../support/outcomes.ts';
 import type { ReplayOutput, SimulateOutput } from '../../support/outputs.ts';
+import { repeats } from '../../support/repeats.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 import { writtenSolution } from '../../support/virtual-time.ts';
 
@@ -24,7 +25,7 @@ const FORGETFUL = {
 const options = { workers, firstSeed: 1, onProgress: () => {}, signal: new AbortController().signal };
 
 // One session of each system. `npm run accuracy -- bad-days` tries all sessions, and many more seeds.
-test.each([1, 2, 5, 7, 10])('the solution for session %i survives its bad days', async (session) => {
+test.each(repeats([1, 2, 5, 7, 10]))('the solution for session %i survives its bad days', async (session) => {
   const simulation = await writtenSolution(session);
   const { result, runs } = await simulate({ ...simulation, ...options, seeds: 2 });
   expect(result.results[0]?.outcome).toMatchObject({ kind: 'passed' });

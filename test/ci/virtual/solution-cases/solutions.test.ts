@@ -17,6 +17,7 @@ import type { FromWorker, Setup } from '../../../../src/verify/pool/jobs.ts';
 import { readLaunch } from '../../../../src/verify/pool/launch.ts';
 import { prepareCode } from '../../../../src/verify/pool/prepare.ts';
 import { Thread } from '../../../../src/verify/pool/thread.ts';
+import { repeats } from '../../../support/repeats.ts';
 import { GROUPS } from './all.ts';
 import { type CaseGroup, idOf } from './case.ts';
 
@@ -31,7 +32,7 @@ afterAll(async () => {
 });
 
 for (const group of GROUPS) {
-  describe.each(group.patterns ?? ['ts', 'py'])(`${group.title} in %s`, (pattern) => {
+  describe.each(repeats(group.patterns ?? ['ts', 'py']))(`${group.title} in %s`, (pattern) => {
     beforeAll(async () =>
       worker.postMessage({ type: 'setup', setup: await setUp(group, parseLanguages(pattern)) }),
     );

@@ -1,3 +1,0 @@
-import { passesInTurn, THERE } from '../../suites/there-and-back.ts';
-
-passesInTurn(THERE, 'python');

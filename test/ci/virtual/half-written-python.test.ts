@@ -1,3 +1,0 @@
-import { halfWrittenOnOtherTracks } from '../../suites/half-written-tracks.ts';
-
-halfWrittenOnOtherTracks('py');
