@@ -2,7 +2,7 @@
 
 import { hash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { chmod, mkdir, readdir, rm, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readdir, rm, symlink, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { cacheFolder } from '../../src/machine/files/cache-folder.ts';
@@ -78,6 +78,9 @@ export function installEngine29(): Promise<string> {
   return installOnce(`engine-${MOBY.engine}`, async (folder) => {
     const env = { CGO_ENABLED: '0', GOBIN: folder };
     await execa({ env })`go install -tags=exclude_graphdriver_btrfs ${version} ${programs}`;
+    // It gives each container a time namespace, which Debian 12's runc doesn't know.
+    await execa`micromamba create --yes --quiet --prefix ${folder}/conda --channel conda-forge runc`;
+    await symlink('conda/bin/runc', join(folder, 'runc'));
   });
 }
 

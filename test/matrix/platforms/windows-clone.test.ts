@@ -1,4 +1,5 @@
 /** The README's setup in a clone of the last commit, with Windows' Node and npm under Wine. */
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { beforeAll, expect, test } from 'vitest';
@@ -28,11 +29,14 @@ test('on Windows, the setup can run again while nodes have loaded one of its pac
   };
   await npm('run', 'install-packages');
   await workAroundWine(clone);
+  // npx would link the clone into its cache, and Wine has no links.
+  await writeFile(join(clone, 'npx.cmd'), '@node bin\\dsc.js %2 %3\r\n');
+  const dsc = (...words: string[]) => wine.node(['bin/dsc.js', ...words], clone);
   await npm('run', 'setup');
   await npm('run', 'setup');
-  const { nodes } = json<StatusOutput>(await npm('exec', '--', 'dsc', 'status', '--json'));
+  const { nodes } = json<StatusOutput>(await dsc('status', '--json'));
   expect(nodes.filter(({ health }) => health)).toHaveLength(3);
   expect((await execa({ cwd: clone })`git diff --name-only -- package-lock.json`).stdout).toBe('');
-  await npm('exec', '--', 'dsc', 'stop');
+  expect(await dsc('stop')).toMatchObject({ exitCode: 0 });
   await expect.poll(wine.programs).not.toContain('node.exe');
 });
