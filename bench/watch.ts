@@ -4,7 +4,6 @@ import { once } from 'node:events';
 import { appendFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { writeSolution } from '../src/course/derive/write-solution.ts';
-import type { Language } from '../src/course/lessons/languages.ts';
 import { exerciseFile } from '../src/course/lessons/languages.ts';
 import { until } from '../src/machine/wait.ts';
 import { loadFunctions } from '../src/verify/functions/load-functions.ts';
@@ -20,11 +19,16 @@ export async function measureWatch(): Promise<string[]> {
   const tables = await eachSession((session, lang) =>
     inWorkspace({ session, lang, runtime: 'process' }, async (workspace): Promise<Figure[]> => {
       await writeSolution(workspace, session);
-      const saves = await timeSaves(workspace, session, lang === 'ts' ? 'typescript' : 'python');
-      const [first, all] = [median(saves.map(({ first }) => first)), median(saves.map(({ all }) => all))];
+      const language = lang === 'ts' ? 'typescript' : 'python';
+      const functions = await loadFunctions(session, language);
+      const file = join(workspace, language, exerciseFile(functions[0]!.file, language));
+      const names = functions.map(({ id }) => ` ${id}`);
+      const [first = 0, all = 0] = await timeSaves(workspace, file, ['--simulated'], [['✔'], names]);
+      const [pass = 0] = await timeSaves(workspace, file, [], [[' checks passed in ']]);
       return [
         ['the function that was saved', withLimit(first, seconds, { atMost: lang === 'ts' ? 300 : 600 })],
         ['all functions', withLimit(all, seconds, { atMost: lang === 'ts' ? 1_000 : 2_000 })],
+        ['a whole pass, with live nodes as processes', seconds(pass)],
       ];
     }),
   );
@@ -34,11 +38,17 @@ export async function measureWatch(): Promise<string[]> {
   ];
 }
 
-/** @returns for each save, the ms until the first verdict, and until all functions have theirs */
-async function timeSaves(workspace: string, session: number, language: Language) {
-  const functions = await loadFunctions(session, language);
-  const path = join(workspace, language, exerciseFile(functions[0]!.file, language));
-  const child = spawn(process.execPath, [DSC, 'verify', '--watch', '--simulated'], { cwd: workspace });
+/**
+ * @param moments each is the moment when all of its texts have been printed
+ * @returns for each of those, the median of the ms since the save
+ */
+async function timeSaves(
+  workspace: string,
+  file: string,
+  flags: string[],
+  moments: string[][],
+): Promise<number[]> {
+  const child = spawn(process.execPath, [DSC, 'verify', '--watch', ...flags], { cwd: workspace });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) {
     stream.on('data', (text) => {
@@ -52,18 +62,18 @@ async function timeSaves(workspace: string, session: number, language: Language)
       everyMs: 5,
     });
   try {
-    const saves: { first: number; all: number }[] = [];
-    while (saves.length < SAVES) {
+    const times = moments.map((): number[] => []);
+    for (let save = 0; save < SAVES; save++) {
       await printed('whenever you save');
       output = '';
       const began = performance.now();
-      await appendFile(path, '\n');
-      await printed('✔');
-      const first = performance.now() - began;
-      await printed(...functions.map(({ id }) => ` ${id}`));
-      saves.push({ first, all: performance.now() - began });
+      await appendFile(file, '\n');
+      for (const [index, texts] of moments.entries()) {
+        await printed(...texts);
+        times[index]!.push(performance.now() - began);
+      }
     }
-    return saves;
+    return times.map(median);
   } finally {
     child.kill('SIGINT');
     await once(child, 'exit');
