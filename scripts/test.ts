@@ -5,8 +5,8 @@
  * The default is test/quick. If this machine lacks what a test needs, it's left out, with a note.
  * With DSC_REQUIRE_ALL=1, that's a failure, and so is a skipped test.
  */
-import { globSync, readFileSync } from 'node:fs';
-import { posix, sep } from 'node:path';
+import { existsSync, globSync, mkdirSync, readFileSync } from 'node:fs';
+import { dirname, posix, sep } from 'node:path';
 import { parseArgs } from 'node:util';
 import { startVitest, type TestCase, type TestModule, type TestUserConfig } from 'vitest/node';
 import { atomicWrite } from '../src/machine/files/atomic-write.ts';
@@ -26,9 +26,7 @@ const { values: args, positionals } = parseArgs({
   options: { 'left-out': { type: 'boolean' } },
   allowPositionals: true,
 });
-const only: Record<string, string[]> | undefined = args['left-out']
-  ? JSON.parse(readFileSync(LEFT_OUT_FILE, 'utf8'))
-  : undefined;
+const only = args['left-out'] ? readLeftOut() : undefined;
 const starts = positionals.length > 0 ? positionals : ['test/quick'];
 const wanted = only ? Object.keys(only) : [...new Set(starts.flatMap(filesAt))];
 const leftOut = await impossibleHere(wanted);
@@ -67,9 +65,18 @@ function testsThatAre(state: 'passed' | 'skipped' | 'pending'): TestCase[] {
   return tests.filter(({ module, fullName }) => !only || only[module.relativeModuleId]?.includes(fullName));
 }
 
+/** If there are none, this process exits. */
+function readLeftOut(): Record<string, string[]> {
+  const names = existsSync(LEFT_OUT_FILE) ? JSON.parse(readFileSync(LEFT_OUT_FILE, 'utf8')) : {};
+  if (Object.keys(names).length > 0) return names;
+  console.error('The last run left out no test. To run the quick ones: npm test');
+  process.exit(ExitCode.usage);
+}
+
 async function rememberLeftOut(tests: readonly TestCase[]): Promise<void> {
   const byFile = Map.groupBy(tests, ({ module }) => module.relativeModuleId);
   const names = [...byFile].map(([file, inFile]) => [file, inFile.map(({ fullName }) => fullName)]);
+  mkdirSync(dirname(LEFT_OUT_FILE), { recursive: true });
   await atomicWrite(LEFT_OUT_FILE, JSON.stringify(Object.fromEntries(names)));
 }
 
