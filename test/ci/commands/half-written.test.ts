@@ -67,7 +67,7 @@ describe.for(repeats(['ts', 'py'] as const))('in %s', (lang) => {
       expect(screen).not.toContain('Delete that line');
     });
 
-    test.for(['failures, timing, random', 'failures', 'timing, failures', 'attempts, timing'])(
+    test.for(repeats(['failures, timing, random', 'failures', 'timing, failures', 'attempts, timing']))(
       "that fails with the parameters %s isn't judged",
       async (parameters) => {
         const { file, verify } = await begun('return -1');

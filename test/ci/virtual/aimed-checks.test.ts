@@ -73,14 +73,17 @@ test.each([
 });
 
 for (const language of repeats(LANGUAGES)) {
-  test.each(AIMED)(`session %i in ${language}: %s fails %s on any seed`, async (session, mutant, id) => {
-    const alteration = (await mutantsOf(session)).find(
-      (each) => each.id === mutant && each.language === language,
-    );
-    const kinds = await withCode({ session, languages: [language], alteration }, async (code) => {
-      workers.setUp(await prepare(code));
-      return Promise.all(SEEDS.map(async (seed) => (await workers.judge({ id, seed })).outcome.kind));
-    });
-    expect(kinds).toEqual(SEEDS.map(() => 'broken'));
-  });
+  test.each(repeats(AIMED, 3))(
+    `session %i in ${language}: %s fails %s on any seed`,
+    async (session, mutant, id) => {
+      const alteration = (await mutantsOf(session)).find(
+        (each) => each.id === mutant && each.language === language,
+      );
+      const kinds = await withCode({ session, languages: [language], alteration }, async (code) => {
+        workers.setUp(await prepare(code));
+        return Promise.all(SEEDS.map(async (seed) => (await workers.judge({ id, seed })).outcome.kind));
+      });
+      expect(kinds).toEqual(SEEDS.map(() => 'broken'));
+    },
+  );
 }

@@ -24,7 +24,7 @@ describe.each(repeats(LANGUAGES))('a slip in %s', (language) => {
       return parts.every((part) => nudge.includes(part));
     })?.[0];
 
-  test.each(COMMON_MISTAKES[language])(
+  test.each(repeats(COMMON_MISTAKES[language], 3))(
     'session %d, %s: %j as %j has the hint %s',
     async (session, id, text, by, hint) => {
       const check = (await loadFunctions(session, language)).find((each) => each.id === id)!;

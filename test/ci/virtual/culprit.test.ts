@@ -93,14 +93,16 @@ test.each(
   },
 );
 
-test.each([
-  ['the other functions are correct', [[VOTES, 'node.leader = null;', 'node.leader = null; // Not yet.']]],
-  ['another one is wrong, too', [[VOTES, 'node.votedFor = null;', '']]],
-  [
-    "our versions don't load there",
-    [[VOTES, /export (function becomeFollower.*)/, 'export { becomeFollower };\n$1']],
-  ],
-] as [string, Edit[]][])('a wrong function keeps the blame if %s', async (_, edits) => {
+test.each(
+  repeats([
+    ['the other functions are correct', [[VOTES, 'node.leader = null;', 'node.leader = null; // Not yet.']]],
+    ['another one is wrong, too', [[VOTES, 'node.votedFor = null;', '']]],
+    [
+      "our versions don't load there",
+      [[VOTES, /export (function becomeFollower.*)/, 'export { becomeFollower };\n$1']],
+    ],
+  ] as [string, Edit[]][]),
+)('a wrong function keeps the blame if %s', async (_, edits) => {
   const failure = await failureOf(8, 'onRequestVote', 'typescript', [
     ...edits,
     [VOTES, 'return { voteGranted', 'return { voteGranted: true'],

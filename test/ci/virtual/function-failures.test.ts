@@ -57,33 +57,32 @@ test.each(repeats(sample, 3))(
   },
 );
 
-test.each([
-  [
-    'typescript',
-    'consensus/commit.ts',
-    'node: RaftNode): void {',
-    'if (node.round >= 0) return;',
-    'matchIndex: {node2: ',
-  ],
-  [
-    'python',
-    'consensus/commit.py',
-    'for index in',
-    'if node.round >= 0: return\n    ',
-    'match_index={"node2": ',
-  ],
-] as const)(
-  'in %s, the fields that either solution reads are shown',
-  async (language, file, text, by, ours) => {
-    const replacement = language === 'python' ? by + text : `${text} ${by}`;
-    const only = language === 'python' ? 'advance_commit_index' : 'advanceCommitIndex';
-    const { failure } = await screenOf(9, language, only, change(file, [text, replacement]));
-    const node = failure.account.facts.find(({ label }) => label === 'node')!.text;
-    expect(node).toMatch(/round(: |=)0/);
-    expect(node).toContain(ours);
-    expect(node).not.toContain('votes');
-  },
-);
+test.each(
+  repeats([
+    [
+      'typescript',
+      'consensus/commit.ts',
+      'node: RaftNode): void {',
+      'if (node.round >= 0) return;',
+      'matchIndex: {node2: ',
+    ],
+    [
+      'python',
+      'consensus/commit.py',
+      'for index in',
+      'if node.round >= 0: return\n    ',
+      'match_index={"node2": ',
+    ],
+  ] as const),
+)('in %s, the fields that either solution reads are shown', async (language, file, text, by, ours) => {
+  const replacement = language === 'python' ? by + text : `${text} ${by}`;
+  const only = language === 'python' ? 'advance_commit_index' : 'advanceCommitIndex';
+  const { failure } = await screenOf(9, language, only, change(file, [text, replacement]));
+  const node = failure.account.facts.find(({ label }) => label === 'node')!.text;
+  expect(node).toMatch(/round(: |=)0/);
+  expect(node).toContain(ours);
+  expect(node).not.toContain('votes');
+});
 
 test.each([
   ['typescript', 'messaging/inbox.ts', 'const known =', "console.log('looking'); (null as any).x;\n"],
@@ -104,32 +103,34 @@ test.each([
   },
 );
 
-test.each([
-  {
-    language: 'python',
-    only: 'on_append_entries_response',
-    alteration: change('consensus/replication.py', [
-      '        hint = sent',
-      '        node.next_index[peer] = -9\n        send_append_entries(node, peer, effects)\n        hint = sent',
-    ]),
-    line: 'send_append_entries(node, peer, effects)',
-    rows: [
-      'Your call: send_append_entries(node, "node2", effects)',
-      'By then: node.next_index is {"node2": -9',
-      'Raised at: consensus/log.py:',
-    ],
-  },
-  {
-    language: 'typescript',
-    only: 'onAppendEntries',
-    alteration: change('consensus/replication.ts', [
-      'cutFrom(node.log, entry.index',
-      'cutFrom(undefined!, termAt',
-    ]),
-    line: 'cutFrom(undefined!',
-    rows: ['Your call: cutFrom(undefined, termAt)', 'Thrown at: consensus/log.ts:'],
-  },
-] as const)(
+test.each(
+  repeats([
+    {
+      language: 'python',
+      only: 'on_append_entries_response',
+      alteration: change('consensus/replication.py', [
+        '        hint = sent',
+        '        node.next_index[peer] = -9\n        send_append_entries(node, peer, effects)\n        hint = sent',
+      ]),
+      line: 'send_append_entries(node, peer, effects)',
+      rows: [
+        'Your call: send_append_entries(node, "node2", effects)',
+        'By then: node.next_index is {"node2": -9',
+        'Raised at: consensus/log.py:',
+      ],
+    },
+    {
+      language: 'typescript',
+      only: 'onAppendEntries',
+      alteration: change('consensus/replication.ts', [
+        'cutFrom(node.log, entry.index',
+        'cutFrom(undefined!, termAt',
+      ]),
+      line: 'cutFrom(undefined!',
+      rows: ['Your call: cutFrom(undefined, termAt)', 'Thrown at: consensus/log.ts:'],
+    },
+  ] as const),
+)(
   "in $language, a crash in provided code shows the learner's call",
   async ({ language, only, alteration, line, rows }) => {
     const { failure } = await screenOf(9, language, only, alteration);
@@ -198,48 +199,53 @@ test.each(
   },
 );
 
-test.each([
-  [
-    1,
-    'send_with_retry',
-    'messaging/retry.py',
-    'return reply, attempts',
-    'return attempts, reply',
-    'returns (1, "ok")',
-  ],
-  [
-    5,
-    'eventual',
-    'store/replicated/reads.py',
-    'get(key)\n\n    async def session',
-    'get(key).value\n\n    async def session',
-    'Held(value=None, exists=False, version=0)\nYours: returns None',
-  ],
-  [
-    5,
-    'is_acknowledged',
-    'store/replicated/acknowledge.py',
-    'leadership.is_on_all',
-    'leadership.is_on_majority',
-    'is_acknowledged(leadership, 1, "all")',
-  ],
-  [
-    8,
-    'on_election_timeout',
-    'consensus/election.py',
-    '{node.id}',
-    'set()',
-    'Expected: {"node1"}\nYours: set()',
-  ],
-  [
-    9,
-    'on_append_entries_response',
-    'consensus/replication.py',
-    '[peer] = match_index\n',
-    '[peer] = 99\n',
-    'node.match_index["node2"]',
-  ],
-])("in session %i, the values of %s look like Python's", async (session, only, file, text, by, shown) => {
+test.each(
+  repeats(
+    [
+      [
+        1,
+        'send_with_retry',
+        'messaging/retry.py',
+        'return reply, attempts',
+        'return attempts, reply',
+        'returns (1, "ok")',
+      ],
+      [
+        5,
+        'eventual',
+        'store/replicated/reads.py',
+        'get(key)\n\n    async def session',
+        'get(key).value\n\n    async def session',
+        'Held(value=None, exists=False, version=0)\nYours: returns None',
+      ],
+      [
+        5,
+        'is_acknowledged',
+        'store/replicated/acknowledge.py',
+        'leadership.is_on_all',
+        'leadership.is_on_majority',
+        'is_acknowledged(leadership, 1, "all")',
+      ],
+      [
+        8,
+        'on_election_timeout',
+        'consensus/election.py',
+        '{node.id}',
+        'set()',
+        'Expected: {"node1"}\nYours: set()',
+      ],
+      [
+        9,
+        'on_append_entries_response',
+        'consensus/replication.py',
+        '[peer] = match_index\n',
+        '[peer] = 99\n',
+        'node.match_index["node2"]',
+      ],
+    ],
+    2,
+  ),
+)("in session %i, the values of %s look like Python's", async (session, only, file, text, by, shown) => {
   const { failure } = await screenOf(session, 'python', only, change(file, [text, by]));
   expect([outcomeWords(failure).join('\n'), ...evidenceOf(failure)].join('\n')).toContain(shown);
 });
@@ -261,19 +267,18 @@ async function lineWith(text: string, session: number, language: Language, alter
   return source.split('\n').findIndex((each) => each.includes(text)) + 1;
 }
 
-test.each([
-  ['typescript', 'expireLeases', 'broker.ts', 'entry.task.error = `lease', 'throws ReferenceError'],
-  ['python', 'expire_leases', 'broker.py', 'entry.task.error = f"lease', 'raises NameError'],
-] as const)(
-  'in %s, a crash that provided code catches has its line',
-  async (language, only, file, text, seen) => {
-    const alteration = change(`workqueue/${file}`, [text, `missing.${text}`]);
-    const { failure } = await screenOf(2, language, only, alteration);
-    expect(failure.seen).toContain(seen);
-    expect(failure.blame.place).toContain(`${file}:${await lineWith(text, 2, language, alteration)}`);
-    expect(failure.hints?.[0]).toContain('"missing"');
-  },
-);
+test.each(
+  repeats([
+    ['typescript', 'expireLeases', 'broker.ts', 'entry.task.error = `lease', 'throws ReferenceError'],
+    ['python', 'expire_leases', 'broker.py', 'entry.task.error = f"lease', 'raises NameError'],
+  ] as const),
+)('in %s, a crash that provided code catches has its line', async (language, only, file, text, seen) => {
+  const alteration = change(`workqueue/${file}`, [text, `missing.${text}`]);
+  const { failure } = await screenOf(2, language, only, alteration);
+  expect(failure.seen).toContain(seen);
+  expect(failure.blame.place).toContain(`${file}:${await lineWith(text, 2, language, alteration)}`);
+  expect(failure.hints?.[0]).toContain('"missing"');
+});
 
 test.each(
   repeats([

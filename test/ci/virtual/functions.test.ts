@@ -49,13 +49,15 @@ test.each([
   );
 });
 
-test.each([
-  [
-    'typescript',
-    replace('messaging/retry.ts', 'return { reply, attempts };', 'return { reply, attempts: 1 };'),
-  ],
-  ['python', replace('messaging/retry.py', 'return reply, attempts', 'return reply, 1')],
-] as const)('a wrong result in %s is shown with the smallest input', async (language, change) => {
+test.each(
+  repeats([
+    [
+      'typescript',
+      replace('messaging/retry.ts', 'return { reply, attempts };', 'return { reply, attempts: 1 };'),
+    ],
+    ['python', replace('messaging/retry.py', 'return reply, attempts', 'return reply, 1')],
+  ] as const),
+)('a wrong result in %s is shown with the smallest input', async (language, change) => {
   const { results } = await judge(language, change, 'sendWithRetry');
   const {
     expected,
@@ -206,11 +208,13 @@ test.each(
     expect(outcomeAs('wrong-function', results[1]).seen).toBe('is stuck in a loop');
 });
 
-test.each([
-  ['typescript', replace('messaging/retry.ts', 'export function backoffMs', 'function backoffMs')],
-  ['python', replace('messaging/retry.py', 'def backoff_ms(', 'def pause_ms(')],
-  ['python', replace('messaging/retry.py', 'timing: Timing) -> float', 'timing, jitter)')],
-] as const)(
+test.each(
+  repeats([
+    ['typescript', replace('messaging/retry.ts', 'export function backoffMs', 'function backoffMs')],
+    ['python', replace('messaging/retry.py', 'def backoff_ms(', 'def pause_ms(')],
+    ['python', replace('messaging/retry.py', 'timing: Timing) -> float', 'timing, jitter)')],
+  ] as const),
+)(
   'a function in %s that the learner has changed too much is left to the checks',
   async (language, change) => {
     const { results } = await judge(language, change, 'backoffMs');
@@ -218,40 +222,41 @@ test.each([
   },
 );
 
-test.each([
-  [
-    'typescript',
-    'messaging/retry.ts',
-    'return ceiling / 2 + (Math.random() * ceiling) / 2;',
-    'return ceiling;',
-  ],
-  ['python', 'messaging/retry.py', 'return random.uniform(ceiling / 2, ceiling)', 'return ceiling'],
-] as const)(
-  'dsc verify begins with functions in %s, and judges one by its name',
-  async (language, file, text, by) => {
-    const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), [language]);
-    await writeSolution(workspace, 1);
-    const path = join(workspace, language, file);
-    await writeFile(path, (await readFile(path, 'utf8')).replace(text, by));
-    const whole = json<VerifyOutput>(await dsc(['verify', '1', '--json'], workspace));
-    const id = language === 'python' ? 'backoff_ms' : 'backoffMs';
-    expect(whole.results.filter(({ verdict }) => verdict !== 'not-reached')).toMatchObject([
-      { id, verdict: 'fail' },
-    ]);
-    const shown = await dsc(['verify', 'backoff'], workspace);
-    expect(shown.stdout).toMatch(
-      new RegExp(`Expected +${id}\\(\\d+, timing\\) should return a random pause from`),
-    );
-    expect(shown.exitCode).toBe(1);
-    const hint = await dsc(['hint'], workspace);
-    expect(hint.stdout).toContain('wait');
-  },
-);
+test.each(
+  repeats([
+    [
+      'typescript',
+      'messaging/retry.ts',
+      'return ceiling / 2 + (Math.random() * ceiling) / 2;',
+      'return ceiling;',
+    ],
+    ['python', 'messaging/retry.py', 'return random.uniform(ceiling / 2, ceiling)', 'return ceiling'],
+  ] as const),
+)('dsc verify begins with functions in %s, and judges one by its name', async (language, file, text, by) => {
+  const workspace = await createWorkspace(join(await temporaryFolder(), 'course'), [language]);
+  await writeSolution(workspace, 1);
+  const path = join(workspace, language, file);
+  await writeFile(path, (await readFile(path, 'utf8')).replace(text, by));
+  const whole = json<VerifyOutput>(await dsc(['verify', '1', '--json'], workspace));
+  const id = language === 'python' ? 'backoff_ms' : 'backoffMs';
+  expect(whole.results.filter(({ verdict }) => verdict !== 'not-reached')).toMatchObject([
+    { id, verdict: 'fail' },
+  ]);
+  const shown = await dsc(['verify', 'backoff'], workspace);
+  expect(shown.stdout).toMatch(
+    new RegExp(`Expected +${id}\\(\\d+, timing\\) should return a random pause from`),
+  );
+  expect(shown.exitCode).toBe(1);
+  const hint = await dsc(['hint'], workspace);
+  expect(hint.stdout).toContain('wait');
+});
 
-test.each([
-  ['typescript', replace('messaging/retry.ts', 'import', "throw new Error('no'); import")],
-  ['python', replace('messaging/retry.py', 'def backoff_ms(', 'def def backoff_ms(')],
-] as const)("code in %s that doesn't start is explained, even without a check", async (language, change) => {
+test.each(
+  repeats([
+    ['typescript', replace('messaging/retry.ts', 'import', "throw new Error('no'); import")],
+    ['python', replace('messaging/retry.py', 'def backoff_ms(', 'def def backoff_ms(')],
+  ] as const),
+)("code in %s that doesn't start is explained, even without a check", async (language, change) => {
   const { results } = await judge(language, change);
   expect(results[0]).toMatchObject({ outcome: { kind: 'not-started' } });
 });

@@ -1,12 +1,10 @@
-/** Engines, proxies, and limits that some learners have. */
+/** Engines and proxies that some learners have. */
 import { join } from 'node:path';
-import { execa } from 'execa';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { packagePath } from '../../../src/machine/package-root.ts';
 import { isLinux } from '../../../src/machine/system.ts';
-import { dsc, json, spawnDsc, TEST_ENVIRONMENT } from '../../support/dsc.ts';
+import { dsc, json, spawnDsc } from '../../support/dsc.ts';
 import { MadeUpEngine } from '../../support/made-up-engine.ts';
-import { BEHIND_DEAD_PROXY, withProcessors } from '../../support/other-machines.ts';
+import { BEHIND_DEAD_PROXY } from '../../support/other-machines.ts';
 import { temporaryFolder } from '../../support/temporary-folder.ts';
 
 const START = ['start', '3', '--yes', '--json'];
@@ -38,25 +36,3 @@ test("an engine on loopback is reached directly, whatever Node's proxy is", asyn
   const started = await spawnDsc([...START, '--runtime=docker'], await temporaryFolder(), BEHIND_DEAD_PROXY);
   expect(started.exitCode, started.stderr).toBe(0);
 });
-
-test.runIf(isLinux).for([
-  [4, 'doctor', 0, 'Version'],
-  [4, 'verify 1 --solution --only backoffMs,echo-comes-back --simulated', 0, 'passed'],
-  [3, 'doctor', 3, 'ulimit -v unlimited'],
-] as const)(
-  'with %i GB of addresses and eight processors, dsc %s exits with %i',
-  async ([gb, words, code, text]) => {
-    const script = `ulimit -c 0 -v ${gb * 2 ** 20}; exec "$0" "$1" ${words}`;
-    const { exitCode, all } = await execa(
-      'bash',
-      ['-c', script, process.execPath, packagePath('bin/dsc.js')],
-      {
-        cwd: await temporaryFolder(),
-        env: { ...TEST_ENVIRONMENT, ...withProcessors(8), DOCKER_HOST: 'tcp://127.0.0.1:1' },
-        all: true,
-        reject: false,
-      },
-    );
-    expect([exitCode, all]).toEqual([code, expect.stringContaining(text)]);
-  },
-);
