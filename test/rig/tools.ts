@@ -78,7 +78,7 @@ export function installEngine29(): Promise<string> {
   return installOnce(`engine-${MOBY.engine}`, async (folder) => {
     const env = { CGO_ENABLED: '0', GOBIN: folder };
     await execa({ env })`go install -tags=exclude_graphdriver_btrfs ${version} ${programs}`;
-    // It gives each container a time namespace, which Debian 12's runc doesn't know.
+    // Engine 29 gives each container a time namespace, which Debian 12's runc doesn't know.
     await execa`micromamba create --yes --quiet --prefix ${folder}/conda --channel conda-forge runc`;
     await symlink('conda/bin/runc', join(folder, 'runc'));
   });

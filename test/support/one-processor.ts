@@ -1,6 +1,6 @@
 /**
  * In test/ci, each of Vitest's workers has one processor to itself, so commands in its process are told that there's
- * only one. A second thread would compile the same code again, which takes a quarter of the time. The quick tier, the
+ * only one. A second thread would compile the same code again, which costs a third more CPU time. The quick tier, the
  * matrix (also when it repeats these files), and a dsc in a process of its own use all processors.
  */
 import { syncBuiltinESMExports } from 'node:module';
